@@ -31,10 +31,14 @@ public sealed record FaultPlanJson(long Version, IReadOnlyList<string> Cuts)
     /// <inheritdoc cref="Messages" />
     public JsonElement? Links { get; init; }
 
+    /// <summary>A <see cref="ClockPlan"/>; null if nobody has set the clocks.</summary>
+    public JsonElement? Clocks { get; init; }
+
     public static FaultPlanJson Of(FaultPlan plan) => new(plan.Version, [.. plan.Cuts.Select(cut => cut.ToString())])
     {
         Messages = plan.Messages.IsEmpty ? null : JsonSerializer.SerializeToElement(plan.Messages, FaultJson.Options),
         Links = plan.Links.IsEmpty ? null : JsonSerializer.SerializeToElement(plan.Links, FaultJson.Options),
+        Clocks = plan.Clocks == ClockPlan.None ? null : JsonSerializer.SerializeToElement(plan.Clocks, FaultJson.Options),
     };
 
     /// <exception cref="FormatException">A cut is not written as <c>n1>n2</c>, or rules make no sense.</exception>
@@ -42,8 +46,9 @@ public sealed record FaultPlanJson(long Version, IReadOnlyList<string> Cuts)
     {
         var plan = new FaultPlan(Version, (Cuts ?? []).Select(Link.Parse).ToSet())
         {
-            Messages = Read<LinkFaults>(Messages, "messages"),
-            Links = Read<LinkRule>(Links, "links"),
+            Messages = Read<Seq<LinkFaults>>(Messages, "messages"),
+            Links = Read<Seq<LinkRule>>(Links, "links"),
+            Clocks = Read<ClockPlan>(Clocks, "clocks") ?? ClockPlan.None,
         };
         return plan.Links.Count > MostRules
                 ? throw new FormatException($"The plan has {plan.Links.Count} rules for links; at most {MostRules} are allowed.")
@@ -52,13 +57,14 @@ public sealed record FaultPlanJson(long Version, IReadOnlyList<string> Cuts)
     }
 
     private static string? MistakeOf(FaultPlan plan) => FaultJson.Mistake(plan with { Links = [] })
+        ?? (plan.Clocks.Bound < TimeSpan.Zero ? "the bound of the clocks is negative." : null)
         ?? plan.Links.Select(rule => rule.Mistake() is { } mistake ? $"{rule.Id}: {mistake}" : null).FirstOrDefault(mistake => mistake is not null);
 
-    private static Seq<T> Read<T>(JsonElement? list, string name)
+    private static T? Read<T>(JsonElement? part, string name)
     {
         try
         {
-            return list is { ValueKind: not JsonValueKind.Null } given ? given.Deserialize<Seq<T>>(FaultJson.Options) : [];
+            return part is { ValueKind: not JsonValueKind.Null } given ? given.Deserialize<T>(FaultJson.Options) : default;
         }
         catch (Exception error) when (error is JsonException or NotSupportedException)
         {

@@ -129,7 +129,7 @@ public sealed class LinkControl
     /// <summary>The cuts in any case, for pictures read them; of rules what changed.</summary>
     private void Tell(FaultPlan before, FaultPlan plan)
     {
-        if (!_any || before.Cuts != plan.Cuts || (before.Links == plan.Links && before.Messages == plan.Messages))
+        if (!_any || before.Cuts != plan.Cuts || (before.Links == plan.Links && before.Messages == plan.Messages && before.Clocks == plan.Clocks))
         {
             Tell(plan, Describe(plan));
         }
@@ -140,6 +140,11 @@ public sealed class LinkControl
         if (before.Messages != plan.Messages)
         {
             rules.Add(plan.Messages.IsEmpty ? "no rates for messages" : $"rates for messages: {string.Join(", ", plan.Messages)}");
+        }
+
+        if (plan.Clocks.SkewOf(_here) is var skew && skew != before.Clocks.SkewOf(_here))
+        {
+            rules.Add($"the clock of {_here} is {ClockText.Offset(skew.Offset)} and drifts by {skew.Drift} ppm");
         }
 
         rules.ForEach(rule => Tell(plan, rule));

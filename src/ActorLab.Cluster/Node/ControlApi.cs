@@ -30,6 +30,7 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         routes.MapGet("/faults", () => node.Started ? Json(node.Links.Status()) : NotStarted());
         routes.MapGet("/live", new GlimpseApi(node, builder.Catalogue).Get);
         routes.MapGet("/trace", GetTrace);
+        routes.MapGet("/log", (long after = 0) => Json(node.Log.Read(after)));
         routes.MapGet("/scenarios", () => Json(new ScenarioPlans(node.ScenariosVersion, [.. node.Scenarios.Select(scenario => scenario.Plan)])));
         routes.MapPut("/scenarios", PutScenarios);
         routes.MapGet("/scenarios/{scenario}/roles/{role}/state", GetState);

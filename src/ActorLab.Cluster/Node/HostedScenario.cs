@@ -160,6 +160,8 @@ public sealed class HostedScenario : IDisposable
             host.Works)
         {
             Activity = Activity,
+            ReadClock = () => host.Clock.Read(Name),
+            Log = (text, reading) => host.Log.Note($"{Name}/{placement.Address.Role}", text, clock, reading),
             Feed = Feed is null ? null : new RoleFeed(Feed, Scenario.Placements.ToList().IndexOf(placement), placement.Role),
         };
     }
@@ -169,7 +171,7 @@ public sealed class HostedScenario : IDisposable
 internal sealed record RoleHost(
     ActorSystem System, IReadOnlyDictionary<NodeId, AkkaAddress> Peers, LinkControl Links, TraceRing Trace, NodeLimits Limits,
     Func<long> NextIncarnation, Func<RecordingPlan?, NodeRecording?> Record, Action EndProcess,
-    string? ClockFolder)
+    string? ClockFolder, NodeClock Clock, EventLog Log)
 {
     /// <summary>Computes for the roles of all scenarios.</summary>
     public WorkBench Works { get; } = new(Limits.WorkShare);

@@ -31,6 +31,9 @@ public sealed record NodeSetup
     /// <summary>Where the clocks of its roles are kept beyond its process; null for a node that keeps nothing.</summary>
     public string? ClockFolder { get; init; }
 
+    /// <summary>Where its <see cref="LogFiles"/> go; null for a node that keeps nothing.</summary>
+    public string? LogFolder { get; init; }
+
     /// <summary>What a <see cref="CrashPoint"/> does.</summary>
     public Action EndProcess { get; init; } = () => Process.GetCurrentProcess().Kill();
 
@@ -66,6 +69,8 @@ public sealed class LabNode : IDisposable
         _version = setup.ScenariosVersion;
         _heard = new LinkProbe.Heard(setup.Node, setup.Peers.Keys, limits.ProbeEach);
         _seeds = setup.Seed is { } seed ? new Random(seed) : new Random();
+        Clock = new NodeClock(this, limits.ClockUncertainty);
+        Log = new EventLog(setup.LogFolder, setup.Node, () => Clock.Now, TimeProvider.System);
         Trace = new TraceRing(limits.TraceEvents, limits.TraceBytes, limits.TraceBusyEvents);
         _scenarios = setup.Scenarios.ToImmutableSortedDictionary(
             scenario => scenario.Scenario.Name, scenario => new HostedScenario(setup.Node, scenario, limits), StringComparer.Ordinal);
@@ -89,6 +94,14 @@ public sealed class LabNode : IDisposable
     public IEnumerable<HostedRole> Roles => Scenarios.SelectMany(scenario => scenario.Roles);
 
     public TraceRing Trace { get; }
+
+    /// <summary>What the node has to say, for <c>log tail</c>.</summary>
+    internal EventLog Log { get; }
+
+    internal NodeClock Clock { get; }
+
+    /// <summary>The plan in force, also before the node has started.</summary>
+    internal FaultPlan FaultPlan => Volatile.Read(ref _host)?.Links.Plan ?? _setup.FaultPlan;
 
     /// <summary>Messages and timers wait for a word of the controller.</summary>
     public bool Gated => _limits.Gates;
@@ -123,7 +136,8 @@ public sealed class LabNode : IDisposable
         var links = new LinkControl(system, Node, _setup.Peers, Trace);
         await links.ApplyAsync(_setup.FaultPlan).ConfigureAwait(false);
         _incarnation = FirstIncarnation();
-        var host = new RoleHost(system, _setup.Peers, links, Trace, _limits, NextIncarnation, plan => Record(system, plan), _setup.EndProcess, _setup.ClockFolder);
+        var host = new RoleHost(
+            system, _setup.Peers, links, Trace, _limits, NextIncarnation, plan => Record(system, plan), _setup.EndProcess, _setup.ClockFolder, Clock, Log);
         var (here, peers, each, redialAfter, heard) = (Node, _setup.Peers, _limits.ProbeEach, _limits.RedialAfter, _heard);
         system.ActorOf(Props.Create(() => new LinkProbe(here, peers, each, redialAfter, heard, links)), LinkProbe.ActorName);
         await _one.WaitAsync().ConfigureAwait(false);
@@ -237,6 +251,7 @@ public sealed class LabNode : IDisposable
             scenario.Dispose();
         }
 
+        Log.Dispose();
         _one.Dispose();
     }
 

@@ -11,7 +11,7 @@ internal static class NodeLogging
     private const long MaxFileBytes = 10 * 1024 * 1024;
     private const int FilesKept = 5;
 
-    public static Serilog.Core.Logger Create(NodeConfig config, Config hocon)
+    public static Serilog.Core.Logger Create(NodeConfig config, Config hocon, EventLogSink sink)
     {
         var level = hocon.GetString("akka.loglevel", "INFO").ToUpperInvariant() switch
         {
@@ -29,6 +29,7 @@ internal static class NodeLogging
             .Filter.ByExcluding(happening => happening.Exception is NodeRefusal)
             .Enrich.WithProperty("Node", config.Name)
             .WriteTo.Console(outputTemplate: "{Timestamp:HH:mm:ss.fff} {Level:u3} {Node} {Message:lj}{NewLine}{Exception}")
+            .WriteTo.Sink(sink)
             .WriteTo.File(
                 new RenderedCompactJsonFormatter(),
                 Path.Combine(config.DataDir, "logs", $"{config.Name}.clef"),

@@ -56,7 +56,8 @@ public static class NodeProgram
                 PostgresStore.Open(NodeSystem.ConnectionOf(config), PostgresStore.SchemaOf(config.LabId, config.Name), folder.Incarnation);
             }
 
-            var log = NodeLogging.Create(config, hocon);
+            var sink = new EventLogSink();
+            var log = NodeLogging.Create(config, hocon, sink);
             await using var end = new LogEnd(log);
             if (limits.BatchScheduling && !BatchScheduling.Begin())
             {
@@ -74,8 +75,10 @@ public static class NodeProgram
                     FaultPlan = plan,
                     NextIncarnation = folder.NextIncarnation,
                     ClockFolder = Path.Combine(folder.Path, "clocks"),
+                    LogFolder = LogFiles.FolderIn(folder.Path),
                 },
                 limits);
+            sink.Log = node.Log;
             await using var app = NodeHost.Build(config, builder, hocon, node, peers, token, log);
             return await Serve(config, app, node, log, stopped).ConfigureAwait(false);
         }

@@ -22,6 +22,18 @@ internal sealed partial class RoleEngine
         }
     }
 
+    /// <summary>Called before the turn's messages leave, so that a cause is in the log before any of its effects.</summary>
+    private void LogNotes(TurnRecord turn)
+    {
+        for (var i = 0; i < turn.Effects.Count; i++)
+        {
+            if (turn.Effects[i] is Effect.Note note)
+            {
+                _setup.Log(note.Text, turn.Clock);
+            }
+        }
+    }
+
     private void ShowHighlight(TurnRecord turn, object? before)
     {
         if (_setup.Activity.IsWatched && _setup.HighlightOf(new Happening(_setup.Self, turn.Input, before, turn.State, turn.Effects)) is { } highlight)

@@ -240,6 +240,7 @@ internal sealed partial class RoleEngine
     /// <summary>The turn's disk is durable: let others see it.</summary>
     private void Release(TurnRecord turn)
     {
+        LogNotes(turn);
         _setup.AtCrashPoint(turn.Effects, true);
         _setup.Hosted.Shows(turn.State);
         var before = turn.Input is Input.Boot ? null : _shown;
@@ -311,15 +312,5 @@ internal sealed partial class RoleEngine
     private TimeSpan Draw(Timer timer) =>
         timer.Earliest + ((timer.Latest - timer.Earliest) * _setup.Random.NextDouble());
 
-    private ClockInterval ReadClock()
-    {
-        if (ClockShows is { } shown)
-        {
-            return shown;
-        }
-
-        var now = TraceRing.Now;
-        var off = _setup.Limits.ClockUncertainty.Ticks / 10;
-        return new ClockInterval(now - off, now + off);
-    }
+    private ClockInterval ReadClock() => ClockShows ?? _setup.ReadClock();
 }

@@ -173,6 +173,12 @@ internal sealed record RoleSetup(
     /// <summary>Samples its messages and highlights for the live page.</summary>
     public required ActivitySampler Activity { get; init; }
 
+    /// <summary>The physical clock of its node.</summary>
+    public required Func<ClockInterval> ReadClock { get; init; }
+
+    /// <summary>Writes one of its notes to the node's log.</summary>
+    public required Action<string, ClockReading> Log { get; init; }
+
     /// <summary>Where the lab reads its turns; null on a node that no lab follows.</summary>
     public RoleFeed? Feed { get; init; }
 }

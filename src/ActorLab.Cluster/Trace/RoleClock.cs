@@ -59,6 +59,9 @@ internal sealed class RoleClock : IDisposable
         }
     }
 
+    /// <summary>The role's own place in its vector.</summary>
+    public int Self => _self;
+
     /// <summary>One more event of the role.</summary>
     /// <param name="received">What came with the message that it takes; null for anything else.</param>
     public ClockReading Tick(ClockReading? received = null)

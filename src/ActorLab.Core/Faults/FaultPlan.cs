@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using MemoryPack;
 
 namespace ActorLab.Core;
@@ -38,6 +39,11 @@ public sealed partial record FaultPlan(long Version, Set<Link> Cuts)
 
     /// <summary>What strikes when, counted from the start of a run.</summary>
     public Seq<ScriptedFault> Schedule { get; init; }
+
+    /// <summary>The clocks of a running lab. Files set clocks in their schedule, with <see cref="FaultAction.Clock"/>.</summary>
+    [JsonIgnore]
+    [MemoryPackIgnore]
+    public ClockPlan Clocks { get; init; } = ClockPlan.None;
 
     public bool IsCut(NodeId from, NodeId to) => !Cuts.IsEmpty && Cuts.Contains(new Link(from, to));
 

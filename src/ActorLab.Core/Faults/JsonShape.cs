@@ -201,12 +201,13 @@ public static class JsonShape
     private static string? UnknownField(JsonElement element, JsonTypeInfo shape, JsonSerializerOptions options, string where, string? verb)
     {
         var given = new List<JsonPropertyInfo>();
+        var properties = shape.Properties.Where(property => property.Get is not null).ToList(); // without the ignored ones
         foreach (var field in element.EnumerateObject().Where(field => field.Name != verb))
         {
-            var known = shape.Properties.FirstOrDefault(property => string.Equals(property.Name, field.Name, StringComparison.OrdinalIgnoreCase));
+            var known = properties.FirstOrDefault(property => string.Equals(property.Name, field.Name, StringComparison.OrdinalIgnoreCase));
             if (known is null)
             {
-                var names = shape.Properties.Select(property => property.Name).ToList();
+                var names = properties.Select(property => property.Name).ToList();
                 var list = names.Count == 0 ? "it has none" : $"known: {string.Join(", ", names)}";
                 return $"{Place(where)} has the unknown field \"{field.Name}\"; {list}.";
             }

@@ -25,6 +25,18 @@ public interface IChoices
 /// <param name="Latest">Microseconds since the epoch of the host; not before <paramref name="Earliest"/>.</param>
 public readonly record struct ClockInterval(long Earliest, long Latest)
 {
+    /// <summary>What the clock itself shows.</summary>
+    public long Midpoint() => Earliest + Epsilon();
+
+    /// <summary>Half the interval's width.</summary>
+    public long Epsilon() => (Latest - Earliest) / 2;
+
+    /// <summary>TT.after: the time has certainly passed.</summary>
+    public bool IsAfter(long time) => Earliest > time;
+
+    /// <summary>TT.before: the time has certainly not come yet.</summary>
+    public bool IsBefore(long time) => Latest < time;
+
     public override string ToString() => FormattableString.Invariant($"{Earliest / 1000m:0.###} to {Latest / 1000m:0.###} ms");
 }
 

@@ -13,6 +13,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
     private readonly HashSet<string> _down = new(StringComparer.Ordinal);
     private Set<string> _listed = [];
     private Set<string> _others = [];
+    private Set<NodeId> _skewed = [];
     private bool _hasCuts;
     private bool _hasRates;
 
@@ -25,7 +26,9 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
     public static string? Obstacle(FaultAction action, bool forgets) => action switch
     {
         FaultAction.BitRot or FaultAction.Repair => "a lab flips no bits of a disk: lab simulate plays that.",
-        FaultAction.Clock => "the nodes of a lab share one clock: lab simulate plays that.",
+        FaultAction.Clock clock when Math.Abs(clock.Offset.TotalSeconds) > ClockPlan.MaxOffset.TotalSeconds
+            || Math.Abs(clock.DriftPerSecond.TotalMicroseconds) > ClockPlan.MaxDrift =>
+            $"a lab's clocks can be off by at most {Durations.Format(ClockPlan.MaxOffset)} and drift by at most {ClockText.Span(ClockPlan.MaxDrift)} a second.",
         _ when !FaultJson.LossesOf(action).IsEmpty => "a lab cannot decide what a crash leaves of the writes under way: leave \"losses\" out, or let lab simulate play it.",
         FaultAction.Flap flap when flap.Period < FaultPlans.ShortestPeriod =>
             $"a link of a lab flaps with a period of {Durations.Format(FaultPlans.ShortestPeriod)} at least, not {flap.Period}.",
@@ -49,6 +52,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
         FaultAction.Resume resume => Resume(resume.Node.Name),
         FaultAction.Cut cut => Cut(action, cut.Links, stopped),
         FaultAction.Heal => Cut(action, [], stopped),
+        FaultAction.Clock clock => Skew(clock, stopped),
         FaultAction.Flap flap => Flap(flap, stopped),
         FaultAction.Messages messages => Rates(messages.Rules, stopped),
         FaultAction.SetLinks links => Obey(action, links.Rules, stopped),
@@ -61,7 +65,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
         _ => throw new CommandFailed($"A lab does not do that: {FaultWords.Of(action)}."),
     };
 
-    /// <summary>Takes cuts, rates and rules of a plan out of force, and lets nodes go on that it paused.</summary>
+    /// <summary>Takes cuts, rates, rules and wrong clocks of a plan out of force, and lets nodes go on that it paused.</summary>
     /// <returns>The nodes that are down by its doing.</returns>
     public async Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
     {
@@ -76,6 +80,11 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
             await faults.Change("fault plan: ends", plan => plan with { Messages = [], Links = Without(plan, rules) }, stopped).ConfigureAwait(false);
         }
 
+        foreach (var node in _skewed)
+        {
+            await Skew(new FaultAction.Clock(node, TimeSpan.Zero, TimeSpan.Zero), stopped).ConfigureAwait(false);
+        }
+
         foreach (var node in _paused.Where(node => supervisor[node].Life == NodeLife.Paused).ToList())
         {
             await supervisor.Resume(node).ConfigureAwait(false);
@@ -84,7 +93,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
         var down = _down.Where(IsDown).Order(StringComparer.Ordinal).ToList();
         _paused.Clear();
         _down.Clear();
-        (_listed, _others, _hasCuts, _hasRates) = ([], [], false, false);
+        (_listed, _others, _skewed, _hasCuts, _hasRates) = ([], [], [], false, false);
         return down;
     }
 
@@ -121,6 +130,13 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
     {
         _hasCuts = true;
         return faults.Flap($"fault plan: {FaultWords.Of(flap)}", new Flapping(flap.Links, [], flap.Period), stopped);
+    }
+
+    private Task Skew(FaultAction.Clock clock, CancellationToken stopped)
+    {
+        _skewed = _skewed.Add(clock.Node);
+        var skew = new ClockSkew(clock.Node, (long)clock.Offset.TotalMicroseconds, (long)clock.DriftPerSecond.TotalMicroseconds, Cluster.TraceRing.Now);
+        return faults.Change($"fault plan: {FaultWords.Of(clock)}", plan => plan with { Clocks = plan.Clocks.With(skew) }, stopped);
     }
 
     private Task Rates(Seq<LinkFaults> rates, CancellationToken stopped)
@@ -164,6 +180,8 @@ internal static class FaultWords
         FaultAction.Cut cut => $"cut {string.Join(",", cut.Links)}",
         FaultAction.Flap flap => $"flap {string.Join(",", flap.Links)} every {Durations.Format(flap.Period)}",
         FaultAction.Heal => "heal",
+        FaultAction.Clock clock => $"clock of {clock.Node} {ClockText.Offset((long)clock.Offset.TotalMicroseconds)}"
+            + (clock.DriftPerSecond == TimeSpan.Zero ? "" : $", drifting by {(long)clock.DriftPerSecond.TotalMicroseconds} ppm"),
         FaultAction.Lose lose => FormattableString.Invariant($"lose {lose.Probability}"),
         FaultAction.Duplicate twice => FormattableString.Invariant($"duplicate {twice.Probability}"),
         FaultAction.Messages messages => messages.Rules.IsEmpty ? "no rates for messages" : $"{Counted.Of(messages.Rules.Count, "rate", "rates")} for messages",

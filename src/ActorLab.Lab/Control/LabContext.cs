@@ -42,6 +42,9 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>What the live page needs.</summary>
     internal LiveLab Live { get; private set; } = null!;
 
+    /// <summary>The nodes' settings.</summary>
+    internal NodeLimits Limits { get; private init; } = null!;
+
     /// <summary>Where operations go.</summary>
     internal KnownLeaders KnownLeaders { get; } = new();
 
@@ -86,6 +89,7 @@ public sealed class LabContext : IAsyncDisposable
             Striker = striker,
             Player = new FaultPlayer(striker, log),
             Log = log,
+            Limits = hocon.Limits,
         };
         lab.Live = new LiveLab(lab);
         return lab;

@@ -79,7 +79,7 @@ internal static partial class LabFiles
     [GeneratedRegex(@"^(node\.json|node\.lock|(node\.id|incarnation)(\.new)?|journal\.db(-wal|-shm|-journal)?|.+\.recording(\.\d+)?\.jsonl)\z")]
     private static partial Regex NodeFile();
 
-    [GeneratedRegex(@"^n[1-9](_\d+)?\.clef\z")]
+    [GeneratedRegex(@"^(n[1-9](_\d+)?\.clef|\d{15}\.jsonl)\z")]
     private static partial Regex LogFile();
 
     [GeneratedRegex(@"^[a-z]+-\d{6}-\d{3}\.html\z")]

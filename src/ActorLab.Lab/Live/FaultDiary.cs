@@ -14,6 +14,7 @@ internal sealed record DatedFault(long At, string Subject, FaultAction Action)
     {
         FaultAction.Crash => $"{Subject} down",
         FaultAction.Pause => $"{Subject} paused",
+        FaultAction.Clock and not FaultAction.Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 } => $"{Subject} wrong",
         FaultAction.Cut => "cut",
         FaultAction.Flap => "flapping",
         FaultAction.SetLinks { Rules.IsEmpty: false } or FaultAction.Messages { Rules.IsEmpty: false } => Subject,
@@ -31,7 +32,8 @@ internal static class FaultDiary
 
     public static IEnumerable<TraceLine> Lives(LabContext lab) => lab.Supervisor.Names.SelectMany(lab.Supervisor.Lives.Of).OrderBy(line => line.At);
 
-    public static IReadOnlyList<DatedFault> Of(LabContext lab) => [.. Lives(lab).Select(OfNode).Concat(OfLinks(lab.Faults.Edits)).OrderBy(fault => fault.At)];
+    public static IReadOnlyList<DatedFault> Of(LabContext lab) =>
+        [.. Lives(lab).Select(OfNode).Concat(OfEdits(lab.Faults.Edits, lab.Ids)).OrderBy(fault => fault.At)];
 
     /// <summary>Those in force at a moment, and all later ones.</summary>
     public static IEnumerable<DatedFault> InForceFrom(IReadOnlyList<DatedFault> faults, long from) =>
@@ -59,12 +61,12 @@ internal static class FaultDiary
         _ => new FaultAction.Crash(new NodeId(line.Where)),
     });
 
-    private static IEnumerable<DatedFault> OfLinks(IReadOnlyList<FaultEdit> edits)
+    private static IEnumerable<DatedFault> OfEdits(IReadOnlyList<FaultEdit> edits, Set<NodeId> nodes)
     {
-        var before = PartsOf(FaultPlan.None, null);
+        var before = PartsOf(FaultPlan.None, null, nodes);
         foreach (var edit in edits)
         {
-            var now = PartsOf(edit.Plan, edit.Flapping);
+            var now = PartsOf(edit.Plan, edit.Flapping, nodes);
             foreach (var (subject, action) in now.Except(before))
             {
                 yield return new DatedFault(edit.TraceTime, subject, action);
@@ -74,11 +76,13 @@ internal static class FaultDiary
         }
     }
 
-    private static (string Subject, FaultAction Action)[] PartsOf(FaultPlan plan, Flapping? flapping) =>
+    private static (string Subject, FaultAction Action)[] PartsOf(FaultPlan plan, Flapping? flapping, Set<NodeId> nodes) =>
     [
         (Cuts, flapping is not null ? new FaultAction.Flap(flapping.Links.Union(flapping.Still), flapping.Period)
             : plan.Cuts.IsEmpty ? new FaultAction.Heal() : new FaultAction.Cut(plan.Cuts)),
         ("rules", new FaultAction.SetLinks(plan.Links)),
         ("rates", new FaultAction.Messages(plan.Messages)),
+        .. nodes.Select(plan.Clocks.SkewOf).Select(skew =>
+            ($"{skew.Node}'s clock", new FaultAction.Clock(skew.Node, TimeSpan.FromMicroseconds(skew.Offset), TimeSpan.FromMicroseconds(skew.Drift)))),
     ];
 }

@@ -5,12 +5,12 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary><c>clocks</c>: what happened before what, by the vector clocks of the traced events.</summary>
+/// <summary><c>clocks</c>: the <see cref="SkewCommands"/>, and what happened before what, by the vector clocks of the traced events.</summary>
 internal static class ClocksPalette
 {
     private const string Form = "an event's name as trace tail shows it, such as n1:120";
 
-    public static Palette For(LabContext lab) => new("clocks", "What happened before what (Lamport 1978), by vector clocks of the nodes' traces.",
+    public static Palette For(LabContext lab) => new("clocks", "Sets the nodes' clocks wrong, and tells by vector clocks what happened before what.",
     [
         new Command("compare", "Says whether the first event came before the second, after it, or neither, and how it may have caused it.")
         {
@@ -18,6 +18,7 @@ internal static class ClocksPalette
             Example = "clocks compare n1:120 n3:77",
             Handler = LabPalettes.OrFailed((c, stopped) => Compare(lab, c, stopped)),
         },
+        .. new SkewCommands(lab).All,
     ]);
 
     private static async Task Compare(LabContext lab, CommandContext c, CancellationToken stopped)
