@@ -41,8 +41,7 @@ public partial class Leader
 
         if (leads.Reads.Count >= Options.MaxWaitingReads)
         {
-            turn.Tell(client, new StoreMessage.Refused(
-                Access.Read, read.Number, $"{leads.Reads.Count} reads wait for this leader already."));
+            turn.Tell(client, leads.Reads.Refusal(read.Number));
             return state;
         }
 
@@ -54,8 +53,8 @@ public partial class Leader
         }
 
         var idle = leads.ConfirmedRound(Majority) == leads.Round;
-        var waiting = new WaitingRead(client, read.Number, read.Command, leads.Round + 1, leads.NextSlot - 1);
-        var queued = state with { Leadership = leads with { Reads = leads.Reads.Add(waiting) } };
+        var reads = leads.Reads.Add(client, read.Number, read.Command, leads.Round, readIndex: leads.NextSlot - 1);
+        var queued = state with { Leadership = leads with { Reads = reads } };
         return idle ? BeginRound(queued, turn) : queued; // one round serves all reads that came before it
     }
 
@@ -79,17 +78,14 @@ public partial class Leader
 
         leads = leads with { Rounds = leads.Rounds.Set(acceptor, renewed.Round) };
         var confirmed = leads.ConfirmedRound(Majority);
-        var reads = leads.Reads;
-        while (!reads.IsEmpty && reads[0].Round <= confirmed)
+        var ready = leads.Reads.Ready(confirmed);
+        foreach (var read in ready) // the learner waits until it has applied the slot
         {
-            turn.Tell(
-                Places.AnsweringFor(turn.Self.Node),
-                new Query(reads[0].Client, reads[0].Number, reads[0].Command, reads[0].Slot));
-            reads = reads.Skip(1);
+            turn.Tell(Places.AnsweringFor(turn.Self.Node), new Query(read.Client, read.Number, read.Command!, read.ReadIndex));
         }
 
-        var answered = state with { Leadership = leads with { Reads = reads } };
-        return confirmed == leads.Round && !reads.IsEmpty ? BeginRound(answered, turn) : answered;
+        var answered = state with { Leadership = leads with { Reads = leads.Reads.Skip(ready.Length) } };
+        return confirmed == leads.Round && leads.Reads.NeedsRoundAfter(confirmed) ? BeginRound(answered, turn) : answered;
     }
 
     /// <summary>
@@ -98,7 +94,7 @@ public partial class Leader
     /// </summary>
     private void SendClientsAway(LeaderState leader, Turn<MultiPaxosMessage> turn)
     {
-        var waiting = leader.Leadership!.Reads.Select(read => read.Client).ToSet();
+        var waiting = leader.Leadership!.Reads.Clients;
         foreach (var (_, open) in leader.Leadership.Open)
         {
             waiting = !open.IsChosen && open.Command.Asker is { } client ? waiting.Add(client) : waiting;

@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Core;
 using static ActorLab.Algorithms.MultiPaxos.MultiPaxosMessage;
@@ -85,8 +86,7 @@ public partial class Leader
         }
 
         var ledgers = state.Ledgers.Set(learner, learned.Through);
-        var most = (Places.Learners.Count / 2) + 1;
-        var settled = ledgers.Count < most ? 0 : ledgers.Values.OrderDescending().ElementAt(most - 1);
+        var settled = Quorums.Reached(ledgers, Quorums.Majority(Places.Learners.Count));
         var told = state with { Ledgers = ledgers, SettledThrough = Math.Max(state.SettledThrough, settled) };
         if (told.Leadership is not { } leads || told.SettledThrough == state.SettledThrough)
         {

@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Algorithms.Paxos;
 using ActorLab.Core;
@@ -35,14 +36,6 @@ public sealed record Preparation(long From, Set<Address> Promised, Map<long, Vot
 /// <param name="IsChosen">A majority accepted.</param>
 public sealed record OpenSlot(LogCommand Command, Set<Address> Accepted, bool IsChosen);
 
-/// <summary>A read that waits until its leader knows that it still leads.</summary>
-/// <param name="Client">Who asked.</param>
-/// <param name="Number">Its number for it.</param>
-/// <param name="Command">What it asked.</param>
-/// <param name="Round">A majority of acceptors must answer this round, which began after the read arrived.</param>
-/// <param name="Slot">The last slot in which anything had been proposed when it arrived: it must be executed.</param>
-public sealed record WaitingRead(Address Client, long Number, KvCommand Command, long Round, long Slot);
-
 /// <summary>What a distinguished proposer knows.</summary>
 /// <param name="NextSlot">Where the next command goes.</param>
 /// <param name="Open">Its proposals in the slots that are not settled yet.</param>
@@ -57,13 +50,12 @@ public sealed record WaitingRead(Address Client, long Number, KvCommand Command,
 /// </param>
 public sealed record Leadership(
     long NextSlot, Map<long, OpenSlot> Open, long OpenBytes, long ChosenThrough, long Round,
-    Map<Address, long> Rounds, long CheckedRound, Seq<WaitingRead> Reads, long ResendBelow)
+    Map<Address, long> Rounds, long CheckedRound, ReadQueue Reads, long ResendBelow)
 {
     /// <summary>
     /// The latest round that a majority answered: no higher number was promised by a majority when it began.
     /// </summary>
-    internal long ConfirmedRound(int majority) =>
-        Rounds.Count < majority ? 0 : Rounds.Values.OrderDescending().ElementAt(majority - 1);
+    internal long ConfirmedRound(int majority) => Quorums.Reached(Rounds, majority);
 }
 
 /// <summary>All that a leader knows, distinguished or not.</summary>

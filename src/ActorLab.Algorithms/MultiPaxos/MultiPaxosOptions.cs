@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Core;
 
 namespace ActorLab.Algorithms.MultiPaxos;
@@ -60,7 +61,7 @@ public sealed record MultiPaxosPlaces(Set<NodeId> Leaders, Set<NodeId> Acceptors
     public Seq<Address> ClientPlaces { get; } = On(Clients, ClientRole);
 
     /// <summary>Section 2.2: any two majorities have an acceptor in common.</summary>
-    public int Majority => (Acceptors.Count / 2) + 1;
+    public int Majority => Quorums.Majority(Acceptors.Count);
 
     /// <summary>The learners that answer the clients of a leader: the one on its node, or all where there is none.</summary>
     public Seq<Address> AnsweringFor(NodeId leader) =>

@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Core;
 using static ActorLab.Algorithms.Paxos.PaxosMessage;
 
@@ -81,7 +82,7 @@ public class Learner(LearnerOptions options) : IRole<LearnerState, NoDisk, Paxos
     }
 
     /// <summary>How many acceptors must have accepted a proposal.</summary>
-    protected virtual int Majority => (options.Acceptors.Count / 2) + 1;
+    protected virtual int Majority => Quorums.Majority(options.Acceptors.Count);
 
     /// <summary>If a value is chosen, it is the one that is proposed, whoever proposes which (P2b).</summary>
     protected virtual void HaveProposed(string value, Turn<PaxosMessage> turn) =>

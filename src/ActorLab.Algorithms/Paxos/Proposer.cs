@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Core;
 using MemoryPack;
 using static ActorLab.Algorithms.Paxos.PaxosMessage;
@@ -89,7 +90,7 @@ public class Proposer(Seq<Address> acceptors, int ballots, bool goesOn = false)
         NextBallot(state, null, turn);
 
     /// <summary>Section 2.2: any two majorities have an acceptor in common.</summary>
-    protected virtual int Majority => (acceptors.Count / 2) + 1;
+    protected virtual int Majority => Quorums.Majority(acceptors.Count);
 
     /// <summary>Whether it is still there to begin phase 2: a proposer may fail between the phases.</summary>
     protected virtual bool IsThere(Turn<PaxosMessage> turn) => true;

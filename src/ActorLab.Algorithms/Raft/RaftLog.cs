@@ -14,7 +14,7 @@ public sealed partial record LogEntry(long Term, LogCommand Command)
 }
 
 /// <summary>
-/// The log. Indices count from 1, as in the paper, and are no positions in a list: the entries up to
+/// The log. Indices count from 1, as in the paper, and are not positions in a list: the entries up to
 /// <paramref name="SnapshotIndex"/> may have been replaced by a snapshot.
 /// </summary>
 /// <param name="SnapshotIndex">The last index that is not in <paramref name="Entries"/> any more; 0 while all are.</param>
@@ -36,7 +36,7 @@ public sealed partial record Log(long SnapshotIndex, long SnapshotTerm, Seq<LogE
     /// <summary>The term of the entry at an index from <see cref="SnapshotIndex"/> to <see cref="LastIndex"/>.</summary>
     public long TermAt(long index) => index == SnapshotIndex ? SnapshotTerm : this[index].Term;
 
-    /// <summary>Whether the log has an entry of that term at that index, or nothing is asked for (index 0).</summary>
+    /// <summary>Whether the log has an entry of that term at that index. Index 0 and compacted entries always match.</summary>
     public bool Matches(long index, long term) =>
         index < SnapshotIndex || (index <= LastIndex && TermAt(index) == term);
 
@@ -44,36 +44,15 @@ public sealed partial record Log(long SnapshotIndex, long SnapshotTerm, Seq<LogE
 
     public Log AddRange(Seq<LogEntry> entries) => this with { Entries = Entries.AddRange(entries) };
 
-    /// <summary>The log without what is behind an index.</summary>
+    /// <summary>Drops the entries after an index.</summary>
     public Log KeepThrough(long index) => this with { Entries = Entries.Take((int)(index - SnapshotIndex)) };
 
     /// <summary>
-    /// The log behind an index that it has. A copy: a window would keep alive what lies before it.
+    /// End of section 5.3: the term of a conflicting entry and the first index of that term, so that the leader can skip the
+    /// whole term. If the log is too short, term 0 and the index after its end.
     /// </summary>
-    public Log CompactTo(long index) =>
-        new(index, TermAt(index), Seq.Of(Entries.Skip((int)(index - SnapshotIndex)).Span));
-
-    /// <summary>
-    /// The entries from an index on, as many as fit into that many bytes, but at least one; none behind the end.
-    /// </summary>
-    public Seq<LogEntry> Batch(long from, int maxBytes)
-    {
-        var rest = Entries.Skip((int)(from - SnapshotIndex - 1));
-        var (count, bytes) = (0, 0L);
-        foreach (var entry in rest.Span)
-        {
-            bytes += entry.Bytes;
-            if (bytes > maxBytes && count > 0)
-            {
-                break;
-            }
-
-            count++;
-        }
-
-        // A window would keep the log of today alive for as long as anybody remembers the message.
-        return Seq.Of(rest.Take(count).Span);
-    }
+    public (long Term, long FirstIndex) ConflictAt(long index) =>
+        index > LastIndex ? (0, LastIndex + 1) : (TermAt(index), FirstIndexOf(TermAt(index)));
 
     /// <summary>
     /// The first index that has at least this term: terms only grow along a log. One past the end if none has.
@@ -91,39 +70,6 @@ public sealed partial record Log(long SnapshotIndex, long SnapshotTerm, Seq<LogE
             else
             {
                 high = middle;
-            }
-        }
-
-        return low;
-    }
-
-    /// <summary>
-    /// The last index up to which two logs are the same. Where they have an entry of the same term at an index, they are
-    /// the same up to there (Log Matching, section 5.3): so a search by halves finds it.
-    /// </summary>
-    public long CommonPrefix(Log other)
-    {
-        var (low, high) = (Math.Max(SnapshotIndex, other.SnapshotIndex), Math.Min(LastIndex, other.LastIndex));
-        if (high <= low)
-        {
-            return low; // one of them begins where the other ends, or behind that
-        }
-
-        if (TermAt(high) == other.TermAt(high))
-        {
-            return high;
-        }
-
-        while (low < high)
-        {
-            var middle = low + ((high - low + 1) / 2);
-            if (TermAt(middle) == other.TermAt(middle))
-            {
-                low = middle;
-            }
-            else
-            {
-                high = middle - 1;
             }
         }
 

@@ -114,7 +114,7 @@ public static class RaftMutants
 
     public sealed class SkipsUpToDateCheck(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
     {
-        protected override bool IsUpToDate(RaftState voter, long lastLogIndex, long lastLogTerm) => true;
+        protected internal override bool IsUpToDate(RaftState voter, long lastLogIndex, long lastLogTerm) => true;
     }
 
     /// <summary>A message that comes late takes away what a later one brought and what was acknowledged.</summary>
@@ -133,7 +133,7 @@ public static class RaftMutants
     public sealed class SkipsPrevlogCheck(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
     {
         protected override bool IsConsistent(Log log, RaftMessage.AppendEntries append) =>
-            append.PrevLogIndex <= log.LastIndex; // behind the end there is no place for them
+            append.PrevLogIndex <= log.LastIndex; // a log cannot have gaps
     }
 
     /// <summary>A leader that was cut off answers what was true before another was elected.</summary>
@@ -155,20 +155,38 @@ public static class RaftMutants
     }
 
     /// <summary>A retried command is then applied on some servers and not on others.</summary>
-    public sealed class ForgetsSessions(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
+    public sealed class ForgetsSessions : RaftServer
     {
-        protected override RaftState Restore(RaftState state, Snapshot snapshot) =>
-            base.Restore(state, snapshot with { Sessions = SessionTable<KvReply>.Empty });
+        public ForgetsSessions(Set<NodeId> members, RaftOptions options)
+            : base(members, options) => Modules = Modules with { Compaction = new Wrong(options) };
+
+        private sealed class Wrong(RaftOptions options) : Compaction(options)
+        {
+            public override RaftState Restore(RaftState state, Snapshot snapshot) =>
+                base.Restore(state, snapshot with { Sessions = SessionTable<KvReply>.Empty });
+        }
     }
 
-    public sealed class TakesPiecesBehindHoles(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
+    public sealed class TakesPiecesBehindHoles : RaftServer
     {
-        protected override bool Follows(Seq<byte> taken, RaftMessage.InstallSnapshot piece) => true;
+        public TakesPiecesBehindHoles(Set<NodeId> members, RaftOptions options)
+            : base(members, options) => Modules = Modules with { SnapshotReceiver = new Wrong(this) };
+
+        private sealed class Wrong(RaftServer server) : SnapshotReceiver(server)
+        {
+            protected override bool Follows(Seq<byte> received, RaftMessage.InstallSnapshot chunk) => true;
+        }
     }
 
-    /// <summary>The published error of single-server changes: two leaders commit by majorities that do not meet.</summary>
-    public sealed class ChangesBeforeCommit(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
+    /// <summary>The published bug in single-server changes: two leaders commit with majorities that do not overlap.</summary>
+    public sealed class ChangesBeforeCommit : RaftServer
     {
-        protected override bool MayChangeMembers(RaftState leader) => true;
+        public ChangesBeforeCommit(Set<NodeId> members, RaftOptions options)
+            : base(members, options) => Modules = Modules with { Membership = new Wrong(this, options) };
+
+        private sealed class Wrong(RaftServer server, RaftOptions options) : Membership(server, options)
+        {
+            public override bool MayChange(RaftState leader) => true;
+        }
     }
 }

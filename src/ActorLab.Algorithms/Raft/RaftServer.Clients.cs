@@ -4,11 +4,16 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.Raft;
 
 /// <content>
-/// Client interaction: section 8, thesis chapter 6. What a leader takes, and what everybody else says to it.
+/// Section 8, client interaction. <see cref="StoreServer.Take"/>, which Multi-Paxos shares, redirects clients to the
+/// leader and hands their commands and reads to the methods here.
 /// </content>
-public partial class RaftServer
+public partial class RaftServer : IStoreServer<RaftState, RaftMessage>, IServes<RaftState, RaftChange, RaftMessage>
 {
-    /// <summary>How the clients of these servers speak.</summary>
+    private readonly ReplicatedStore.Lookup _findReply;
+
+    public byte OperationTag => 11;
+
+    /// <summary>How clients reach these servers.</summary>
     public static StoreProtocol ProtocolFor(RaftOptions options) => new(ServerOn)
     {
         ReadsHere = options.FollowerReads,
@@ -16,45 +21,90 @@ public partial class RaftServer
     };
 
     public RaftState Hear(RaftState state, Address client, StoreMessage message, Turn<RaftMessage> turn) =>
-        TellClient(state, this.Take(state, client, message, turn), turn);
+        AnnounceLeader(state, this.Take(state, client, message, turn), turn);
+
+    public RaftState Serve(RaftState state, Invoke invoke, RaftChange change, Turn<RaftMessage> turn) =>
+        AnnounceLeader(state, Modules.Admin.Take(state, invoke.Operation, change, turn), turn);
 
     public bool Leads(RaftState state) => state.Role == ServerRole.Leader;
 
-    public string? WhyBusy(RaftState leader) =>
-        leader.Leadership!.Handover is { } handover ? $"The leader makes way for {handover.To}, and takes no more till then."
-        : leader.Leadership!.UncommittedBytes >= Options.MaxUncommittedBytes
-            ? $"The leader waits for a majority to store {leader.Leadership.UncommittedBytes} bytes, and takes no more till then."
-        : null;
-
-    public RaftState TakeCommand(RaftState leader, LogCommand command, Turn<RaftMessage> turn) => Gather(leader, command, turn);
-
     public StoreMessage.LeaderIs LeaderKnownTo(RaftState state, Turn<RaftMessage> turn) =>
-        new(state.CurrentTerm, state.LeaderId) { IsOutside = IsOutside(state, turn) };
+        new(state.CurrentTerm, state.LeaderId) { IsOutside = Configurations.IsOutside(state, turn.Self.Node) };
+
+    public string? WhyBusy(RaftState leader) => LeadershipTransfer.WhyBusy(leader) ?? Modules.Batching.WhyBusy(leader);
+
+    public RaftState TakeCommand(RaftState leader, LogCommand command, Turn<RaftMessage> turn) =>
+        Modules.Batching.Holds(leader) ? Modules.Batching.Add(leader, command, turn) : Propose(leader, command, turn);
+
+    public RaftState TakeRead(RaftState state, Address client, StoreMessage.Read read, Turn<RaftMessage> turn) =>
+        MayAnswerAtOnce(state, read.Command) ? LeaderReads.Answer(state, client, read.Number, read.Command, turn)
+        : Leads(state) ? Modules.LeaderReads.Take(state, client, read, turn)
+        : Modules.FollowerReads.Take(state, client, read, turn);
 
     /// <summary>
-    /// A leader that steps down tells those who wait. It cannot say whether their commands will take effect: the entries
-    /// may be with the next leader. Clients ask there again, and sessions keep that from applying twice.
+    /// A leader may have been replaced without knowing it, and would then return stale data. Unless the client accepts
+    /// that, a read waits until the leader has committed its no-op and a majority has answered a fresh heartbeat.
     /// </summary>
-    private static void SendClientsAway(RaftState leader, long term, Turn<RaftMessage> turn)
+    protected virtual bool MayAnswerAtOnce(RaftState state, KvCommand read) =>
+        KvStore.Instance.AccessOf(read) == Access.StaleRead;
+
+    /// <summary>
+    /// A client whose leader crashed cannot tell whether its command was committed, so it retries, and the log may hold
+    /// the command twice. The second copy is recognised by its serial number and gets the first one's reply.
+    /// </summary>
+    protected virtual (RequestStatus Status, KvReply? Reply) FindReply(
+        SessionTable<KvReply> sessions, LogCommand.Operation operation) => ReplicatedStore.Find(sessions, operation);
+
+    /// <summary>Figure 2, all servers: apply committed entries in order. The leader also answers their clients.</summary>
+    private RaftState Apply(RaftState state, long commitIndex, Turn<RaftMessage> turn)
     {
-        var waiting = Set<Address>.Empty;
-        foreach (var read in leader.Leadership!.Reads.Span)
+        var store = new ReplicatedStore(state.Machine, state.Sessions);
+        var answers = Seq<(Address Client, StoreMessage Message)>.Empty;
+        for (var index = state.LastApplied + 1; index <= commitIndex; index++)
         {
-            waiting = waiting.Add(read.Client);
+            var command = state.Log[index].Command;
+            (store, var answer) = store.Apply(command, index, Options.MaxSessions, _findReply);
+            answers = Leads(state) && answer is not null ? answers.Add((command.Asker!.Value, answer)) : answers;
         }
 
-        for (var i = leader.CommitIndex + 1; i <= leader.Log.LastIndex; i++)
+        foreach (var (client, answer) in answers.Span)
         {
-            Add(leader.Log[i].Command);
+            // A restarted leader applies its whole log again. It skips the replies that clients are known to have.
+            if (answer is not StoreMessage.Reply reply
+                || store.Sessions.Find(reply.Session, reply.Number).Status != RequestStatus.Acknowledged)
+            {
+                turn.Tell(client, answer);
+            }
         }
 
-        foreach (var command in leader.Leadership.Gathered.Span)
+        return state with { CommitIndex = commitIndex, LastApplied = commitIndex, Machine = store.Machine, Sessions = store.Sessions };
+    }
+
+    /// <summary>A leader that steps down cannot know what will become of its uncommitted entries. Their clients retry.</summary>
+    private static void RedirectClients(RaftState leader, long term, Turn<RaftMessage> turn)
+    {
+        var waiting = leader.Leadership!.Reads.Clients.Union(leader.Leadership.Batch.Clients);
+        for (var index = leader.CommitIndex + 1; index <= leader.Log.LastIndex; index++)
         {
-            Add(command);
+            waiting = leader.Log[index].Command.Asker is { } client ? waiting.Add(client) : waiting;
         }
 
         turn.Tell(waiting, new StoreMessage.NotLeader(Access.Write, 0, term, null));
+    }
 
-        void Add(LogCommand command) => waiting = command.Asker is { } client ? waiting.Add(client) : waiting;
+    /// <summary>Tells the client on this node when the leader changes, so that it need not poll.</summary>
+    private RaftState AnnounceLeader(RaftState before, RaftState after, Turn<RaftMessage> turn)
+    {
+        if (before.LeaderId == after.LeaderId && (after.LeaderId is null || before.CurrentTerm == after.CurrentTerm))
+        {
+            return after;
+        }
+
+        if (Options.HasClients)
+        {
+            turn.Tell(new Address(turn.Self.Node, ClientRoleName), LeaderKnownTo(after, turn));
+        }
+
+        return Modules.FollowerReads.Redirect(after, turn);
     }
 }

@@ -85,7 +85,7 @@ public class CoordinatedProcess(Seq<Address> processes, bool suspects, Seq<int> 
     };
 
     /// <summary>How many processes are enough in phase 2.</summary>
-    protected virtual bool IsEnough(int heard) => heard > processes.Count / 2;
+    protected virtual bool IsEnough(int heard) => heard >= Quorums.Majority(processes.Count);
 
     /// <summary>What it takes into the next round: what it got from the coordinator by whomever, else what it had.</summary>
     protected virtual int Next(int estimate, int? fromCoordinator) => fromCoordinator ?? estimate;

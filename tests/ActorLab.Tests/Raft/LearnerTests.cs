@@ -64,8 +64,14 @@ public sealed class LearnerTests(ITestOutputHelper output)
 
     private static ScriptedFault At(double seconds, FaultAction action) => new(TimeSpan.FromSeconds(seconds), action);
 
-    private sealed class LeavesLearnersAlone(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
+    private sealed class LeavesLearnersAlone : RaftServer
     {
-        protected override RaftState GoOnWithLearners(RaftState leader, NodeId? last, Turn<RaftMessage> turn) => leader;
+        public LeavesLearnersAlone(Set<NodeId> members, RaftOptions options)
+            : base(members, options) => Modules = Modules with { Learners = new Wrong(this, options) };
+
+        private sealed class Wrong(RaftServer server, RaftOptions options) : Learners(server, options)
+        {
+            public override RaftState Resume(RaftState leader, NodeId? previous, Turn<RaftMessage> turn) => leader;
+        }
     }
 }

@@ -45,11 +45,11 @@ public sealed class PaperTestsBatching
     public void Thesis_10_2_2_it_waits_no_longer_than_until_all_that_were_answered_or_waited_have_asked()
     {
         var server = OneServer.LeaderWithSession(3, Lingering).HearPut(1, "a", "1").HearPut(2, "b", "2").HearMatch(2, 3);
-        Assert.Equal(2, server.State.Leadership!.Expected); // one answered, one waits
+        Assert.Equal(2, server.State.Leadership!.Batch.Expected); // one answered, one waits
         server.Forget().HearPut(3, "c", "3");
         Assert.Equal(2, Assert.Single(server.SentTo<RaftMessage.AppendEntries>(2)).Entries.Count);
         Assert.DoesNotContain("linger", server.Armed.Keys);
-        Assert.Equal((0, 0), (server.State.Leadership!.Expected, server.State.Leadership.Gathered.Count));
+        Assert.Equal((0, 0), (server.State.Leadership!.Batch.Expected, server.State.Leadership.Batch.Gathered.Count));
     }
 
     [Fact]

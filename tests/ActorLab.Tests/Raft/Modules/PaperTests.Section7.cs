@@ -39,7 +39,7 @@ public sealed class PaperTestsSection7
     {
         var server = OneServer.LeaderWithSession(3, Compacting);
         server.HearPut(1, "k1", "v1").HearMatch(2, 3).HearPut(2, "k2", "v2").HearMatch(2, 4).HearPut(3, "k3", "v3").HearMatch(2, 5);
-        Assert.Equal((2, 4L), (server.State.Log.SnapshotIndex, server.State.Mark?.LastIncludedIndex)); // n3 answered, and has 2 entries
+        Assert.Equal((2, 4L), (server.State.Log.SnapshotIndex, server.State.Compaction.Mark?.LastIncludedIndex)); // n3 answered, and has 2 entries
         server.HearMatch(2, 5).Expire("quorum").HearPut(4, "k4", "v4").HearMatch(2, 6);
         Assert.Equal(4, server.State.Log.SnapshotIndex);
     }

@@ -21,8 +21,8 @@ public sealed partial record Snapshot(
 {
     public static readonly Snapshot Empty = new(0, 0, null, KvState.Empty, SessionTable<KvReply>.Empty, 0);
 
-    /// <summary>The snapshot through a later index of the log behind it: what a server that applies that much holds.</summary>
-    /// <param name="log">The log behind this snapshot.</param>
+    /// <summary>The snapshot through a later index of the log after it: what a server that applies that much holds.</summary>
+    /// <param name="log">The log after this snapshot.</param>
     /// <param name="index">An index of it.</param>
     /// <param name="maxSessions">See <see cref="RaftOptions.MaxSessions"/>.</param>
     public Snapshot Through(Log log, long index, int maxSessions)
