@@ -7,6 +7,7 @@ public static class CommitAlgorithm
 {
     public static Algorithm Value { get; } = new("commit", "Two-phase commit: transactions over several nodes, all or nothing.")
     {
+        Aliases = ["2pc", "two-phase", "two-phase-commit"],
         Families = [CommitScenario.Family],
         Mutants = CommitMutants.All,
         OnCluster = [CommitOnCluster.Form],

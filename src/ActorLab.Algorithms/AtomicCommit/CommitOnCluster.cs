@@ -31,8 +31,14 @@ internal static class CommitOnCluster
         Show = CommitShow.Show,
         CrashMoments =
         [
-            new("votes", "when all have voted Yes, before its decision is on disk", Coordinator.RoleName, Coordinator.VotesPoint, AfterDisk: false),
-            new("decision", "when its decision is on disk, before anybody hears of it", Coordinator.RoleName, Coordinator.DecisionPoint, AfterDisk: true),
+            new("votes", "when all have voted Yes, before its decision is on disk", Coordinator.RoleName, Coordinator.VotesPoint, AfterDisk: false)
+            {
+                Recovery = CommitRecovery.Report,
+            },
+            new("decision", "when its decision is on disk, before anybody hears of it", Coordinator.RoleName, Coordinator.DecisionPoint, AfterDisk: true)
+            {
+                Recovery = CommitRecovery.Report,
+            },
         ],
     };
 
@@ -47,6 +53,7 @@ internal static class CommitOnCluster
         [
             new("accounts", string.Join(" ", participant.Disk.Balances.Select(account => $"{account.Key}={account.Value}"))),
             new("in doubt", participant.Disk.Prepared.Count),
+            .. CommitRecovery.FactsOf(participant.Disk),
         ],
         _ => [],
     };

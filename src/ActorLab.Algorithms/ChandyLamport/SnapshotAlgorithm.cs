@@ -7,6 +7,7 @@ public static class SnapshotAlgorithm
 {
     public static Algorithm Value { get; } = new("snapshot", "Global states of a running system, recorded while it runs.")
     {
+        Aliases = ["chandy-lamport"],
         Families = [SnapshotScenario.Family],
         Mutants = SnapshotMutants.All,
         OnCluster = [SnapshotOnCluster.Form],

@@ -22,7 +22,7 @@ internal static class MultiPaxosOnCluster
             (MultiPaxosPlaces.AcceptorRole, Inspect),
             (MultiPaxosPlaces.LearnerRole, Inspect),
             (MultiPaxosPlaces.ClientRole, KvOnCluster.ClientFacts)),
-        Leading = new Leading(MultiPaxosPlaces.LeaderRole, "phase", "leading", "round"),
+        Leading = new Leading(MultiPaxosPlaces.LeaderRole, "phase", "leading", "round") { NewsIn = NewsIn },
         Status = MultiPaxosStatus.Form,
         Reads = KvOnCluster.Reads,
         Refuse = KvOnCluster.Refusal,
@@ -31,6 +31,14 @@ internal static class MultiPaxosOnCluster
         Places = Kinds,
         Parameters = Kinds.Select(kind => ScenarioParameter.Nodes(kind, $"the nodes with {kind}")).ToSeq(),
         Answer = KvOnCluster.Answer,
+    };
+
+    private static string? NewsIn(string text) => text.Split(' ', 2)[0] switch
+    {
+        "heartbeat" or "quorum" => "",
+        nameof(MultiPaxosMessage.Heartbeat) or nameof(MultiPaxosMessage.Renew) or nameof(MultiPaxosMessage.Renewed) => "",
+        nameof(MultiPaxosMessage.Learned) => text,
+        _ => null,
     };
 
     private static MultiPaxosPlaces PlacesOf(ScenarioRequest request) => new(

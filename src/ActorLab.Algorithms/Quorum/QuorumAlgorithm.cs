@@ -9,6 +9,7 @@ public static class QuorumAlgorithm
 
     public static Algorithm Value { get; } = new(QuorumScenario.Name, Summary)
     {
+        Aliases = ["dynamo"],
         Families = [QuorumScenario.Family, QuorumScenario.Handoff],
         Mutants = QuorumMutants.All,
         OnCluster = [QuorumOnCluster.Form],

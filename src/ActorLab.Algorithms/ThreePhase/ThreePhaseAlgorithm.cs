@@ -7,6 +7,7 @@ public static class ThreePhaseAlgorithm
 {
     public static Algorithm Value { get; } = new(ThreePhaseScenario.Name, ThreePhaseScenario.Family.Summary)
     {
+        Aliases = ["3pc", "three-phase-commit"],
         Families = [ThreePhaseScenario.Family],
         Mutants = ThreePhaseMutants.All,
         OnCluster = [ThreePhaseOnCluster.Form],

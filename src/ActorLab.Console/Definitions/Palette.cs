@@ -6,7 +6,11 @@ namespace ActorLab.Console;
 /// <param name="Name">What a user types first: lower-case letters, digits and hyphens.</param>
 /// <param name="Description">One sentence for <c>help</c>.</param>
 /// <param name="Commands">The commands, in the order in which <c>help</c> lists them.</param>
-public sealed record Palette(string Name, string Description, IReadOnlyList<Command> Commands);
+public sealed record Palette(string Name, string Description, IReadOnlyList<Command> Commands)
+{
+    /// <summary>Other names that a user may type for it.</summary>
+    public IReadOnlyList<string>? Aliases { get; init; }
+}
 
 /// <summary>
 /// Does the work of a command. It writes to the context while it works; returning is success. Throw
@@ -30,6 +34,9 @@ public sealed record Command(string Name, string Description)
 
     /// <summary>How long the command may run before the host stops it.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>An interactive prompt keeps this command running, and prints its lines between the user's commands.</summary>
+    public bool RunsAtPrompt { get; init; }
 
     /// <summary>Set on the host; never sent, so null in the definitions that a client fetched.</summary>
     [JsonIgnore]

@@ -36,6 +36,7 @@ public sealed partial class PaletteSet
     /// <exception cref="BadInput">There is no such palette.</exception>
     public Palette Find(string palette) =>
         Palettes.FirstOrDefault(p => p.Name == palette)
+        ?? Palettes.FirstOrDefault(p => p.Aliases?.Contains(palette, StringComparer.OrdinalIgnoreCase) == true)
         ?? throw new BadInput(Suggest.Unknown("palette", palette, Palettes.Select(p => p.Name)));
 
     /// <exception cref="BadInput">There is no such palette, or it has no such command.</exception>

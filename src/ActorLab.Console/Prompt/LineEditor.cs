@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using ActorLab.Core;
 using Spectre.Console.Rendering;
 
@@ -31,6 +32,10 @@ public sealed class LineEditor(ITerminal terminal, PromptHistory history, Func<s
     private readonly LineBuffer _line = new();
     private int _historyAt;
     private string _draft = "";
+    private Task<string>? _notice;
+
+    /// <summary>Lines to print above the prompt without disturbing what is being typed.</summary>
+    public ChannelReader<string>? Notices { get; init; }
 
     /// <summary>Keeps a key that came while a command ran, for the next line.</summary>
     public void TypeAhead(ConsoleKeyInfo key)
@@ -52,7 +57,7 @@ public sealed class LineEditor(ITerminal terminal, PromptHistory history, Func<s
         while (true)
         {
             Draw(prompt);
-            var key = _typedAhead.TryDequeue(out var typed) ? typed : await terminal.ReadKey(stopped).ConfigureAwait(false);
+            var key = _typedAhead.TryDequeue(out var typed) ? typed : await NextKey(prompt, stopped).ConfigureAwait(false);
             if (EndOf(key) is { } end)
             {
                 _line.MoveToEnd();
@@ -69,6 +74,23 @@ public sealed class LineEditor(ITerminal terminal, PromptHistory history, Func<s
                 _line.Insert(key.KeyChar.ToString());
             }
         }
+    }
+
+    private async Task<ConsoleKeyInfo> NextKey(string prompt, CancellationToken stopped)
+    {
+        var key = terminal.ReadKey(stopped);
+        while (Notices is not null)
+        {
+            _notice ??= Notices.ReadAsync(CancellationToken.None).AsTask(); // kept across keys and lines
+            if (await Task.WhenAny(_notice, key).ConfigureAwait(false) == key)
+            {
+                break;
+            }
+            terminal.Write($"\r\u001b[K\u001b[33m{SafeText.Escape(await _notice.ConfigureAwait(false))}\u001b[0m\r\n");
+            _notice = null;
+            Draw(prompt);
+        }
+        return await key.ConfigureAwait(false);
     }
 
     private LineEnd? EndOf(ConsoleKeyInfo key) => key switch

@@ -5,8 +5,6 @@ public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal 
 {
     private static readonly TimeSpan CompletionLimit = TimeSpan.FromSeconds(1);
 
-    private LineEditor? _editor;
-
     /// <summary>What stands before each line.</summary>
     public static string TextFor(PbmAddress address) => $"[{address}] pbm> ";
 
@@ -31,22 +29,30 @@ public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal 
     /// <returns>0; 1 when no lab answers at the start.</returns>
     public async Task<int> Run(CancellationToken stopped)
     {
+        PaletteSet palettes;
         try
         {
-            await session.Palettes(stopped).ConfigureAwait(false);
+            palettes = await session.Palettes(stopped).ConfigureAwait(false);
         }
         catch (CommandFailed e)
         {
             return PbmSession.End(Renderers.For(session.Io, options.Json), e.Message, ExitCode.Failed);
         }
-        _editor = new LineEditor(terminal, history, Complete);
+        using var left = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        var notices = new PromptNotices(session.Client);
+        var collecting = notices.Collect(palettes, left.Token);
         try
         {
-            await Loop(_editor, stopped).ConfigureAwait(false);
+            await Loop(new LineEditor(terminal, history, Complete) { Notices = notices.Lines }, stopped).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
             terminal.Write("\r\n");
+        }
+        finally
+        {
+            await left.CancelAsync().ConfigureAwait(false);
+            await collecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         return ExitCode.Success;
     }

@@ -8,7 +8,16 @@ namespace ActorLab.Core;
 /// <param name="Role">Whose turn.</param>
 /// <param name="Note">What the role notes in that turn.</param>
 /// <param name="AfterDisk">Whether the turn's disk is written by then; its messages are never sent.</param>
-public sealed record CrashMoment(string Name, string When, string Role, string Note, bool AfterDisk);
+public sealed record CrashMoment(string Name, string When, string Role, string Note, bool AfterDisk)
+{
+    /// <summary>What the command <c>recover</c> reports after such a crash; null for nothing.</summary>
+    public RecoveryReport? Recovery { get; init; }
+}
+
+/// <summary>Tells what became of the work that a crash interrupted.</summary>
+/// <param name="Role">The role whose facts it reads.</param>
+/// <param name="Describe">Gets the facts from before the restart and the current ones. Called again until its answer is final.</param>
+public sealed record RecoveryReport(string Role, Func<Seq<RoleReport>, Seq<RoleReport>, (bool IsFinal, Seq<string> Lines)> Describe);
 
 /// <summary>A page of text that a command prints, whether the algorithm runs or not.</summary>
 /// <param name="Name">The command.</param>
@@ -64,6 +73,12 @@ public sealed record Leading(string Role, string Fact, string Is, string Term)
 {
     /// <summary>The message that lets a role stand for election now: the command <c>elect</c>; null where there is none.</summary>
     public Func<object>? Stand { get; init; }
+
+    /// <summary>
+    /// Tells <c>trace tail</c> what to hide. Given the text of a message or timer, it returns an empty string for a heartbeat and null
+    /// for other traffic. For a reply that may be either, it returns the part that stays the same while nothing happens.
+    /// </summary>
+    public Func<string, string?> NewsIn { get; init; } = _ => null;
 
     /// <summary>Why a node cannot win an election, as a sentence, from the facts of all nodes and who leads; null where it may.</summary>
     public Func<string, Seq<RoleReport>, string?, string?> WhyNot { get; init; } = (_, _, _) => null;

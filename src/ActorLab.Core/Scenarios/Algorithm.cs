@@ -15,6 +15,9 @@ public sealed record Algorithm(string Name, string Summary)
         init;
     }
 
+    /// <summary>Other names that commands accept for it, such as <c>2pc</c>.</summary>
+    public Seq<string> Aliases { get; init; }
+
     /// <summary>What checker and simulator run, and how histories are judged: see <see cref="ScenarioFamily.Guarantee"/>.</summary>
     public Seq<ScenarioFamily> Families { get; init; }
 

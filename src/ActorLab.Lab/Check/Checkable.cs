@@ -53,7 +53,7 @@ public sealed record Checkable(
 
     /// <exception cref="BadInput">There is none of this name; the sentence lists the known ones.</exception>
     public static Checkable Find(string name) =>
-        All.Concat(Mutants).FirstOrDefault(known => known.Name == name)
+        All.Concat(Mutants).FirstOrDefault(known => known.Name == Aliases.Family(name))
         ?? throw new BadInput(Suggest.Unknown(
             "model", name, MutantList.NamesLike(name, All.Select(known => known.Name))));
 

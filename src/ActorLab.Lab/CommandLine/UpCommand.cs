@@ -222,12 +222,12 @@ internal static class UpCommand
     /// <exception cref="BadInput">One is not known, or is there twice.</exception>
     private static IReadOnlyList<string> Names(string text)
     {
-        string[] names = text == UpOptions.Nothing ? [] : text.Split(',');
+        string[] names = text == UpOptions.Nothing ? [] : [.. text.Split(',').Select(Aliases.Scenario)];
         foreach (var name in names)
         {
             if (!Scenarios.Exists(name))
             {
-                throw new BadInput(Scenarios.HintFor(name) ?? Suggest.Unknown("scenario", name, Scenarios.Names));
+                throw new BadInput(Suggest.Unknown("scenario", name, Scenarios.Names));
             }
         }
 

@@ -16,6 +16,13 @@ internal readonly record struct LabMark(long Faults, long Scenarios, Seq<(int St
 internal sealed class KnownLeaders
 {
     private readonly ConcurrentDictionary<string, (string Node, LabMark Since)> _known = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _changeExpectedUntil = new(StringComparer.Ordinal);
+
+    /// <summary>A user has asked for another leader. Watchers get a moment beyond the given time to see the change.</summary>
+    public void ExpectChange(string scenario, TimeSpan within) =>
+        _changeExpectedUntil[scenario] = DateTimeOffset.Now + within + TimeSpan.FromSeconds(2);
+
+    public bool IsChangeExpected(string scenario) => DateTimeOffset.Now < _changeExpectedUntil.GetValueOrDefault(scenario);
 
     /// <summary>Null where none is known, or the lab has changed since.</summary>
     public string? Find(string scenario, LabMark now) =>

@@ -210,8 +210,13 @@ public sealed partial class DataFolder : IDisposable
         if (RunFile.Read(root)?.Shape is { } before && before != shape)
         {
             throw new BadInput(
-                $"The folder {root} holds the data of {before}, and this lab would have {shape}: ask for the same, name another folder with --data, or add --fresh to delete that data.");
+                $"The folder {root} holds the data of {before}, not {shape}. To keep it, run lab up {SwitchesFor(before)}. "
+                + $"To delete it and start over, run lab up {SwitchesFor(shape)} --fresh. Or choose another folder with --data.");
         }
+
+        string SwitchesFor(LabShape one) => $"--nodes {one.Nodes}"
+            + (one.Store == "sqlite" ? "" : $" --store {one.Store}")
+            + (root == Path.GetFullPath(UpOptions.DefaultData) ? "" : $" --data {ShellWord.Of(root)}");
     }
 
     /// <summary>Folders of earlier labs too: what is in them is what users stored.</summary>

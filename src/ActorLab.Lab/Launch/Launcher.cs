@@ -125,7 +125,7 @@ public static class Launcher
         folder.Update(run => run with { State = LabState.Ready });
         log.Information("Ready after {Seconds:0.0} s", watch.Elapsed.TotalSeconds);
         lab.Supervisor.RestartFailed = options.Restart;
-        lab.Supervisor.EndedUnexpectedly += end => Tell(view, log, SentenceOf(end, options.Restart), Tone.Bad);
+        lab.Supervisor.EndedUnexpectedly += end => TellEnd(view, log, end, lab.Supervisor.Lives.OrderedCrash(end.Node), options.Restart);
         lab.Supervisor.Restarted += (_, sentence) => Tell(view, log, sentence, Tone.Warn);
         var reconcile = Task.WhenAll(lab.Faults.Reconcile(signals.Token), lab.Board.Reconcile(signals.Token));
         var joins = LaunchSequence.WatchJoins(lab, signals.Token);
@@ -187,13 +187,19 @@ public static class Launcher
         : ["scenario list"];
 
     /// <summary>The last line that it printed tells why, unless a signal from outside ended it.</summary>
-    private static string SentenceOf(UnexpectedEnd end, bool restart)
+    private static void TellEnd(ILaunchView view, Logger log, UnexpectedEnd end, string? orderedCrash, bool restart)
     {
         const int killed = 128 + 9;
+        if (end.ExitCode == killed && orderedCrash is not null)
+        {
+            Tell(view, log, orderedCrash, Tone.Dim);
+            return;
+        }
+
         var why = end.ExitCode == killed
             ? "was killed from outside"
             : $"ended by itself (exit code {end.ExitCode}){NodeProcess.ReasonIn(end.LastLines)}";
-        return $"{end.Node} {why}{(restart ? "" : $"; node start {end.Node} starts it again")}";
+        Tell(view, log, $"{end.Node} {why}{(restart ? "" : $"; node start {end.Node} starts it again")}", Tone.Bad);
     }
 
     private static void Tell(ILaunchView view, Logger log, string sentence, Tone tone)

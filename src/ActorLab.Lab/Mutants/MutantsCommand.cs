@@ -68,7 +68,7 @@ internal static class MutantsCommand
             return MutantList.All;
         }
 
-        var asked = MutantList.All.Where(mutant => mutant.Family.Name == name || MutantList.AlgorithmOf(mutant) == name).ToList();
+        var asked = MutantList.All.Where(mutant => mutant.Family.Name == name || MutantList.AlgorithmOf(mutant) == Aliases.Family(name)).ToList();
         return asked.Count > 0 ? asked : throw new BadInput(Suggest.Unknown(
             "algorithm with mutants", name,
             MutantList.All.Select(MutantList.AlgorithmOf).Distinct().Concat(name.Contains(':') ? MutantList.All.Select(mutant => mutant.Family.Name) : [])));

@@ -35,6 +35,7 @@ internal static class ClusterPalette
             TimeLimit = TimeSpan.FromHours(1),
             Handler = (c, stopped) => Tail(lab, c, stopped),
         },
+        LeaderWatch.Of(lab),
         new Command("leave", "Lets a node leave the Akka cluster in order; its process ends then, and its roles with it.")
         {
             Parameters = [Parameter.Node("node", "who leaves")],

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -7,6 +8,9 @@ namespace ActorLab.Lab;
 /// <summary>Crashes at the moments that matter to an algorithm, and recovery from them.</summary>
 internal static class CrashCommands
 {
+    private static readonly TimeSpan OutcomeLimit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
     public static IEnumerable<Command> Of(LabContext lab, LabScenario scenario) =>
     [
         new Command("crash-after", "Lets a node crash at a moment that matters, when it comes to it next.")
@@ -22,27 +26,54 @@ internal static class CrashCommands
                 var node = lab.Asked(c.NodeOrNull("node"));
                 var moment = scenario.CrashMoments.First(one => one.Name == c.Text("point"));
                 await lab.Nodes.CrashAt(node, scenario.Name, new CrashPoint(moment.Role, moment.Note, moment.AfterDisk), stopped).ConfigureAwait(false);
+                lab.Supervisor.Lives.OrderCrash(node, $"{node} crashed as ordered ({scenario.Name} crash-after {moment.Name}); {scenario.Name} recover restarts it");
                 c.Line(Cell.Strong(node), $" will crash {moment.When}: {scenario.FirstCommand} --node {node}");
             },
         },
         new Command("recover", "Starts the nodes that are down, on their disks.")
         {
             Example = $"{scenario.Name} recover",
-            Handler = (c, _) => Recover(lab, c),
+            Handler = (c, stopped) => Recover(lab, scenario, c, stopped),
         },
     ];
 
-    private static async Task Recover(LabContext lab, CommandContext c)
+    private static async Task Recover(LabContext lab, LabScenario scenario, CommandContext c, CancellationToken stopped)
     {
         var down = lab.Supervisor.Nodes.Where(node => node.Life is NodeLife.Stopped or NodeLife.Failed).Select(node => node.Name).ToList();
         if (down.Count == 0)
         {
             c.Line("no node is down");
+            return;
         }
 
+        var report = scenario.CrashMoments.Select(moment => moment.Recovery).FirstOrDefault(one => one is not null);
+        var before = report is null ? [] : await lab.Reports(scenario.Name, [report.Role], stopped).ConfigureAwait(false);
         foreach (var node in down)
         {
             await NodePalette.Start(lab, c, node, lab.Supervisor.Start).ConfigureAwait(false);
+        }
+
+        if (report is not null)
+        {
+            foreach (var line in await Outcome(lab, scenario.Name, report, before, stopped).ConfigureAwait(false))
+            {
+                c.Line(line);
+            }
+        }
+    }
+
+    private static async Task<Seq<string>> Outcome(
+        LabContext lab, string scenario, RecoveryReport report, Seq<RoleReport> before, CancellationToken stopped)
+    {
+        for (var waited = Stopwatch.StartNew(); ; await Task.Delay(Pause, stopped).ConfigureAwait(false))
+        {
+            var now = await lab.Reports(scenario, [report.Role], stopped).ConfigureAwait(false);
+            var (isFinal, lines) = report.Describe(before, now);
+            var isSlow = now.Zip(before).Any(node => node is ({ IsRunning: true, Facts: null }, { Facts: not null }));
+            if ((isFinal && !isSlow) || waited.Elapsed > OutcomeLimit)
+            {
+                return lines;
+            }
         }
     }
 }

@@ -35,6 +35,7 @@ internal static class ElectCommand
                 var term = reports.Select(report => report.Facts?[leading.Term] is { } known
                     ? long.Parse(known.ToString(), CultureInfo.InvariantCulture)
                     : 0).DefaultIfEmpty().Max();
+                lab.KnownLeaders.ExpectChange(scenario.Name, Limit);
                 var (status, body) = await lab.Nodes.Ask(
                     node, HttpMethod.Post, $"{scenario.Name}/elect", new { }, NodeClient.AnswerLimit, stopped).ConfigureAwait(false);
                 if (status != HttpStatusCode.OK)

@@ -90,7 +90,7 @@ internal static class OperationCommands
     {
         var arguments = Arguments(kind, c);
         var limit = c.Duration("timeout");
-        var operation = new SentOperation(lab, scenario, kind, arguments);
+        var operation = new SentOperation(lab, scenario, kind, arguments) { Waiting = c.Progress };
         var (node, status, body) = c.NodeOrNull("node") is { } named
             ? await operation.Ask(lab.Asked(named), limit, stopped).ConfigureAwait(false)
             : await operation.AskLeader(limit, stopped).ConfigureAwait(false);

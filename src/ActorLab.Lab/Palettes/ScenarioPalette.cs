@@ -21,13 +21,13 @@ internal static class ScenarioPalette
         {
             Parameters =
             [
-                Parameter.Text("name", "one of scenario list, or a name of lab check --list, such as check:ping-pong", 100),
+                Parameter.Text("name", "a name from scenario list or lab check --list, such as ping-pong", 100),
                 Parameter.Text("set", "its parameters, such as acceptors=3,proposers=2; those of lab check", 1000).AsSwitch(),
                 Parameter.Flag("fresh", "begin with empty disks"),
             ],
             Example = "scenario start raft",
             Handler = LabPalettes.OrFailed((c, stopped) =>
-                Start(lab, c.Text("name"), Parameters(c.Text("name"), c.TextOrNull("set")), c.Flag("fresh"), c, stopped)),
+                Start(lab, NameOf(c), Parameters(NameOf(c), c.TextOrNull("set")), c.Flag("fresh"), c, stopped)),
         },
         new Command("stop", "Stops a scenario's roles on all nodes; their disks stay.")
         {
@@ -39,7 +39,7 @@ internal static class ScenarioPalette
         {
             Parameters = [Parameter.Text("name", "which", 100)],
             Example = "scenario show raft",
-            Handler = LabPalettes.OrFailed((c, stopped) => Show(lab, c.Text("name"), c, stopped)),
+            Handler = LabPalettes.OrFailed((c, stopped) => Show(lab, NameOf(c), c, stopped)),
         },
     ]);
 
@@ -54,7 +54,10 @@ internal static class ScenarioPalette
                 lab.Board.RequireRunning(scenario.Name);
                 return command.Handler!(c, stopped);
             }),
-        })]);
+        })])
+        {
+            Aliases = Aliases.Of(scenario.Name),
+        };
     }
 
     /// <summary>What roles say of themselves.</summary>
@@ -63,6 +66,8 @@ internal static class ScenarioPalette
         Example = $"{scenario.Name} status",
         Handler = (c, stopped) => Show(lab, scenario.Name, c, stopped),
     };
+
+    private static string NameOf(CommandContext c) => Aliases.Scenario(c.Text("name"));
 
     private static async Task List(LabContext lab, CommandContext c, CancellationToken stopped)
     {
@@ -77,7 +82,7 @@ internal static class ScenarioPalette
                     leaders.FirstOrDefault(known => known.Scenario == name).Leader?.Node,
                 }
                 : [Cell.Strong(name), Cell.Dim("does not run"), "", "", ""]));
-        c.Line("Any name of lab check --list runs too, as check:NAME, without a palette of its own.", Tone.Dim);
+        c.Line("The scenarios of lab check --list also run, without commands of their own. If the name is taken above, write check:NAME.", Tone.Dim);
     }
 
     /// <summary>Ends when all roles run.</summary>
@@ -123,7 +128,7 @@ internal static class ScenarioPalette
 
     private static async Task Stop(LabContext lab, CommandContext c, CancellationToken stopped)
     {
-        var name = c.Text("name");
+        var name = NameOf(c);
         lab.Board.Stop(name);
         lab.Log.Information("Scenario {Name} stops", name);
         var stops = await Told(lab, c, stopped).ConfigureAwait(false) ? "is stopped" : "is stopped on the other nodes";

@@ -22,11 +22,15 @@ internal sealed record NodeAnswer(string Node, int Status, JsonNode? Body)
 internal sealed class SentOperation(LabContext lab, LabScenario scenario, OperationKind kind, Dictionary<string, string> arguments)
 {
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ExplainAfter = TimeSpan.FromMilliseconds(500);
 
     private readonly bool _mayWrite = MayWrite(scenario, kind, arguments);
 
     /// <summary>Such as a change of the members: afterwards another one may lead.</summary>
     private readonly bool _isForLeaders = kind.Role == scenario.Leading?.Role;
+
+    /// <summary>Told why an answer is late, if the lab's faults explain it.</summary>
+    public Action<string>? Waiting { get; init; }
 
     /// <exception cref="CommandFailed">It may have written, and the node fell silent.</exception>
     /// <exception cref="NodeSilent">The node did not answer, and nothing is written.</exception>
@@ -34,16 +38,24 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
     {
         var began = Stopwatch.GetTimestamp();
         var call = new OperationCall(kind.Name, arguments, Durations.Format(limit));
+        var orderedCrash = lab.Supervisor.Lives.OrderedCrash(node);
+        if (_isForLeaders)
+        {
+            lab.KnownLeaders.ExpectChange(scenario.Name, limit);
+        }
+
         try
         {
-            var (status, body) = await LabPalettes.Asked(
-                lab.Nodes.Ask(node, HttpMethod.Post, $"scenarios/{scenario.Name}/operations", call, limit + Slack, stopped), _mayWrite).ConfigureAwait(false);
+            var answer = LabPalettes.Asked(
+                lab.Nodes.Ask(node, HttpMethod.Post, $"scenarios/{scenario.Name}/operations", call, limit + Slack, stopped), _mayWrite);
+            await ExplainDelay(node, answer, stopped).ConfigureAwait(false);
+            var (status, body) = await answer.ConfigureAwait(false);
             return new NodeAnswer(node, (int)status, body);
         }
         catch (CommandFailed e) when (Stopwatch.GetElapsedTime(began) < limit) // a node that is only slow reports it itself
         {
             lab.Live.Operations.Unanswered(scenario.Name, node, kind.Name, e.Message);
-            throw;
+            throw orderedCrash is null ? e : new CommandFailed($"{orderedCrash}. It is unknown whether this took effect.");
         }
         finally
         {
@@ -76,6 +88,27 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
     }
 
     private IEnumerable<string> Hosts => lab.Board.HostsOf(scenario.Name, kind.Role).Intersect(lab.Running);
+
+    private async Task ExplainDelay(string node, Task answer, CancellationToken stopped)
+    {
+        if (Waiting is null || scenario.Leading is null)
+        {
+            return;
+        }
+
+        await answer.WaitAsync(ExplainAfter, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!answer.IsCompleted && MissingMajority(new NodeId(node), lab.Ids, lab.Running, lab.Faults.Current) is { } reason)
+        {
+            Waiting(reason);
+        }
+    }
+
+    /// <summary>Null if the node can exchange messages with a majority.</summary>
+    internal static string? MissingMajority(NodeId node, Set<NodeId> all, IReadOnlyList<string> running, FaultPlan faults)
+    {
+        var missing = all.Where(other => !running.Contains(other.Name) || faults.IsCut(node, other) || faults.IsCut(other, node)).ToList();
+        return missing.Count * 2 < all.Count ? null : $"waiting for a majority: {node} cannot reach {string.Join(", ", missing)}";
+    }
 
     /// <summary>Null where no leader is known, or its process has just ended.</summary>
     private async Task<NodeAnswer?> AskKnown(TimeSpan limit, CancellationToken stopped)

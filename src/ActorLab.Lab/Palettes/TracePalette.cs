@@ -21,6 +21,7 @@ internal static class TracePalette
                 Parameter.Integer("lines", "how many of the last lines, of each node").AsSwitch().Between(1, 10_000).Or(20),
                 Parameter.Text("scenario", "only what this scenario does, and what befalls the nodes", 100).AsSwitch(),
                 Parameter.Flag("follow", "go on until Ctrl-C; needs --node"),
+                Parameter.Flag("heartbeats", "also show heartbeats and their replies"),
             ],
             Example = "trace tail --node=n1 --follow",
             TimeLimit = TimeSpan.FromHours(1),
@@ -51,8 +52,15 @@ internal static class TracePalette
         foreach (var node in named is null ? lab.Running : [lab.Asked(named)])
         {
             var last = new Queue<TraceLine>();
-            await foreach (var line in All(lab, node, c.TextOrNull("scenario"), stopped).ConfigureAwait(false))
+            var (filter, newest) = (c.Flag("heartbeats") ? null : new HeartbeatFilter(), -1L);
+            await foreach (var line in All(lab, node, ScenarioOf(c), stopped).ConfigureAwait(false))
             {
+                newest = line.Index;
+                if (filter?.Hides(line) == true)
+                {
+                    continue;
+                }
+
                 last.Enqueue(line);
                 if (last.Count > lines)
                 {
@@ -66,9 +74,14 @@ internal static class TracePalette
                 await c.Room(stopped).ConfigureAwait(false);
             }
 
+            if (last.Count == 0 && newest >= 0)
+            {
+                c.Line($"{node}: nothing but heartbeats; --heartbeats shows them", Tone.Dim);
+            }
+
             if (follow)
             {
-                await Follow(lab, c, node, last.Count == 0 ? -1 : last.Last().Index, stopped).ConfigureAwait(false);
+                await Follow(lab, c, node, newest, filter, stopped).ConfigureAwait(false);
             }
         }
     }
@@ -103,11 +116,11 @@ internal static class TracePalette
         while (count == Page);
     }
 
-    private static async Task Follow(LabContext lab, CommandContext c, string node, long after, CancellationToken stopped)
+    private static async Task Follow(LabContext lab, CommandContext c, string node, long after, HeartbeatFilter? filter, CancellationToken stopped)
     {
         await foreach (var line in lab.Nodes.Trace(node, after, Page, follow: true, stopped).ConfigureAwait(false))
         {
-            if (Wanted(c.TextOrNull("scenario"), line))
+            if (Wanted(ScenarioOf(c), line) && filter?.Hides(line) != true)
             {
                 Show(c, node, line);
                 await c.Room(stopped).ConfigureAwait(false);
@@ -122,6 +135,8 @@ internal static class TracePalette
     {
         Highlight = line.Highlight,
     };
+
+    private static string? ScenarioOf(CommandContext c) => c.TextOrNull("scenario") is { } name ? Aliases.Scenario(name) : null;
 
     private static bool Wanted(string? scenario, TraceLine line) =>
         scenario is null || line.Scenario is null || line.Scenario == scenario;
@@ -174,7 +189,7 @@ internal static class TracePalette
             var count = 0;
             try
             {
-                await foreach (var line in All(lab, node, c.TextOrNull("scenario"), stopped).ConfigureAwait(false))
+                await foreach (var line in All(lab, node, ScenarioOf(c), stopped).ConfigureAwait(false))
                 {
                     await file.WriteLineAsync(JsonSerializer.Serialize(line, NodeJson.Options).AsMemory(), stopped).ConfigureAwait(false);
                     count++;

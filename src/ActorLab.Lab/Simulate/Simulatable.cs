@@ -44,7 +44,7 @@ public sealed record Simulatable(ScenarioFamily Family, Func<Scenario, ClientLoa
 
     /// <exception cref="BadInput">There is none of this name; the sentence lists the known ones.</exception>
     public static Simulatable Find(string name) =>
-        All.Concat(Mutants).FirstOrDefault(known => known.Family.Name == name)
+        All.Concat(Mutants).FirstOrDefault(known => known.Family.Name == Aliases.Family(name))
         ?? throw new BadInput(Checkable.All.Any(known => known.Name == name)
             ? $"{name} is a model over shared variables: it has no nodes and no messages to simulate. lab check {name} explores it."
             : Suggest.Unknown("scenario", name, MutantList.NamesLike(name, All.Select(known => known.Family.Name))));

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
@@ -14,10 +15,17 @@ public sealed class NodeLives
     private readonly Lock _lock = new();
     private readonly Queue<(string Node, long At, TraceKind Kind, string Text)> _known = new();
     private readonly HashSet<string> _started = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string> _orderedCrashes = new(StringComparer.Ordinal);
+
+    /// <summary>The node's current process was told to kill itself. The sentence describes that end.</summary>
+    public void OrderCrash(string node, string sentence) => _orderedCrashes[node] = sentence;
+
+    public string? OrderedCrash(string node) => _orderedCrashes.GetValueOrDefault(node);
 
     /// <summary>A process of the node is about to begin.</summary>
     public void Starts(string node)
     {
+        _orderedCrashes.TryRemove(node, out _);
         bool isFirst;
         lock (_lock)
         {

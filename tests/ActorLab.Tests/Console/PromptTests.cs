@@ -40,6 +40,19 @@ public class PromptTests
     [InlineData("←⌫⌦→\r", "")]
     public async Task Keys_edit_as_in_a_shell(string keys, string text) => Assert.Equal(text, await Edit(keys));
 
+    [Fact]
+    public async Task A_notice_appears_above_the_line_being_typed()
+    {
+        var (terminal, notices) = (new FakeTerminal(), Channel.CreateUnbounded<string>());
+        var editor = new LineEditor(terminal, new PromptHistory(null), _ => throw new NotSupportedException()) { Notices = notices };
+        editor.TypeAhead(new ConsoleKeyInfo('x', ConsoleKey.X, false, false, false));
+        notices.Writer.TryWrite("news\u001b[2J");
+        terminal.Type("y\r");
+        Assert.Equal("xy", (await editor.Read("> ", CancellationToken.None)).Text);
+        Assert.Matches("news.*\r\n.*> .*x", terminal.Text);
+        Assert.DoesNotContain("\u001b[2J", terminal.Text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("↑\r", "two")]
     [InlineData("↑↑\r", "one")]

@@ -28,6 +28,7 @@ internal static class RaftOnCluster
         Inspectors = Map.Of<string, Inspector>((RaftServer.RoleName, Inspect), (RaftServer.ClientRoleName, KvOnCluster.ClientFacts)),
         Leading = new Leading(RaftServer.RoleName, "role", WordFor(ServerRole.Leader), "term")
         {
+            NewsIn = NewsIn,
             Stand = () => new RaftMessage.Elect(),
             WhyNot = (node, servers, leader) => RaftStatus.WhyNotElected(node, RaftStatus.MembersOf(servers, leader)),
         },
@@ -45,6 +46,14 @@ internal static class RaftOnCluster
         Becomes = static (before, after) =>
             before is RaftState old && after is RaftState now && old.Role != now.Role ? WordFor(now.Role) : null,
         Membership = static node => ($"raft remove {node}", $"raft add {node}"),
+    };
+
+    private static string? NewsIn(string text) => text.Split(' ', 2)[0] switch
+    {
+        "heartbeat" or "quorum" => "",
+        nameof(RaftMessage.AppendEntries) when !text.Contains(nameof(LogEntry), StringComparison.Ordinal) => "",
+        nameof(RaftMessage.AppendEntriesReply) => text.Split(nameof(RaftMessage.AppendEntriesReply.Round))[0],
+        _ => null,
     };
 
     private static OperationAnswer Answer(ChangeReply reply) => reply.IsRefusal

@@ -1,0 +1,81 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Reports changes of leader that nobody asked for, and the fault that explains each.</summary>
+internal static class LeaderWatch
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
+
+    public static Command Of(LabContext lab) => new("watch", "Reports each unrequested change of leader and its cause, as the prompt does.")
+    {
+        Example = "cluster watch",
+        TimeLimit = TimeSpan.FromHours(1),
+        RunsAtPrompt = true,
+        Handler = (c, stopped) => Watch(lab, c, stopped),
+    };
+
+    /// <summary>The fault that can cost a leader its followers; null if there is none.</summary>
+    internal static string? FaultOf(NodeInfo leader, Set<NodeId> nodes, FaultPlan faults)
+    {
+        var id = new NodeId(leader.Name);
+        var cut = nodes.Where(other => faults.IsCut(id, other) || faults.IsCut(other, id)).ToList();
+        return leader.Life is NodeLife.Stopped or NodeLife.Failed ? $"{id} went down"
+            : leader.Life == NodeLife.Paused ? $"{id} was paused"
+            : cut.Count > 0 ? $"{id} was cut off from {string.Join(", ", cut)}"
+            : null;
+    }
+
+    private static async Task Watch(LabContext lab, CommandContext c, CancellationToken stopped)
+    {
+        var seen = new Dictionary<string, Tenure>();
+        while (true)
+        {
+            var leaders = await lab.Leaders(stopped).ConfigureAwait(false);
+            var next = new Dictionary<string, Tenure>();
+            foreach (var (scenario, leader) in leaders)
+            {
+                var run = lab.Board.Current.Scenarios.FirstOrDefault(plan => plan.Name == scenario)?.Run;
+                var before = seen.GetValueOrDefault(scenario) is { } known && known.Run == run ? known : null;
+                if (leader is null || leader.Term < before?.Leader.Term)
+                {
+                    if (before is not null) // keep the cause: it may be repaired before anybody is elected
+                    {
+                        next[scenario] = before with { Cause = before.Cause ?? CauseOf(lab, before) };
+                    }
+
+                    continue;
+                }
+
+                if (before is not null && before.Leader.Node != leader.Node
+                    && (before.Cause ?? CauseOf(lab, before) ?? Guess(lab, scenario, before.Leader.Node)) is { } cause)
+                {
+                    c.Line($"{scenario}: {leader.Node} is the new leader (term {leader.Term}) because {cause}", Tone.Warn);
+                }
+
+                next[scenario] = new Tenure(leader, run, lab.Supervisor[leader.Node].Starts);
+            }
+
+            seen = next;
+            await Task.Delay(Pause, stopped).ConfigureAwait(false);
+        }
+    }
+
+    private static string? CauseOf(LabContext lab, Tenure tenure)
+    {
+        var node = lab.Supervisor[tenure.Leader.Node];
+        return node.Starts != tenure.Starts ? $"{node.Name} was restarted"
+            : FaultOf(node, lab.Ids, lab.Faults.Current)
+            ?? (lab.Running.Count * 2 <= lab.Ids.Count ? $"{node.Name} lost its majority" : null);
+    }
+
+    /// <summary>For a change that no fault explains; null if a user asked for it.</summary>
+    private static string? Guess(LabContext lab, string scenario, string node) =>
+        lab.KnownLeaders.IsChangeExpected(scenario) ? null
+        : lab.Faults.Current is { Links.IsEmpty: true, Messages.IsEmpty: true }
+            ? $"{node} was not heard in time; no fault affects it now, so the machine may be busy"
+        : $"{node} was not heard in time; link rules are in force (link show)";
+
+    private sealed record Tenure(LeaderInTerm Leader, long? Run, int Starts, string? Cause = null);
+}
