@@ -12,6 +12,7 @@ internal sealed class ConformanceRun
     private long _turns;
     private long _lost;
     private long _open;
+    private long _lastReport = long.MinValue;
     private ConformanceDifference? _difference;
     private ConformanceDifference? _failure;
 
@@ -93,7 +94,9 @@ internal sealed class ConformanceRun
 
             try
             {
-                _history.Add(turn.At, turn.Name.Where, report.Event);
+                // The merged order counts: by the clocks of different machines, a read may end before the write that it saw began.
+                _lastReport = Math.Max(turn.At, _lastReport + 1);
+                _history.Add(_lastReport, turn.Name.Where, report.Event);
             }
             catch (ArgumentException error)
             {

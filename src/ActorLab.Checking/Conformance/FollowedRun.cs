@@ -55,6 +55,10 @@ public sealed class FollowedRun
         ?? (_roles.FirstOrDefault(role => !role.HasBooted) is { } absent ? new Since(0, $"{absent.Address} has not started yet.") : null)
         ?? (Judged == 0 ? new Since(0, "The roles are starting.") : null);
 
+    /// <summary>Whether an entry receives a message that no entry so far has sent.</summary>
+    public bool IsEarly(FeedEntry entry) =>
+        Gap is null && entry is FeedEntry.Turn { Sender: { } sender } turn && _byAddress.TryGetValue(sender, out var from) && turn.Envelope > from.LastSent;
+
     public void Take(long at, FeedEntry entry)
     {
         if (Gap is not null)
@@ -102,9 +106,9 @@ public sealed class FollowedRun
             throw new FeedMismatch($"The run has outgrown the {MaxBytes >> 20} MiB that the judge remembers.");
         }
 
-        if (entry.Sender is { } sender && _byAddress.TryGetValue(sender, out var from) && entry.Envelope > from.LastSent)
+        if (IsEarly(entry))
         {
-            throw new FeedMismatch($"{role.Address} received a message from a turn of {sender} that is missing.");
+            throw new FeedMismatch($"{role.Address} received a message from a turn of {entry.Sender} that is missing.");
         }
 
         var input = role.InputOf(entry);

@@ -37,6 +37,10 @@ public sealed record NodeConfig
     /// <summary>The address that remoting and the control port bind to; loopback unless asked otherwise.</summary>
     public string Address { get; init; } = "127.0.0.1";
 
+    /// <summary>Where remoting binds instead, in a lab on several machines. It must speak TLS there.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? RemotingAddress { get; init; }
+
     public required int RemotingPort { get; init; }
 
     public required int ControlPort { get; init; }

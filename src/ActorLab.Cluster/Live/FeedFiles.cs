@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Diagnostics;
 
 namespace ActorLab.Cluster;
@@ -33,6 +34,28 @@ public static class FeedFiles
         }
     }
 
+    /// <summary>How many of these bytes, from the first on, are whole entries.</summary>
+    public static int WholeLength(ReadOnlySpan<byte> bytes)
+    {
+        var whole = 0;
+        while (FirstLength(bytes[whole..]) is { } length)
+        {
+            whole += length;
+        }
+
+        return whole;
+    }
+
+    /// <summary>Replaces the timestamps of entries that another machine wrote.</summary>
+    public static void Retime(Span<byte> entries, Func<long, long> translate)
+    {
+        for (; FirstLength(entries) is { } length; entries = entries[length..])
+        {
+            var timestamp = entries[sizeof(int)..];
+            BinaryPrimitives.WriteInt64LittleEndian(timestamp, translate(BinaryPrimitives.ReadInt64LittleEndian(timestamp)));
+        }
+    }
+
     internal static string NewStream(string folder, ScenarioPlan plan, NodeId node) =>
         Path.Combine(folder, $"{PrefixOf(plan)}{node}.{Stopwatch.GetTimestamp()}");
 
@@ -41,6 +64,9 @@ public static class FeedFiles
         !Directory.Exists(folder) ? [] : Directory.GetFiles(folder, $"{PrefixOf(plan)}*{FirstFile}").Select(file => file[..^FirstFile.Length]);
 
     internal static string PathOf(string stream, int file) => $"{stream}.{file}{Extension}";
+
+    private static int? FirstLength(ReadOnlySpan<byte> bytes) =>
+        BinaryPrimitives.TryReadInt32LittleEndian(bytes, out var length) && length > 0 && length <= bytes.Length - HeadBytes ? HeadBytes + length : null;
 
     private static string PrefixOf(ScenarioPlan plan) => $"{Uri.EscapeDataString(plan.Disks)}@";
 }

@@ -6,40 +6,38 @@ namespace ActorLab.Cluster;
 /// <summary>Merges the feeds that the nodes write for one run, and deletes each file that it has read to the end.</summary>
 public sealed class FeedReader(string folder, ScenarioPlan plan) : IDisposable
 {
+    /// <summary>More than the measured clock of another machine is off by. An entry waits no longer for its cause.</summary>
+    private const long MaxClockErrorMicros = 1_000_000;
+
     private readonly Dictionary<string, Cursor> _streams = [];
+    private long _latest;
 
     /// <summary>
     /// The unread entries from before a moment that has passed, oldest first. Causes come before effects: whatever led to an
     /// entry was written before the entry got its time, so it can be read by now. A node that hangs holds nothing up.
     /// </summary>
     /// <param name="before">See <see cref="TraceRing.Now"/>.</param>
+    /// <param name="isEarly">Whether an entry's cause is still to come. Times from different machines are only roughly in order.</param>
     /// <exception cref="IOException">A file cannot be read, or is damaged.</exception>
-    public IEnumerable<(long At, FeedEntry Entry)> Read(long before)
+    public IEnumerable<(long At, FeedEntry Entry)> Read(long before, Func<FeedEntry, bool>? isEarly = null)
     {
         foreach (var stream in FeedFiles.Streams(folder, plan))
         {
             _streams.TryAdd(stream, new Cursor(stream));
         }
 
-        var heads = new PriorityQueue<Cursor, long>();
-        foreach (var cursor in _streams.Values)
+        var open = _streams.Values.Where(cursor => cursor.Peek() < before).ToList();
+        while (open.MinBy(DueAt) is { } next && DueAt(next) < before)
         {
-            Offer(cursor);
-        }
-
-        while (heads.TryDequeue(out var oldest, out var at))
-        {
-            yield return (at, oldest.Take());
-            Offer(oldest);
-        }
-
-        void Offer(Cursor cursor)
-        {
-            if (cursor.Peek() is { } at && at < before)
+            _latest = Math.Max(_latest, next.Peek()!.Value);
+            yield return (_latest, next.Take());
+            if (!(next.Peek() < before))
             {
-                heads.Enqueue(cursor, at);
+                open.Remove(next);
             }
         }
+
+        long DueAt(Cursor cursor) => cursor.Peek()!.Value + (isEarly?.Invoke(cursor.Head) == true ? MaxClockErrorMicros : 0);
     }
 
     public void Dispose()
@@ -58,9 +56,11 @@ public sealed class FeedReader(string folder, ScenarioPlan plan) : IDisposable
 
         public long? Peek() => (_next ??= ReadEntry())?.At;
 
+        public FeedEntry Head => _next!.Value.Entry;
+
         public FeedEntry Take()
         {
-            var entry = _next!.Value.Entry;
+            var entry = Head;
             _next = null;
             return entry;
         }

@@ -43,7 +43,7 @@ public static class NodeProgram
             var plan = NodeSystem.Plan(config);
             var token = LabToken.Read(config.TokenFile);
             var limits = NodeLimits.From(hocon);
-            RequireFree(config.Address, config.ClientPort > 0 ? [config.RemotingPort, config.ControlPort, config.ClientPort] : [config.RemotingPort, config.ControlPort]);
+            RequirePorts(config, NodeSystem.HasTls(hocon));
             using var folder = NodeFolder.Open(config);
             if (config.Store == StoreKind.Sqlite)
             {
@@ -110,6 +110,17 @@ public static class NodeProgram
             log.Fatal(e, "{Node} broke: {Reason}", config.Name, e.Message);
             return Broke;
         }
+    }
+
+    private static void RequirePorts(NodeConfig config, bool tls)
+    {
+        if (config.RemotingAddress is not null && !tls)
+        {
+            throw new NodeRefusal($"Nodes on several machines must speak TLS: remove the setting that turns {NodeSystem.TlsKey} off.");
+        }
+
+        RequireFree(config.RemotingAddress ?? config.Address, config.RemotingPort);
+        RequireFree(config.Address, config.ClientPort > 0 ? [config.ControlPort, config.ClientPort] : [config.ControlPort]);
     }
 
     /// <summary>Looks before anything starts, so that the user reads a sentence and not what a half-started server prints.</summary>

@@ -31,7 +31,7 @@ public static class NodeSystem
     /// <summary>The lab's HOCON with all overrides, and then what this node alone knows.</summary>
     internal static Config Hocon(NodeConfig config) => LabHocon.FromPairs(new Dictionary<string, string>
     {
-        ["akka.remote.dot-netty.tcp.hostname"] = LabHocon.Quote(config.Address),
+        ["akka.remote.dot-netty.tcp.hostname"] = LabHocon.Quote(config.RemotingAddress ?? config.Address),
         ["akka.remote.dot-netty.tcp.port"] = $"{config.RemotingPort}",
         ["akka.loggers"] = $"[{LabHocon.Quote(NodeLogger.TypeName)}]",
         ["akka.persistence.journal.plugin"] = JournalPlugin(config.Store),

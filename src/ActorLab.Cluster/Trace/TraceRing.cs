@@ -40,7 +40,7 @@ public sealed class TraceRing
     public static long Now => TimeOf(Stopwatch.GetTimestamp());
 
     /// <summary>What <see cref="Now"/> was at a timestamp that any process of this machine took.</summary>
-    internal static long TimeOf(long timestamp) => (Began - DateTime.UnixEpoch + Stopwatch.GetElapsedTime(BeganTicks, timestamp)).Ticks / 10;
+    public static long TimeOf(long timestamp) => (Began - DateTime.UnixEpoch + Stopwatch.GetElapsedTime(BeganTicks, timestamp)).Ticks / 10;
 
     /// <summary>The ring, for what one scenario does.</summary>
     internal ScenarioTrace Of(string scenario) => new(this, scenario);

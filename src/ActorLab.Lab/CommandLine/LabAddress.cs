@@ -60,14 +60,17 @@ internal sealed record LabAddress(int Port, string TokenFile)
         return true;
     });
 
+    /// <summary>A client of the console's port that carries the token.</summary>
+    public HttpClient Client(TimeSpan limit) => new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+    {
+        BaseAddress = new Uri($"http://127.0.0.1:{Port}/"),
+        Timeout = limit,
+        DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", LabToken.Read(TokenFile)) },
+    };
+
     private async Task<T> Ask<T>(CancellationToken stopped, Func<HttpClient, CancellationToken, Task<T>> ask)
     {
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
-        {
-            BaseAddress = new Uri($"http://127.0.0.1:{Port}/"),
-            Timeout = Limit,
-            DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", LabToken.Read(TokenFile)) },
-        };
+        using var http = Client(Limit);
         try
         {
             return await ask(http, stopped).ConfigureAwait(false);

@@ -13,6 +13,7 @@ public static class LabCommandLine
     private static readonly OrderedDictionary<string, Func<Command>> Commands = new()
     {
         ["up"] = UpCommand.Build,
+        ["join"] = JoinCommand.Build,
         ["down"] = DownCommand.Build,
         ["status"] = StatusCommand.Build,
         ["pbm"] = PbmCommand.Build,

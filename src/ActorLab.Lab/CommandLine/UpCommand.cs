@@ -54,7 +54,7 @@ internal static class UpCommand
             "up",
             "Start the nodes as processes on loopback, watch over them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
-        foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls, Settings, Hocon, Background])
+        foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls, Settings, Hocon, .. MachineOptions.All, Background])
         {
             command.Options.Add(option);
         }
@@ -82,6 +82,7 @@ internal static class UpCommand
         var (hoconFile, tokenFile) = (FileOf(parsed, Hocon), FileOf(parsed, TokenFile));
         RequireKnown(parsed.GetRequiredValue(Settings), hocon);
         RequireApart(parsed.GetRequiredValue(Port), parsed.GetValue(Etcd), parsed.GetRequiredValue(Nodes));
+        var machines = MachineOptions.Read(parsed, parsed.GetRequiredValue(Data));
         return new UpOptions
         {
             Run = Names(parsed.GetRequiredValue(Run)),
@@ -96,7 +97,8 @@ internal static class UpCommand
             Fresh = parsed.GetRequiredValue(Fresh),
             Restart = parsed.GetRequiredValue(Restart),
             Without = NodesOf(parsed.GetRequiredValue(Without), parsed.GetRequiredValue(Nodes)),
-            Settings = SettingsOf(parsed),
+            Settings = SettingsOf(parsed, machines),
+            Machines = machines,
             Hocon = hoconFile,
         };
     }
@@ -124,7 +126,7 @@ internal static class UpCommand
     }
 
     /// <summary>Some switches are short for a setting.</summary>
-    private static Dictionary<string, string> SettingsOf(ParseResult parsed)
+    private static Dictionary<string, string> SettingsOf(ParseResult parsed, MachineOptions? machines)
     {
         var settings = new Dictionary<string, string>(parsed.GetRequiredValue(Settings));
         if (parsed.GetRequiredValue(Record))
@@ -132,7 +134,7 @@ internal static class UpCommand
             settings["actorlab.trace.record"] = "on";
         }
 
-        if (parsed.GetRequiredValue(Tls))
+        if (parsed.GetRequiredValue(Tls) || machines is { Spread: true })
         {
             settings[NodeSystem.TlsKey] = "on";
         }

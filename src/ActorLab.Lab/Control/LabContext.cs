@@ -45,6 +45,8 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>The nodes' settings.</summary>
     internal NodeLimits Limits { get; private init; } = null!;
 
+    internal LabMachines Machines { get; private set; } = null!;
+
     /// <summary>Where operations go.</summary>
     internal KnownLeaders KnownLeaders { get; } = new();
 
@@ -91,6 +93,9 @@ public sealed class LabContext : IAsyncDisposable
             Log = log,
             Limits = hocon.Limits,
         };
+        lab.Machines = new LabMachines(lab, token.Text);
+        supervisor.Elsewhere = lab.Machines.Start;
+        nodes.ClockOffset = node => lab.Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
         lab.Live = new LiveLab(lab);
         return lab;
     }
@@ -101,6 +106,7 @@ public sealed class LabContext : IAsyncDisposable
         await Live.DisposeAsync().ConfigureAwait(false);
         Faults.Dispose();
         await Supervisor.DisposeAsync().ConfigureAwait(false);
+        await Machines.DisposeAsync().ConfigureAwait(false);
         FeedFiles.Delete(Folder.Feeds);
         RecordingStories.Keep(Folder.Root, Log);
         Nodes.Dispose();

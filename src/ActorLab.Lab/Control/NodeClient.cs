@@ -41,6 +41,9 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
         DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
     };
 
+    /// <summary>How far the clock of a node's machine is ahead of this one's. Traces are given in this machine's time.</summary>
+    internal Func<string, TimeSpan> ClockOffset { get; set; } = _ => TimeSpan.Zero;
+
     public void Dispose() => _http.Dispose();
 
     public Task<NodeStatus> Status(string node, CancellationToken stopped) => Get<NodeStatus>(node, "status", stopped);
@@ -106,7 +109,8 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
         string node, long after, int limit, bool follow, [EnumeratorCancellation] CancellationToken stopped, DateTime? since = null,
         bool clocks = false)
     {
-        var oldest = since is { } moment ? $"&since={(long)(moment - DateTime.UnixEpoch).TotalMicroseconds}" : "";
+        var offset = ClockOffset(node);
+        var oldest = since is { } moment ? $"&since={(long)(moment + offset - DateTime.UnixEpoch).TotalMicroseconds}" : "";
         using var request = Request(
             node, HttpMethod.Get, $"trace?after={after}&limit={limit}{oldest}{(follow ? "&follow=true" : "")}{(clocks ? "&clocks=true" : "")}", null);
         var response = await Limited(node, TraceLimit, stopped, token =>
@@ -123,7 +127,8 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
             {
                 if (line.Length > 0)
                 {
-                    yield return JsonSerializer.Deserialize<TraceLine>(line, NodeJson.Options)!;
+                    var read = JsonSerializer.Deserialize<TraceLine>(line, NodeJson.Options)!;
+                    yield return read with { At = read.At - (long)offset.TotalMicroseconds };
                 }
             }
         }

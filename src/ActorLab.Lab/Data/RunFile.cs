@@ -13,7 +13,7 @@ public enum LabState
     Stopped,
 }
 
-/// <summary>The ports of one node, both on loopback.</summary>
+/// <summary>The ports of one node. All are on the console's loopback, except for remoting in a spread lab.</summary>
 /// <param name="Name">Such as <c>n1</c>.</param>
 /// <param name="RemotingPort">Where the other nodes reach it.</param>
 /// <param name="ControlPort">Where the controller and HTTP clients reach it.</param>
@@ -66,6 +66,10 @@ public sealed record RunFile
     public DateTimeOffset Started { get; init; }
 
     public IReadOnlyList<NodePorts> Nodes { get; init; } = [];
+
+    /// <summary>The machine of each node; null if the nodes were never spread.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, string>? Placement { get; init; }
 
     /// <summary>The scenarios that ever ran here, each as its newest disks were made.</summary>
     public IReadOnlyList<ScenarioPlan> Disks { get; init; } = [];

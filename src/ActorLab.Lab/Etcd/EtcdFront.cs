@@ -96,7 +96,7 @@ internal sealed class EtcdFront(LabNode node, NodeConfig config, string token)
             ID = IdOf(peer.Name),
             Name = peer.Name,
             PeerURLs = { $"http://{peer.Address}:{peer.RemotingPort}" },
-            ClientURLs = { $"http://{peer.Address}:{peer.ClientPort}" },
+            ClientURLs = { $"http://{config.Address}:{peer.ClientPort}" },
         });
 
     private HostedScenario Running => node.Find(Raft)

@@ -70,6 +70,7 @@ public sealed class ConsolePort : IAsyncDisposable
             stop();
             return Results.Json(new { stopping = true });
         });
+        SpreadLab.Map(application, lab.Machines);
         await application.StartAsync().ConfigureAwait(false);
         _application = application;
     }
@@ -87,7 +88,7 @@ public sealed class ConsolePort : IAsyncDisposable
     }
 
     /// <summary>Signals are the launcher's business: the web host must not answer them too.</summary>
-    private sealed class NoLifetime : IHostLifetime
+    internal sealed class NoLifetime : IHostLifetime
     {
         public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

@@ -44,7 +44,7 @@ public sealed class LaunchSequence(LabContext lab)
                 return;
             }
 
-            var portTaken = PortTaken(ended.Name);
+            var portTaken = lab.Machines.Of(ended.Name) is null && PortTaken(ended.Name);
             await lab.Supervisor.KillAll().ConfigureAwait(false);
             if (ended.LastEnd == NodeProcess.EndOf(Interrupted))
             {

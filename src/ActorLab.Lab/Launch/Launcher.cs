@@ -31,6 +31,7 @@ public static class Launcher
         using var signals = new StopSignals();
         var before = options.Fresh ? RunFile.Read(options.Data)?.LabId : null;
         using var folder = DataFolder.Open(options.Data, options.Shape, options.Fresh);
+        NodePlacement.RequireKept(folder, options.Machines?.Spread ?? false);
         Prepare(options.Postgres, before);
         await using var console = ConsolePort.Take(options.Port);
         var log = new LoggerConfiguration().WriteTo.File(folder.Log, outputTemplate: LogTemplate).CreateLogger();
@@ -120,6 +121,11 @@ public static class Launcher
         });
         log.Information("Lab of {Shape} that runs {Run} in process {Pid}, console on port {Port}", options.Shape, string.Join(", ", options.Run), Environment.ProcessId, console.Port);
         await console.Open(lab, token.Text, signals.Stop).ConfigureAwait(false);
+        if (options.Machines is { } machines)
+        {
+            await new MachineGathering(lab, machines, view).Run(console.Port, signals.Token).ConfigureAwait(false);
+        }
+
         var watch = Stopwatch.StartNew();
         await view.Launching(show => new LaunchSequence(lab) { MajorityIsEnough = interactive }.Run(show, signals.Token)).ConfigureAwait(false);
         folder.Update(run => run with { State = LabState.Ready });

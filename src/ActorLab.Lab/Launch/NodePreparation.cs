@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Net;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -15,12 +16,15 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
     /// <summary>The ports of each node; stays the same while the lab runs, since peers know them.</summary>
     public IReadOnlyDictionary<string, NodePorts> Ports { get; private set; } = new Dictionary<string, NodePorts>();
 
+    /// <summary>Where the nodes of a spread lab reach each other; null on one machine.</summary>
+    internal IReadOnlyDictionary<string, IPEndPoint>? Remoting { get; set; }
+
     /// <summary>Finds free ports for all nodes.</summary>
     public void TakePorts(IReadOnlyList<string> nodes)
     {
         var free = ActorLab.Lab.Ports.Free(3 * nodes.Count);
         Ports = nodes.Select((name, i) => new NodePorts(
-                name, free[3 * i], free[(3 * i) + 1],
+                name, Remoting?[name].Port ?? free[3 * i], free[(3 * i) + 1],
                 options.Etcd switch { null => 0, 0 => free[(3 * i) + 2], { } first => first + i }))
             .ToDictionary(ports => ports.Name, StringComparer.Ordinal);
         _founders.Clear();
@@ -36,36 +40,9 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
     /// <exception cref="BadInput">The node's folder cannot be written, or its disk is full.</exception>
     public ProcessStartInfo Prepare(string node, IReadOnlyList<NodeInfo> nodes, ScenarioPlans run, FaultPlan plan)
     {
-        var own = nodes.First(n => n.Name == node);
-        var mayFound = MayFound(own, nodes);
-        var home = folder.NodeFolder(node);
+        var config = Configure(node, nodes, run, plan);
+        var home = config.DataDir;
         var path = Path.Combine(home, "node.json");
-        var config = new NodeConfig
-        {
-            Name = node,
-            RemotingPort = Ports[node].RemotingPort,
-            ControlPort = Ports[node].ControlPort,
-            ClientPort = Ports[node].ClientPort,
-            Peers = [.. Ports.Values.Select(p => new NodePeer(p.Name, "127.0.0.1", p.RemotingPort, p.ControlPort, p.ClientPort))],
-            Run = run,
-            Store = options.Shape.Store switch
-            {
-                "memory" => StoreKind.Memory,
-                "postgres" => StoreKind.Postgres,
-                _ => StoreKind.Sqlite,
-            },
-            DataDir = home,
-            FeedDir = folder.Feeds,
-            TokenFile = tokenFile,
-            Certificate = folder.Certificate,
-            LabId = folder.Run.LabId,
-            ParentPid = Environment.ProcessId,
-            FaultPlan = FaultPlanJson.Of(plan),
-            MayFoundCluster = mayFound,
-            StartsFirst = !nodes.Any(other => other.Life is NodeLife.Running or NodeLife.Paused),
-            Hocon = options.Hocon,
-            Settings = options.Settings,
-        };
         try
         {
             Directory.CreateDirectory(home);
@@ -74,11 +51,6 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new BadInput($"{node} was not started: its folder {home} cannot be written ({e.Message}). {DataFolder.Remedy}");
-        }
-
-        if (mayFound)
-        {
-            _founders[node] = own.Starts + 1;
         }
 
         var start = OwnProgram.StartInfo("node", $"--config={path}");
@@ -90,12 +62,52 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
         return start;
     }
 
+    /// <summary>The configuration for a node's next start.</summary>
+    internal NodeConfig Configure(string node, IReadOnlyList<NodeInfo> nodes, ScenarioPlans run, FaultPlan plan)
+    {
+        var own = nodes.First(n => n.Name == node);
+        var mayFound = MayFound(own, nodes);
+        var config = new NodeConfig
+        {
+            Name = node,
+            RemotingAddress = Remoting?[node].Address.ToString(),
+            RemotingPort = Ports[node].RemotingPort,
+            ControlPort = Ports[node].ControlPort,
+            ClientPort = Ports[node].ClientPort,
+            Peers = [.. Ports.Values.Select(p => new NodePeer(p.Name, Remoting?[p.Name].Address.ToString() ?? "127.0.0.1", p.RemotingPort, p.ControlPort, p.ClientPort))],
+            Run = run,
+            Store = options.Shape.Store switch
+            {
+                "memory" => StoreKind.Memory,
+                "postgres" => StoreKind.Postgres,
+                _ => StoreKind.Sqlite,
+            },
+            DataDir = folder.NodeFolder(node),
+            FeedDir = folder.Feeds,
+            TokenFile = tokenFile,
+            Certificate = folder.Certificate,
+            LabId = folder.Run.LabId,
+            ParentPid = Environment.ProcessId,
+            FaultPlan = FaultPlanJson.Of(plan),
+            MayFoundCluster = mayFound,
+            StartsFirst = !nodes.Any(other => other.Life is NodeLife.Running or NodeLife.Paused or NodeLife.Unreachable),
+            Hocon = options.Hocon,
+            Settings = options.Settings,
+        };
+        if (mayFound)
+        {
+            _founders[node] = own.Starts + 1;
+        }
+
+        return config;
+    }
+
     /// <summary>
     /// A node may found the cluster while no other one is in it or may found it. A second founder, on a machine so busy that
     /// the first one answers late, would make two clusters of one.
     /// </summary>
     private bool MayFound(NodeInfo own, IReadOnlyList<NodeInfo> nodes) => !nodes.Any(other =>
         other.Name != own.Name
-        && other.Life is NodeLife.Running or NodeLife.Paused
+        && other.Life is NodeLife.Running or NodeLife.Paused or NodeLife.Unreachable
         && (HasJoined(other) || _founders.GetValueOrDefault(other.Name) == other.Starts));
 }

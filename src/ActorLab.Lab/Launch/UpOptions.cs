@@ -50,6 +50,9 @@ public sealed record UpOptions
     /// <summary>A HOCON file for every node; null for none.</summary>
     public string? Hocon { get; init; }
 
+    /// <summary>Null for a lab on one machine.</summary>
+    internal MachineOptions? Machines { get; init; }
+
     /// <summary>The same as arguments, for the process in the background; the connection string goes another way.</summary>
     public IEnumerable<string> ToArguments()
     {
@@ -82,6 +85,11 @@ public sealed record UpOptions
         if (Hocon is not null)
         {
             yield return $"--hocon={Hocon}";
+        }
+
+        foreach (var argument in Machines?.ToArguments() ?? [])
+        {
+            yield return argument;
         }
 
         if (Fresh)

@@ -20,7 +20,7 @@ internal sealed record LiveFrame(
     IReadOnlyList<FaultBand> Bands, IReadOnlyList<ScenarioFrame> Scenarios);
 
 /// <summary>A process: <c>running</c>, <c>starting</c>, <c>silent</c>, <c>paused</c> or <c>down</c>.</summary>
-internal sealed record NodeFrame(string Name, string Life, int? Pid);
+internal sealed record NodeFrame(string Name, string Life, int? Pid, string? Machine = null);
 
 internal sealed record RuleFrame(string Id, string Text);
 

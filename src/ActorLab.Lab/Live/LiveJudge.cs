@@ -23,7 +23,8 @@ internal sealed class LiveJudge(LabContext lab, CancellationToken ended) : IDisp
     public Task CatchUp(bool isUrgent = false) => Task.Run(
         async () =>
         {
-            var now = TraceRing.Now;
+            await (isUrgent ? lab.Machines.FetchTurns() : Task.CompletedTask).ConfigureAwait(false);
+            var now = lab.Machines.Horizon;
             while (!Advance(now, isUrgent))
             {
                 await Task.Delay(isUrgent ? TimeSpan.Zero : Rest, ended).ConfigureAwait(false);

@@ -25,9 +25,11 @@ internal sealed record LiveVerdict(string Name, string Claim, Standing Standing,
     /// <summary>A verdict that is too old, or that lacks the turns of a node, no longer says that anything holds.</summary>
     /// <param name="now">In microseconds since the Unix epoch.</param>
     /// <param name="gap">Why a node says that its feed ended; null if none does.</param>
-    public LiveVerdict AsOf(long now, string? gap) =>
+    /// <param name="holdup">What the judge waits for; null if nothing.</param>
+    public LiveVerdict AsOf(long now, string? gap, string? holdup = null) =>
         Standing != Standing.Holds ? this
         : gap is not null ? this with { Standing = Standing.NotJudged, At = 0, Sentence = gap, NeedsFreshStart = true }
+        : holdup is not null ? this with { Standing = Standing.NotJudged, Sentence = holdup }
         : now - At > MaxLagMicros ? this with { Standing = Standing.NotJudged, Sentence = "The judge is catching up." }
         : this;
 }

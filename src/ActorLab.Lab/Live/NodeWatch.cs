@@ -28,9 +28,10 @@ internal sealed class NodeWatch(LabContext lab, string node)
                 NodeLife.Paused => "paused",
                 NodeLife.Running when _answeredStart != info.Starts && DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) => "starting",
                 NodeLife.Running => _isSilent ? "silent" : "running",
+                NodeLife.Unreachable => "silent",
                 _ => "down",
             };
-            return new NodeFrame(node, life, info.Pid);
+            return new NodeFrame(node, life, info.Pid, lab.Folder.Run.Placement?[node]);
         }
     }
 

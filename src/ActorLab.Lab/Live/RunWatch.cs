@@ -50,7 +50,7 @@ internal sealed class RunWatch : IDisposable
     private bool CanBeJudged => Scenario.Timing != Timing.SynchronousRounds;
 
     /// <summary>See <see cref="LiveVerdict.AsOf"/>.</summary>
-    public IReadOnlyList<LiveVerdict> Verdicts(long now, string? gap) => [.. _verdicts.Select(verdict => verdict.AsOf(now, gap))];
+    public IReadOnlyList<LiveVerdict> Verdicts(long now, string? gap) => [.. _verdicts.Select(verdict => verdict.AsOf(now, gap, _lab.Machines.Holdup))];
 
     /// <summary>The turns that led to a property's breach; null if it is not broken.</summary>
     public IReadOnlyList<FollowedTurn>? SceneOf(string property) => _scenes.GetValueOrDefault(property);
@@ -59,7 +59,7 @@ internal sealed class RunWatch : IDisposable
     /// <returns>The time up to which everything is read.</returns>
     public long Advance(bool isUrgent)
     {
-        var now = TraceRing.Now;
+        var now = _lab.Machines.Horizon;
         try
         {
             Read(now);
@@ -88,7 +88,7 @@ internal sealed class RunWatch : IDisposable
     {
         var (began, first) = (Stopwatch.GetTimestamp(), Recent.Added);
         var ends = new Queue<TraceLine>(FaultDiary.Lives(_lab).Where(line => line.At > _lastEnd && line.Kind is "crash" or "stop"));
-        foreach (var (at, entry) in _reader.Read(now))
+        foreach (var (at, entry) in _reader.Read(now, _run.IsEarly))
         {
             EndProcesses(ends, at);
             _run.Take(at, entry);

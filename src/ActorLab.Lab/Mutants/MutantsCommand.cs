@@ -22,10 +22,11 @@ internal static class MutantsCommand
             "Break algorithms on purpose and see what finds it out: every mutant against the checker, the simulator and the judge.\n"
             + "Exit code: 0 all are caught by a property that should; 1 one survives; 2 bad input; 3 interrupted, or of one that was not caught not all was judged.");
         command.Arguments.Add(Algorithm);
-        command.Options.Add(By);
-        command.Options.Add(Seeds);
-        command.Options.Add(Any);
-        command.Options.Add(Json);
+        foreach (var option in (Option[])[By, Seeds, Any, Json, .. SpreadLab.Options])
+        {
+            command.Options.Add(option);
+        }
+
         command.SetAction(Run);
         return command;
     }
@@ -36,23 +37,42 @@ internal static class MutantsCommand
         var instruments = Instruments(parsed.GetValue(By) ?? []);
         using var signals = new StopSignals();
         var view = new MutantsView(Renderers.For(PbmIo.OfProcess(), json: false), parsed.GetRequiredValue(Json));
+        var trials = mutants.Select(mutant => new MutantTrial(mutant.Family.Name, instruments, parsed.GetRequiredValue(Seeds), parsed.GetRequiredValue(Any))).ToList();
+        var rows = SpreadLab.Of(parsed) is { } spread ? TrySpread(mutants, trials, view, spread, signals.Token) : TryHere(mutants, trials, view, signals.Token);
+        view.Show(rows, instruments);
+        return rows.Count < mutants.Count ? CheckCommand.Bounded : ExitOf(rows);
+    }
+
+    /// <summary>A machine takes a whole mutant: which seeds are tried depends on what the earlier ones found.</summary>
+    private static List<MatrixRow> TrySpread(IReadOnlyList<Mutant> mutants, List<MutantTrial> trials, MutantsView view, SpreadLab spread, CancellationToken stopped)
+    {
+        var rows = new SortedList<int, MatrixRow>();
+        var work = new SpreadWork(mutants.Count, MaxPerJob: 1, (index, _) => new SpreadJob(Mutant: trials[index]), (index, result) =>
+        {
+            rows.Add(index, new MatrixRow(mutants[index], result.Catches!));
+            view.Trying(mutants[index], rows.Count, mutants.Count);
+        });
+        spread.Share(work with { UsesAllCores = true }, "mutant", Environment.ProcessorCount, stopped);
+        return [.. rows.Values];
+    }
+
+    private static List<MatrixRow> TryHere(IReadOnlyList<Mutant> mutants, List<MutantTrial> trials, MutantsView view, CancellationToken stopped)
+    {
         var rows = new List<MatrixRow>();
         try
         {
-            foreach (var mutant in mutants)
+            foreach (var (mutant, trial) in mutants.Zip(trials))
             {
                 view.Trying(mutant, rows.Count, mutants.Count);
-                rows.Add(MutantMatrix.Row(mutant, instruments, parsed.GetRequiredValue(Seeds), parsed.GetRequiredValue(Any), signals.Token));
+                rows.Add(new MatrixRow(mutant, trial.Run(stopped)));
             }
         }
         catch (OperationCanceledException)
         {
-            view.Show(rows, instruments);
-            return CheckCommand.Bounded;
+            // The rows so far are shown.
         }
 
-        view.Show(rows, instruments);
-        return ExitOf(rows);
+        return rows;
     }
 
     /// <summary>A survivor counts before one that might have been caught.</summary>

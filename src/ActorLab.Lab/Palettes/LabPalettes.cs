@@ -42,6 +42,8 @@ public static class LabPalettes
                 throw new CommandFailed($"{node} is paused: node resume {node} lets it go on.");
             case NodeLife.Stopped or NodeLife.Failed:
                 throw new CommandFailed($"{node} is down: node start {node} starts it.");
+            case NodeLife.Unreachable:
+                throw new CommandFailed($"{node} is on a machine that is unreachable: node list shows which.");
             case NodeLife.Running:
                 break;
         }
@@ -79,6 +81,7 @@ public static class LabPalettes
         NodeLife.Running => Cell.Good("running"),
         NodeLife.Paused => Cell.Warn("paused"),
         NodeLife.Stopped => Cell.Dim("down"),
+        NodeLife.Unreachable => Cell.Bad("unreachable"),
         _ => Cell.Bad("ended"),
     };
 

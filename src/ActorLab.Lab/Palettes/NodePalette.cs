@@ -12,7 +12,7 @@ internal static class NodePalette
 
     public static Palette For(LabContext lab) => new("node", "The processes of the nodes: end them, freeze them, start them.",
     [
-        new Command("list", "Lists the nodes and their processes.")
+        new Command("list", "Lists the nodes and their processes, and the machines of a lab that has several.")
         {
             Example = "node list",
             Handler = (c, _) => List(lab, c),
@@ -40,6 +40,7 @@ internal static class NodePalette
         }),
         OnNodes(lab, "start", "Starts nodes that are down, on the data that they left.", (c, node) => Start(lab, c, node, lab.Supervisor.Start)),
         OnNodes(lab, "restart", "Stops nodes in order and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart)),
+        .. MachineCommands.For(lab),
     ]);
 
     /// <summary>A command that does one thing to each of the named nodes, to all at one time.</summary>
@@ -74,7 +75,7 @@ internal static class NodePalette
         var ports = lab.Folder.Run.Nodes.ToDictionary(p => p.Name);
         c.Table(
             ["node", "process", Column.Right("pid"), Column.Right("for"), Column.Right("starts"), Column.Right("remoting"), Column.Right("control"), "etcd", "last end"],
-            lab.Supervisor.Nodes.Select(node => new Cell[]
+            lab.Supervisor.Nodes.Where(node => ports.ContainsKey(node.Name)).Select(node => new Cell[]
             {
                 Cell.Strong(node.Name),
                 LabPalettes.LifeOf(node),
@@ -86,6 +87,7 @@ internal static class NodePalette
                 ports[node.Name].ClientPort is > 0 and var client ? client : "",
                 node.LastEnd,
             }));
+        MachineCommands.List(lab, c);
         return Task.CompletedTask;
     }
 

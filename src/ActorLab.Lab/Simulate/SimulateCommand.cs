@@ -38,7 +38,7 @@ internal static class SimulateCommand
             + $"Faults, with their usual rates:\n{FaultList.Help}\n\n"
             + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be judged, or it was interrupted before anything was found.");
         command.Arguments.Add(Name);
-        foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json])
+        foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json, .. SpreadLab.Options])
         {
             command.Options.Add(option);
         }
@@ -69,11 +69,12 @@ internal static class SimulateCommand
             WholeFile.Try(file, "The run");
         }
 
+        var spread = SpreadLab.Of(parsed, whyNot: parsed.GetValue(Runs) is null ? "--spread shares many runs among machines: add --runs." : null);
         var view = new SimulateView(renderer, parsed.GetRequiredValue(Json));
         using var signals = new StopSignals();
         var job = new SimulateJob(
             request, scenario, options, view, file, parsed.GetRequiredValue(Threads), TimeOf("--shrink-time", parsed.GetRequiredValue(ShrinkTime)), signals.Token);
-        return parsed.GetValue(Runs) is { } runs ? job.RunMany(runs) : job.RunOne();
+        return parsed.GetValue(Runs) is { } runs ? job.RunMany(runs, spread) : job.RunOne();
     }
 
     private static SimulationRequest RequestOf(ParseResult parsed)
@@ -152,16 +153,10 @@ internal sealed class SimulateJob(
         return code;
     }
 
-    public int RunMany(int runs)
+    public int RunMany(int runs, SpreadLab? spread = null)
     {
         var watch = Stopwatch.StartNew();
-        var seeds = Enumerable.Range(0, runs).Select(i => request.Seed + i);
-        var summary = Simulator.RunMany(scenario, options, seeds, batch: new BatchOptions
-        {
-            Threads = threads,
-            Cancellation = stopped,
-            Progress = so_far => view.Progress(so_far, runs, watch.Elapsed),
-        });
+        var summary = spread is null ? RunHere(runs, watch) : RunSpread(runs, watch, spread);
         view.Show(request, scenario, options, summary, runs, watch.Elapsed);
         string? kept = null;
         if (!summary.Failures.IsEmpty && !stopped.IsCancellationRequested && summary.Failures.All(failure => failure.Property != SimulationRun.Determinism))
@@ -174,6 +169,26 @@ internal sealed class SimulateJob(
             : ExitCode.Success;
         view.End(request, scenario, options, summary, kept, code);
         return code;
+    }
+
+    private SimulationSummary RunHere(int runs, Stopwatch watch) =>
+        Simulator.RunMany(scenario, options, Enumerable.Range(0, runs).Select(i => request.Seed + i), batch: new BatchOptions
+        {
+            Threads = threads,
+            Cancellation = stopped,
+            Progress = summary => view.Progress(summary, runs, watch.Elapsed),
+        });
+
+    private SimulationSummary RunSpread(int runs, Stopwatch watch, SpreadLab spread)
+    {
+        var summary = new SimulationSummary(scenario, options);
+        var work = new SpreadWork(runs, SeedRange.MaxCount, (first, count) => new SpreadJob(SeedRange.Of(request, first, count)), (_, result) =>
+        {
+            summary.Add(result.Runs!);
+            view.Progress(summary, runs, watch.Elapsed);
+        });
+        summary.AddStopped(spread.Share(work, "run", threads, stopped));
+        return summary;
     }
 
     /// <summary>The seed whose run is the shortest. What a property of the scenario finds comes before what stopped a role.</summary>

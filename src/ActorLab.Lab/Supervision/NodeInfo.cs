@@ -13,6 +13,9 @@ public enum NodeLife
 
     /// <summary>The process ended and nobody had asked it to.</summary>
     Failed,
+
+    /// <summary>Its machine does not answer, so nobody knows whether it still runs.</summary>
+    Unreachable,
 }
 
 /// <summary>One node as the supervisor sees it.</summary>
@@ -26,6 +29,9 @@ public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffs
 {
     /// <summary>Its last process refused what it was given: another start would refuse it too.</summary>
     public bool Refused { get; init; }
+
+    /// <summary>Of its last process; null while that lives, and before the first.</summary>
+    public int? ExitCode { get; init; }
 }
 
 /// <summary>A process ended that nobody had asked to.</summary>

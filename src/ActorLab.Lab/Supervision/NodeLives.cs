@@ -22,8 +22,8 @@ public sealed class NodeLives
 
     public string? OrderedCrash(string node) => _orderedCrashes.GetValueOrDefault(node);
 
-    /// <summary>A process of the node is about to begin.</summary>
-    public void Starts(string node)
+    /// <summary>A process of the node began.</summary>
+    public void Starts(string node, long? at = null)
     {
         _orderedCrashes.TryRemove(node, out _);
         bool isFirst;
@@ -34,15 +34,15 @@ public sealed class NodeLives
 
         if (!isFirst)
         {
-            Add(node, TraceKind.Restart);
+            Add(node, TraceKind.Restart, at: at);
         }
     }
 
-    public void Add(string node, TraceKind kind, string text = "")
+    public void Add(string node, TraceKind kind, string text = "", long? at = null)
     {
         lock (_lock)
         {
-            _known.Enqueue((node, TraceRing.Now, kind, text));
+            _known.Enqueue((node, at ?? TraceRing.Now, kind, text));
             if (_known.Count > Most)
             {
                 _known.Dequeue();
@@ -55,7 +55,7 @@ public sealed class NodeLives
     {
         lock (_lock)
         {
-            return [.. _known.Where(one => one.Node == node).Select((one, i) => new TraceLine(
+            return [.. _known.Where(one => one.Node == node).OrderBy(one => one.At).Select((one, i) => new TraceLine(
                 i, one.At, System.Text.Json.JsonNamingPolicy.CamelCase.ConvertName($"{one.Kind}"), node, null, 0, -1, one.Text))];
         }
     }

@@ -4,8 +4,8 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>One process of a node, from its start to its end.</summary>
-public sealed class NodeProcess
+/// <summary>One process of a node on this machine, from its start to its end.</summary>
+public sealed class NodeProcess : INodeProcess
 {
     private const int KeptLines = 20;
 
@@ -40,6 +40,8 @@ public sealed class NodeProcess
 
     public bool Alive => !Exited.IsCompleted;
 
+    public bool Reachable => true;
+
     /// <summary>The last lines that the process printed, the oldest first.</summary>
     public IReadOnlyList<string> LastLines
     {
@@ -52,7 +54,7 @@ public sealed class NodeProcess
         }
     }
 
-    public void Kill()
+    public Task Kill()
     {
         EndExpected = true;
         if (!Posix.HasSignals)
@@ -63,19 +65,23 @@ public sealed class NodeProcess
         {
             Posix.Send(Pid, Signal.Kill);
         }
+
+        return Exited;
     }
 
     /// <summary>Freezes the process until <see cref="Resume"/>.</summary>
-    public void Pause()
+    public Task Pause()
     {
         Paused = true;
         if (Alive)
         {
             Posix.Send(Pid, Signal.Stop);
         }
+
+        return Task.CompletedTask;
     }
 
-    public void Resume()
+    public Task Resume()
     {
         if (Alive)
         {
@@ -83,6 +89,7 @@ public sealed class NodeProcess
         }
 
         Paused = false;
+        return Task.CompletedTask;
     }
 
     /// <summary>Asks the process to end, lets it go on if it is frozen, and kills it after the limit.</summary>
@@ -93,15 +100,14 @@ public sealed class NodeProcess
         if (Posix.HasSignals && Alive)
         {
             Posix.Send(Pid, Signal.Terminate);
-            Resume();
+            await Resume().ConfigureAwait(false);
             if (await Task.WhenAny(Exited, Task.Delay(limit)).ConfigureAwait(false) == Exited)
             {
                 return true;
             }
         }
 
-        Kill();
-        await Exited.ConfigureAwait(false);
+        await Kill().ConfigureAwait(false);
         return false;
     }
 

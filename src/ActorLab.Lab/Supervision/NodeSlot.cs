@@ -12,19 +12,21 @@ internal sealed class NodeSlot(string name)
 
     public SemaphoreSlim Gate { get; } = new(1);
 
-    public NodeProcess? Process { get; private set; }
+    public INodeProcess? Process { get; private set; }
 
     public NodeInfo Info => Process switch
     {
         null => new NodeInfo(name, NodeLife.Stopped, null, null, 0, null),
+        { Alive: true, Reachable: false } => new NodeInfo(name, NodeLife.Unreachable, null, null, _starts, null),
         { Alive: true } p => new NodeInfo(name, p.Paused ? NodeLife.Paused : NodeLife.Running, p.Pid, p.Started, _starts, null),
         { } p => new NodeInfo(name, p.EndExpected ? NodeLife.Stopped : NodeLife.Failed, null, null, _starts, NodeProcess.EndOf(p.Exited.Result))
         {
             Refused = p.Exited.Result == NodeProgram.Refused,
+            ExitCode = p.Exited.Result,
         },
     };
 
-    public void Started(NodeProcess process)
+    public void Started(INodeProcess process)
     {
         Process = process;
         _starts++;

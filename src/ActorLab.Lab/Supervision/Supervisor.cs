@@ -62,7 +62,10 @@ public sealed class Supervisor : IAsyncDisposable
     public IReadOnlyList<string> Names { get; }
 
     /// <summary>A process that was asked to end is killed after this time.</summary>
-    public TimeSpan StopLimit { get; }
+    public TimeSpan StopLimit { get; internal set; }
+
+    /// <summary>Asked first at each start.</summary>
+    internal RemoteStart? Elsewhere { get; set; }
 
     /// <summary>Recordings of nodes tell how their processes ended, which a killed one cannot write.</summary>
     public void NotesEndsIn(DataFolder folder) => Ended += (node, how) => NodeRecording.NoteEnd(folder.NodeFolder(node), how);
@@ -77,8 +80,9 @@ public sealed class Supervisor : IAsyncDisposable
     /// <exception cref="CommandFailed">The node runs already, or cannot be started.</exception>
     public Task Start(string node) => Locked(node, async slot =>
     {
-        if (slot.Process is { Alive: true } process)
+        if (slot.Process is { Alive: true })
         {
+            var process = Running(slot);
             throw new CommandFailed($"{node} runs already (process {process.Pid}{(process.Paused ? ", paused" : "")}).");
         }
 
@@ -95,12 +99,7 @@ public sealed class Supervisor : IAsyncDisposable
     }
 
     /// <summary>Ends the process at once, as a power cut would; a frozen one too.</summary>
-    public Task Kill(string node) => Locked(node, async slot =>
-    {
-        var process = Running(slot);
-        process.Kill();
-        await process.Exited.ConfigureAwait(false);
-    });
+    public Task Kill(string node) => Locked(node, slot => Running(slot).Kill());
 
     /// <summary>Asks for what ends the node's process by itself, in its own time: that is no surprise then, and the node stays down.</summary>
     /// <returns>Ends with the process.</returns>
@@ -121,7 +120,7 @@ public sealed class Supervisor : IAsyncDisposable
         return process.Exited;
     }
 
-    public Task Pause(string node) => Locked(node, slot =>
+    public Task Pause(string node) => Locked(node, async slot =>
     {
         var process = RunningWithSignals(slot, "pause");
         if (process.Paused)
@@ -129,12 +128,11 @@ public sealed class Supervisor : IAsyncDisposable
             throw new CommandFailed($"{node} is paused already: node resume {node} lets it go on.");
         }
 
-        process.Pause();
+        await process.Pause().ConfigureAwait(false);
         Lives.Add(node, TraceKind.Pause);
-        return Task.CompletedTask;
     });
 
-    public Task Resume(string node) => Locked(node, slot =>
+    public Task Resume(string node) => Locked(node, async slot =>
     {
         var process = RunningWithSignals(slot, "resume");
         if (!process.Paused)
@@ -142,9 +140,8 @@ public sealed class Supervisor : IAsyncDisposable
             throw new CommandFailed($"{node} is not paused.");
         }
 
-        process.Resume();
+        await process.Resume().ConfigureAwait(false);
         Lives.Add(node, TraceKind.Resume);
-        return Task.CompletedTask;
     });
 
     /// <summary>Stops the node if it runs, and starts it.</summary>
@@ -159,15 +156,7 @@ public sealed class Supervisor : IAsyncDisposable
     });
 
     /// <summary>Kills every process, at once: the way to give up on a start.</summary>
-    public async Task KillAll()
-    {
-        foreach (var process in Processes())
-        {
-            process.Kill();
-        }
-
-        await Task.WhenAll(Processes().Select(process => process.Exited)).ConfigureAwait(false);
-    }
+    public Task KillAll() => Task.WhenAll(Processes().Select(process => IfReachable(process.Kill())));
 
     /// <summary>Ends every process: asks first, kills after <see cref="StopLimit"/>.</summary>
     public async ValueTask DisposeAsync()
@@ -183,21 +172,32 @@ public sealed class Supervisor : IAsyncDisposable
         await slot.Gate.WaitAsync().ConfigureAwait(false);
         if (slot.Process is { Alive: true } process)
         {
-            await process.Stop(StopLimit).ConfigureAwait(false);
+            await IfReachable(process.Stop(StopLimit)).ConfigureAwait(false);
         }
     }
 
-    private List<NodeProcess> Processes() => [.. _slots.Values.Select(slot => slot.Process).OfType<NodeProcess>().Where(p => p.Alive)];
+    private static async Task IfReachable(Task ending)
+    {
+        try
+        {
+            await ending.ConfigureAwait(false);
+        }
+        catch (CommandFailed)
+        {
+            // An unreachable machine stops its nodes itself when it finds the lab gone.
+        }
+    }
+
+    private List<INodeProcess> Processes() => [.. _slots.Values.Select(slot => slot.Process).OfType<INodeProcess>().Where(p => p.Alive)];
 
     private async Task Launch(NodeSlot slot)
     {
         await _launching.WaitAsync(_ending.Token).ConfigureAwait(false);
         try
         {
-            var info = _prepare(slot.Name, Nodes);
-            var output = OpenOutput(slot.Name); // before there is a process, which would be in nobody's care if this failed
-            Lives.Starts(slot.Name);
-            var process = new NodeProcess(await _spawner.Start(info).ConfigureAwait(false), output, code => HasEnded(slot.Name, code));
+            var at = TraceRing.Now;
+            var process = await (Elsewhere?.Invoke(slot.Name, Nodes, (code, end) => HasEnded(slot.Name, code, end)) ?? StartHere(slot.Name)).ConfigureAwait(false);
+            Lives.Starts(slot.Name, at);
             slot.Started(process);
             _ = Watch(slot, process);
         }
@@ -207,10 +207,17 @@ public sealed class Supervisor : IAsyncDisposable
         }
     }
 
-    private void HasEnded(string node, int code)
+    private async Task<INodeProcess> StartHere(string node)
+    {
+        var info = _prepare(node, Nodes);
+        var output = OpenOutput(node); // before there is a process, which would be in nobody's care if this failed
+        return new NodeProcess(await _spawner.Start(info).ConfigureAwait(false), output, code => HasEnded(node, code, TraceRing.Now));
+    }
+
+    private void HasEnded(string node, int code, long at)
     {
         var how = NodeProcess.EndOf(code);
-        Lives.Add(node, code == 0 ? TraceKind.Stop : TraceKind.Crash, code == 0 ? "" : how);
+        Lives.Add(node, code == 0 ? TraceKind.Stop : TraceKind.Crash, code == 0 ? "" : how, at);
         Ended?.Invoke(node, how);
     }
 
@@ -226,7 +233,7 @@ public sealed class Supervisor : IAsyncDisposable
         }
     }
 
-    private async Task Watch(NodeSlot slot, NodeProcess process)
+    private async Task Watch(NodeSlot slot, INodeProcess process)
     {
         var code = await process.Exited.ConfigureAwait(false);
         if (process.EndExpected || _ending.IsCancellationRequested)
@@ -241,7 +248,7 @@ public sealed class Supervisor : IAsyncDisposable
         }
     }
 
-    private async Task StartAgain(NodeSlot slot, NodeProcess ended)
+    private async Task StartAgain(NodeSlot slot, INodeProcess ended)
     {
         try
         {
@@ -291,11 +298,14 @@ public sealed class Supervisor : IAsyncDisposable
         ? slot
         : throw new BadInput(Suggest.Unknown("node", node, Names));
 
-    private static NodeProcess Running(NodeSlot slot) => slot.Process is { Alive: true } process
-        ? process
-        : throw new CommandFailed($"{slot.Name} is down: node start {slot.Name} starts it.");
+    private static INodeProcess Running(NodeSlot slot) => slot.Process switch
+    {
+        { Alive: true, Reachable: false } => throw new CommandFailed($"{slot.Name} is on a machine that is unreachable: node list shows which."),
+        { Alive: true } process => process,
+        _ => throw new CommandFailed($"{slot.Name} is down: node start {slot.Name} starts it."),
+    };
 
-    private static NodeProcess RunningWithSignals(NodeSlot slot, string verb) => Posix.HasSignals
+    private static INodeProcess RunningWithSignals(NodeSlot slot, string verb) => Posix.HasSignals
         ? Running(slot)
         : throw new CommandFailed($"node {verb} needs SIGSTOP and SIGCONT, which Windows does not have: use node kill and node start instead.");
 }

@@ -19,7 +19,7 @@ public sealed record SimulationFailure(long Seed, string Reason, string? Propert
 public sealed record SimulationDoubt(string Property, int Runs, long Seed, string Reason);
 
 /// <summary>What came of many runs of one scenario.</summary>
-public sealed class SimulationSummary(Scenario scenario, SimulationOptions options)
+public sealed partial class SimulationSummary(Scenario scenario, SimulationOptions options)
 {
     private const int LinesExplained = 30;
     private readonly Lock _lock = new();

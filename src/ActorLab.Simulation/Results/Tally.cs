@@ -43,6 +43,19 @@ internal sealed class Tally(Property.OfRuns claim)
     /// <summary>A run that began and was stopped. Long runs are stopped more often than short ones, so it may not just be left out.</summary>
     public void AddStopped() => _open++;
 
+    public TallyPart ToPart() => new(_counts.Index().Where(bucket => bucket.Item > 0).ToDictionary(), _open, _example);
+
+    public void Add(TallyPart part)
+    {
+        foreach (var (bucket, count) in part.Counts)
+        {
+            _counts[bucket] += count;
+        }
+
+        _open += part.Open;
+        _example = _example is null || part.Example < _example ? part.Example : _example;
+    }
+
     public Estimate Estimate()
     {
         var known = _counts.Sum();

@@ -15,7 +15,7 @@ public sealed class PageSpecs(ITestOutputHelper output, PageCount count) : IClas
 
     private static readonly string Requested = Environment.GetEnvironmentVariable("ACTORLAB_PAGES") ?? "";
 
-    private static string Root
+    internal static string Root
     {
         get
         {

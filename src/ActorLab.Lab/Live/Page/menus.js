@@ -9,10 +9,11 @@ const closing = (dialog, work) => () => { $(dialog).close(); work(); };
 const offer = (name, text, ...buttons) => make("div", { class: "offer" }, make("b", {}, name), make("span", {}, text), make("div", { class: "buttons" }, buttons));
 
 export function openNodeMenu(name) {
-  const { life, pid } = lab.frame.nodes.find(node => node.name === name), menu = $("node-menu");
+  const { life, pid, machine } = lab.frame.nodes.find(node => node.name === name), menu = $("node-menu");
   const item = (text, work) => button(text, closing("node-menu", work));
   const verbs = { down: ["Start"], paused: ["Resume", "Kill"] }[life] ?? ["Kill", "Pause", "Restart"];
-  put(menu, make("h3", {}, name, make("span", { class: "hint" }, pid ? ` process ${pid}` : " is down")),
+  const state = pid ? ` process ${pid}` : life === "down" ? " is down" : " is unreachable";
+  put(menu, make("h3", {}, name, make("span", { class: "hint" }, machine ? `${state} on ${machine}` : state)),
     verbs.map(verb => item(verb, () => act("node", verb.toLowerCase(), { nodes: name }))),
     item("Cut all its links", () => act("partition", "isolate", { nodes: name, add: true })),
     life === "running" && ownPalette() && item("Send it a command…", () => openCommands({ node: name })));

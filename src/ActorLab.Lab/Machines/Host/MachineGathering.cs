@@ -1,0 +1,117 @@
+using System.Diagnostics;
+using System.Net;
+using System.Text;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>What <c>lab up --listen</c> does before any node starts: it invites machines and, with <c>--spread</c>, places the nodes on them.</summary>
+internal sealed class MachineGathering(LabContext lab, MachineOptions options, ILaunchView view)
+{
+    private MachineDoor Door => lab.Machines.RequireDoor();
+
+    public async Task Run(int port, CancellationToken stopped)
+    {
+        lab.Machines.Door = new MachineDoor(lab.Folder, new IPEndPoint(IPAddress.Parse(options.Listen), port), new MachineNews(lab, view));
+        Invite();
+        await Door.Open().ConfigureAwait(false);
+        if (!options.Spread)
+        {
+            return;
+        }
+
+        await WaitForMachines(stopped).ConfigureAwait(false);
+        var joined = Door.Machines.Where(machine => machine.IsPresent).Select(machine => machine.Name);
+        var placement = lab.Folder.Run.Placement ?? NodePlacement.Evenly(lab.Supervisor.Names, [.. options.ConsoleOnly ? joined : joined.Prepend(MachineIdentity.ConsoleName)]);
+        Door.AddressesAreFixed = true;
+        var endpoints = EndPointsOf(placement);
+        await FirewallCheck.Run(Door, lab.Supervisor.Names.Except(lab.Options.Without).ToLookup(node => placement[node], node => endpoints[node])).ConfigureAwait(false);
+        lab.Folder.Update(run => run with { Placement = placement });
+        lab.Setup.Remoting = endpoints;
+        view.Line($"Nodes: {string.Join("; ", placement.GroupBy(node => node.Value, node => node.Key).Select(nodes => $"{string.Join(", ", nodes)} on {nodes.Key}"))}.");
+    }
+
+    private void Invite()
+    {
+        var missing = options.Expected - Door.Machines.Count;
+        if (missing <= 0)
+        {
+            view.Line($"Known machines rejoin with lab join {Door.EndPoint}; pbm node invite prints a line for a new one.");
+        }
+        else if (options.Codes is { } folder)
+        {
+            WriteCodes(folder);
+            view.Line($"Machines join at {Door.EndPoint} with the codes in {folder}.");
+        }
+        else
+        {
+            view.Line($"Type {(missing == 1 ? "this line on the" : "one line on each")} other machine. A code works once, within {Invitations.Lifetime.TotalMinutes} minutes:");
+            for (var i = 0; i < missing; i++)
+            {
+                view.Line($"  {Door.Invite()}", Tone.Strong);
+            }
+        }
+    }
+
+    private void WriteCodes(string folder)
+    {
+        try
+        {
+            LabToken.CreatePrivateDirectory(folder);
+            for (var i = 1; i <= options.Expected; i++)
+            {
+                PrivateFile.Write(Path.Combine(folder, $"{i}.code"), Encoding.ASCII.GetBytes($"{Door.Invitations.Issue()}\n"));
+            }
+        }
+        catch (IOException e)
+        {
+            throw new BadInput($"The codes cannot be written to {folder} ({e.Message}): name another folder with --codes.");
+        }
+    }
+
+    private async Task WaitForMachines(CancellationToken stopped)
+    {
+        var watch = Stopwatch.StartNew();
+        for (var shown = ""; Missing() is { Length: > 0 } missing; shown = missing)
+        {
+            if (watch.Elapsed > Invitations.Lifetime)
+            {
+                throw new CommandFailed($"The lab waited {Invitations.Lifetime.TotalMinutes} minutes for {missing}: start it again when they are ready.");
+            }
+
+            if (missing != shown)
+            {
+                view.Line($"Waiting for {missing}.", Tone.Dim);
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(100), stopped).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Who must still join, as a phrase. Once nodes are placed, only their machines matter.</summary>
+    private string Missing()
+    {
+        var present = Door.Machines.Where(machine => machine.IsPresent).Select(machine => machine.Name).ToList();
+        if (lab.Folder.Run.Placement is not { } placement)
+        {
+            return present.Count < options.Expected ? Counted.Of(options.Expected - present.Count, "machine") : "";
+        }
+
+        return string.Join(", ", lab.Supervisor.Names.Except(lab.Options.Without).GroupBy(node => placement[node])
+            .Where(nodes => nodes.Key != MachineIdentity.ConsoleName && !present.Contains(nodes.Key))
+            .Select(nodes => $"{nodes.Key} ({string.Join(", ", nodes)})"));
+    }
+
+    /// <summary>A console on any free port takes free ports for its own nodes too.</summary>
+    private Dictionary<string, IPEndPoint> EndPointsOf(IReadOnlyDictionary<string, string> placement)
+    {
+        var free = new Queue<int>(lab.Options.Port is 0 or > MachineNetwork.MaxPort ? Ports.Free(placement.Count) : []);
+        return placement.ToDictionary(node => node.Key, node =>
+        {
+            var isHere = node.Value == MachineIdentity.ConsoleName;
+            var machine = isHere ? Door.EndPoint : Door.Named(node.Value).Known.EndPoint;
+            return new IPEndPoint(machine.Address, isHere && free.TryDequeue(out var port) ? port : MachineNetwork.RemotingPortOf(node.Key, machine.Port));
+        });
+    }
+}

@@ -1,0 +1,49 @@
+using System.CommandLine;
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>The switches of <c>lab up</c> that concern other machines.</summary>
+/// <param name="Listen">The address at which machines join.</param>
+/// <param name="Expected">How many machines join, not counting the console's.</param>
+/// <param name="Spread">Whether nodes run on them.</param>
+/// <param name="ConsoleOnly">Whether the console's machine gets no node.</param>
+/// <param name="Codes">A folder that gets the codes; null to print them.</param>
+internal sealed record MachineOptions(string Listen, int Expected, bool Spread, bool ConsoleOnly, string? Codes)
+{
+    private static readonly Option<string> ListenSwitch = Switches.Text("--listen", "Let other machines join at this address, and print the line to type there", "ADDRESS", "");
+    private static readonly Option<int?> ExpectedSwitch = Switches.NumberIfGiven("--machines", "How many other machines join (default: one, or those that joined before)", 1, MachineRoster.MaxMachines);
+    private static readonly Option<bool> SpreadSwitch = Switches.Flag("--spread", "Wait for those machines, and place the nodes evenly on them and this one");
+    private static readonly Option<bool> ConsoleOnlySwitch = Switches.Flag("--console-only", "With --spread: place no node on this machine");
+    private static readonly Option<string> CodesSwitch = Switches.Text("--codes", "Write the join codes to 1.code, 2.code, ... in this folder instead of printing them", "DIR", "");
+
+    public static IEnumerable<Option> All => [ListenSwitch, ExpectedSwitch, SpreadSwitch, ConsoleOnlySwitch, CodesSwitch];
+
+    /// <returns>Null for a lab on one machine.</returns>
+    /// <exception cref="BadInput">A switch lacks another one, or this machine lacks the address.</exception>
+    public static MachineOptions? Read(ParseResult parsed, string data)
+    {
+        if (All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is not { } first)
+        {
+            return null;
+        }
+
+        var (spread, consoleOnly) = (parsed.GetRequiredValue(SpreadSwitch), parsed.GetRequiredValue(ConsoleOnlySwitch));
+        if (consoleOnly && !spread)
+        {
+            throw new BadInput("--console-only needs --spread, which places the nodes on other machines.");
+        }
+
+        var roster = MachineRoster.Read(data);
+        var listen = (parsed.GetRequiredValue(ListenSwitch) is { Length: > 0 } given ? given : spread ? roster.Listen : null)
+            ?? throw new BadInput($"{first.Name} needs --listen ADDRESS, the address at which other machines reach this one.");
+        return new MachineOptions(
+            $"{MachineNetwork.OwnAddress(listen)}", parsed.GetValue(ExpectedSwitch) ?? Math.Max(1, roster.Machines.Count), spread, consoleOnly,
+            parsed.GetRequiredValue(CodesSwitch) is { Length: > 0 } codes ? Path.GetFullPath(codes) : null);
+    }
+
+    public IEnumerable<string> ToArguments() => new[]
+    {
+        $"--listen={Listen}", $"--machines={Expected}", Spread ? "--spread" : null, ConsoleOnly ? "--console-only" : null, Codes is null ? null : $"--codes={Codes}",
+    }.OfType<string>();
+}

@@ -1,0 +1,88 @@
+using System.CommandLine;
+using ActorLab.Console;
+using ActorLab.Core;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace ActorLab.Lab;
+
+/// <summary>The <c>--spread</c> of a command: this process works too, and the running lab relays jobs to its machines.</summary>
+internal sealed class SpreadLab(LabAddress lab)
+{
+    private static readonly TimeSpan ListLimit = TimeSpan.FromSeconds(20);
+    private static readonly Option<bool> Spread = Switches.Flag("--spread", "Share the work among the machines that joined the running lab");
+    private static readonly Option<string> Data = LabAddress.DataSwitch();
+    private static readonly Option<int> Port = LabAddress.PortSwitch();
+
+    public static IEnumerable<Option> Options => [Spread, Data, Port];
+
+    /// <param name="parsed">The command line.</param>
+    /// <param name="whyNot">Why this command cannot be spread; null if it can.</param>
+    /// <returns>Null without <c>--spread</c>.</returns>
+    /// <exception cref="CommandFailed">No lab runs.</exception>
+    public static SpreadLab? Of(ParseResult parsed, string? whyNot = null) =>
+        parsed.GetRequiredValue(Spread) ? (whyNot is null ? new SpreadLab(LabAddress.Find(parsed, Data, Port)) : throw new BadInput(whyNot))
+        : Options.Skip(1).FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } stray
+            ? throw new BadInput($"{stray.Name} names the lab whose machines share the work: add --spread.")
+        : null;
+
+    /// <summary>The lab's side, on the console's loopback port.</summary>
+    public static void Map(IEndpointRouteBuilder routes, LabMachines machines)
+    {
+        routes.MapCall("/lab/machines", (string version, HttpContext _) => version == LabVersion.WithBuild
+            ? Task.FromResult(machines.RequireDoor().Machines.Where(machine => machine.IsPresent).ToDictionary(machine => machine.Name, machine => machine.Known.Cores))
+            : throw new BadInput($"The lab runs ActorLab {LabVersion.WithBuild} and this program is {SafeText.Shorten(version, 100)}: restart the lab and its machines with this build."));
+        routes.MapCall("/lab/machines/{name}/work", (SpreadJob job, HttpContext context) =>
+            machines.RequireDoor().Named($"{context.Request.RouteValues["name"]}").Call<SpreadResult>("work", job, Timeout.InfiniteTimeSpan, context.RequestAborted));
+    }
+
+    /// <summary>Does the work. Remarks go to standard error, so the report reads as it does on one machine.</summary>
+    /// <param name="work">What to do.</param>
+    /// <param name="unit">What an item is called.</param>
+    /// <param name="threads">How many cores of this machine work.</param>
+    /// <param name="stopped">Ends it early.</param>
+    /// <returns>See <see cref="WorkSharing.Interrupted"/>.</returns>
+    public int Share(SpreadWork work, string unit, int threads, CancellationToken stopped)
+    {
+        SpreadJob.ReserveThreads();
+        using var http = lab.Client(Timeout.InfiniteTimeSpan);
+        var here = new SpreadWorker(MachineIdentity.ConsoleName, threads, (job, token) => job.Run(token));
+        var sharing = new WorkSharing(work, machine => Remark($"Machine {machine} dropped out; the others take over its {unit}s."));
+        var hasAnswered = false;
+        sharing.Run(Workers, stopped).GetAwaiter().GetResult();
+        Remark($"Spread: {string.Join(", ", sharing.Shares.Select(share => $"{Counted.Of(share.Value, unit)} on {share.Key}").DefaultIfEmpty("nothing finished"))}.");
+        return sharing.Interrupted;
+
+        async Task<IReadOnlyList<SpreadWorker>> Workers(CancellationToken token)
+        {
+            try
+            {
+                var machines = await http.Call<Dictionary<string, int>>("lab/machines", LabVersion.WithBuild, ListLimit, token).ConfigureAwait(false);
+                hasAnswered = true;
+                return [.. machines.Select(machine => new SpreadWorker(machine.Key, machine.Value, (job, ended) => Relay(http, machine.Key, job, ended))), here];
+            }
+            catch (MachineSilent e)
+            {
+                return hasAnswered ? [here] : throw new CommandFailed($"No lab answers on port {lab.Port} ({e.Message}).");
+            }
+        }
+    }
+
+    /// <summary>A job that fails elsewhere is done again. If the job itself is at fault, it ends up failing here, with its reason.</summary>
+    private static async Task<SpreadResult> Relay(HttpClient http, string machine, SpreadJob job, CancellationToken stopped)
+    {
+        try
+        {
+            var result = await http.Call<SpreadResult>($"lab/machines/{machine}/work", job, Timeout.InfiniteTimeSpan, stopped).ConfigureAwait(false);
+            return result.Runs?.Runs == job.Seeds?.Count && (result.Catches is null) == (job.Mutant is null)
+                ? result
+                : throw new CommandFailed("The result is not that of the job.");
+        }
+        catch (Exception e) when (e is CommandFailed or BadInput)
+        {
+            throw new MachineSilent(e);
+        }
+    }
+
+    private static void Remark(string sentence) => System.Console.Error.WriteLine(System.Console.IsErrorRedirected ? sentence : $"\r\u001b[K{sentence}");
+}
