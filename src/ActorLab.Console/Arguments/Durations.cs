@@ -25,7 +25,7 @@ public static class Durations
             }
 
             var total = number * seconds;
-            if (total > TimeSpan.FromDays(365).TotalSeconds)
+            if (!double.IsFinite(total) || total > TimeSpan.FromDays(365).TotalSeconds)
             {
                 return false;
             }
