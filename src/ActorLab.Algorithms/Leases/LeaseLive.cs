@@ -28,6 +28,12 @@ internal static class LeaseLive
         Explain = (property, world) => property == LeaseProperties.NoLateWrite && world.All<FileState>().First().State.Disk.Content is { } late
             ? $"{late.Writer} wrote with token {late.Write.Token} after a write with token {world.Observed(LeaseProperties.Newest)}"
             : null,
+        Mutants =
+        [
+            new(LeaseMutants.All.Single(mutant => mutant.Name == "ignores-tokens"), nodes => $"clients={nodes - 1}",
+                new LinkRule.Delay { Message = nameof(LeaseMessage.Write), From = new NodeId("n2"), By = TimeSpan.FromSeconds(2) },
+                new LinkRule.Drop { Message = nameof(LeaseMessage.Swap), From = new NodeId("n2"), Probability = 0.5 }),
+        ],
     };
 
     private static IEnumerable<StateCell> CellsOf(LockClientState client)

@@ -10,6 +10,19 @@ public static class MutexAlgorithm
         Aliases = ["ricart-agrawala"],
         Families = [MutexScenario.Family, LamportScenario.Family, MaekawaScenario.Family],
         Mutants = [.. MutexMutants.All, .. LamportMutants.All, .. MaekawaMutants.All],
-        OnCluster = [MutexScenario.Form, LamportScenario.Form, MaekawaScenario.Form],
+        OnCluster =
+        [
+            Offering(MutexScenario.Form, MutexMutants.All, "replies-at-once"),
+            Offering(LamportScenario.Form, LamportMutants.All, "trusts-its-queue"),
+            Offering(MaekawaScenario.Form, MaekawaMutants.All, "leaves-itself-out"),
+        ],
     };
+
+    /// <summary>Adds a mutant to the live page. Slow messages make the requests overlap.</summary>
+    private static ClusterForm Offering(ClusterForm form, Seq<Mutant> mutants, string name)
+    {
+        var live = new LiveMutant(
+            mutants.Single(mutant => mutant.Name == name), nodes => $"nodes={nodes} lossy=1", new LinkRule.Delay { By = TimeSpan.FromMilliseconds(150) });
+        return form with { Live = form.Live with { Mutants = [live] } };
+    }
 }

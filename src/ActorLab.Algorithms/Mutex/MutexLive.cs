@@ -16,7 +16,11 @@ internal static class MutexLive
         },
         Caption = state => (state as MutexState)?.Disk.Phase.ToString().ToLowerInvariant(),
         Load = (_, _) => "add",
+        Explain = (property, world) => property == MutexProperties.MutualExclusion ? $"{string.Join(" and ", Inside(world))} were inside at the same time" : null,
     };
+
+    private static IEnumerable<NodeId> Inside(IWorld world) =>
+        world.All<MutexState>().Where(one => one.State.Disk.Phase == Phase.Inside).Select(one => one.Address.Node);
 
     private static StateRow QueueOf(Database known) => known switch
     {

@@ -31,6 +31,11 @@ internal static class QuorumOnCluster
             Load = (n, _) => n % 4 == 0 ? $"put load{n / 4 % 3} {n}" : $"get load{n / 4 % 3} --write-back",
             Explain = (property, world) => world.Observed(QuorumProperties.Observer).Broken.Find(property),
             JudgesFrom = _ => true,
+            Mutants =
+            [
+                new(QuorumMutants.All.Single(mutant => mutant.Name == "reads-one-too-few"), nodes => $"nodes={nodes} replicas={nodes} read=2 write={nodes - 1}",
+                    new LinkRule.Drop { Message = nameof(QuorumMessage.Store), To = new NodeId("n3") }),
+            ],
         },
     };
 

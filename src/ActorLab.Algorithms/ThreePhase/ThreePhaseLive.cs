@@ -15,11 +15,23 @@ internal static class ThreePhaseLive
         Caption = state => state is not SiteState { Disk: var disk } ? null : disk.Open.IsEmpty ? "idle" : disk.Prepared.IsEmpty ? "waiting" : "prepared",
         Describe = CommitLive.Form.Describe,
         Load = CommitLive.Form.Load,
-        Explain = (_, world) => world.Observed(ThreePhaseProperties.Transactions)
-            .Where(one => !one.Value.Committed.IsEmpty && !one.Value.Aborted.IsEmpty)
-            .Select(one => $"transaction {one.Key} was committed by {string.Join(", ", one.Value.Committed)} and aborted by {string.Join(", ", one.Value.Aborted)}")
-            .FirstOrDefault(),
+        Explain = (_, world) => Wrongs(world).FirstOrDefault(),
+        Mutants =
+        [
+            new(ThreePhaseMutants.All.Single(mutant => mutant.Name == "takes-silence-for-yes"), nodes => $"sites={nodes} accounts=3",
+                new LinkRule.Drop { Message = nameof(SiteMessage.VoteRequest) })
+            {
+                Adapt = ThreePhaseScenario.ForCluster,
+            },
+        ],
     };
+
+    private static IEnumerable<string> Wrongs(IWorld world) =>
+        from one in world.Observed(ThreePhaseProperties.Transactions)
+        let silent = one.Value.Sites.Except(one.Value.Yes)
+        where !one.Value.Committed.IsEmpty && !(one.Value.Aborted.IsEmpty && silent.IsEmpty)
+        select $"transaction {one.Key} was committed by {string.Join(", ", one.Value.Committed)} "
+            + (one.Value.Aborted.IsEmpty ? $"without a Yes from {string.Join(", ", silent)}" : $"and aborted by {string.Join(", ", one.Value.Aborted)}");
 
     private static StateRow OpenOf(SiteDisk disk) =>
         new("open", [.. disk.Open.Keys.Take(StateRow.MaxCells).Select(id => new StateCell($"{id}: {disk.StateOf(id)}", id.Number))]);

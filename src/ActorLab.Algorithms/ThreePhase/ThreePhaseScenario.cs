@@ -13,6 +13,7 @@ public static class ThreePhaseScenario
         [
             new ScenarioParameter("sites", "nodes with accounts", 3, 2, 9),
             new ScenarioParameter("transfers", "transfers that n1 coordinates, each from the last site to all others", 1, 0, 1_000),
+            new ScenarioParameter("accounts", "accounts at each site; the transfers use the first", 1, 1, 3),
             new ScenarioParameter("funds", "the opening balance of each account; a transfer pays 10 to each receiver", 100, 0, 1_000_000),
             new ScenarioParameter("crashes", "how often a node may crash in an exploration; it may stay down", 1, 0, 9),
             new ScenarioParameter("drops", "messages that may be lost in an exploration, as in a partition", 0, 0, 1_000),
@@ -26,13 +27,14 @@ public static class ThreePhaseScenario
     private const int Amount = 10;
 
     /// <summary>For a cluster: a site and a teller on each node, and no workload.</summary>
-    public static Scenario OnNodes(SiteOptions options)
+    public static Scenario OnNodes(SiteOptions options) => ForCluster(Of(options, new Site(options)));
+
+    internal static Scenario ForCluster(Scenario scenario)
     {
-        var scenario = Of(options, new Site(options));
-        var teller = RoleBinding.Of(new Teller(options.Sites));
+        var teller = RoleBinding.Of(new Teller(scenario.Nodes));
         return scenario with
         {
-            Placements = [.. scenario.Placements, .. options.Sites.Select(node => new Placement(new Address(node, Teller.RoleName), teller))],
+            Placements = [.. scenario.Placements, .. scenario.Nodes.Select(node => new Placement(new Address(node, Teller.RoleName), teller))],
             Operations = ThreePhaseOnCluster.Operations,
             Timing = Timing.Asynchronous, // Real timeouts wait for no message, and the verdict should show what that costs.
         };
@@ -41,7 +43,7 @@ public static class ThreePhaseScenario
     internal static Scenario With(ScenarioArguments given, Func<SiteOptions, Site> site)
     {
         var nodes = NodeId.Range(given["sites"]);
-        var options = new SiteOptions(nodes, TimeSpan.FromMilliseconds(100), Accounts: 1, given["funds"]);
+        var options = new SiteOptions(nodes, TimeSpan.FromMilliseconds(100), given["accounts"], given["funds"]);
         var scenario = Of(options, site(options));
         var transfer = Transfer(nodes[^1], nodes.Remove(nodes[^1]), Amount);
         var canCommit = given["transfers"] > 0 && options.Funds >= Amount * transfer.To.Count;

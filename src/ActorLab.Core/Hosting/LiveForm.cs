@@ -72,4 +72,8 @@ public sealed record StateCell(string Text, long? Group = null, bool IsPending =
 /// <param name="Mutant">The wrong variant.</param>
 /// <param name="Arguments">For its family, given the number of nodes, such as <c>servers=5 prevote=0</c>.</param>
 /// <param name="Rules">What happens to its messages until it breaks.</param>
-public sealed record LiveMutant(Mutant Mutant, Func<int, string> Arguments, params Seq<LinkRule> Rules);
+public sealed record LiveMutant(Mutant Mutant, Func<int, string> Arguments, params Seq<LinkRule> Rules)
+{
+    /// <summary>Adapts the family's scenario, if it lacks something that a cluster needs.</summary>
+    public Func<Scenario, Scenario> Adapt { get; init; } = scenario => scenario;
+}

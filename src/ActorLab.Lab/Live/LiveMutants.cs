@@ -26,7 +26,8 @@ internal static class LiveMutants
                Name = Prefix + name,
                Summary = $"Wrong on purpose. It ignores this: {recipe.Mutant.GivesUp}",
                Parameters = [],
-               Build = request => recipe.Mutant.Family.With(ScenarioArguments.Read(recipe.Arguments(request.Nodes.Count))) with { Name = Prefix + name },
+               Build = request =>
+                   recipe.Adapt(recipe.Mutant.Family.With(ScenarioArguments.Read(recipe.Arguments(request.Nodes.Count)))) with { Name = Prefix + name },
            }),
     ];
 
