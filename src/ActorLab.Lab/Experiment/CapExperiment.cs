@@ -40,6 +40,7 @@ internal sealed class CapExperiment : IExperiment
             await lab.ShowLive(stopped).ConfigureAwait(false);
         }
 
+        lab.Show("The proof is being played: follow it in the terminal");
         var proof = await CapProof.Play(lab, stores, output, stopped).ConfigureAwait(false);
         await lab.WarmUp(stores, stopped).ConfigureAwait(false);
         var sides = Sides.Of(await lab.LeaderFirst(stopped).ConfigureAwait(false));
@@ -52,6 +53,7 @@ internal sealed class CapExperiment : IExperiment
             await Evaluate(store, await load.UpdatesOf(i).ConfigureAwait(false), lab.Nodes[0], cut, stopped).ConfigureAwait(false))).ConfigureAwait(false);
         CapView.Table(output, figures, cut);
         PublishedStore.Show(output);
+        await lab.ShowResult(page => CapView.Table(page, figures, cut), stopped).ConfigureAwait(false);
         return new Findings(
             new { nodes, replicas, rate, seed, proof, sides, cut, stores = figures, published = PublishedStore.All }, CapView.Panels(figures, cut));
     }
@@ -68,21 +70,27 @@ internal sealed class CapExperiment : IExperiment
 
     private static async Task<Band> Drive(ExperimentLab lab, CartLoad load, Sides sides, int seconds, ExperimentOutput output, CancellationToken stopped)
     {
-        output.Progress("before the cut");
+        Begin("before the cut");
         await load.RunFor(seconds / 2).ConfigureAwait(false);
         await lab.Cut(sides, stopped).ConfigureAwait(false);
         var from = load.Now;
-        output.Progress("the network is cut");
+        Begin("the network is cut");
         await load.RunFor(seconds, isInCut: true).ConfigureAwait(false);
 
         // Otherwise a store would get credit for answers that only the heal made possible.
         await load.RunUntil(load.Ended()).ConfigureAwait(false);
         var cut = new Band(Math.Round(from, 3), Math.Round(load.Now, 3), "cut");
         await lab.Heal(stopped).ConfigureAwait(false);
-        output.Progress("the network is healed");
+        Begin("the network is healed");
         await load.RunFor(seconds).ConfigureAwait(false);
         await load.Ended().ConfigureAwait(false);
         return cut;
+
+        void Begin(string phase)
+        {
+            output.Progress(phase);
+            lab.Show($"CAP, sides {sides}: {phase}", page => CapView.TableSoFar(page, load.SoFar(), load.Now));
+        }
     }
 
     private static async Task<CapFigures> Evaluate(StoreClient store, CartUpdate[] updates, string node, Band cut, CancellationToken stopped)

@@ -80,6 +80,16 @@ internal sealed record CapFigures(string Store, LinearizabilityVerdict Verdict, 
     /// <param name="healed">When the cut ended.</param>
     public static CapFigures Of(string store, bool merges, IReadOnlyList<CartUpdate> updates, Set<int> kept, double healed)
     {
+        var samples = SamplesOf(updates, kept.Contains);
+        var history = new History([.. updates.SelectMany(update => OperationsOf(update, merges)).OrderBy(operation => operation.InvokedAt)]);
+        return new CapFigures(
+            store, LinearizabilityChecker.Check(history, ValueModel.KeyValue, Limits).Verdict,
+            [.. Enum.GetValues<Side>().Select(side => SideFigures.Of(side, [.. samples.Where(one => one.Side == side).OrderBy(one => one.At)], healed))],
+            samples);
+    }
+
+    public static List<CapSample> SamplesOf(IEnumerable<CartUpdate> updates, Func<int, bool> isKept)
+    {
         var lastAcknowledged = new Dictionary<string, int>();
         var samples = new List<CapSample>();
         foreach (var update in updates)
@@ -88,18 +98,14 @@ internal sealed record CapFigures(string Store, LinearizabilityVerdict Verdict, 
             var isStale = read.Reply.Outcome == Outcome.Ok && lastAcknowledged.TryGetValue(visit.Cart, out var last) && !read.Reply.Items.Contains(last);
             samples.Add(new CapSample(
                 Math.Round(read.Began, 3), Math.Round((update.Ended - read.Began) * 1000, 2), visit.Side, visit.IsInCut, update.Outcome, isStale,
-                IsLost: update.Outcome == Outcome.Ok && !kept.Contains(visit.Item)));
+                IsLost: update.Outcome == Outcome.Ok && !isKept(visit.Item)));
             if (update.Outcome == Outcome.Ok)
             {
                 lastAcknowledged[visit.Cart] = visit.Item;
             }
         }
 
-        var history = new History([.. updates.SelectMany(update => OperationsOf(update, merges)).OrderBy(operation => operation.InvokedAt)]);
-        return new CapFigures(
-            store, LinearizabilityChecker.Check(history, ValueModel.KeyValue, Limits).Verdict,
-            [.. Enum.GetValues<Side>().Select(side => SideFigures.Of(side, [.. samples.Where(one => one.Side == side).OrderBy(one => one.At)], healed))],
-            samples);
+        return samples;
     }
 
     /// <summary>An owner adds items in rising order, so adding to a set is appending to its text.</summary>

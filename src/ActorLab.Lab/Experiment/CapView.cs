@@ -29,6 +29,24 @@ internal static class CapView
         }
     }
 
+    /// <summary>The figures of a run that is still going, at <paramref name="now"/> seconds.</summary>
+    public static void TableSoFar(OutputWriter output, IEnumerable<(string Store, IEnumerable<CartUpdate> Updates)> stores, double now)
+    {
+        output.Table(
+            ["store", "side", .. Counts[..^2].Select(Column.Right), Column.Right("answers/s"), Column.Right("median ms")],
+            from store in stores
+            let samples = CapFigures.SamplesOf(store.Updates, isKept: _ => true)
+            from side in Enum.GetValues<Side>()
+            let cut = SideFigures.Of(side, samples.FindAll(one => one.Side == side), now)
+            let recent = samples.FindAll(one => one.Side == side && one.Outcome == Outcome.Ok && one.Ended > now - CartLoad.RoundSeconds)
+            select new[]
+            {
+                Cell.Strong(store.Store), NameOf(side), cut.Attempted, cut.Answered, Harm(cut.Refused), Harm(cut.Unknown), Harm(cut.StaleReads),
+                (double)recent.Count / CartLoad.RoundSeconds, recent.Count == 0 ? Cell.Dim("-") : Math.Round(Percentiles.Of(recent.Select(one => one.Millis)).Median),
+            });
+        output.Line($"Counts are of the cut; rate and latency, of the last {CartLoad.RoundSeconds} s. Lost updates and verdicts come at the end.", Tone.Dim);
+    }
+
     /// <summary>All stores share their axes, so that they can be compared.</summary>
     public static IReadOnlyList<Panel> Panels(IReadOnlyList<CapFigures> stores, Band cut)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorLab.Core;
 
@@ -49,7 +50,7 @@ internal sealed class CartLoad(IReadOnlyList<StoreClient> stores, Sides sides, i
     private readonly int _carts = RoundSeconds * rate;
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Random _dice = new(seed);
-    private readonly List<Task<CartUpdate>[]> _updates = [];
+    private ImmutableList<Task<CartUpdate>[]> _updates = [];
     private Side _side;
 
     public double Now => _clock.Elapsed.TotalSeconds;
@@ -58,6 +59,10 @@ internal sealed class CartLoad(IReadOnlyList<StoreClient> stores, Sides sides, i
     public Task Ended() => Task.WhenAll(_updates.SelectMany(visit => visit));
 
     public Task<CartUpdate[]> UpdatesOf(int store) => Task.WhenAll(_updates.Select(visit => visit[store]));
+
+    /// <summary>Each store's updates that have ended. Any thread may ask.</summary>
+    public IEnumerable<(string Store, IEnumerable<CartUpdate> Updates)> SoFar() => stores.Select((store, i) =>
+        (store.Name, _updates.Select(visit => visit[i]).Where(update => update.IsCompletedSuccessfully).Select(update => update.Result)));
 
     public async Task RunFor(int seconds, bool isInCut = false)
     {
@@ -86,7 +91,7 @@ internal sealed class CartLoad(IReadOnlyList<StoreClient> stores, Sides sides, i
         _side = (item % 2 == 0 ? _dice.Next(2) == 0 : _side == Side.Minority) ? Side.Majority : Side.Minority;
         var nodes = _side == Side.Majority ? sides.Majority : sides.Minority;
         var (visit, node) = (new Visit(item, $"cart{item % _carts}", _side, isInCut), nodes[_dice.Next(nodes.Count)]);
-        _updates.Add([.. stores.Select((store, i) => Update(store, node, visit, item < _carts ? Task.CompletedTask : _updates[item - _carts][i]))]);
+        _updates = _updates.Add([.. stores.Select((store, i) => Update(store, node, visit, item < _carts ? Task.CompletedTask : _updates[item - _carts][i]))]);
     }
 
     private async Task<CartUpdate> Update(StoreClient store, string node, Visit visit, Task previous)

@@ -22,7 +22,7 @@ internal sealed class ExperimentLab : IAsyncDisposable
 
     public static Option<int> NodesSwitch(int otherwise) => Switches.Number("--nodes", "How many nodes", otherwise, 3, 9);
 
-    public static Option<bool> LiveSwitch() => Switches.Flag("--live", "Print a link to the live page, and wait for Enter before measuring");
+    public static Option<bool> LiveSwitch() => Switches.Flag("--live", "Print a link to the live page, and wait for Enter before and after measuring");
 
     /// <param name="nodes">How many.</param>
     /// <param name="replicas">N of the quorum store.</param>
@@ -50,8 +50,22 @@ internal sealed class ExperimentLab : IAsyncDisposable
         var console = _console = ConsolePort.Take(0);
         Lab.Folder.Update(run => run with { Port = console.Port });
         await console.Open(Lab, _bench.Token, stop: () => { }).ConfigureAwait(false); // It ends with the experiment.
-        await System.Console.Error.WriteLineAsync($"Open {Lab.Live.NewLink()} and press Enter to begin.").ConfigureAwait(false);
-        await Task.Run(System.Console.ReadLine, stopped).WaitAsync(stopped).ConfigureAwait(false);
+        Show("Press Enter in the terminal to begin");
+        await AwaitEnter($"Open {Lab.Live.NewLink()} and press Enter to begin.", stopped).ConfigureAwait(false);
+    }
+
+    /// <summary>Puts the present phase on the live page. The figures are written for each frame, on another thread.</summary>
+    public void Show(string phase, Action<OutputWriter>? figures = null) => Lab.Live.Experiment = page =>
+    {
+        page.Line(phase, Tone.Strong);
+        figures?.Invoke(page);
+    };
+
+    /// <summary>Leaves the final figures on the live page, if there is one, until the user has read them.</summary>
+    public Task ShowResult(Action<OutputWriter> figures, CancellationToken stopped)
+    {
+        Show("The result", figures);
+        return _console is null ? Task.CompletedTask : AwaitEnter("Press Enter to end the lab.", stopped);
     }
 
     /// <summary>All nodes, Raft's leader first.</summary>
@@ -88,6 +102,12 @@ internal sealed class ExperimentLab : IAsyncDisposable
         }
 
         await _bench.DisposeAsync().ConfigureAwait(false);
+    }
+
+    private static async Task AwaitEnter(string prompt, CancellationToken stopped)
+    {
+        await System.Console.Error.WriteLineAsync(prompt).ConfigureAwait(false);
+        await Task.Run(System.Console.ReadLine, stopped).WaitAsync(stopped).ConfigureAwait(false);
     }
 
     private async Task Apply(string what, Func<FaultPlan, FaultPlan> edit, CancellationToken stopped)

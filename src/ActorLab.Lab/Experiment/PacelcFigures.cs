@@ -17,6 +17,8 @@ internal sealed record Percentiles(double Median, double P95)
 
 internal sealed record LinkFigures(int LinkMillis, int Samples, Percentiles Read, Percentiles Write, int StaleReads);
 
+internal sealed record LinkThroughput(int LinkMillis, double ReadsPerSecond, double WritesPerSecond);
+
 /// <summary>What one store costs at one consistency level.</summary>
 internal sealed record PacelcFigures(string Level, string Store, IReadOnlyList<PacelcSample> Samples)
 {
@@ -26,6 +28,8 @@ internal sealed record PacelcFigures(string Level, string Store, IReadOnlyList<P
             link.Key, link.Count(), Percentiles.Of(link.Select(one => one.ReadMillis)), Percentiles.Of(link.Select(one => one.WriteMillis)),
             link.Count(one => one.IsStale))),
     ];
+
+    public IReadOnlyList<LinkThroughput> Throughput { get; init; } = [];
 
     /// <summary>About the slowest links, where the machine's own delays matter least.</summary>
     public string Sentence

@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -27,6 +28,7 @@ internal sealed class FrameMaker(LabContext lab)
             [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))],
             [.. FaultDiary.Bands(FaultDiary.Of(lab), now - OperationLog.WindowMicros).TakeLast(MaxBands)],
             [.. lab.Board.Current.Scenarios.Select(plan => Of(plan, now))]);
+        lab.Live.Experiment?.Invoke(new OutputWriter(output => frame.Experiment.Add(OutputJson.Write(output))));
         _last = now;
         return (frame, changed > 0 || flaps);
     }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
@@ -17,7 +18,11 @@ namespace ActorLab.Lab;
 /// <param name="Scenarios">What runs.</param>
 internal sealed record LiveFrame(
     long Now, long Millis, IReadOnlyList<NodeFrame> Nodes, IReadOnlyList<string> Cuts, bool Flaps, IReadOnlyList<RuleFrame> Rules,
-    IReadOnlyList<FaultBand> Bands, IReadOnlyList<ScenarioFrame> Scenarios);
+    IReadOnlyList<FaultBand> Bands, IReadOnlyList<ScenarioFrame> Scenarios)
+{
+    /// <summary>The lines and tables of <see cref="LiveLab.Experiment"/>, in the console's format.</summary>
+    public List<JsonObject> Experiment { get; } = [];
+}
 
 /// <summary>A process: <c>running</c>, <c>starting</c>, <c>silent</c>, <c>paused</c> or <c>down</c>.</summary>
 internal sealed record NodeFrame(string Name, string Life, int? Pid, string? Machine = null);

@@ -1,5 +1,6 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -29,6 +30,9 @@ internal sealed class LiveLab : IAsyncDisposable
     public FrameStream Stream { get; }
 
     public OperationLog Operations { get; } = new();
+
+    /// <summary>Writes the figures so far of the experiment that this lab belongs to; null for other labs. Called for every frame.</summary>
+    public Action<OutputWriter>? Experiment { get; set; }
 
     /// <summary>The code is in the fragment, which browsers send to nobody.</summary>
     public string NewLink() => $"http://127.0.0.1:{_lab.Folder.Run.Port}{PageAccess.Root}/#{Access.NewCode()}";

@@ -30,6 +30,24 @@ public sealed class ExperimentSpecs : IDisposable
         Assert.All(stores.Values, store => Assert.Contains((string)store["sentence"]!, html, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task Without_a_cut_a_linearizable_read_is_fresh_and_costs_a_round_trip()
+    {
+        var page = Path.Combine(_folder, "pacelc.html");
+        var (exit, output, error) = await Run("experiment", "pacelc", "--links=20", "--samples=2", "--clients=2", "--json", $"--html={page}");
+        Assert.True(exit == 0, error);
+        var levels = JsonNode.Parse(output)!["levels"]!.AsArray();
+        var linearizable = levels.Where(level => (string?)level!["level"] == "linearizable").ToList();
+        Assert.Equal(3, linearizable.Count);
+        Assert.All(linearizable, level =>
+        {
+            Assert.Equal(0, (int)level!["links"]![0]!["staleReads"]!);
+            Assert.InRange((double)level["links"]![0]!["read"]!["median"]!, 30, double.MaxValue);
+            Assert.InRange((double)level["throughput"]![0]!["writesPerSecond"]!, 0.1, 2 * 1000 / 30.0);
+        });
+        Assert.Equal(levels.Count, (await File.ReadAllTextAsync(page)).AsSpan().Count("answered calls a second by link delay"));
+    }
+
     private static async Task<(int Exit, string Output, string Error)> Run(params string[] arguments)
     {
         using var lab = Process.Start(OwnProgram.StartInfo(arguments))!;

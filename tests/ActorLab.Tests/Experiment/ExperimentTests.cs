@@ -18,6 +18,11 @@ public sealed class ExperimentTests
             Update(9, Side.Minority, [2, 4, 7, 8], Outcome.Unknown),
         ];
         var figures = CapFigures.Of("s", false, updates, [2, 4, 7, 8], healed: 3);
+        var live = new List<Output>();
+        CapView.TableSoFar(new OutputWriter(live.Add), [("s", updates)], now: 3);
+        Assert.Equal(
+            figures.Sides.Select(side => $"{side.Attempted} {side.Answered} {side.Refused} {side.Unknown} {side.StaleReads}"),
+            live.OfType<Output.Table>().Single().Rows.Select(row => string.Join(' ', row.Take(2..7).Select(cell => cell.Text))));
         Assert.Equal([new(Side.Majority, 1, 1, 0, 0, 0, 1, 0), new SideFigures(Side.Minority, 1, 1, 0, 0, 1, 0, 1.5)], figures.Sides);
         Assert.Equal("It gave up consistency: during the cut it answered all 2 updates, with 1 stale read and 1 lost update.", figures.Sentence);
     }

@@ -62,7 +62,7 @@ function cellOf(tag, cell) {
   return make(tag, { class: cell.tone }, shorten(text, MAX_TEXT), text.length > MAX_TEXT && ` (${text.length.toLocaleString("en")} characters in all)`);
 }
 
-function elementsOf({ line, table, data, error }) {
+export function elementsOf({ line, table, data, error }) {
   if (line !== undefined) return [make("p", {}, [line].flat().map(cell => cellOf("span", cell)))];
   if (error) return [cellOf("p", { text: `✗ ${error}`, tone: "bad" })];
   if (data) return [cellOf("code", JSON.stringify(data))];

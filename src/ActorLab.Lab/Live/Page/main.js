@@ -2,6 +2,7 @@
 import { act, savePlan, saveScript } from "./actions.js";
 import { $, button, say, update } from "./dom.js";
 import { showFlights } from "./flights.js";
+import { elementsOf } from "./forms.js";
 import { follow, lab, leader, nodesThatAre } from "./lab.js";
 import { openCommands, openFaults, openHelp, openMutants, openNodeMenu, openScenarios } from "./menus.js";
 import { openDiagram } from "./past.js";
@@ -19,6 +20,8 @@ function showFrame(frame) {
   [...$("tabs").children].forEach((tab, i) => tab.setAttribute("aria-current", names[i] === lab.scenario.name));
   $("open-diagram").disabled = !lab.scenario;
   showConnection(null);
+  $("experiment").hidden = !frame.experiment.length;
+  update($("figures"), frame.experiment, () => frame.experiment.map(elementsOf));
   showRing();
   showState();
   showUsers();
