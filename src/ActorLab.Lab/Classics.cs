@@ -2,7 +2,9 @@ using ActorLab.Algorithms.AtomicCommit;
 using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.ByzantineGenerals;
 using ActorLab.Algorithms.ChandyLamport;
+using ActorLab.Algorithms.CommitWait;
 using ActorLab.Algorithms.FirstCome;
+using ActorLab.Algorithms.Hybrid;
 using ActorLab.Algorithms.LaiYang;
 using ActorLab.Algorithms.Leases;
 using ActorLab.Algorithms.MultiPaxos;
@@ -15,7 +17,9 @@ using ActorLab.Algorithms.RotatingCoordinator;
 using ActorLab.Algorithms.Termination;
 using ActorLab.Algorithms.ThreePhase;
 using ActorLab.Algorithms.Tickets;
+using ActorLab.Algorithms.TrueTime;
 using ActorLab.Algorithms.WaitForAll;
+using ActorLab.Algorithms.Web;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -38,6 +42,10 @@ public static class Classics
         CrdtInLab.Value,
         QuorumAlgorithm.Value,
         TicketsAlgorithm.Value,
+        HybridAlgorithm.Value,
+        TrueTimeAlgorithm.Value,
+        CommitWaitAlgorithm.Value,
+        WebAlgorithm.Value,
         BenOrAlgorithm.Value,
         CoordinatorAlgorithm.Value,
         FirstComeAlgorithm.Value,

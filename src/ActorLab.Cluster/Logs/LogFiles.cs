@@ -17,6 +17,8 @@ public sealed class LogFiles(string folder, int fileBytes = 512 * 1024) : IDispo
     /// <summary>Where a node with this data folder keeps them.</summary>
     public static string FolderIn(string nodeFolder) => Path.Combine(nodeFolder, "logs");
 
+    public static bool AreIn(string folder) => Directory.Exists(folder) && Starts(folder).Count > 0;
+
     /// <summary>The complete lines from a position on. A position beyond the end belongs to a log that was deleted, and reads all.</summary>
     public static LogPage Read(string folder, long after)
     {

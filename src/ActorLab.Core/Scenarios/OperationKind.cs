@@ -41,6 +41,12 @@ public sealed record OperationKind(
     /// </summary>
     public Func<Map<string, string>, string>? AskedOfAll { get; init; }
 
+    /// <summary>
+    /// Whether any node may take it, even twice. The lab then asks the nodes in turn, retries once on another if one is silent, and
+    /// serves it over HTTP on the console's port. See <see cref="Balanced"/>.
+    /// </summary>
+    public bool IsBalanced { get; init; }
+
     /// <summary>Whether the console draws the diagram of all that nodes did for it.</summary>
     public bool IsDrawn { get; init; }
 }

@@ -42,6 +42,10 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>What the live page needs.</summary>
     internal LiveLab Live { get; private set; } = null!;
 
+    internal FrontDoor Front { get; private set; } = null!;
+
+    internal CentralLog Logs { get; private set; } = null!;
+
     /// <summary>The nodes' settings.</summary>
     internal NodeLimits Limits { get; private init; } = null!;
 
@@ -97,6 +101,8 @@ public sealed class LabContext : IAsyncDisposable
         supervisor.Elsewhere = lab.Machines.Start;
         nodes.ClockOffset = node => lab.Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
         lab.Live = new LiveLab(lab);
+        lab.Front = new FrontDoor(lab);
+        lab.Logs = new CentralLog(lab);
         return lab;
     }
 
@@ -104,6 +110,7 @@ public sealed class LabContext : IAsyncDisposable
     {
         await Player.DisposeAsync().ConfigureAwait(false); // first: it starts nodes
         await Live.DisposeAsync().ConfigureAwait(false);
+        await Logs.DisposeAsync().ConfigureAwait(false);
         Faults.Dispose();
         await Supervisor.DisposeAsync().ConfigureAwait(false);
         await Machines.DisposeAsync().ConfigureAwait(false);

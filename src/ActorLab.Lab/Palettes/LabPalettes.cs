@@ -16,6 +16,7 @@ public static class LabPalettes
         ScenarioPalette.For(lab),
         .. Scenarios.Known.Select(scenario => ScenarioPalette.Of(lab, scenario)),
         TracePalette.For(lab),
+        LogPalette.For(lab),
         ClocksPalette.For(lab),
         LivePalette.For(lab),
     ];

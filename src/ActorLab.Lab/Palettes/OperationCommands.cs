@@ -22,7 +22,7 @@ internal static class OperationCommands
             Parameters =
             [
                 .. kind.Parameters.Select((parameter, place) => ParameterOf(parameter, place)),
-                Parameter.Node("node", "the node to ask; the leader, or else the first that takes it, when left out").AsSwitch(),
+                Parameter.Node("node", $"the node to ask; {(kind.IsBalanced ? "the next in turn" : "the leader, or else the first that takes it,")} when left out").AsSwitch(),
                 Parameter.Duration("timeout", "how long to wait for an answer").AsSwitch()
                     .Between(TimeSpan.FromMilliseconds(10), KvRequest.MostLimit).Or(kind.Limit ?? KvRequest.DefaultLimit),
             ],
@@ -91,8 +91,8 @@ internal static class OperationCommands
         var arguments = Arguments(kind, c);
         var limit = c.Duration("timeout");
         var operation = new SentOperation(lab, scenario, kind, arguments) { Waiting = c.Progress };
-        var (node, status, body) = c.NodeOrNull("node") is { } named
-            ? await operation.Ask(lab.Asked(named), limit, stopped).ConfigureAwait(false)
+        var (node, status, body) = kind.IsBalanced ? await lab.Front.Ask(scenario, kind, arguments, c.NodeOrNull("node"), limit, stopped).ConfigureAwait(false)
+            : c.NodeOrNull("node") is { } named ? await operation.Ask(lab.Asked(named), limit, stopped).ConfigureAwait(false)
             : await operation.AskLeader(limit, stopped).ConfigureAwait(false);
         var sentence = NodeClient.SentenceOf(body);
         switch (status)

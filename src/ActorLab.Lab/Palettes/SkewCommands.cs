@@ -54,7 +54,7 @@ internal sealed class SkewCommands(LabContext lab)
     private long Epsilon => (long)(Plan.Bound ?? lab.Limits.ClockUncertainty).TotalMicroseconds;
 
     private static long ParseOffset(string text) =>
-        Durations.TryParse(text is ['-' or '+', .. var rest] ? rest : text, out var size) && size >= TimeSpan.Zero && size <= ClockPlan.MaxOffset
+        Durations.TryParse(text is ['-' or '+', .. var rest] ? rest : text, out var size) && size <= ClockPlan.MaxOffset
             ? (long)Math.Round(size.TotalMicroseconds) * (text[0] == '-' ? -1 : 1)
             : throw new BadInput($"The offset must be a time of at most {Durations.Format(ClockPlan.MaxOffset)}, such as 300ms or -2s, not \"{text}\".");
 

@@ -1,0 +1,147 @@
+using ActorLab.Cluster;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Collects the nodes' logs through their control ports, on demand. A node that does not answer is read from its files if they are
+/// on this machine. Otherwise the lab has what it collected earlier, which is why it polls such nodes all the time.
+/// </summary>
+internal sealed class CentralLog : IAsyncDisposable
+{
+    public const int MaxLinesPerNode = 10_000;
+
+    private static readonly TimeSpan PollEvery = TimeSpan.FromSeconds(1);
+
+    private readonly LabContext _lab;
+    private readonly List<Source> _sources;
+    private readonly SemaphoreSlim _reading = new(1);
+    private readonly SemaphoreSlim _exporting = new(1);
+    private readonly PeriodicTimer _timer = new(PollEvery);
+    private readonly Task _polling;
+    private long _count;
+    private long _exported;
+
+    public CentralLog(LabContext lab)
+    {
+        _lab = lab;
+        _sources = [.. lab.Supervisor.Names.Select(node => new Source(node, LogFiles.FolderIn(lab.Folder.NodeFolder(node))))];
+        _polling = Poll();
+    }
+
+    /// <summary>Null unless a user has named a collector.</summary>
+    public OtlpExport? Export { get; private set; }
+
+    /// <summary>The nodes whose latest lines could not be read last time.</summary>
+    public IEnumerable<string> Unread => _sources.Where(source => source.IsUnread).Select(source => source.Node);
+
+    /// <summary>Asks all nodes, and returns the lines collected after a position, node by node.</summary>
+    public async Task<LogPage> Read(long after, CancellationToken stopped)
+    {
+        await _reading.WaitAsync(stopped).ConfigureAwait(false);
+        try
+        {
+            await Task.WhenAll(_sources.Select(source => Collect(source, stopped))).ConfigureAwait(false);
+            return new LogPage([.. _sources.SelectMany(source => source.Lines).Where(one => one.Number > after).Select(one => one.Line)], _count);
+        }
+        finally
+        {
+            _reading.Release();
+        }
+    }
+
+    /// <summary>Flushes and ends the present export. Unless the endpoint is null, begins another with the lines not yet exported.</summary>
+    public async Task ExportTo(Uri? endpoint)
+    {
+        await _exporting.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            await Feed().ConfigureAwait(false);
+            Export?.Dispose();
+            Export = endpoint is null ? null : new OtlpExport(endpoint, _lab.Folder.Run.LabId);
+        }
+        finally
+        {
+            _exporting.Release();
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _timer.Dispose();
+        await _polling.ConfigureAwait(false);
+        await ExportTo(null).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // the lab must end whatever happens here
+    }
+
+    private async Task Poll()
+    {
+        while (await _timer.WaitForNextTickAsync().ConfigureAwait(false))
+        {
+            await _exporting.WaitAsync().ConfigureAwait(false);
+            try
+            {
+                if (Export is null && _lab.Folder.Run.State == LabState.Ready && _sources.Exists(source => !source.IsLocal && IsRunning(source)))
+                {
+                    await Read(long.MaxValue, CancellationToken.None).ConfigureAwait(false);
+                }
+
+                await Feed().ConfigureAwait(false);
+            }
+            catch (Exception e)
+            {
+                _lab.Log.Error(e, "Collecting the logs failed");
+            }
+            finally
+            {
+                _exporting.Release();
+            }
+        }
+    }
+
+    private async Task Feed()
+    {
+        if (Export is { } export)
+        {
+            (var lines, _exported) = await Read(_exported, CancellationToken.None).ConfigureAwait(false);
+            export.Add(lines);
+        }
+    }
+
+    private bool IsRunning(Source source) => _lab.Supervisor[source.Node].Life == NodeLife.Running;
+
+    private async Task Collect(Source source, CancellationToken stopped)
+    {
+        var page = await Ask(source, stopped).ConfigureAwait(false) ?? (source.IsLocal ? LogFiles.Read(source.Folder, source.Position) : null);
+        (source.IsUnread, source.Position) = (page is null, page?.Next ?? source.Position);
+        foreach (var line in page?.Lines ?? [])
+        {
+            source.Lines.Enqueue((Interlocked.Increment(ref _count), line));
+            if (source.Lines.Count > MaxLinesPerNode)
+            {
+                source.Lines.Dequeue();
+            }
+        }
+    }
+
+    private async Task<LogPage?> Ask(Source source, CancellationToken stopped)
+    {
+        try
+        {
+            return IsRunning(source) ? await _lab.Nodes.Read<LogPage>(source.Node, $"log?after={source.Position}", stopped).ConfigureAwait(false) : null;
+        }
+        catch (NodeSilent)
+        {
+            return null;
+        }
+    }
+
+    private sealed record Source(string Node, string Folder)
+    {
+        public Queue<(long Number, LogLine Line)> Lines { get; } = new();
+
+        public long Position { get; set; }
+
+        public bool IsUnread { get; set; }
+
+        public bool IsLocal => LogFiles.AreIn(Folder);
+    }
+}

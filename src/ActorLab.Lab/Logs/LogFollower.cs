@@ -1,0 +1,22 @@
+using ActorLab.Cluster;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Keeps causal order across rounds of reading. Nodes are read at slightly different moments, so a round can have an effect and miss
+/// its cause. The cause was written first, though, so the next round has it: each line is held back for one round.
+/// </summary>
+internal sealed class LogFollower
+{
+    private List<LogLine> _held = [];
+
+    /// <summary>Takes the lines of a new round, and returns those of the last round together with their causes.</summary>
+    public List<LogLine> Next(IEnumerable<LogLine> round)
+    {
+        var newest = _held.Select(line => line.Clock).OfType<LogClock>().GroupBy(clock => (clock.Start, clock.Role), (_, same) => same.Last()).ToList();
+        var isCause = round.ToLookup(line => line.Clock is { } clock && newest.Exists(clock.IsKnownTo));
+        var ready = LogOrder.Of(_held.Concat(isCause[true]));
+        _held = [.. isCause[false]];
+        return ready;
+    }
+}

@@ -1,0 +1,107 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>log</c>: the logs of all nodes in one place.</summary>
+internal static class LogPalette
+{
+    private const string Off = "off";
+
+    private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(250);
+
+    public static Palette For(LabContext lab) => new("log", "The logs of all nodes in one place.",
+    [
+        new Command("tail", "Shows the last lines of all nodes, including dead ones, with causes before their effects.")
+        {
+            Parameters =
+            [
+                Parameter.Text("grep", "only lines whose text, source or level contains this, ignoring case", 200).AsSwitch(),
+                Parameter.NodeList("node", "only lines of these nodes").AsSwitch(),
+                Parameter.Text("request", "only lines of the request with this id", RequestNotes.MaxIdLength).AsSwitch(),
+                Parameter.Integer("lines", "how many").AsSwitch().Between(0, CentralLog.MaxLinesPerNode).Or(40),
+                Parameter.Flag("follow", "keep showing new lines, for up to an hour"),
+            ],
+            Example = "log tail --grep leader",
+            TimeLimit = TimeSpan.FromHours(1),
+            Handler = (c, stopped) => Tail(lab.Logs, c, stopped),
+        },
+        new Command("export", "Sends logs and request traces to an OpenTelemetry collector. Without an endpoint, shows how that is going.")
+        {
+            Parameters = [Parameter.Text("endpoint", $"the collector's base URL for OTLP over HTTP, or {Off}", 500).Optional()],
+            Example = $"log export {Off}",
+            Handler = (c, _) => Export(lab.Logs, c),
+        },
+    ]);
+
+    /// <exception cref="BadInput">It is not a plain HTTP or HTTPS URL.</exception>
+    internal static Uri ParseEndpoint(string text) =>
+        Uri.TryCreate(text.TrimEnd('/') + "/", UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "" }
+            ? url
+            : throw new BadInput($"The endpoint must be {Off}, or an http or https URL without a password or a query, such as http://127.0.0.1:4318.");
+
+    private static async Task Tail(CentralLog logs, CommandContext c, CancellationToken stopped)
+    {
+        var (follower, position) = (new LogFollower(), 0L);
+        await Round().ConfigureAwait(false); // the follower holds all of it back
+        var lines = await Round().ConfigureAwait(false);
+        await Show(c, lines.TakeLast((int)c.Integer("lines")), stopped).ConfigureAwait(false);
+        if (logs.Unread.ToList() is { Count: > 0 } unread)
+        {
+            c.Line($"The logs of {string.Join(", ", unread)} cannot be reached, so their last lines may be missing.", Tone.Warn);
+        }
+
+        while (c.Flag("follow"))
+        {
+            await Task.Delay(FollowPause, stopped).ConfigureAwait(false);
+            await Show(c, await Round().ConfigureAwait(false), stopped).ConfigureAwait(false);
+        }
+
+        if (lines.Count == 0)
+        {
+            c.Line("No line matches.", Tone.Dim);
+        }
+
+        async Task<List<LogLine>> Round()
+        {
+            (var read, position) = await logs.Read(position, stopped).ConfigureAwait(false);
+            return follower.Next(read.Where(line => IsWanted(c, line)));
+        }
+    }
+
+    private static bool IsWanted(CommandContext c, LogLine line) =>
+        (!c.Has("node") || c.Nodes("node").Contains(line.Node))
+        && (c.TextOrNull("request") is not { } request || line.Request == request)
+        && (c.TextOrNull("grep") is not { } text || $"{line.Level} {line.Source} {line.Text}".Contains(text, StringComparison.OrdinalIgnoreCase));
+
+    private static async Task Show(CommandContext c, IEnumerable<LogLine> lines, CancellationToken stopped)
+    {
+        foreach (var line in lines)
+        {
+            await c.Room(stopped).ConfigureAwait(false);
+            var tone = line.Level switch { "error" => Tone.Bad, "warn" => Tone.Warn, _ => Tone.Plain };
+            c.Line(Cell.Dim($"{ClockText.Moment(line.At)} "), Cell.Strong(line.Node), Cell.Dim($" {line.Level,-5} {line.Source,-14} "), new Cell(line.Text, tone));
+        }
+    }
+
+    private static async Task Export(CentralLog logs, CommandContext c)
+    {
+        var export = logs.Export;
+        if (c.TextOrNull("endpoint") is { } endpoint)
+        {
+            await logs.ExportTo(endpoint == Off ? null : ParseEndpoint(endpoint)).ConfigureAwait(false);
+            export = logs.Export ?? export;
+        }
+
+        c.Line(logs.Export is { } running ? $"exporting to {running.Endpoint}" : "the export is off");
+        if (export?.Deliveries is { } sent && sent.Accepted + sent.Failed > 0)
+        {
+            c.Line($"{Counted.Of(sent.Accepted, "batch", "batches")} accepted, {sent.Failed} lost");
+            if (sent.Error is { } error && logs.Export is not null)
+            {
+                throw new CommandFailed($"The last batch was lost ({error}): check that a collector takes OTLP over HTTP there.");
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+using ActorLab.Algorithms.CommitWait;
+using ActorLab.Algorithms.TrueTime;
+using ActorLab.Checking;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Simulation;
+
+namespace ActorLab.Tests.Clocks;
+
+/// <summary>The clock algorithms on both sides of their bounds.</summary>
+public sealed class BoundTests
+{
+    [Theory]
+    [InlineData("hybrid", "", 5_350)]
+    [InlineData("truetime", "", 21_255)]
+    [InlineData("commit-wait", "", 7_735)]
+    [InlineData("commit-wait", "wait=0 skew=0", 476)]
+    public void Within_its_bound_it_holds_in_every_world(string family, string values, int distinct)
+    {
+        var result = Check(family, values);
+        Assert.True(result.Passed, $"{result.Counterexample}");
+        Assert.Equal(distinct, result.Distinct);
+    }
+
+    [Theory]
+    [InlineData("truetime", "wrong=2", TrueTimeScenario.HoldsTrueTime)]
+    [InlineData("truetime", "drift=202", TrueTimeScenario.HoldsTrueTime)]
+    [InlineData("commit-wait", "skew=2", CommitWaitScenario.ExternalConsistency)]
+    [InlineData("commit-wait", "wait=0", CommitWaitScenario.ExternalConsistency)]
+    public void Beyond_its_bound_it_breaks(string family, string values, string property) => Assert.Equal(VerdictKind.Violated, Check(family, values)[property].Kind);
+
+    [Theory]
+    [InlineData("hybrid", "nodes=3 skew=400 offset=500")]
+    [InlineData("truetime", "masters=5 wrong=2 daemons=3")]
+    public void It_survives_every_fault(string family, string values) =>
+        Simulate(family, new(values, FaultOptions.All, time: 10), Seeds.Of(5)).RequireAllWell(Seeds.Reproduce(nameof(BoundTests)));
+
+    [Fact]
+    public void A_hundred_thousand_transactions_within_the_bound_are_in_order()
+    {
+        var summary = Simulate("commit-wait", new("nodes=5 bound=7 skew=7", FaultOptions.All, time: 10, quiet: 0.5), Seeds.Of(55));
+        summary.RequireAllWell(Seeds.Reproduce(nameof(BoundTests)));
+        Assert.True(!Seeds.All || summary.Completed >= 100_000, $"{summary}");
+    }
+
+    [Theory]
+    [InlineData("skew=50")]
+    [InlineData("skew=7 wait=0")]
+    public void Otherwise_every_run_of_ten_seconds_has_a_violation(string values) => Assert.Equal(
+        3, Simulate("commit-wait", new($"nodes=5 bound=7 {values}", time: 10), [1, 2, 3]).RunsThatViolated(CommitWaitScenario.ExternalConsistency));
+
+    [Fact]
+    public void Nodes_get_the_clocks_with_their_fault_plan_but_files_cannot_name_them()
+    {
+        var skew = new ClockSkew(new NodeId("n2"), Offset: -300, Drift: 200, Since: 1_000_000);
+        var plan = FaultPlan.None with { Clocks = ClockPlan.None.With(skew) with { Bound = TimeSpan.Zero, Source = "truetime" } };
+        Assert.Equal(plan, FaultPlanJson.Of(plan).ToPlan());
+        Assert.Equal(100, plan.Clocks.SkewOf(skew.Node).OffsetAt(3_000_000));
+        Assert.Contains("unknown field", Assert.Throws<FormatException>(() => FaultJson.Read("""{"cuts": ["n1>n2"], "clocks": {}}""")).Message, StringComparison.Ordinal);
+    }
+
+    private static CheckResult Check(string family, string values) => ModelChecker.Check(Simulatable.Find(family).Family.With(ScenarioArguments.Read(values)));
+
+    private static SimulationSummary Simulate(string family, SimulatorSetting setting, IEnumerable<long> seeds)
+    {
+        var (scenario, options) = MutantMatrix.RunsOf(Simulatable.Find(family).Family, setting);
+        return Simulator.RunMany(scenario, options, seeds);
+    }
+}
