@@ -66,7 +66,18 @@ public sealed record StateRow(string Name, Seq<StateCell> Cells)
 /// <param name="Group">Cells of the same group, such as a term, have the same colour.</param>
 /// <param name="IsPending">Not final yet: drawn with a dashed outline.</param>
 /// <param name="Detail">Shown when the pointer rests on it.</param>
-public sealed record StateCell(string Text, long? Group = null, bool IsPending = false, string? Detail = null);
+public sealed record StateCell(string Text, long? Group = null, bool IsPending = false, string? Detail = null)
+{
+    /// <summary>If set, the page merges this row of all nodes into one tree.</summary>
+    public TreePlace? Place { get; init; }
+}
+
+/// <summary>Where a cell is in a tree that nodes share, such as a tree of blocks.</summary>
+/// <param name="Id">The same on every node.</param>
+/// <param name="Parent">It need not be among the cells.</param>
+/// <param name="Depth">0 for the root.</param>
+/// <param name="IsHead">Whether the branch that this node follows ends here.</param>
+public sealed record TreePlace(int Id, int Parent, long Depth, bool IsHead);
 
 /// <summary>A mutant, and what makes it break under the algorithm's <see cref="LiveForm.Load"/>.</summary>
 /// <param name="Mutant">The wrong variant.</param>

@@ -30,6 +30,9 @@ public sealed record OperationKind(
     /// <summary>How long to wait for an answer where the user does not say; null for the usual time.</summary>
     public TimeSpan? Limit { get; init; }
 
+    /// <summary>Whether it is about the node that takes it. The console then wants that node as the first argument.</summary>
+    public bool NamesNode { get; init; }
+
     /// <summary>
     /// What a user may do who got no answer in time from a node: a sentence from the node's name; null where there is nothing to say.
     /// </summary>

@@ -30,9 +30,19 @@ internal static class FormCommands
             : (Command[])[ScenarioPalette.Status(lab, scenario)],
         .. scenario.Excerpts.Select(excerpt => Read(lab, scenario, excerpt)),
         .. scenario.Leading is { Stand: not null } leading ? [ElectCommand.Of(lab, scenario, leading)] : (Command[])[],
-        .. scenario.Operations.Select(kind => OperationCommands.For(lab, scenario, kind)),
+        .. scenario.Operations.Select(kind => Operation(lab, scenario, kind)),
         .. scenario.CrashMoments.IsEmpty ? [] : CrashCommands.Of(lab, scenario),
     ];
+
+    private static Command Operation(LabContext lab, LabScenario scenario, OperationKind kind)
+    {
+        var command = OperationCommands.For(lab, scenario, kind);
+        return !kind.NamesNode ? command : command with
+        {
+            Parameters = [Parameter.Node("node", "the node that does it"), .. command.Parameters.Where(parameter => parameter.Name != "node")],
+            Example = command.Example.Insert($"{scenario.Name} {kind.Name}".Length, " n1"),
+        };
+    }
 
     private static Command Place(LabContext lab, LabScenario scenario) =>
         new("place", $"Starts {scenario.Name} with each kind of role on the nodes that you name; on all where you name none.")

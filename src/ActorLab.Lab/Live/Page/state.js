@@ -1,6 +1,7 @@
 // The rows that an algorithm makes of its state, grouped by name so that nodes can be compared.
 import { $, groupClass, make, say, update } from "./dom.js";
 import { lab, lifeOf } from "./lab.js";
+import { tree } from "./tree.js";
 
 const COLUMNS = 16;
 
@@ -16,6 +17,7 @@ export function showState() {
 function group(name, parts) {
   const all = parts.map(({ node, life, rows }) => ({ node, life, cells: [], ...rows.find(row => row.name === name) }));
   const shouldAgree = all.some(row => row.shouldAgree), rows = all.filter(row => shouldAgree || row.name);
+  if (rows.some(row => row.cells.some(cell => cell.place))) return tree(name, rows);
   if (rows.every(row => row.first !== undefined)) return sequence(name, rows);
 
   const running = rows.filter(row => row.life === "running");
