@@ -1,6 +1,7 @@
 using ActorLab.Algorithms.AtomicCommit;
 using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.ByzantineGenerals;
+using ActorLab.Algorithms.Casper;
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Algorithms.CommitWait;
 using ActorLab.Algorithms.FirstCome;
@@ -9,6 +10,7 @@ using ActorLab.Algorithms.LaiYang;
 using ActorLab.Algorithms.Leases;
 using ActorLab.Algorithms.MultiPaxos;
 using ActorLab.Algorithms.Mutex;
+using ActorLab.Algorithms.Nakamoto;
 using ActorLab.Algorithms.Paxos;
 using ActorLab.Algorithms.PingPong;
 using ActorLab.Algorithms.Quorum;
@@ -48,6 +50,8 @@ public static class Classics
         WebAlgorithm.Value,
         BenOrAlgorithm.Value,
         CoordinatorAlgorithm.Value,
+        ChainAlgorithm.Value,
+        StakeAlgorithm.Value,
         FirstComeAlgorithm.Value,
         LaiYangAlgorithm.Value,
         PingPongAlgorithm.Value,

@@ -1,0 +1,14 @@
+using ActorLab.Core;
+
+namespace ActorLab.Algorithms.Casper;
+
+/// <summary>Proof of stake: Casper the Friendly Finality Gadget (Buterin and Griffith 2017).</summary>
+public static class StakeAlgorithm
+{
+    public static Algorithm Value { get; } = new(StakeScenario.Name, StakeScenario.Summary)
+    {
+        Families = [StakeScenario.Family],
+        Mutants = StakeMutants.All,
+        OnCluster = [StakeOnCluster.Form],
+    };
+}

@@ -1,0 +1,14 @@
+using ActorLab.Core;
+
+namespace ActorLab.Algorithms.Nakamoto;
+
+/// <summary>Proof of work (Nakamoto 2008), with double spending and selfish mining (Eyal and Sirer 2014).</summary>
+public static class ChainAlgorithm
+{
+    public static Algorithm Value { get; } = new(ChainScenario.Name, ChainScenario.Summary)
+    {
+        Families = [ChainScenario.Family, RaceScenario.DoubleSpending, RaceScenario.Selfish],
+        Mutants = ChainMutants.All,
+        OnCluster = [ChainOnCluster.Form, RaceOnCluster.Form],
+    };
+}
