@@ -39,6 +39,9 @@ internal static class ExperimentCommand
     {
         For(new CapExperiment()),
         For(new PacelcExperiment()),
+        For(new DoubleSpendExperiment()),
+        For(new SelfishMiningExperiment()),
+        For(new FinalityExperiment()),
     };
 
     private static Command For(IExperiment experiment)
