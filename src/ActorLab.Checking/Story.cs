@@ -135,7 +135,7 @@ public sealed record Story(Seq<StoryStep> Boots, Seq<StoryStep> Steps)
         {
             if (LoopsTo == i)
             {
-                text.Append("    the rest repeats for ever:\n");
+                text.Append("    the rest repeats forever:\n");
             }
 
             Append(text, $"{i + 1}", Steps[i]);

@@ -89,6 +89,6 @@ public sealed class OneRole<TState, TDisk, TMessage>
 
     private sealed class NoDice : IChoices
     {
-        public int Next(int options) => throw new InvalidOperationException("It throws no dice.");
+        public int Next(int options) => throw new InvalidOperationException("It makes no random choices.");
     }
 }

@@ -13,7 +13,7 @@ public sealed class CrdtInputTests
     [InlineData("counter", "add", null, "9223372036854775807", "A counter takes whole numbers from -1000000000000 to 1000000000000 at a time, not '9223372036854775807'.")]
     [InlineData("counter", "add", null, "1.5", "A counter takes whole numbers from -1000000000000 to 1000000000000 at a time, not '1.5'.")]
     [InlineData("counter", "add", null, null, "A value is missing.")]
-    [InlineData("set", "put", null, "x", "A set knows no 'put'. It knows: add, remove.")]
+    [InlineData("set", "put", null, "x", "A set has no operation 'put'. It has: add, remove.")]
     [InlineData("map", "put", null, "x", "A key is missing.")]
     public void An_update_that_makes_no_sense_is_a_sentence(string type, string op, string? key, string? value, string sentence) =>
         Assert.Equal(sentence, Refusal(type, new CrdtCall(op, key, value, null, null)));
@@ -21,7 +21,7 @@ public sealed class CrdtInputTests
     [Fact]
     public void What_would_not_fit_into_a_message_is_refused()
     {
-        const string Sentence = "has 1000 bytes at most: what replicas tell each other must fit into a message.";
+        const string Sentence = "is limited to 1000 bytes, because replicated data must fit in a message.";
         Assert.Equal($"A value {Sentence}", Refusal("set", new CrdtCall("add", null, TooLong, null, null)));
         Assert.Equal($"A key {Sentence}", Refusal("multimap", new CrdtCall("add", TooLong, "x", null, null)));
         SharedType.Find("set").Try(new CrdtCall("add", null, TooLong[1..], null, null));
@@ -43,7 +43,7 @@ public sealed class CrdtInputTests
         }
         else
         {
-            Assert.EndsWith("is no name: use 1 to 100 letters, digits, hyphens and underscores.", Assert.Throws<FormatException>(() => SharedType.NameOf(name)).Message, StringComparison.Ordinal);
+            Assert.EndsWith("is not a name: use 1 to 100 letters, digits, hyphens and underscores.", Assert.Throws<FormatException>(() => SharedType.NameOf(name)).Message, StringComparison.Ordinal);
         }
     }
 

@@ -200,7 +200,7 @@ public sealed class DiskTests
         Assert.True(role.Damaged);
         Assert.False(role.Running);
         Assert.Contains("cannot be read", role.HaltReason, StringComparison.Ordinal);
-        Assert.Contains("begin anew with lab up --fresh, which deletes the data of all nodes: the members of toy cannot change", role.HaltReason, StringComparison.Ordinal);
+        Assert.Contains("start over with lab up --fresh, which deletes the data of all nodes: the members of toy cannot change", role.HaltReason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -210,7 +210,7 @@ public sealed class DiskTests
         File.WriteAllBytes(Path.Combine(folder.Path, SqliteStore.FileName), [.. Enumerable.Repeat((byte)0x5a, 8_192)]);
         var refusal = Assert.Throws<NodeRefusal>(() => SqliteStore.Check(folder.Path, Owner));
         Assert.Contains("damaged", refusal.Message, StringComparison.Ordinal);
-        Assert.Contains("Restore a copy. Without a copy, begin anew with lab up --fresh", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("Restore a copy. Without a copy, start over with lab up --fresh", refusal.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -232,7 +232,7 @@ public sealed class DiskTests
 
         var refusal = Assert.Throws<NodeRefusal>(() => SqliteStore.Check(folder.Path, Owner, incarnation: 1));
         Assert.Contains($"is {how}", refusal.Message, StringComparison.Ordinal);
-        Assert.Contains("Restore the file. Without a copy, begin anew", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("Restore the file. Without a copy, start over", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(emptied, File.Exists(path));
     }
 

@@ -53,7 +53,7 @@ public sealed class GateTests
         Assert.Null(await Do(cluster, "n1", new GateCommand.Operate(new ToyMessage.Put(9, "y"))));
         Assert.Equal(["y"], cluster.State("n1").Disk.Kept);
 
-        Assert.Contains("broke its own claim: a broken role boots again", await Do(cluster, "n1", new GateCommand.Operate(new ToyMessage.Break())), StringComparison.Ordinal);
+        Assert.Contains("failed an assertion: a broken role boots again", await Do(cluster, "n1", new GateCommand.Operate(new ToyMessage.Break())), StringComparison.Ordinal);
     }
 
     [Fact]

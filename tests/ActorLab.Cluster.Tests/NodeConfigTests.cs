@@ -137,7 +137,7 @@ public sealed class NodeConfigTests
     public void A_bound_with_which_nothing_would_go_on_is_refused(string key, string value, int least)
     {
         var refusal = Assert.Throws<NodeRefusal>(() => NodeLimits.From(LabHocon.Load(new Dictionary<string, string> { [$"actorlab.{key}"] = value })));
-        Assert.Equal($"The setting actorlab.{key} = {value} is too small: it is {least} or more.", refusal.Message);
+        Assert.Equal($"The setting actorlab.{key} = {value} is too small: it must be at least {least}.", refusal.Message);
         NodeLimits.From(LabHocon.Load(new Dictionary<string, string> { [$"actorlab.{key}"] = $"{least}" }));
     }
 

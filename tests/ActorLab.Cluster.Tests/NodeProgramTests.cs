@@ -66,7 +66,7 @@ public sealed class NodeProgramTests(NodeProgramTests.OneNode node) : IClassFixt
     [Theory]
     [InlineData("POST", "/scenarios/toy/operations", "{\"operation\": \"take\"}", HttpStatusCode.BadRequest, "Known: put, ignore")]
     [InlineData("POST", "/scenarios/toy/operations", "{\"operation\": \"put\"}", HttpStatusCode.BadRequest, "put needs text")]
-    [InlineData("POST", "/scenarios/toy/operations", "{\"operation\": \"put\", \"arguments\": {\"text\": \"x\"}, \"timeout\": \"2h\"}", HttpStatusCode.BadRequest, "timeout wants a time from 10ms")]
+    [InlineData("POST", "/scenarios/toy/operations", "{\"operation\": \"put\", \"arguments\": {\"text\": \"x\"}, \"timeout\": \"2h\"}", HttpStatusCode.BadRequest, "timeout needs a time from 10ms")]
     [InlineData("POST", "/scenarios/chess/operations", "{\"operation\": \"put\"}", HttpStatusCode.NotFound, "It runs: toy")]
     [InlineData("POST", "/scenarios/toy/operations", "[1", HttpStatusCode.BadRequest, "The body must be")]
     [InlineData("PUT", "/faults", "{\"version\": 2, \"cuts\": [\"n1\"]}", HttpStatusCode.BadRequest, "write it as n1>n2")]

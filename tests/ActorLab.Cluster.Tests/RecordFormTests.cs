@@ -62,7 +62,7 @@ public sealed partial class RecordFormTests
                 var role = cluster["n1"].Toy().Role(ToyRole.Name)!;
                 Assert.True(role.Damaged);
                 Assert.Contains("in the form 0123456789abcdef, and this version reads", role.HaltReason, StringComparison.Ordinal);
-                Assert.EndsWith("Run the version that wrote it, or begin anew with lab up --fresh.", role.HaltReason, StringComparison.Ordinal);
+                Assert.EndsWith("Run the version that wrote it, or start over with lab up --fresh.", role.HaltReason, StringComparison.Ordinal);
             },
             puts: 0);
 

@@ -38,13 +38,13 @@ public sealed class RecordingTests : IDisposable
             lines, turn => turn.Sender == "n2/keeper", turn => turn with { Envelope = turn.Envelope + 500 }));
         Finds(whole, "which no turn before it sent", lines => Change(
             lines, turn => turn.Sender == "n2/keeper", turn => turn with { Sender = "n2/nobody" }));
-        Finds(whole, "timer tick expires and is not armed", lines => Change(
+        Finds(whole, "timer tick expires but is not armed", lines => Change(
             lines, turn => turn.Number > 2, turn => turn with { Input = TurnInput.Expire, Timer = "tick" }));
-        Finds(whole, "throws fewer dice than recorded", lines => Change(lines, turn => turn.Number > 2, turn => turn with { Chosen = [0, 2] }));
+        Finds(whole, "makes fewer random choices than recorded", lines => Change(lines, turn => turn.Number > 2, turn => turn with { Chosen = [0, 2] }));
         Finds(whole, "does not read its clock", lines => Change(lines, turn => turn.Number > 2, turn => turn with { Clock = [1, 2] }));
         Finds(whole, "it sends", lines => Change(lines, turn => turn.Sent?.Length > 1, turn => turn with { Sent = turn.Sent![1..] }));
         Finds(whole, "does not throw", lines => Change(lines, turn => turn.Number == 2, turn => turn with { Error = "X: y" }));
-        Finds(whole, "its message is no ToyMessage", lines => Change(
+        Finds(whole, "its message is not a valid ToyMessage", lines => Change(
             lines, turn => turn.Input == TurnInput.Operation, turn => turn with { Payload = [99] }));
         var role = ToyRole.Of("n1").Placements[0].Role;
         Finds(whole, "boots from a disk that is not the disk after any turn", lines => Change(
@@ -208,7 +208,7 @@ public sealed class RecordingTests : IDisposable
         var path = ToyCluster.RecordingOf(_folder.Path, "n2");
         var lines = await File.ReadAllLinesAsync(path);
         Damaged([.. lines[..4], .. lines[5..]], $"{path}, line 5", "was written as line 6, so that lines before it are missing");
-        Damaged([.. lines[..4], lines[3], .. lines[4..]], $"{path}, line 5", "was written as line 4, and stands here again");
+        Damaged([.. lines[..4], lines[3], .. lines[4..]], $"{path}, line 5", "was written as line 4, and has been repeated");
 
         // What n2 sent last is gone, and its end with it; n1 has received it.
         var last = Array.FindLastIndex(lines, line => line.Contains("\"sent\":", StringComparison.Ordinal));
@@ -282,7 +282,7 @@ public sealed class RecordingTests : IDisposable
 
     [Theory]
     [InlineData("", "holds no recording")]
-    [InlineData("{\"a\": 1}\n", "line 1 is damaged: it is no line of a recording")]
+    [InlineData("{\"a\": 1}\n", "line 1 is damaged: it is not a line of a recording")]
     public void What_is_no_recording_is_a_sentence(string text, string sentence)
     {
         var path = Path.Combine(_folder.Path, "some.jsonl");

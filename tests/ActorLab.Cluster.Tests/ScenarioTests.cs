@@ -133,7 +133,7 @@ public sealed class ScenarioTests
     [Fact]
     public async Task A_node_that_stops_starts_no_scenarios_any_more()
     {
-        const string refusal = "n1 is stopping, and starts no scenarios any more: it gets the plan when it is started again.";
+        const string refusal = "n1 is stopping and cannot start scenarios: it gets the plan when it is started again.";
         using var end = new ManualResetEventSlim();
         var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var name = $"{Guid.NewGuid()}";

@@ -30,7 +30,7 @@ public sealed class WireTests
         Assert.Equal(new ToyMessage.Copy("hello"), envelope.Message);
 
         var strange = new ClockReading(new LamportClock(-1), [3, 5]);
-        Assert.Contains("clocks that cannot be", Assert.IsType<BadFrame>(
+        Assert.Contains("invalid clocks", Assert.IsType<BadFrame>(
             FrameCodec.Read(FrameCodec.Write("toy", n1, n2, 1, 1, 0, buffer.WrittenSpan, strange), Roles)).Reason, StringComparison.Ordinal);
     }
 

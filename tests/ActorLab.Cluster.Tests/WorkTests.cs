@@ -37,7 +37,7 @@ public sealed class WorkTests : IDisposable
             Lines = [.. file.Lines.Where(line => line.Line is not RecordedLine.Turn { Input: TurnInput.Operation })
                 .Select(line => line.Line is RecordedLine.Turn { Number: > 1 } turn ? (line.Number, turn with { Number = turn.Number - 1 }) : line)],
         }).ToList();
-        Assert.Contains("NonceSearch ends and is not under way", Conformance.Replay(_scenario, unasked).Difference!.What, StringComparison.Ordinal);
+        Assert.Contains("NonceSearch finishes but is not running", Conformance.Replay(_scenario, unasked).Difference!.What, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class WorkTests : IDisposable
         await using var cluster = await Start(new() { ["actorlab.gates"] = "on" });
         Mine(cluster, "n1");
         await Eventually.True(() => StateOf(cluster, "n1").Search is not null, "it searches");
-        Assert.Contains("Under way: NonceSearch.", await Do(cluster, new GateCommand.Finish("another")), StringComparison.Ordinal);
+        Assert.Contains("Running: NonceSearch.", await Do(cluster, new GateCommand.Finish("another")), StringComparison.Ordinal);
         Assert.Null(await Do(cluster, new GateCommand.Finish(nameof(NonceSearch))));
         Assert.Equal(new NodeId("n1"), StateOf(cluster, "n1").By);
     }

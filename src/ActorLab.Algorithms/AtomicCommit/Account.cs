@@ -20,5 +20,5 @@ public readonly partial record struct Account(string Name, NodeId Node) : ICompa
     public static Account Parse(string text) =>
         text.Split('@') is [{ Length: > 0 and <= MostNameCharacters } name, { Length: > 0 } node]
             ? new Account(name, new NodeId(node))
-            : throw new FormatException($"'{text}' is no account: write it as account@node, for example a@n1.");
+            : throw new FormatException($"'{text}' is not an account: write it as account@node, for example a@n1.");
 }

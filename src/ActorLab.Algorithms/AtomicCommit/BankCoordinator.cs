@@ -42,7 +42,7 @@ public class Coordinator(Set<NodeId> participants, CommitOptions options)
 
     protected override object ReplyTo(TransactionId committed) => new CommitReply.Committed(committed);
 
-    protected override string Refusal(string why) => $"The transfer is aborted, nothing is moved: {why}.";
+    protected override string Refusal(string why) => $"The transfer was aborted and no money moved: {why}.";
 
     private string? RefusalOf(CommitCommand command) =>
         command.Refusal() ?? command.Stray(participants);

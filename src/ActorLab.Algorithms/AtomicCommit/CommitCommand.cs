@@ -40,15 +40,15 @@ public abstract partial record CommitCommand
     public string? Refusal() => this switch
     {
         Transfer { Amount: < 1 } transfer =>
-            $"A transfer of {transfer.Amount} moves nothing: the amount is 1 to {MostAmount}.",
+            $"A transfer of {transfer.Amount} moves nothing: the amount must be 1 to {MostAmount}.",
         Transfer { Amount: > MostAmount } transfer =>
-            $"A transfer of {transfer.Amount} is too much: the amount is 1 to {MostAmount}.",
-        Transfer { To.IsEmpty: true } => "A transfer needs an account to go to.",
+            $"A transfer of {transfer.Amount} is too large: the amount must be 1 to {MostAmount}.",
+        Transfer { To.IsEmpty: true } => "A transfer needs a destination account.",
         Transfer transfer when transfer.To.Contains(transfer.From) =>
             $"A transfer from {transfer.From} to itself moves nothing: name another account.",
         Transfer transfer when transfer.To.ToSet().Count < transfer.To.Count =>
-            "A transfer names each account that it goes to once.",
-        Transfer { To.Count: > MostTargets } => $"A transfer goes to {MostTargets} accounts at most.",
+            "A transfer may name each destination only once.",
+        Transfer { To.Count: > MostTargets } => $"A transfer can go to at most {MostTargets} accounts.",
         _ => null,
     };
 
@@ -57,7 +57,7 @@ public abstract partial record CommitCommand
         this is Transfer transfer
         && transfer.To.Append(transfer.From).Where(account => !nodes.Contains(account.Node)).Select(account => (Account?)account)
             .FirstOrDefault() is { } stray
-            ? $"{stray} is on no node that has accounts. These have: {string.Join(", ", nodes)}."
+            ? $"{stray} is not on a node with accounts. Those nodes are: {string.Join(", ", nodes)}."
             : null;
 
     /// <summary>The most that one account gets in one transfer.</summary>
@@ -109,17 +109,17 @@ public static class CommitOperations
     public static Seq<OperationKind> For(Set<NodeId> nodes) =>
     [
         new OperationKind(
-            "transfer", "Moves money between accounts on any nodes: all of it, or nothing.",
+            "transfer", "Moves money atomically between accounts on any nodes.",
             [
                 new OperationParameter("from", "who pays, such as a@n1", MostAccountBytes, Example: "a@n1"),
                 new OperationParameter(
-                    "to", "who gets the amount, such as b@n2; several with commas, each of them gets it",
+                    "to", "the destination, such as b@n2; in a comma-separated list, each gets the full amount",
                     MostAccountBytes * CommitCommand.MostTargets, Example: "b@n2"),
                 new OperationParameter("amount", $"1 to {CommitCommand.MostAmount}", 64, Example: "10"),
             ],
             Coordinator.RoleName, given => BuildTransfer(given, nodes)),
         new OperationKind(
-            "accounts", "Shows what is on all accounts, and what is held.", [], Coordinator.RoleName,
+            "accounts", "Shows each account's balance and the amount on hold.", [], Coordinator.RoleName,
             _ => new CommitCommand.Accounts()),
         new OperationKind(
             "status", "Shows which transactions are open, and who is in doubt.", [], Coordinator.RoleName,
@@ -138,7 +138,7 @@ public static class CommitOperations
             Value("amount"), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new FormatException(
-                $"'{Value("amount")}' is no amount: it is a whole number of 1 to {CommitCommand.MostAmount}.");
+                $"'{Value("amount")}' is not an amount: use a whole number from 1 to {CommitCommand.MostAmount}.");
         var transfer = new CommitCommand.Transfer(from, to, amount);
         return (transfer.Refusal() ?? (nodes.IsEmpty ? null : transfer.Stray(nodes))) is { } refusal ? throw new FormatException(refusal) : transfer;
     }

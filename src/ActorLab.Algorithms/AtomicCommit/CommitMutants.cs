@@ -12,17 +12,17 @@ public static class CommitMutants
             options => new ForgetsItsVote(options), "Section 7.4: a participant writes its Yes to the DT log before it sends it.",
             CommitProperties.Conservation, CommitProperties.AC1),
         Of(
-            options => new ForgetsItsRefusal(options), "Section 7.4: a No is in the DT log too, for a decision cannot be reversed.",
+            options => new ForgetsItsRefusal(options), "Section 7.4: a No is in the DT log too, because a decision cannot be reversed.",
             CommitProperties.AC2, CommitProperties.AC1, CommitProperties.AC4),
         Of(
-            options => new AbortsInDoubt(options), "Section 7.4: a participant that voted Yes may not decide for itself when time is up.",
+            options => new AbortsInDoubt(options), "Section 7.4: a participant that voted Yes may not decide on its own after a timeout.",
             CommitProperties.AC1) with { Check = new("") },
         Of(
-            options => new CommitsInDoubt(options), "Section 7.4: a participant that voted Yes may not decide for itself when time is up.",
+            options => new CommitsInDoubt(options), "Section 7.4: a participant that voted Yes may not decide on its own after a timeout.",
             CommitProperties.AC1, CommitProperties.AC3) with { Check = new("") },
         Of(options => new NeverAsksAgain(options), "Section 7.4: a participant that recovers in doubt asks for the decision.", CommitProperties.AC5),
         Of(
-            options => new HoldsNothing(options), "Section 7.4: who votes Yes can commit, whatever comes of the other transactions it voted Yes on.",
+            options => new HoldsNothing(options), "Section 7.4: a participant that votes Yes must be able to commit, however its other transactions end.",
             CommitProperties.NoOverdraft) with { Check = new("transfers=2 funds=10 patient=1") },
         Of(
             (participants, options) => new ForgetsItsDecision(participants, options),

@@ -79,7 +79,7 @@ internal static class CommitOnCluster
                 .Select(node => KeyValuePair.Create<string, JsonNode?>(node.Key.Name, Texts(node.Value)))]),
             ["silent"] = Names(open.Silent),
         },
-        _ => throw new InvalidOperationException($"There are no words for {reply.GetType().Name}."),
+        _ => throw new InvalidOperationException($"There is no text for {reply.GetType().Name}."),
     };
 
     private static JsonObject Waiting(Map<TransactionId, Set<NodeId>> transactions) =>

@@ -26,9 +26,9 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
         .. Agreement,
         new Property.Always(
             Conservation,
-            "What is on all accounts, with what is committed and not yet entered, is what there was at first.", IsConserved),
+            "The balances, plus what is committed but not yet applied, add up to the opening total.", IsConserved),
         new Property.Always(
-            NoOverdraft, "No account has less than is held of it, and none less than nothing.",
+            NoOverdraft, "No balance is negative or less than the amount on hold.",
             world => world.All<ParticipantState<ParticipantDisk>>().All(one => one.State.Disk.Balances.All(account =>
                 account.Value >= one.State.Disk.HeldOf(account.Key)))),
     ];
@@ -54,7 +54,7 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
     /// stay down for ever.
     /// </summary>
     public static readonly Property.Temporal NonBlocking = new(
-        "Non-Blocking", "The processes that run reach a decision, whoever is down and stays so.",
+        "Non-Blocking", "Running processes reach a decision, even if others stay down.",
         Formula.AlwaysEventually(new Formula.Now("no running process waits for a decision", NobodyWaits)));
 
     /// <summary>The interesting cases of a transfer over several nodes.</summary>
@@ -74,10 +74,10 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
     public static readonly Seq<Property> Blocking =
     [
         new Property.Sometimes(
-            BlockedOnCommit, "All participants run and are in doubt, and the coordinator that committed is down.",
+            BlockedOnCommit, "All participants are up and in doubt, and the coordinator that committed is down.",
             world => IsBlocked(world, Decision.Commit)),
         new Property.Sometimes(
-            BlockedOnAbort, "All participants run and are in doubt, and the coordinator that aborted is down.",
+            BlockedOnAbort, "All participants are up and in doubt, and the coordinator that aborted is down.",
             world => IsBlocked(world, Decision.Abort)),
     ];
 

@@ -25,12 +25,12 @@ public static class CommitScenario
             new ScenarioParameter("transfers", "transfers of the workload", 1, 0, 1_000),
             new ScenarioParameter("legs", "nodes that a transfer of the workload touches", 2, 1, 9),
             new ScenarioParameter("amount", "what each account but the first gets in such a transfer", 10, 1, 1_000_000),
-            new ScenarioParameter("funds", "what is on each account at first", 100, 0, 1_000_000),
+            new ScenarioParameter("funds", "the opening balance of each account", 100, 0, 1_000_000),
             new ScenarioParameter("accounts", "accounts on each node", 1, 1, 26),
             ScenarioParameter.Switch("whims", "participants may also vote No for reasons of their own"),
-            ScenarioParameter.Switch("patient", "participants in doubt never ask, and a Commit is told once; off: as in the book"),
+            ScenarioParameter.Switch("patient", "participants in doubt never ask, and a Commit is sent once; off: as in the book"),
             ScenarioParameter.Switch("peers", "participants in doubt ask each other too; off: only the coordinator", isOn: true),
-            ScenarioParameter.Switch("repairs", "every node that crashed starts again in the end; off: it may stay down", isOn: true),
+            ScenarioParameter.Switch("repairs", "every crashed node eventually restarts; off: it may stay down", isOn: true),
             ScenarioParameter.Switch("hurry", "short timeouts, which delays often exceed"),
             new ScenarioParameter("crashes", "how often a node may crash in an exploration", 0, 0, 9),
             new ScenarioParameter("drops", "messages that may be lost in an exploration", 0, 0, 1_000),
@@ -73,7 +73,7 @@ public static class CommitScenario
         if (given["legs"] > given["participants"])
         {
             throw new FormatException(
-                $"A transfer cannot touch {given["legs"]} nodes where {given["participants"]} have accounts: "
+                $"A transfer cannot touch {given["legs"]} nodes when only {given["participants"]} have accounts: "
                 + "legs is at most participants.");
         }
 

@@ -72,7 +72,7 @@ public abstract class Coordinator<TWork>(CommitOptions options) : IRole<Coordina
     protected virtual object ReplyTo(TransactionId committed) => committed;
 
     /// <summary>What the user hears of an abort.</summary>
-    protected virtual string Refusal(string why) => $"The transaction is aborted, nothing is changed: {why}.";
+    protected virtual string Refusal(string why) => $"The transaction was aborted and nothing changed: {why}.";
 
     /// <summary>AC3: every participant has voted Yes.</summary>
     protected virtual bool IsUnanimous(Voting voting) => voting.Yes == voting.Participants;

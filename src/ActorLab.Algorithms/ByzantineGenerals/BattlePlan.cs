@@ -35,9 +35,9 @@ public sealed partial record BattlePlan(
     [MemoryPackIgnore]
     public string Promise => Traitors.Count > M
             ? $"The paper promises nothing: {Traitors.Count} {(Traitors.Count == 1 ? "is a traitor" : "are traitors")}, more than m={M}."
-        : IsSigned ? $"Theorem 2: SM({M}) stands {M} {Plural(M)}, however many generals there are."
-        : IsWithinBound ? $"Theorem 1: OM({M}) of {Generals.Count} generals stands {M} {Plural(M)}, for there are more than 3m = {3 * M}."
-        : $"The paper promises nothing: OM({M}) wants more than 3m = {3 * M} generals, and here are {Generals.Count}.";
+        : IsSigned ? $"Theorem 2: SM({M}) tolerates {M} {Plural(M)}, however many generals there are."
+        : IsWithinBound ? $"Theorem 1: OM({M}) with {Generals.Count} generals tolerates {M} {Plural(M)}, because there are more than 3m = {3 * M}."
+        : $"The paper promises nothing: OM({M}) wants more than 3m = {3 * M} generals, but there are {Generals.Count}.";
 
     /// <summary>The greatest m of so many generals: a lieutenant passes an order on to those not on its path.</summary>
     public static int MostRoundsOf(int generals) => Math.Min(MostRounds, generals - 2);
@@ -48,14 +48,14 @@ public sealed partial record BattlePlan(
         var strangers = Traitors.Keys.Concat(Traitors.Values.SelectMany(strategy => strategy.Faces.Keys))
             .Where(node => !Generals.Contains(node)).ToList();
         var most = MostRoundsOf(Generals.Count);
-        return Generals.Count < 3 ? $"It takes a commander and two lieutenants at least; here are {Generals.Count}."
+        return Generals.Count < 3 ? $"A battle needs a commander and at least two lieutenants; this one has {Generals.Count}."
             : M > most && most < MostRounds
-                ? $"m={M} does not go with {Generals.Count} generals: a lieutenant passes an order on to those not on its path, and "
-                    + $"after {most} {(most == 1 ? "time" : "times")} there is nobody left; take m from 0 to {most}."
+                ? $"m={M} is too large for {Generals.Count} generals: a lieutenant passes an order on to those not on its path, and "
+                    + $"after {most} {(most == 1 ? "time" : "times")} there is nobody left; choose m from 0 to {most}."
             : M < 0 || M > most ? $"m={M} is out of range: m is 0 to {most}."
-            : Traitors.Count > Generals.Count ? $"{Traitors.Count} traitors are more than the {Generals.Count} generals."
-            : strangers.Count > 0 ? $"{strangers[0]} is no general here. These are: {string.Join(", ", Generals)}."
-            : !Orders.Contains(Order) ? $"'{Order}' is no order: it is {string.Join(" or ", Orders)}."
+            : Traitors.Count > Generals.Count ? $"There cannot be {Traitors.Count} traitors among {Generals.Count} generals."
+            : strangers.Count > 0 ? $"{strangers[0]} is not a general. The generals are: {string.Join(", ", Generals)}."
+            : !Orders.Contains(Order) ? $"'{Order}' is not an order: use {string.Join(" or ", Orders)}."
             : null;
     }
 

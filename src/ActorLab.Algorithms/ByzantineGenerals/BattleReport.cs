@@ -73,7 +73,7 @@ public sealed partial record BattleReport(
     {
         foreach (var general in missing)
         {
-            yield return $"assumption violated: {general} gave no account of the battle.";
+            yield return $"assumption violated: {general} did not report on the battle.";
         }
 
         foreach (var (general, report) in generals)
@@ -87,7 +87,7 @@ public sealed partial record BattleReport(
             {
                 if (generals.TryGetValue(other, out var receiver) && receiver.Came.FindOr(general, 0) is var came && came < sent)
                 {
-                    yield return $"assumption violated: of {sent} messages of {general} to {other} {came} came in time.";
+                    yield return $"assumption violated: of {sent} messages from {general} to {other}, {came} arrived in time.";
                 }
             }
         }

@@ -70,7 +70,7 @@ public partial class Camp
 
     private CampState Dismiss(CampState state, BattleId id, Gathering gathering, Turn<CampMessage> turn)
     {
-        turn.Refuse(gathering.Operation, $"{string.Join(", ", Absent(gathering))} did not answer the muster: the order was not given.");
+        turn.Refuse(gathering.Operation, $"{string.Join(", ", Absent(gathering))} did not answer the roll call: the order was not given.");
         turn.Tell(seat.Generals.Where(other => other != turn.Self.Node).Select(Council.AddressOf), new Dismissed(id));
         return Break(state with { Gatherings = state.Gatherings.Remove(id) }, id, turn);
     }

@@ -9,12 +9,12 @@ public static class CampMutants
     public static Seq<Mutant> All { get; } =
     [
         Of((seat, drill) => new TakesHisWord(seat, drill), "OM(m), step 2: a lieutenant passes the order on and hears what the others got.", "IC1"),
-        Of((seat, drill) => new ThinksOtherwise(seat, drill), "OM(m), step 3: where a majority says so, a lieutenant obeys.", "IC2"),
-        Of((seat, drill) => new UsesWhatComesLate(seat, drill), "A3: a message that has not come in its round is known to be absent.", "Rounds Are Kept") with
+        Of((seat, drill) => new ThinksOtherwise(seat, drill), "OM(m), step 3: a lieutenant obeys the majority.", "IC2"),
+        Of((seat, drill) => new UsesWhatComesLate(seat, drill), "A3: a message that has not arrived in its round is known to be absent.", "Rounds Are Kept") with
         {
             Simulate = Campaign("orders=14 round=20"),
         },
-        Of((seat, drill) => new WaitsForAllAccounts(seat, drill), "An order is answered, whoever gives no account.", "Every Order Is Answered"),
+        Of((seat, drill) => new WaitsForAllAccounts(seat, drill), "An order is answered even if some generals do not report.", "Every Order Is Answered"),
     ];
 
     private static Mutant Of<T>(Func<Seat, Drill, T> camp, string givesUp, string breaks)

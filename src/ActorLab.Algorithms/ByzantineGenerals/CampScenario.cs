@@ -14,15 +14,15 @@ public static class CampScenario
 
     public static readonly ScenarioFamily Family = new(
         Name,
-        "Byzantine generals on a network that keeps time: users give orders, one after the other.",
+        "Byzantine generals on a synchronous network: users give orders, one after the other.",
         [
             new ScenarioParameter("nodes", "generals, one on each node", 4, 3, 9),
             new ScenarioParameter("m", "how often they pass on what they heard", 1, 0, BattlePlan.MostRounds),
             ScenarioParameter.Switch("signed", "signed messages; off: oral ones"),
             new ScenarioParameter("orders", "orders of the workload, from one node after the other", 3, 0, 1_000),
-            new ScenarioParameter("traitors", "traitors in each battle, other ones and of other strategies each time", 1, 0, 4),
+            new ScenarioParameter("traitors", "traitors in each battle, with different nodes and strategies each time", 1, 0, 4),
             new ScenarioParameter("round", "how long a round is, in milliseconds", 500, 1, 60_000),
-            new ScenarioParameter("calls", "how often, once a round, a commander calls those who do not answer his muster", DefaultCalls, 1, 100),
+            new ScenarioParameter("calls", "for how many rounds a commander repeats his roll call", DefaultCalls, 1, 100),
         ],
         given => With(given))
     {
@@ -33,14 +33,14 @@ public static class CampScenario
     /// <exception cref="FormatException">So many generals are none.</exception>
     public static Scenario OnNodes(int nodes, TimeSpan? round = null) => nodes is >= 3 and <= 9
         ? Of(Seq.ToSeq(NodeId.Range(nodes)), new Drill(round ?? DefaultRound, DefaultCalls))
-        : throw new FormatException($"Generals are 3 to 9, one on each node: not {nodes}.");
+        : throw new FormatException($"A battle needs 3 to 9 generals, one per node, not {nodes}.");
 
     internal static Scenario With(ScenarioArguments given, Func<Seat, Drill, Camp>? camp = null)
     {
         var generals = Seq.ToSeq(NodeId.Range(given["nodes"]));
         if (given["traitors"] > generals.Count)
         {
-            throw new FormatException($"{given["traitors"]} traitors are more than the {generals.Count} generals.");
+            throw new FormatException($"There cannot be {given["traitors"]} traitors among {generals.Count} generals.");
         }
 
         var scenario = Of(generals, new Drill(TimeSpan.FromMilliseconds(given["round"]), given["calls"]), camp);
@@ -54,7 +54,7 @@ public static class CampScenario
         {
             Workload = workload,
             Properties = workload.IsEmpty ? scenario.Properties : scenario.Properties.Add(new Property.Sometimes(
-                "Is Fought", "A battle is over, and all generals gave an account of it.",
+                "Is Fought", "A battle is over, and all generals have reported on it.",
                 world => world.All<CampState>().Any(camp => camp.State.Last is { Missing.IsEmpty: true }))),
         };
     }

@@ -38,10 +38,10 @@ public static class GeneralsOperations
             "order", "Gives an order to all generals, and shows what each of them heard and did.",
             [
                 new OperationParameter("order", "attack or retreat", 16, Example: "attack"),
-                new OperationParameter("m", "how often generals pass on what they heard: OM(m) or SM(m); 1 where left out", 8, Optional: true),
+                new OperationParameter("m", "how often generals pass on what they heard: OM(m) or SM(m); 1 if omitted", 8, Optional: true),
                 new OperationParameter("signed", "with signatures", 8, Optional: true, Flag: true),
-                new OperationParameter("traitors", "who betrays and how, such as n3:two-faced; several with commas", MostTraitorBytes, Optional: true, Example: "--traitors n3:two-faced"),
-                new OperationParameter("seed", "of what random traitors say; 0 where left out", 20, Optional: true),
+                new OperationParameter("traitors", "the traitors and their strategies, separated by commas, such as n3:two-faced", MostTraitorBytes, Optional: true, Example: "--traitors n3:two-faced"),
+                new OperationParameter("seed", "the seed for random traitors; 0 if omitted", 20, Optional: true),
             ],
             Council.Role, given => BuildOrder(given, generals))
         {
@@ -55,7 +55,7 @@ public static class GeneralsOperations
     private static GeneralsCommand.Give BuildOrder(Map<string, string> given, Seq<NodeId> generals)
     {
         var order = given.TryGetValue("order", out var text) && BattlePlan.Orders.Contains(text) ? text
-            : throw new FormatException($"'{text}' is no order: it is {string.Join(" or ", BattlePlan.Orders)}.");
+            : throw new FormatException($"'{text}' is not an order: use {string.Join(" or ", BattlePlan.Orders)}.");
         var m = RoundsOf(given.FindOr("m", "1"), generals);
         var traitors = Strategy.ParseAll(given.FindOr("traitors", ""));
         var command = new GeneralsCommand.Give(
@@ -70,10 +70,10 @@ public static class GeneralsOperations
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var rounds)
             ? rounds
             : throw new FormatException(
-                $"m is a whole number from 0 to {(generals.IsEmpty ? BattlePlan.MostRounds : BattlePlan.MostRoundsOf(generals.Count))}, not '{text}'.");
+                $"m must be a whole number from 0 to {(generals.IsEmpty ? BattlePlan.MostRounds : BattlePlan.MostRoundsOf(generals.Count))}, not '{text}'.");
 
     private static long SeedOf(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed)
             ? seed
-            : throw new FormatException($"seed is a whole number from 0, not '{text}'.");
+            : throw new FormatException($"seed must be a whole number from 0, not '{text}'.");
 }

@@ -16,7 +16,7 @@ public static class GeneralsMutants
             Where = RoundsOfExchange,
         },
         OneCommander(c => new BelievesTheLast(c), "OM(m), step 3: a lieutenant takes the majority of what he heard.", "IC2"),
-        OneCommander(c => new KeepsHisOrderOnATie(c), "OM(m), step 3: where there is no majority all take the same order, retreat.", "IC1") with
+        OneCommander(c => new KeepsHisOrderOnATie(c), "OM(m), step 3: without a majority, everyone uses the same default, retreat.", "IC1") with
         {
             Check = new("orders=3"),
             Simulate = new("orders=3"),
@@ -26,17 +26,17 @@ public static class GeneralsMutants
             Check = new("traitors=0"),
             Simulate = new("traitors=0"),
         },
-        AllOpinions(c => new DoesAsHeThinks(c), "All that are loyal decide by the same rule on the same values.", "No Own Ways", "Agreement") with
+        AllOpinions(c => new DoesAsHeThinks(c), "All loyal generals decide by the same rule on the same values.", "No Own Ways", "Agreement") with
         {
             Check = new("n=4 traitors=0"),
             Simulate = new("n=4 traitors=0"),
         },
-        AllOpinions(c => new WantsAll(c), "What most want is done, whatever the traitors say.", "Validity"),
-        AllOpinions(c => new TakesTheirWord(c), "Interactive consistency: all come to the same vector of opinions.", "Same Vector", "Agreement") with
+        AllOpinions(c => new WantsAll(c), "The majority's opinion prevails, whatever the traitors say.", "Validity"),
+        AllOpinions(c => new TakesTheirWord(c), "Interactive consistency: all compute the same vector of opinions.", "Same Vector", "Agreement") with
         {
             Where = RoundsOfExchange,
         },
-        AllOpinions(c => new BelievesTheLast(c), "Interactive consistency: what they come to for a loyal general is his opinion.", "True Vector"),
+        AllOpinions(c => new BelievesTheLast(c), "Interactive consistency: a loyal general's entry in the vector is his own opinion.", "True Vector"),
     ];
 
     private static Mutant OneCommander<T>(Func<Council, T> loyal, string givesUp, params Seq<string> breaks)

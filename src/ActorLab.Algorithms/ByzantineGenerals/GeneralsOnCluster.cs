@@ -8,7 +8,7 @@ internal static class GeneralsOnCluster
 {
     private const string Name = "generals";
 
-    private static readonly ScenarioParameter Round = new("round", "milliseconds of a round", (int)CampScenario.DefaultRound.TotalMilliseconds, 20, 1_000);
+    private static readonly ScenarioParameter Round = new("round", "the length of a round in milliseconds", (int)CampScenario.DefaultRound.TotalMilliseconds, 20, 1_000);
 
     public static ClusterForm Form { get; } = new(
         Name,

@@ -26,18 +26,18 @@ public sealed class GeneralsProperties(Council council)
     public Seq<Property> OfAll =>
     [
         InTheEnd(
-            "No Own Ways", "Loyal generals of different opinions do not all do what they think themselves.",
+            "No Own Ways", "Loyal generals who disagree do not each follow their own opinion.",
             world => Opinions(world).Count <= 1
                 || world.All<Loyal>().Any(loyal => loyal.State.Decision != OrderOf(world, loyal.Address.Node))),
-        InTheEnd("Agreement", "All loyal generals decide the same.", world => Decisions(world, council.Generals).Count <= 1),
+        InTheEnd("Agreement", "All loyal generals make the same decision.", world => Decisions(world, council.Generals).Count <= 1),
         InTheEnd(
             "Validity", "If all loyal generals have the same opinion, then this is what they decide.",
             world => Opinions(world) is not [var same] || Decisions(world, council.Generals).All(decision => decision == same)),
         InTheEnd(
-            "Same Vector", "All loyal generals come to the same opinion for each general.",
+            "Same Vector", "All loyal generals agree on each general's opinion.",
             world => Decided(world).Select(loyal => loyal.Orders).Distinct().Count() <= 1),
         InTheEnd(
-            "True Vector", "What they come to for a loyal general is his opinion.",
+            "True Vector", "The opinion they record for a loyal general is his real one.",
             world => Decided(world).All(loyal => loyal.Orders.All(entry =>
                 (OrderOf(world, entry.Key) ?? entry.Value) == entry.Value))),
     ];
@@ -50,14 +50,14 @@ public sealed class GeneralsProperties(Council council)
         if (others)
         {
             yield return new Property.Sometimes(
-                "Not Only Retreat", $"A loyal general decides something else than {council.Retreat}.",
+                "Not Only Retreat", $"A loyal general decides something other than {council.Retreat}.",
                 world => Decided(world).Any(loyal => loyal.Decision != council.Retreat));
         }
 
         if (liars)
         {
             yield return new Property.Sometimes(
-                "Conflicting Words", "A loyal general hears of two different orders of one commander.",
+                "Conflicting Words", "A loyal general hears two different orders from one commander.",
                 world => world.All<Loyal>().Any(loyal => loyal.State.Signed.Count > 1 || loyal.State.Heard
                     .GroupBy(heard => heard.Key.Commander, heard => heard.Value).Any(heard => heard.Distinct().Count() > 1)));
         }

@@ -49,7 +49,7 @@ public static class GeneralsScenario
     /// <summary>The problem of the paper: one general commands.</summary>
     public static readonly ScenarioFamily Family = new(
         "generals",
-        "Byzantine generals with oral messages: a commander, lieutenants, and traitors who tell every lie there is.",
+        "Byzantine generals with oral messages: a commander, lieutenants, and traitors who tell every possible lie.",
         [
             new ScenarioParameter("n", "how many generals, the commander included", 4, 3, 10),
             .. Common,
@@ -142,7 +142,7 @@ public static class GeneralsScenario
         var generals = GeneralsOf(options);
         if (options.Zeros > options.N)
         {
-            throw new ArgumentException($"zeros={options.Zeros} is too many for n={options.N} generals: take from 0 to {options.N}, or -1.");
+            throw new ArgumentException($"zeros={options.Zeros} is too many for n={options.N} generals: choose 0 to {options.N}, or -1.");
         }
 
         var council = new Council(generals, generals, options.M, ["0", "1"], "0")
@@ -202,27 +202,27 @@ public static class GeneralsScenario
         {
             throw new ArgumentException(
                 $"m={options.M} is too large for n={options.N}: a lieutenant passes an order on to those not on its path, "
-                + $"and after {options.N - 2} times there is nobody left. Take m from 0 to {options.N - 2}.");
+                + $"and after {options.N - 2} times there is nobody left. Choose m from 0 to {options.N - 2}.");
         }
 
         if (options.Traitors > options.N - 1)
         {
             throw new ArgumentException(
                 $"traitors={options.Traitors} is too many for n={options.N}: somebody has to be loyal. "
-                + $"Take from 0 to {options.N - 1}.");
+                + $"Choose 0 to {options.N - 1}.");
         }
 
         if (options.Placement == TraitorPlacement.LoyalCommander && options.Traitors > options.N - 2)
         {
             throw new ArgumentException(
                 $"placement=1 makes the last lieutenants traitors, and with traitors={options.Traitors} of n={options.N} "
-                + $"nobody is left to obey. Take from 0 to {options.N - 2}.");
+                + $"nobody is left to obey. Choose 0 to {options.N - 2}.");
         }
 
         if (options is { Placement: TraitorPlacement.TraitorCommander, Traitors: 0 })
         {
             throw new ArgumentException(
-                "placement=2 makes the commander a traitor, and traitors=0 has none: take traitors=1 or more.");
+                "placement=2 makes the commander a traitor, and traitors=0 has none: use traitors=1 or more.");
         }
 
         return options.N == 3 ? [new NodeId("u"), new NodeId("v"), new NodeId("w")] : Seq.ToSeq(NodeId.Range(options.N));
@@ -245,7 +245,7 @@ public static class GeneralsScenario
         {
             throw new ArgumentException(
                 $"n={options.N} with traitors={options.Traitors} has {starts:E1} different first rounds, more than "
-                + $"{MostStarts:E1} that can be tried. Take fewer generals or traitors, silence=0, or where one commands a placement.");
+                + $"{MostStarts:E1}, the most that can be tried. Use fewer generals or traitors, silence=0, or (with a commander) a fixed placement.");
         }
     }
 

@@ -14,7 +14,7 @@ public static class SignedMutants
             (council, keys, own) => new OverlooksSurplusSignatures(council, keys, own),
             "Section 4: a message v:0:j1:..:jk has the signatures of those on its path, and no others.", "IC1"),
         Of((council, keys, own) => new PassesNothingOn(council, keys, own), "SM(m), step 2: a lieutenant passes on each order that is new to him.", "IC1"),
-        Of((council, keys, own) => new KeepsToHisOwnOrder(council, keys, own), "SM(m), step 3: of two orders neither is obeyed.", "IC1"),
+        Of((council, keys, own) => new KeepsToHisOwnOrder(council, keys, own), "SM(m), step 3: a lieutenant with two conflicting orders obeys neither.", "IC1"),
     ];
 
     private static Mutant Of<T>(Func<Council, PublicKeys, Signer, T> loyal, string givesUp, string breaks)

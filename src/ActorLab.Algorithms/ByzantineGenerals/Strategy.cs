@@ -26,13 +26,13 @@ public sealed partial record Strategy(StrategyKind Kind, Map<NodeId, string> Fac
     [
         ("silent", StrategyKind.Silent, "says nothing at all"),
         ("two-faced", StrategyKind.TwoFaced,
-            "tells every second general to attack and the others to retreat; n3:two-faced:attack=n2+n4 says to whom what"),
-        ("random", StrategyKind.Random, "says to each anything or nothing, as the seed has it"),
+            "tells every second general to attack and the others to retreat; n3:two-faced:attack=n2+n4 chooses who hears which"),
+        ("random", StrategyKind.Random, "sends each general a random order or none, depending on the seed"),
         ("colluding", StrategyKind.Colluding,
-            "keeps to one story with the others who collude: behind a traitorous commander each half of the loyal ones hears "
-            + "another order, and of a loyal one all hear the wrong one; signed, they keep an order back for the last round"),
-        ("relay-liar", StrategyKind.RelayLiar, "passes on the other order, with his signature under it"),
-        ("forger", StrategyKind.Forger, "speaks in the names of others, with signatures that are his own"),
+            "coordinates with the other colluders: under a traitorous commander each half of the loyal generals hears "
+            + "a different order, and under a loyal one all hear the wrong order; with signatures, they hold an order back until the last round"),
+        ("relay-liar", StrategyKind.RelayLiar, "relays the opposite order under his own signature"),
+        ("forger", StrategyKind.Forger, "impersonates other generals, using his own key"),
         ("replayer", StrategyKind.Replayer, "repeats to everybody what he was told, now and in the battle before"),
     ];
 
@@ -55,7 +55,7 @@ public sealed partial record Strategy(StrategyKind Kind, Map<NodeId, string> Fac
             var parts = one.Split(':');
             if (parts.Length < 2 || parts[0] == "")
             {
-                throw new FormatException($"'{one}' is no traitor: write node:strategy, for example n3:two-faced.");
+                throw new FormatException($"'{one}' is not a traitor: write node:strategy, for example n3:two-faced.");
             }
 
             var node = new NodeId(parts[0]);
@@ -88,7 +88,7 @@ public sealed partial record Strategy(StrategyKind Kind, Map<NodeId, string> Fac
     {
         if (parts.Length > 2 && parts[1] != "two-faced")
         {
-            throw new FormatException($"'{text}': {parts[1]} takes nothing after its name; only two-faced says to whom what.");
+            throw new FormatException($"'{text}': {parts[1]} takes nothing after its name; only two-faced does.");
         }
 
         var faces = Map<NodeId, string>.Empty;
@@ -96,7 +96,7 @@ public sealed partial record Strategy(StrategyKind Kind, Map<NodeId, string> Fac
         {
             if (side.Split('=') is not [{ } order, { Length: > 0 } generals] || !BattlePlan.Orders.Contains(order))
             {
-                throw new FormatException($"'{side}' is no face: write attack=n2+n4, or retreat=n2+n4.");
+                throw new FormatException($"'{side}' is not a two-faced argument: write attack=n2+n4, or retreat=n2+n4.");
             }
 
             foreach (var general in generals.Split('+'))

@@ -41,7 +41,7 @@ public abstract class Turncoat(Conspiracy conspiracy) : IRole<GeneralState, NoDi
             StrategyKind.RelayLiar => new RelayLiar(conspiracy),
             StrategyKind.Forger => new Forger(conspiracy),
             StrategyKind.Replayer => new Replayer(conspiracy),
-            _ => throw new ArgumentException($"{strategy.Kind} is no strategy."),
+            _ => throw new ArgumentException($"{strategy.Kind} is not a strategy."),
         };
     }
 

@@ -270,7 +270,7 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
         var command = new Load(operation, rate);
         if (rate is < 0 or > MostRate)
         {
-            return Refuse(state, operation, command, $"A load is 0 to {MostRate} transfers a second, not {rate}.", turn);
+            return Refuse(state, operation, command, $"A load must be 0 to {MostRate} transfers a second, not {rate}.", turn);
         }
 
         if (rate == 0)

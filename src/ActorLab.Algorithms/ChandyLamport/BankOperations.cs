@@ -11,17 +11,17 @@ public static class BankOperations
     public static Seq<OperationKind> All { get; } =
     [
         new(
-            "take", "Records a global state, begun by this account; answers when all parts are in.", [], Account.RoleName,
+            "take", "Starts a snapshot at this account and waits until it is complete.", [], Account.RoleName,
             _ => new Take(0))
         {
-            WhenLate = node => $"A snapshot that has begun goes on: snapshot show --node {node} lists it when all its parts are in.",
+            WhenLate = node => $"The snapshot continues: snapshot show --node {node} lists it once it is complete.",
         },
         new(
-            "show", "Tells the balance, and the complete snapshots that were begun here.", [], Account.RoleName,
+            "show", "Shows the balance and the completed snapshots that this node started.", [], Account.RoleName,
             _ => new Show(0)),
         new(
-            "load", "Lets every account send money round by itself.",
-            [new OperationParameter("rate", "transfers a second of each account; 0 stops it", 8, Example: "20") { Range = (0, Account.MostRate) }],
+            "load", "Makes every account send money continuously.",
+            [new OperationParameter("rate", "transfers per second from each account; 0 stops the load", 8, Example: "20") { Range = (0, Account.MostRate) }],
             Account.RoleName,
             given => new Load(0, (int)NumberOf("rate", given["rate"], 0, Account.MostRate)))
         {
@@ -36,7 +36,7 @@ public static class BankOperations
             Account.RoleName,
             given => new Send(0, new NodeId(given["to"]), NumberOf("amount", given["amount"], 1, long.MaxValue))),
         new(
-            "spend", "Uses money up; where money stands for work, that is work done.",
+            "spend", "Spends money; if money stands for work, this is work done.",
             [new OperationParameter("amount", "how much, more than 0", 20, Example: "10")], Account.RoleName,
             given => new Spend(0, NumberOf("amount", given["amount"], 1, long.MaxValue))),
     ];
@@ -57,7 +57,7 @@ public static class BankOperations
         Spend spend => spend with { Operation = operation },
         Work work => work with { Operation = operation },
         Detect detect => detect with { Operation = operation },
-        _ => throw new ArgumentException($"{wish.GetType().Name} is nothing that users say."),
+        _ => throw new ArgumentException($"{wish.GetType().Name} is not a user command."),
     };
 
     internal static long NumberOf(string name, string text, long least, long most) =>
@@ -65,6 +65,6 @@ public static class BankOperations
         && number >= least && number <= most
             ? number
             : throw new FormatException(
-                most == long.MaxValue ? $"{name} is a whole number of at least {least}, not '{text}'."
-                : $"{name} is a whole number from {least} to {most}, not '{text}'.");
+                most == long.MaxValue ? $"{name} must be a whole number of at least {least}, not '{text}'."
+                : $"{name} must be a whole number from {least} to {most}, not '{text}'.");
 }

@@ -20,11 +20,11 @@ public static class SnapshotMutants
             account => new RecordsAfterItsMarker(account),
             "Section 3.2: a process records its own state before it sends anything that comes after its marker.", SnapshotProperties.RecordedTotal),
         Of(
-            account => new SendsNoMarkers(account), "Section 3.3: the algorithm ends, for each process gets a marker on each of its channels.",
+            account => new SendsNoMarkers(account), "Section 3.3: the algorithm terminates because each process gets a marker on each of its channels.",
             SnapshotProperties.SnapshotsComplete),
         Of(
             account => new FindsNoWorkInChannels(account),
-            "Section 5: a stable property of the recorded state holds of the present, for that state has the channels in it.",
+            "Section 5: a stable property of the recorded state still holds now, because that state includes the channels.",
             SnapshotProperties.StableProperty, spends: 2) with
         {
             Check = new("nodes=2 money=1 rich=1 transfers=1 snapshots=2 spends=1 collect=0"),

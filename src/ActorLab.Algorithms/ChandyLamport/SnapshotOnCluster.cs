@@ -11,7 +11,7 @@ internal static class SnapshotOnCluster
 
     public static ClusterForm Form { get; } = new(
         SnapshotScenario.Name,
-        "A bank that sends money round, and global states of it that are recorded while it does (Chandy and Lamport).",
+        "Chandy-Lamport snapshots of a bank, taken while money keeps moving.",
         request => request.Parameters.IsEmpty
             ? SnapshotScenario.OnNodes(request.Nodes.Count, Money)
             : SnapshotScenario.Family.With(request.Parameters))

@@ -31,16 +31,16 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
         Spends
             ? new Property.Always(
                 StableProperty,
-                "If a recorded state has no work left, in no process and no channel, then no process has any, now and later.",
+                "If a snapshot shows no work in any process or channel, no process has work now or later.",
                 world => Complete(world).All(one => one.Total <= Money && (one.Total > 0 || IsIdle(world))))
             : new Property.Always(
                 RecordedTotal,
-                "Every complete snapshot has all the money there is, in accounts and in channels, and no more.",
+                "In every complete snapshot, accounts and channels add up to the bank's total.",
                 world => Complete(world).All(one => one.Total == Money)),
         new Property.Temporal(
-            SnapshotsComplete, "Every snapshot that is begun is complete in the end, unless a node stays down.",
+            SnapshotsComplete, "Every snapshot eventually completes, unless a node stays down.",
             Formula.AlwaysEventually(new Formula.Now(
-                "no snapshot is under way, or a node is down",
+                "no snapshot is in progress, or a node is down",
                 world => world.Addresses.Any(address => !world.IsUp(address)) || IsQuiet(world)))),
         .. Witnesses.Where(one => one.Name switch
         {

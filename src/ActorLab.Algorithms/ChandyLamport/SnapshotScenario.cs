@@ -44,11 +44,11 @@ public static class SnapshotScenario
     [
         new ScenarioParameter("nodes", "accounts, one on each node", 3, 2, 9),
         new ScenarioParameter("money", "what an account starts with", 2, 1, 1_000_000),
-        new ScenarioParameter("rich", "so many accounts start with money, the others with nothing; 0 for all", 0, 0, 9),
+        new ScenarioParameter("rich", "this many accounts start with money, the others with nothing; 0 for all", 0, 0, 9),
         new ScenarioParameter(
             "transfers",
             "transfers of the workload, each from the next account, half of them before its snapshots", 3, 0, 1_000),
-        new ScenarioParameter("snapshots", "snapshots of the workload, each begun by the next account", 2, 0, 1_000),
+        new ScenarioParameter("snapshots", "snapshots of the workload, each started by the next account", 2, 0, 1_000),
         new ScenarioParameter("spends", "units used up by the workload: work that is done", 0, 0, 1_000),
         new ScenarioParameter("rate", "transfers a second that each account makes by itself", 0, 0, Account.MostRate),
         ScenarioParameter.Switch("collect", "initiators collect what was recorded; off: it stays where it is", isOn: true),
@@ -57,11 +57,11 @@ public static class SnapshotScenario
     private static readonly Seq<ScenarioParameter> OfNetwork =
     [
         ScenarioParameter.Switch("fifo", "channels keep order, as the paper assumes; off: they do not", isOn: true),
-        ScenarioParameter.Switch("lossy", "messages are lost, repeated and reordered, and roles wear reliable links"),
+        ScenarioParameter.Switch("lossy", "messages are lost, repeated and reordered, and roles use reliable links"),
     ];
 
     public static readonly ScenarioFamily Family = new(
-        Name, "Chandy-Lamport snapshots of a bank whose accounts send money round.", Parameters.AddRange(OfNetwork),
+        Name, "Chandy-Lamport snapshots of a bank whose accounts send each other money.", Parameters.AddRange(OfNetwork),
         given => Of(OptionsOf(given)))
     {
         Paper = "Chandy and Lamport, Distributed Snapshots: Determining Global States of Distributed Systems, 1985",

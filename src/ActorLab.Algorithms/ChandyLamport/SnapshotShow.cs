@@ -14,7 +14,7 @@ internal static class SnapshotShow
         }
         else if (body["snapshots"] is JsonArray snapshots)
         {
-            c.Line($"{words.Amount} {body[words.Amount]}; {snapshots.Count} complete {(snapshots.Count == 1 ? "snapshot begun here is" : "snapshots begun here are")} kept");
+            c.Line($"{words.Amount} {body[words.Amount]}; {snapshots.Count} complete {(snapshots.Count == 1 ? "snapshot started here is" : "snapshots started here are")} kept");
             foreach (var snapshot in snapshots)
             {
                 ShowOne(c, (JsonObject)snapshot!, words);

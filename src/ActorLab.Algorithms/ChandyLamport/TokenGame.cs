@@ -58,7 +58,7 @@ public sealed class TokenGame
             $"All servers together cannot have more than {long.MaxValue} tokens.");
         foreach (var delay in delays)
         {
-            Refuse(delay < 0, $"A delay of {delay} is less than none.");
+            Refuse(delay < 0, $"A delay of {delay} is negative.");
         }
 
         var known = Seq.ToSeq(links.Select(link => LinkOf(link, tokens)));
@@ -72,14 +72,14 @@ public sealed class TokenGame
 
     private static (NodeId From, NodeId To) LinkOf(string text, Map<NodeId, long> tokens)
     {
-        Refuse(text.Split('>') is not [{ Length: > 0 }, { Length: > 0 }], $"'{text}' is no link; write it as N1>N2.");
+        Refuse(text.Split('>') is not [{ Length: > 0 }, { Length: > 0 }], $"'{text}' is not a link; write it as N1>N2.");
         var (from, to) = (new NodeId(text.Split('>')[0]), new NodeId(text.Split('>')[1]));
         foreach (var end in new[] { from, to })
         {
             Refuse(!tokens.ContainsKey(end), $"The link {text} is unknown: there is no server {end}.");
         }
 
-        Refuse(from == to, $"The link {text} leads nowhere else.");
+        Refuse(from == to, $"The link {text} connects a server to itself.");
         return (from, to);
     }
 
@@ -96,7 +96,7 @@ public sealed class TokenGame
                     $"'{text}' must send a whole number of tokens, at least 1.");
                 return () => Ask(new NodeId(from), new Send(0, new NodeId(to), count));
             case ["snapshot", var node]:
-                Refuse(!_servers.ContainsKey(new NodeId(node)), $"'{text}' is of an unknown server: there is no {node}.");
+                Refuse(!_servers.ContainsKey(new NodeId(node)), $"'{text}' names an unknown server: there is no {node}.");
                 return () =>
                 {
                     Ask(new NodeId(node), new Take(0));
@@ -112,7 +112,7 @@ public sealed class TokenGame
                 return () => Tick(ticks);
             default:
                 throw new FormatException(
-                    $"'{text}' is no event: send FROM TO TOKENS, snapshot SERVER, tick or tick TIMES.");
+                    $"'{text}' is not an event: send FROM TO TOKENS, snapshot SERVER, tick or tick TIMES.");
         }
     }
 
@@ -123,7 +123,7 @@ public sealed class TokenGame
             var open = _taken.First(snapshot => !IsComplete(snapshot));
             var dues = _links.Values.Where(link => link.Count > 0).Select(link => link.Peek().Due).ToList();
             Refuse(
-                    dues.Count == 0, $"The snapshot of {open.Initiator} is never complete: its markers do not reach every server.");
+                    dues.Count == 0, $"The snapshot of {open.Initiator} never completes: its markers do not reach every server.");
             _time = Math.Max(_time, dues.Min() - 1); // ticks in which nothing is due
             Tick(1);
         }
@@ -175,7 +175,7 @@ public sealed class TokenGame
                 case Effect.Send send:
                     Refuse(
             _sent == _delays.Count,
-            $"The game sends more than {_delays.Count} tokens and markers, and has a delay for no more.");
+            $"The game has only {_delays.Count} delays, but sends more tokens and markers than that.");
                     _links[(node, send.To.Node)].Enqueue((_time + 1 + _delays[_sent++], (BankMessage)send.Message));
                     break;
                 case Effect.Report { Event: HistoryEvent.Completed { Outcome: Outcome.Failed, Reason: var reason } }:
@@ -200,6 +200,6 @@ public sealed class TokenGame
     {
         public static readonly NoDice Instance = new();
 
-        public int Next(int options) => throw new InvalidOperationException("Accounts throw no dice.");
+        public int Next(int options) => throw new InvalidOperationException("Accounts make no random choices.");
     }
 }

@@ -10,7 +10,7 @@ public static class ConsensusProperties
         world => Decisions(world).Distinct().Count() <= 1);
 
     public static readonly Property Validity = new Property.Always(
-        "Validity", "What is decided is the input of a process.",
+        "Validity", "The decision is some process's input.",
         world => Decisions(world).All(world.All<IConsensusState>().Select(process => process.State.Disk.Input).Contains));
 
     public static readonly Property ZeroIsDecided = new Property.Sometimes(
@@ -20,7 +20,7 @@ public static class ConsensusProperties
         "1 Is Decided", "There is a run that decides 1.", world => Decisions(world).Contains(1));
 
     public static readonly Property Termination = new Property.Temporal(
-        "Termination", "In the end every process that does not crash decides.",
+        "Termination", "Every process that does not crash eventually decides.",
         new Formula.Eventually(new Formula.Now("all that are up have decided", world => world.Running<IConsensusState>().All(
             process => process.State.Disk.Decided is not null || process.State.IsRetired))));
 

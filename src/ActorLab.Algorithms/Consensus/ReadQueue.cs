@@ -44,5 +44,5 @@ public readonly record struct ReadQueue(Seq<WaitingRead> Waiting)
 
     /// <summary>The answer to a read that finds the queue full.</summary>
     public StoreMessage.Refused Refusal(long number) =>
-        new(Access.Read, number, $"{Count} reads wait for this leader already.");
+        new(Access.Read, number, $"{Count} reads are already waiting at this leader.");
 }

@@ -10,7 +10,7 @@ public static class FirstComeMutants
     [
         Of((all, inputs) => new DoesNotWait(all, inputs), "A voter decides on what the arbiter says.", "Agreement"),
         Of((all, inputs) => new DoubtsTheVote(all, inputs), "The arbiter decides on the first vote.", "Validity"),
-        Of((all, inputs) => new TellsOne(all, inputs), "The arbiter tells all what it decided.", "Termination"),
+        Of((all, inputs) => new TellsOne(all, inputs), "The arbiter tells everyone what it decided.", "Termination"),
     ];
 
     private static Mutant Of<T>(Func<Seq<Address>, Seq<int>, T> process, string givesUp, string breaks)

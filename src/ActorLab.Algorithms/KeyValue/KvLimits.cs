@@ -45,7 +45,7 @@ public static class KvLimits
                 ? null
                 : $"A scan takes a limit of 1 to {MostScanned}, not {scan.Limit}."),
         KvCommand.Transact transact => OfTransaction(transact),
-        _ => $"The store knows no {command.GetType().Name}.",
+        _ => $"The store does not support {command.GetType().Name}.",
     };
 
     // Every write of etcd's clients comes this way, at every server: nothing here makes garbage.
@@ -99,7 +99,7 @@ public static class KvLimits
         KvStep.Put put => OfKey(put.Key) ?? OfValue(put.Value),
         KvStep.Delete delete => OfRange(delete.Range),
         KvStep.Nested nested => OfSteps(nested.Compares, nested.Then, nested.Else, ref items),
-        _ => $"The store knows no {step.GetType().Name}.",
+        _ => $"The store does not support {step.GetType().Name}.",
     };
 
     private static string? OfRange(KvRange range) => range.Kind == KvRangeKind.One || range.From != ""
@@ -138,18 +138,18 @@ public static class KvLimits
     {
         0 => "The key is empty; give it 1 byte or more.",
         < 0 => NoText("key"),
-        > MostKeyBytes and var bytes => $"The key has {bytes} bytes; the most is {MostKeyBytes}.",
+        > MostKeyBytes and var bytes => $"The key has {bytes} bytes; the limit is {MostKeyBytes}.",
         _ => null,
     };
 
     private static string? OfValue(string? value) => (value is null ? 0 : BytesOf(value)) switch
     {
         < 0 => NoText("value"),
-        > MostValueBytes and var bytes => $"The value has {bytes} bytes; the most is {MostValueBytes}.",
+        > MostValueBytes and var bytes => $"The value has {bytes} bytes; the limit is {MostValueBytes}.",
         _ when value is null => "The value is missing.",
         _ => null,
     };
 
     private static string NoText(string what) =>
-        $"The {what} is no Unicode text: half of a surrogate pair stands alone in it.";
+        $"The {what} is not valid Unicode: it has an unpaired surrogate.";
 }

@@ -23,7 +23,7 @@ public static class KvOnCluster
         KvReply.Swapped => Ok(("swapped", true)),
         KvReply.Differs differs => new OperationAnswer(409, new JsonObject
         {
-            ["error"] = differs.Actual is null ? "There is no such key." : "The key has another value than the expected one.",
+            ["error"] = differs.Actual is null ? "There is no such key." : "The key does not have the expected value.",
             ["actual"] = differs.Actual,
         }),
         KvReply.Page page => OperationAnswer.Ok(new JsonObject
@@ -32,7 +32,7 @@ public static class KvOnCluster
             ["next"] = page.Next,
         }),
         KvReply.TooLarge tooLarge => OperationAnswer.Error(413, tooLarge.Reason),
-        _ => throw new InvalidOperationException($"The key-value store has no words for {reply.GetType().Name}."),
+        _ => throw new InvalidOperationException($"The key-value store has no text for {reply.GetType().Name}."),
     };
 
     /// <summary>What a client of a replicated store says of itself.</summary>

@@ -9,7 +9,7 @@ public static class KvOperations
     private static readonly OperationParameter Key = new("key", "1 byte to 1 KiB of text", KvLimits.MostKeyBytes);
 
     private static readonly OperationParameter Stale = new(
-        "stale", "any node answers from what it has applied, which may be old", 5, Optional: true, Flag: true);
+        "stale", "answer from the node's own copy, which may be out of date", 5, Optional: true, Flag: true);
 
     /// <summary>
     /// Get, put, delete, append, cas and scan, taken by a role of that name; they build a <see cref="KvCommand"/>.
@@ -24,11 +24,11 @@ public static class KvOperations
             given => new KvCommand.Delete(given["key"])),
         Kind(role, "append", "Adds text to the end of a value.", [Key, Value("value", "up to 1 MiB of text")],
             given => new KvCommand.Append(given["key"], given["value"])),
-        Kind(role, "cas", "Writes a value if the present one is as expected.",
+        Kind(role, "cas", "Writes a value if the current one is as expected.",
             [
                 Key,
                 Value("value", "the new value"),
-                Value("expected", "the present value; left out: there must be none") with { Optional = true },
+                Value("expected", "the expected current value; if omitted, the key must not exist") with { Optional = true },
             ],
             given => new KvCommand.CompareAndSet(given["key"], given.Find("expected"), given["value"])),
         Kind(role, "scan", "Lists keys and values in order.",
@@ -69,5 +69,5 @@ public static class KvOperations
     private static int LimitOf(Map<string, string> given) =>
         int.TryParse(given.FindOr("limit", "100"), NumberStyles.None, CultureInfo.InvariantCulture, out var limit)
             ? limit
-            : throw new FormatException($"limit is a number of 1 to {KvLimits.MostScanned}, not '{given["limit"]}'.");
+            : throw new FormatException($"limit must be a number from 1 to {KvLimits.MostScanned}, not '{given["limit"]}'.");
 }

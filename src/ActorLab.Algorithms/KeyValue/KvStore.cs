@@ -89,7 +89,7 @@ public sealed class KvStore : IStateMachine<KvState, KvCommand, KvReply>
             KvCommand.CompareAndSet cas => CompareAndSet(state, cas, next),
             KvCommand.Transact transact => KvTransaction.Apply(state, transact, next),
             KvCommand.Scan scan => (state, Scan(state, scan)),
-            _ => throw new ArgumentException($"The store knows no {command.GetType().Name}."),
+            _ => throw new ArgumentException($"The store does not support {command.GetType().Name}."),
         };
     }
 

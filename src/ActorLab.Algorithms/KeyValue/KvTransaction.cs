@@ -99,7 +99,7 @@ internal static class KvTransaction
                 var (after, held, results) = Take(before, state, nested.Compares, nested.Then, nested.Else, revision, ref bytes);
                 return (after, new KvResult.Nested(held, results));
             default:
-                throw new ArgumentException($"The store knows no {step.GetType().Name}.");
+                throw new ArgumentException($"The store does not support {step.GetType().Name}.");
         }
     }
 

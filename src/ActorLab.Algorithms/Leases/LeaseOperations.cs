@@ -38,5 +38,5 @@ internal static class LeaseOperations
     private static TimeSpan DelayOf(Map<string, string> given) =>
         int.TryParse(given.FindOr(After.Name, "0"), out var seconds) && seconds is >= 0 and <= MaxDelaySeconds
             ? TimeSpan.FromSeconds(seconds)
-            : throw new FormatException($"after is a whole number of seconds from 0 to {MaxDelaySeconds}, not '{given[After.Name]}'.");
+            : throw new FormatException($"after must be a whole number of seconds from 0 to {MaxDelaySeconds}, not '{given[After.Name]}'.");
 }

@@ -14,7 +14,7 @@ public partial class Leader
 
     public string? WhyBusy(LeaderState leader) =>
         leader.Leadership!.OpenBytes >= Options.MaxOpenBytes || leader.Leadership.Open.Count >= Options.MaxOpenSlots
-            ? "The leader waits for a majority of acceptors and learners, and takes no more till then."
+            ? "The leader is waiting for a majority of acceptors and learners, and accepts no commands until then."
             : null;
 
     public LeaderState TakeCommand(LeaderState leader, LogCommand command, Turn<MultiPaxosMessage> turn) => Propose(leader, command, turn);

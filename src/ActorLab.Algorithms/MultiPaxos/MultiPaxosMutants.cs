@@ -30,7 +30,7 @@ public static class MultiPaxosMutants
         },
         OfLeader(
             (places, options) => new QuorumOfHalf(places, options),
-            "Section 2.2: a proposal needs a majority, for any two majorities have a member in common.",
+            "Section 2.2: a proposal needs a majority, because any two majorities have a member in common.",
             [.. Consistency, MultiPaxosRecord.TruthfulLearning, MultiPaxosRecord.LedgersAgree]),
         OfAcceptor(
             options => new AcceptsBelowItsPromise(options),
@@ -62,7 +62,7 @@ public static class MultiPaxosMutants
             [MultiPaxosLiveness.LedgersFill.Name]) with { Check = null, Simulate = Quiet },
         OfLeader(
             (places, options) => new LeavesGaps(places, options),
-            "Section 3: a new leader proposes no-ops in the slots between, so that what is behind them can be executed.",
+            "Section 3: a new leader fills gaps with no-ops, so that later commands can be executed.",
             [MultiPaxosLiveness.LedgersFill.Name]) with { Check = null, Simulate = Quiet },
         OfLeader(
             (places, options) => new KeepsSilent(places, options), "Section 2.4: for progress, the others must know that one proposer is distinguished.",

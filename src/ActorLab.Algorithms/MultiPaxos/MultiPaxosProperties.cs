@@ -24,7 +24,7 @@ public sealed class MultiPaxosProperties(int majority)
             "A learner never executes a command in a slot unless it actually has been chosen there."),
         Never(MultiPaxosRecord.LedgersAgree, "No two learners execute different commands in one slot."),
         new Property.Sometimes(
-            "A Command Is Chosen", "A majority accepts a command of a client.",
+            "A Command Is Chosen", "A majority accepts a client's command.",
             world => IsChosen(world, command => command is not LogCommand.NoOp)),
         new Property.Sometimes(
             "A Gap Is Filled", "A majority accepts a no-op.",
@@ -32,7 +32,7 @@ public sealed class MultiPaxosProperties(int majority)
         new Property.Sometimes(
             "The Leader Changes", "Two leaders led, one after the other.", world => world.Observed(Record).Led.Count > 1),
         new Property.Sometimes(
-            "A Learner Catches Up", "A learner learns from another one what it missed.",
+            "A Learner Catches Up", "A learner gets missed commands from another learner.",
             world => world.Observed(Record).CaughtUp),
     ];
 
@@ -51,12 +51,12 @@ public static class MultiPaxosLiveness
 {
     public static readonly Property.Temporal ALeaderStays = new(
         "A Leader Stays",
-        "In the end one of the leaders that run is distinguished, and all of them know it.",
+        "Eventually one running leader is distinguished, and all the others know it.",
         Formula.EventuallyAlways(new Formula.Now("one leads and all know it", OneLeads)));
 
     public static readonly Property.Temporal LedgersFill = new(
         "Ledgers Fill",
-        "Again and again every learner that runs has executed all that the leader proposed.",
+        "Every running learner keeps catching up with everything the leader has proposed.",
         Formula.AlwaysEventually(new Formula.Now("all that is proposed is executed everywhere", AllIsExecuted)));
 
     public static readonly Seq<Property> All = [ALeaderStays, LedgersFill];

@@ -42,8 +42,8 @@ public static class MultiPaxosScenario
                 "ballots", "the checker explores no worlds beyond this round of ballots; 0 for no bound", 0, 0, 1_000),
             new ScenarioParameter(
                 "beats", "nor with more rounds of questions to the acceptors; -1 for no bound", -1, -1, 1_000),
-            ScenarioParameter.Switch("hurry", "leaders wait for so short a time that delays often exceed it"),
-            ScenarioParameter.Switch("lossy", "messages may vanish; off: they may only stay under way for ever", isOn: true),
+            ScenarioParameter.Switch("hurry", "leader timeouts so short that delays often exceed them"),
+            ScenarioParameter.Switch("lossy", "messages may be lost; off: they may only be delayed forever", isOn: true),
         ],
         given => With(given, MultiPaxosRoles.Right))
     {

@@ -34,7 +34,7 @@ internal static class MultiPaxosStatus
         }
 
         c.Say(leader is null
-            ? Cell.Warn("no leader: no majority of the acceptors answers one, or a new one prepares")
+            ? Cell.Warn("no leader: no proposer can reach a majority of acceptors, or phase 1 is still running")
             : Cell.Good($"{leader.Node} leads in round {leader.Term}"));
     }
 

@@ -15,16 +15,16 @@ public static class MutexMutants
             options => new CountsOnlyItsOwn(options), "The sequence number of a request is higher than any that its node has received.",
             MutexProperties.MutualExclusion, MutexProperties.NoIncrementIsLost),
         Of(
-            options => new IgnoresTheTieBreak(options), "Of requests with the same sequence number that of the lower node comes first.",
+            options => new IgnoresTheTieBreak(options), "Between requests with the same sequence number, the lower node goes first.",
             MutexProperties.NoStarvation),
         Of(
-            options => new LetsTheHigherNodeFirst(options), "Of requests with the same sequence number that of the lower node comes first.",
+            options => new LetsTheHigherNodeFirst(options), "Between requests with the same sequence number, the lower node goes first.",
             MutexProperties.RequestsInOrder),
         Of(
             options => new ForgetsDeferredReplies(options), "A node that leaves the critical section sends the replies that it deferred.",
             MutexProperties.NoStarvation),
         Of(
-            options => new LeavesBeforeItHasWritten(options), "A node leaves the critical section when what it does there is done.",
+            options => new LeavesBeforeItHasWritten(options), "A node leaves the critical section when its work there is done.",
             MutexProperties.NoIncrementIsLost),
     ];
 

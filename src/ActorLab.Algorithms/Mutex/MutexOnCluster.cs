@@ -46,6 +46,6 @@ internal static class MutexOnCluster
     {
         Entered entered => new JsonObject { ["inside"] = entered.Node.Name },
         Tally tally => new JsonObject { ["from"] = tally.From, ["to"] = tally.To, ["increments"] = tally.Increments, ["lost"] = tally.Lost },
-        _ => throw new InvalidOperationException($"There are no words for {reply.GetType().Name}."),
+        _ => throw new InvalidOperationException($"There is no text for {reply.GetType().Name}."),
     };
 }

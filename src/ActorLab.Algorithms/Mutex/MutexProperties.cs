@@ -19,9 +19,9 @@ public static class MutexProperties
             MutualExclusion, "At most one process is inside the critical section.",
             world => Processes(world).Count(process => process.Disk.Phase == Phase.Inside) <= 1),
         new Property.Always(
-            RequestsInOrder, "The process inside has an earlier request than all that wait: a lower sequence number, or the same and a lower node.", AreInOrder),
+            RequestsInOrder, "The process inside has an earlier request than any waiting process: a lower sequence number, or the same and a lower node.", AreInOrder),
         new Property.Always(
-            NoIncrementIsLost, "After so many increments the counter has that value.",
+            NoIncrementIsLost, "The counter equals the number of increments.",
             world => world.All<CounterState>().All(counter => counter.State.Disk.Count == counter.State.Disk.Writes)),
         new Property.Temporal(
             NoStarvation, "Every process that asks gets in eventually, unless a node stays down.",

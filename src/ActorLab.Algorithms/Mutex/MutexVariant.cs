@@ -21,7 +21,7 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
         [
             new ScenarioParameter("nodes", "processes, one on each node", 3, 2, 9),
             new ScenarioParameter("entries", "increments that users want, each from the next process", 3, 0, 1_000),
-            ScenarioParameter.Switch("lossy", "messages are lost and repeated, and roles wear reliable links"),
+            ScenarioParameter.Switch("lossy", "messages are lost and repeated, and roles use reliable links"),
             .. NeedsFifo ? Seq.Of(ScenarioParameter.Switch("fifo", "links keep order, as the paper assumes", isOn: true)) : [],
         ],
         given => With(given, Process))

@@ -80,7 +80,7 @@ public sealed class Client(Address proposer, Address learner)
 
         if (state.Waiting.Count >= MostWaiting)
         {
-            turn.Refuse(invoke.Operation, $"{turn.Self} has {MostWaiting} users who wait already.");
+            turn.Refuse(invoke.Operation, $"{turn.Self} already has {MostWaiting} users waiting.");
             return state;
         }
 

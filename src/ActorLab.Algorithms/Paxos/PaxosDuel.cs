@@ -14,13 +14,13 @@ public static class PaxosDuel
 
     public static readonly ScenarioFamily Family = new(
         Name,
-        "Paxos without timers: proposers outbid each other for ever, unless one is distinguished.",
+        "Paxos without timers: proposers outbid each other forever, unless one is distinguished.",
         [
             new ScenarioParameter("proposers", "how many proposers", 2, 1, 3),
-            new ScenarioParameter("acceptors", "how many acceptors; a duel over more than 1 has no end of worlds", 1, 1, 5),
+            new ScenarioParameter("acceptors", "how many acceptors; a duel over more than 1 has infinitely many worlds", 1, 1, 5),
             new ScenarioParameter(
                 "distinguished",
-                "1: n1 goes on when its number is too low, the others may fail at any time; 0: all go on", 0, 0, 1),
+                "1: n1 retries when its number is too low, and the others may fail at any time; 0: all retry", 0, 0, 1),
             new ScenarioParameter("drift", "how many rounds of ballots may be apart in an exploration", 2, 1, 9),
         ],
         given => Of(given, acceptors => new Proposer(acceptors, 1, goesOn: true)))

@@ -25,7 +25,7 @@ public static class PaxosMutants
         },
         OfProposer(
             (acceptors, ballots) => new QuorumOfHalf(acceptors, ballots),
-            "Section 2.2: a proposal needs a majority, for any two majorities have a member in common.", Consistency),
+            "Section 2.2: a proposal needs a majority, because any two majorities have a member in common.", Consistency),
         OfAcceptor(
             learners => new AcceptsBelowItsPromise(learners), "Section 2.2, P1a: an acceptor accepts only what is numbered no lower than its promise.",
             Consistency),

@@ -20,10 +20,10 @@ public static class PaxosOperations
     public static Seq<OperationKind> OfClients { get; } =
     [
         new(
-            "propose", "asks for a value to be chosen, and tells which one was: the first, for good",
+            "propose", "proposes a value and shows the one chosen, which never changes",
             [Value], Client.RoleName, given => new Wish(given["value"])),
         new(
-            "chosen", "tells what is chosen, as far as the learner of the client knows", [], Client.RoleName,
+            "chosen", "shows the chosen value, as far as this node's learner knows", [], Client.RoleName,
             _ => new Wish(null)),
     ];
 }

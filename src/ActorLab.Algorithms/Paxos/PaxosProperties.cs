@@ -58,7 +58,7 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
 
     /// <summary>Section 2.4: in the end, if one proposer is left alone. It is no property of <see cref="All"/>.</summary>
     public Property.Temporal InTheEnd => new(
-        "A Value Is Chosen In The End", "Once a proposer was asked for a value, a majority accepts a proposal sooner or later.",
+        "A Value Is Chosen In The End", "Once a proposer has been asked for a value, a majority eventually accepts a proposal.",
         new Formula.Now("a proposer was asked", world => world.All<ProposerState>().Any(proposer => proposer.State.Disk.Round > 0))
             .LeadsTo(new Formula.Now("a value is chosen", world => Chosen(world).Any())));
 
@@ -67,7 +67,7 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
     /// whose learners ask.
     /// </summary>
     private Property.Temporal LearnersLearn => new(
-        LearnersLearnInTheEnd, "When a value is chosen, every learner learns it sooner or later, unless it is down.",
+        LearnersLearnInTheEnd, "When a value is chosen, every learner eventually learns it, unless it is down.",
         new Formula.Now("a value is chosen", world => Chosen(world).Any()).LeadsTo(new Formula.Now(
             "every learner that runs knows it",
             world => world.Running<LearnerState>().All(learner => learner.State.Learned is not null))));
@@ -76,9 +76,9 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
     private Property.Temporal ProposerIsTold => ProposerIsToldOf(NodeId.Range(options.Proposers).Last());
 
     private Property.Temporal ProposerIsToldOf(NodeId last) => new(
-        ProposerIsToldInTheEnd, "When a value is chosen, no proposer goes on for ever: a learner tells it.",
+        ProposerIsToldInTheEnd, "When a value is chosen, no proposer keeps trying forever: a learner tells it.",
         new Formula.Now("a value is chosen", world => Chosen(world).Any()).LeadsTo(new Formula.Now(
-            "the proposer that goes on rests, or is down",
+            "the persistent proposer has stopped or is down",
             world => world.Running<ProposerState>().All(proposer => proposer.Address.Node != last
                 || proposer.State.Phase is not (ProposerPhase.Preparing or ProposerPhase.Accepting)))));
 

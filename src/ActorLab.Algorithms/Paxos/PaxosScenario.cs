@@ -56,7 +56,7 @@ public static class PaxosScenario
             ScenarioParameter.Switch("catchup", "a learner that knows nothing asks the acceptors; off: it waits"),
             new ScenarioParameter(
                 "alone",
-                "the last proposer goes on until it is told what is chosen, so many rounds are explored, and catchup=1; 0: it stops", 0,
+                "the last proposer retries until it learns the chosen value, for this many explored rounds (implies catchup=1); 0: it gives up", 0,
                 0, 100),
         ],
         arguments => Of(OptionsOf(arguments)))

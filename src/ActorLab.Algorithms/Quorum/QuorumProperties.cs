@@ -44,7 +44,7 @@ public static class QuorumProperties
     public static Seq<Property> Progress { get; } =
     [
         new Property.Temporal(
-            EveryRequestEnds, "Once the faults have ended, no user waits for ever while a quorum is up.",
+            EveryRequestEnds, "Once the faults have ended, no user waits forever while a quorum is up.",
             Formula.AlwaysEventually(new Formula.Now("nobody waits", NobodyWaits))),
         new Property.Temporal(
             HintsReachHome, "Once the faults have ended, stand-ins hand over all that they hold for nodes that are up.",

@@ -13,12 +13,12 @@ public static class RaftLiveness
 {
     public static readonly Property.Temporal ALeaderStays = new(
         "A Leader Stays",
-        "In the end one of the servers that run leads, and all of its members that run know it.",
+        "Eventually a running server is the leader, and all running members know it.",
         Formula.EventuallyAlways(new Formula.Now("one leads and all know it", OneLeads)));
 
     public static readonly Property.Temporal LogsCommit = new(
         "Logs Commit",
-        "Again and again all that is in the log of the leader is committed, and all of its members that run know it.",
+        "Everything in the leader's log is eventually committed, and all running members learn that.",
         Formula.AlwaysEventually(new Formula.Now("all of the leader's log is committed everywhere", AllIsCommitted)));
 
     public static readonly Seq<Property> All = [ALeaderStays, LogsCommit];

@@ -27,7 +27,7 @@ public static class RaftMutants
             RaftProperties.LeaderCompleteness, RaftProperties.StateMachineSafety) with { Check = Elections("terms=2") },
         Of(
             (members, options) => new SkipsPrevlogCheck(members, options),
-            "Section 5.3: a follower takes entries only behind an entry with the leader's index and term.",
+            "Section 5.3: a follower accepts entries only after an entry with the leader's index and term.",
             RaftProperties.LogMatching),
         Of(
             (members, options) => new TruncatesOnStaleAppend(members, options),
@@ -60,7 +60,7 @@ public static class RaftMutants
             RaftProperties.SnapshotsAgree) with { Simulate = Servers(FaultMixes.Brutal, "compact=4") },
         Of(
             (members, options) => new TakesPiecesBehindHoles(members, options),
-            "Figure 13: a follower writes the pieces of a snapshot in order, and has all before it is done.",
+            "Figure 13: a follower writes a snapshot's chunks in order, and installs it only when it has them all.",
             RaftProperties.SnapshotsAgree) with
         {
             Check = Elections("stage=2") with { Symmetry = false },

@@ -68,10 +68,10 @@ public static class RaftProperties
         world => world.Observed(SnapshotsTaken).Agree);
 
     public static readonly Property.Sometimes LeaderElected = new(
-        "a leader is elected", "Some server leads.", world => !world.Observed(LeadersByTerm).ByTerm.IsEmpty);
+        "a leader is elected", "Some server is the leader.", world => !world.Observed(LeadersByTerm).ByTerm.IsEmpty);
 
     public static readonly Property.Sometimes EntryCommitted = new(
-        "a command commits", "A command of a client was committed.",
+        "a command commits", "A client's command was committed.",
         world => world.Observed(EntriesCommitted).ByIndex.Any(entry => entry.Entry.Command is LogCommand.Operation));
 
     public static readonly Property.Sometimes LeaderReplaced = new(

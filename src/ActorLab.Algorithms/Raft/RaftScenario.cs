@@ -24,16 +24,16 @@ public static class RaftScenario
             new ScenarioParameter("rounds", "nor with more rounds of heartbeats in a term; -1 for no bound", -1, -1, 1_000),
             ScenarioParameter.Switch("clients", "a client on each node; off: operations come to the servers from outside", isOn: true),
             ScenarioParameter.Switch("hurry", "timeouts that delays often exceed, and one entry in a message"),
-            ScenarioParameter.Switch("lossy", "messages may vanish; off: they may only stay under way for ever", isOn: true),
-            new ScenarioParameter("members", "servers that are members at first; 0: all", 0, 0, 9),
-            new ScenarioParameter("compact", "applied entries behind a snapshot after which a server takes the next; 0: only when asked to", 0, 0, 1_000),
-            new ScenarioParameter("snapshots", "of the workload: servers that are asked for a snapshot, from n1 on", 0, 0, 9),
-            new ScenarioParameter("removes", "of the workload: removals of n1, each asked of the next server, from n1 on", 0, 0, 9),
-            new ScenarioParameter("adds", "of the workload: additions of the last server, each asked of the next one, from n1 on", 0, 0, 9),
-            new ScenarioParameter("transfers", "of the workload: handovers to n1, n2 and so on, asked of n1", 0, 0, 9),
+            ScenarioParameter.Switch("lossy", "messages may be lost; off: they may only be delayed forever", isOn: true),
+            new ScenarioParameter("members", "initial members; 0: all servers", 0, 0, 9),
+            new ScenarioParameter("compact", "take a snapshot after this many applied entries; 0: only on request", 0, 0, 1_000),
+            new ScenarioParameter("snapshots", "snapshot requests in the workload, one per server from n1 on", 0, 0, 9),
+            new ScenarioParameter("removes", "requests in the workload to remove n1, one per server from n1 on", 0, 0, 9),
+            new ScenarioParameter("adds", "requests in the workload to add the last server, one per server from n1 on", 0, 0, 9),
+            new ScenarioParameter("transfers", "leadership transfers in the workload, to n1, n2 and so on, all sent to n1", 0, 0, 9),
             ScenarioParameter.Switch("followers", "reads are answered by the server of the client's node; off: by the leader"),
-            new ScenarioParameter("stage", "1: begins with two changes of the members half done; 2: with a snapshot that one server lacks", 0, 0, 2),
-            new ScenarioParameter("linger", "milliseconds that a leader waits for more commands to make a batch of; 0: it makes none", 0, 0, 1_000),
+            new ScenarioParameter("stage", "1: begins with two membership changes half done; 2: with a snapshot that one server lacks", 0, 0, 2),
+            new ScenarioParameter("linger", "milliseconds a leader waits to batch commands; 0: no batching", 0, 0, 1_000),
             ScenarioParameter.Switch("thrifty", "new entries go to a majority, and to the others with the next heartbeat; off: to all at once"),
             ScenarioParameter.Switch("prevote", "PreVote and CheckQuorum; off: the elections of the paper's Figure 2", isOn: true),
         ],
@@ -87,7 +87,7 @@ public static class RaftScenario
         if (members.IsEmpty || members.Count > 9 || !members.IsSubsetOf(nodes))
         {
             throw new FormatException(
-                $"The members are 1 to 9 of the servers {string.Join(", ", nodes)}, not {string.Join(", ", members)}.");
+                $"The members must be 1 to 9 of the servers {string.Join(", ", nodes)}, not {string.Join(", ", members)}.");
         }
 
         var serverRole = RoleBinding.Of(server(members, options with { Servers = nodes }));

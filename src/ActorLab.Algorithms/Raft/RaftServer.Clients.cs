@@ -17,7 +17,7 @@ public partial class RaftServer : IStoreServer<RaftState, RaftMessage>, IServes<
     public static StoreProtocol ProtocolFor(RaftOptions options) => new(ServerOn)
     {
         ReadsHere = options.FollowerReads,
-        Outside = node => $"{node} is no member of the Raft servers: ask another node, or make it a member (raft add {node}).",
+        Outside = node => $"{node} is not a member of the Raft cluster: ask another node, or make it a member (raft add {node}).",
     };
 
     public RaftState Hear(RaftState state, Address client, StoreMessage message, Turn<RaftMessage> turn) =>

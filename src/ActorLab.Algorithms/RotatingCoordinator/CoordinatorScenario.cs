@@ -17,10 +17,10 @@ public static class CoordinatorScenario
 {
     public static readonly ScenarioFamily Family = new(
         "rotating-coordinator",
-        "Consensus by coordinators that take turns and are suspected by timers: safe always, and a schedule can hold it off.",
+        "Consensus with rotating coordinators and timeouts: always safe, but a bad schedule can delay it forever.",
         [
             new ScenarioParameter("processes", "how many processes; a minority may crash", 3, 1, 5),
-            ScenarioParameter.Switch("suspects", "a process may suspect a coordinator; off: it waits for ever", isOn: true),
+            ScenarioParameter.Switch("suspects", "a process may suspect a coordinator; off: it waits forever", isOn: true),
             new ScenarioParameter("drift", "how many rounds processes may be apart in an exploration", 1, 1, 5),
             new ScenarioParameter("crashes", "how many may crash in an exploration", 0, 0, 2),
         ],

@@ -13,10 +13,10 @@ public static class TerminationMutants
             worker => new LooksAtProcessesOnly(worker), "Section 5: a computation is over when all processes are passive and all channels empty.",
             TerminationProperties.NoFalseDetection),
         Of(
-            worker => new LooksOnce(worker), "Section 5: who detects a stable property takes snapshots until one has it.",
+            worker => new LooksOnce(worker), "Section 5: to detect a stable property, take snapshots until one shows it.",
             TerminationProperties.EndIsDetected),
         Of(
-            worker => new AnswersWhoAskedLater(worker), "Section 5: what a snapshot tells was true after it began, not of what came later.",
+            worker => new AnswersWhoAskedLater(worker), "Section 5: a snapshot says nothing about work that is added after it.",
             TerminationProperties.NoFalseDetection, more: 1) with
         {
             Simulate = new("tasks=0 more=1", FaultMixes.Slow, time: 10, quiet: 6, users: 2),

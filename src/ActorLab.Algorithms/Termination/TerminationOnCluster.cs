@@ -9,7 +9,7 @@ internal static class TerminationOnCluster
 {
     public static ClusterForm Form { get; } = new(
         TerminationScenario.Name,
-        "Work that nodes do and hand on to each other; its end is detected from snapshots.",
+        "Nodes do tasks and pass them on; snapshots detect when all work is done.",
         request => request.Parameters.IsEmpty
             ? TerminationScenario.OnNodes(request.Nodes.Count)
             : TerminationScenario.Family.With(request.Parameters))
@@ -38,7 +38,7 @@ internal static class TerminationOnCluster
         if ((string?)body["doneBy"] is { } snapshot)
         {
             var looks = (int)body["looks"]!;
-            c.Line(Cell.Good("the work is done"), $": {snapshot} found none, in no process and no channel; it took {Counted.Of(looks, "snapshot")}");
+            c.Line(Cell.Good("the work is done"), $": {snapshot} found none in any process or channel; it took {Counted.Of(looks, "snapshot")}");
         }
         else if (body["snapshots"] is JsonArray { Count: 0 })
         {

@@ -14,11 +14,11 @@ public static class TerminationProperties
     [
         new Property.Always(
             NoFalseDetection,
-            "When work is found, or a user is told, to be done, no process has any, then or later, but for what users bring since.",
+            "Once termination is detected or reported, no process has work unless a user adds some.",
             world => !world.Observed(WorkRecord.Observer).Claimed
                 || world.All<AccountState>().All(worker => worker.State.Disk.Balance == 0)),
         new Property.Temporal(
-            EndIsDetected, "Who is asked for the end of the work finds it in the end, unless a node stays down.",
+            EndIsDetected, "Termination is eventually detected on request, unless a node stays down.",
             Formula.AlwaysEventually(new Formula.Now(
                 "nobody watches, or a node is down",
                 world => world.Addresses.Any(address => !world.IsUp(address))

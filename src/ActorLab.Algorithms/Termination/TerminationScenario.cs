@@ -11,15 +11,15 @@ public static class TerminationScenario
 
     public static readonly ScenarioFamily Family = new(
         Name,
-        "Work that is done and handed on from node to node; its end is detected from snapshots.",
+        "Nodes do tasks and pass them on; snapshots detect when all work is done.",
         [
             new ScenarioParameter("nodes", "workers, one on each node", 2, 2, 9),
             new ScenarioParameter("tasks", "what the first one has to do at the start", 3, 0, 1_000),
             new ScenarioParameter(
-                "more", "tasks that are brought to whoever is asked, who is asked again behind that; 0: asked once", 0, 0, 1_000),
+                "more", "tasks added after the first detect request, which is then repeated; 0: one request", 0, 0, 1_000),
             new ScenarioParameter("looks", "the checker explores no worlds with more snapshots; 0 for no bound", 2, 0, 100),
             ScenarioParameter.Switch("fifo", "channels keep order, as the paper assumes; off: they do not", isOn: true),
-            ScenarioParameter.Switch("lossy", "messages are lost, repeated and reordered, and roles wear reliable links"),
+            ScenarioParameter.Switch("lossy", "messages are lost, repeated and reordered, and roles use reliable links"),
         ],
         given => With(given, worker => new Worker(worker)))
     {
@@ -31,19 +31,19 @@ public static class TerminationScenario
     internal static readonly Seq<OperationKind> Operations =
     [
         new(
-            "work", "Brings a worker tasks, which it does, or hands on.",
+            "work", "Gives a worker tasks to do or pass on.",
             [new OperationParameter("tasks", $"how many, 1 to {Worker.MostTasks}", 8, Example: "200")], Account.RoleName,
             given => new Work(0, BankOperations.NumberOf("tasks", given["tasks"], 1, Worker.MostTasks))),
         new(
-            "detect", "Takes snapshots until one finds that the work is done; answers then.", [], Account.RoleName,
+            "detect", "Takes snapshots until one shows that the work is done.", [], Account.RoleName,
             _ => new Detect(0)),
         BankOperations.Named("take") with
         {
-            Summary = "Records a global state, begun by this worker; answers when all parts are in.",
+            Summary = "Starts a snapshot at this worker and waits until it is complete.",
         },
         BankOperations.Named("show") with
         {
-            Summary = "Tells how many tasks this worker has, and the complete snapshots that were begun here.",
+            Summary = "Shows this worker's tasks and the completed snapshots that it started.",
         },
     ];
 

@@ -109,7 +109,7 @@ public partial class Site(SiteOptions options)
     private static SiteState Move(SiteState state, TransactionId id, bool toPrepared) =>
         state with { Disk = state.Disk with { Prepared = toPrepared ? state.Disk.Prepared.Add(id) : state.Disk.Prepared.Remove(id) } };
 
-    private static string Aborted(string why) => $"The transfer is aborted, nothing is moved: {why}.";
+    private static string Aborted(string why) => $"The transfer was aborted and no money moved: {why}.";
 
     /// <summary>Phase 1. The coordinator votes first.</summary>
     private SiteState Begin(SiteState state, long operation, Map<NodeId, Map<string, long>> changes, Turn<SiteMessage> turn)

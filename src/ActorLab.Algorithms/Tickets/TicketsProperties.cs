@@ -34,7 +34,7 @@ public static class TicketsProperties
 
     /// <summary>For the simulator, where timers keep their times. If they may fire at any moment, two regions can take over from each other for ever.</summary>
     public static Property Progress { get; } = new Property.Temporal(
-        EveryRequestIsAnswered, "Once the faults have ended, no user waits for ever.",
+        EveryRequestIsAnswered, "Once the faults have ended, no user waits forever.",
         Formula.AlwaysEventually(new Formula.Now("nobody waits", world => world.Running<TicketClientState>().All(client => client.State.Open.IsEmpty))));
 
     private static Answers Observe(Answers answers, Happening turn) => turn.Effects.OfType<Effect.Report>().Aggregate(

@@ -125,7 +125,7 @@ public static class Conformance
         {
             var receiver = recordings.First(recording => recording.Node == receipt.Where.Node);
             throw new BadRecording(
-                $"{sender.Path} is damaged: it ends with line {sender.Lines[^1].Number}, and lines behind it are missing, for in {receiver.Path}, "
+                $"{sender.Path} is damaged: it ends with line {sender.Lines[^1].Number}, and later lines are missing, because in {receiver.Path}, "
                 + $"line {receipt.Line}, {receipt.Where} receives what {role} sent later (message {number}).");
         }
     }
@@ -142,7 +142,7 @@ public static class Conformance
         foreach (var recording in recordings.Where(recording => recording.IsFull))
         {
             yield return $"The recording of {recording.Node} stopped before the run did: from there on its roles stay as they were, and what is "
-                + "judged then may be of worlds that never were.";
+                + "judged after that may not have happened.";
         }
 
         foreach (var recording in recordings.Where(recording => recording.IsTorn))
@@ -152,7 +152,7 @@ public static class Conformance
 
         foreach (var recording in recordings.Where(recording => !recording.HasEnd && !recording.IsFull && !recording.IsTorn))
         {
-            yield return $"The recording of {recording.Node} does not say how its last process ended: nobody saw that, or the end of the file is cut off.";
+            yield return $"The recording of {recording.Node} does not say how its last process ended: the lab missed it, or the file is truncated.";
         }
 
         var late = replays.Where(pair => pair.Replay.BeganLate).Select(pair => pair.Address).ToList();

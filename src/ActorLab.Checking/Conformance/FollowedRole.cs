@@ -67,7 +67,7 @@ internal sealed class FollowedRole(Placement placement)
         var step = placement.Role.Take(_state, input, new TurnContext(Address, dice, () => new ClockInterval(entry.Clock[0], entry.Clock[1])));
         if (!dice.AllTaken || step.Effects.Count != entry.Effects)
         {
-            throw new FeedMismatch($"Turn {_number} of {Address} goes differently when it is taken again: the role is not deterministic.");
+            throw new FeedMismatch($"Turn {_number} of {Address} goes differently on replay: the role is not deterministic.");
         }
 
         var bytes = GC.GetAllocatedBytesForCurrentThread() - allocated + (3L * entry.Payload.Length); // as bytes, and as UTF-16

@@ -60,21 +60,21 @@ public sealed record RecordingFile(string Path, RecordedLine.Start Start, IReadO
                 if (again.Node != start.Node || !again.RunsAs(start))
                 {
                     throw new BadRecording(
-                        $"{path}, line {reader.Number}: a process of {again.Node} goes on with {again.Scenario} of build {again.Build} in a recording "
+                        $"{path}, line {reader.Number}: a process of {again.Node} continues with {again.Scenario} of build {again.Build} in a recording "
                         + $"that began on {start.Node} with {start.Scenario} of build {start.Build}, or with other parameters or settings.");
                 }
             }
 
             if (start is null)
             {
-                throw new BadRecording($"{path} does not begin as a recording does.");
+                throw new BadRecording($"{path} does not start like a recording.");
             }
 
             if (line.Line != reader.Number)
             {
                 throw new BadRecording(line.Line > reader.Number
                     ? $"{path}, line {reader.Number}{TurnIn(bytes)} is damaged: it was written as line {line.Line}, so that lines before it are missing."
-                    : $"{path}, line {reader.Number}{TurnIn(bytes)} is damaged: it was written as line {line.Line}, and stands here again or in another place.");
+                    : $"{path}, line {reader.Number}{TurnIn(bytes)} is damaged: it was written as line {line.Line}, and has been repeated or moved.");
             }
 
             story = (line as RecordedLine.Story)?.Told;
@@ -85,7 +85,7 @@ public sealed record RecordingFile(string Path, RecordedLine.Start Start, IReadO
         }
 
         return start is null
-            ? throw new BadRecording($"{path} holds no recording: it has no whole line.")
+            ? throw new BadRecording($"{path} holds no recording: it has no complete line.")
             : new RecordingFile(path, start, lines, reader.IsTorn) { Story = story };
     }
 
@@ -156,7 +156,7 @@ public sealed record RecordingFile(string Path, RecordedLine.Start Start, IReadO
                 _count += read;
                 if (_count > MostBytes)
                 {
-                    throw new BadRecording($"{path} is larger than a recording can be, {MostBytes >> 30} GiB.");
+                    throw new BadRecording($"{path} exceeds the limit for a recording, {MostBytes >> 30} GiB.");
                 }
             }
         }
@@ -167,7 +167,7 @@ public sealed record RecordingFile(string Path, RecordedLine.Start Start, IReadO
             (_begin, _end) = (0, _end - _begin);
             if (_end > MostBytesOfLine)
             {
-                throw new BadRecording($"{path}, line {Number + 1} is longer than a line of a recording can be, {MostBytesOfLine >> 20} MiB.");
+                throw new BadRecording($"{path}, line {Number + 1} exceeds the limit for a line, {MostBytesOfLine >> 20} MiB.");
             }
 
             if (_end == _buffer.Length)
@@ -175,7 +175,7 @@ public sealed record RecordingFile(string Path, RecordedLine.Start Start, IReadO
                 // Of the first line only: what a crash left behind the last one may be anything.
                 if (Number == 0 && _buffer[0] != (byte)'{')
                 {
-                    throw new BadRecording($"{path}, line 1 does not begin as a line of a recording does.");
+                    throw new BadRecording($"{path}, line 1 does not look like a line of a recording.");
                 }
 
                 Array.Resize(ref _buffer, _buffer.Length * 2);

@@ -16,7 +16,7 @@ internal sealed class ReplayedDice(int[] recorded) : IChoices
     {
         if (_next + 1 >= recorded.Length || recorded[_next + 1] != options)
         {
-            throw new TurnAsksForMore($"it throws a die of {options} that is not in the recording");
+            throw new TurnAsksForMore($"it makes a choice among {options} options that is not in the recording");
         }
 
         var chosen = recorded[_next];

@@ -144,7 +144,7 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
 
         if (!_alive || turn.Incarnation != _incarnation)
         {
-            return Differs(turn, name, "a turn is recorded of a role that had not booted");
+            return Differs(turn, name, "a turn is recorded for a role that had not booted");
         }
 
         if (turn.Number != _number + 1)
@@ -168,7 +168,7 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
         }
         catch (Exception e)
         {
-            return Differs(turn, name, $"its disk is no {placement.Role.DiskType.Name}: {e.Message}");
+            return Differs(turn, name, $"its disk is not a valid {placement.Role.DiskType.Name}: {e.Message}");
         }
 
         var empty = placement.Role.EmptyDisk;
@@ -225,7 +225,7 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
                     return new Input.Deliver(Address.Outside, placement.Role.ReadMessage(turn.Payload));
                 case TurnInput.Finish:
                     var done = (IWork)placement.Role.ReadMessage(turn.Payload);
-                    whyNot = _works.Remove(done.Name) ? "" : $"{done.Name} ends and is not under way; under way are: {string.Join(", ", _works)}";
+                    whyNot = _works.Remove(done.Name) ? "" : $"{done.Name} finishes but is not running; running: {string.Join(", ", _works)}";
                     return whyNot == "" ? new Input.Deliver(Self, done) : null;
                 default:
                     if (turn.Timer is not null && _timers.Remove(turn.Timer, out var timer))
@@ -233,14 +233,14 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
                         return new Input.Expire(timer);
                     }
 
-                    whyNot = $"timer {turn.Timer} expires and is not armed; armed are: {string.Join(", ", _timers.Keys)}";
+                    whyNot = $"timer {turn.Timer} expires but is not armed; armed: {string.Join(", ", _timers.Keys)}";
                     return null;
             }
         }
         catch (Exception e)
         {
             // A codec may fail in any way on bytes that somebody changed.
-            whyNot = $"its message is no {placement.Role.MessageType.Name}: {e.Message}";
+            whyNot = $"its message is not a valid {placement.Role.MessageType.Name}: {e.Message}";
             return null;
         }
     }
@@ -293,11 +293,11 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
     {
         var sent = step.Effects.Count(effect => effect is Effect.Send);
         return turn.Error is not null ? $"it does not throw, where it threw {turn.Error}"
-            : !dice.AllTaken ? "it throws fewer dice than recorded"
-            : turn.Clock is not null && step.ClockRead is null ? "it does not read its clock, where it did"
+            : !dice.AllTaken ? "it makes fewer random choices than recorded"
+            : turn.Clock is not null && step.ClockRead is null ? "it does not read its clock, although the recording does"
             : comparesStates && RecordingFormat.TextOf(_fingerprints.Fingerprint(step.State)) is var came && came != turn.State
                 ? ReplayWords.StateDiffers(turn, input, before, step.State, came)
-            : sent != (turn.Sent?.Length ?? 0) ? $"it sends {sent} messages, where it sent {turn.Sent?.Length ?? 0}"
+            : sent != (turn.Sent?.Length ?? 0) ? $"it sends {sent} messages instead of the recorded {turn.Sent?.Length ?? 0}"
             : null;
     }
 

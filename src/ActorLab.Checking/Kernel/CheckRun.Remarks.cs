@@ -11,19 +11,19 @@ internal sealed partial class CheckRun
         if (_space is RoleSpace { Clocks: { } clocks })
         {
             _remarks.Add(FormattableString.Invariant(
-                $"Time goes on for {(clocks.Ticks * clocks.Tick).TotalMilliseconds:0.###} ms: the verdicts speak of what happens until then."));
+                $"Time is bounded at {(clocks.Ticks * clocks.Tick).TotalMilliseconds:0.###} ms: the verdicts cover only what happens until then."));
         }
 
         if (_space.Constraint is not null && _space is not RoleSpace { IsBoundByTimeAlone: true })
         {
             _remarks.Add(explorer.LeavesConstraint
-                ? "A constraint bounds the worlds: the verdicts speak of behaviours within it."
-                : "A constraint chooses among the starts, and no step leads out of it: it cuts no behaviour off.");
+                ? "A constraint bounds the search: the verdicts cover only behaviours within it."
+                : "A constraint selects the initial worlds, and no step leaves it: no behaviour is cut off.");
         }
 
         if (explorer.Distinct == 0 && explorer.StoppedBecause is null)
         {
-            _remarks.Add($"There is no start{(_space.Constraint is null ? "" : " within the constraint")}: nothing was judged.");
+            _remarks.Add($"There is no initial world{(_space.Constraint is null ? "" : " within the constraint")}: nothing was judged.");
         }
         else if (verdicts.Any(verdict => verdict.Kind == VerdictKind.NotJudged))
         {
@@ -49,14 +49,14 @@ internal sealed partial class CheckRun
         if (_space is RoleSpace { RoundsCommute: true })
         {
             _remarks.Add(
-                "The messages of a round are delivered in one order, after a spot check: those that wait lead each role to the same in any "
-                + $"order, and change no Always, at {explorer.RoundsTried} worlds from first to last.");
+                "The messages of a round are delivered in one order, after a spot check: pending messages lead each role to the same state in any "
+                + $"order and affect no invariant, in {explorer.RoundsTried} sampled worlds.");
         }
 
         if (_space.HasNormalForm)
         {
             _remarks.Add(
-                "Worlds are counted modulo a shift of numbers that grow for ever, after a spot check that it commutes with the steps.");
+                "Worlds are counted modulo a shift of numbers that grow forever, after a spot check that it commutes with the steps.");
         }
 
         if (_options.Symmetry)

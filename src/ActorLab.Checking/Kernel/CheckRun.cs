@@ -99,13 +99,13 @@ internal sealed partial class CheckRun
         {
             throw new ArgumentException(
                 $"{_space.Name} has {_space.Interchangeable} interchangeable nodes, and so more renamings than the {MostRenamings} "
-                + "that can be tried at every world: take fewer nodes, or check it without symmetry.");
+                + "that can be tried at every world: use fewer nodes, or check it without symmetry.");
         }
 
         if (IsTemporal)
         {
             throw new ArgumentException(
-                $"{_space.Name} is asked for temporal properties, and a cycle of representatives need not be a cycle of worlds: "
+                $"{_space.Name} has temporal properties to check, which is unsound under symmetry reduction: "
                 + "check them without symmetry, or name the other properties only.");
         }
     }

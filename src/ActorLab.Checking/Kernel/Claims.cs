@@ -57,6 +57,6 @@ internal sealed class Claims
         Formula.Eventually eventually => PartsOf(eventually.Of),
         Formula.And and => PartsOf(and.Left).Concat(PartsOf(and.Right)),
         Formula.Or or => PartsOf(or.Left).Concat(PartsOf(or.Right)),
-        _ => throw new ArgumentException($"{formula.GetType().Name} is no part of formulas."),
+        _ => throw new ArgumentException($"{formula.GetType().Name} is not part of formulas."),
     };
 }

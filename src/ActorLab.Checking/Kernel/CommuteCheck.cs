@@ -29,7 +29,7 @@ internal static class CommuteCheck
             {
                 Require(
                     starts.Contains(Successors.Of(space, Renamed(space, renaming, start))),
-                    $"{space.Name} is not symmetric: a start is no start any more when its interchangeable nodes are renamed.");
+                    $"{space.Name} is not symmetric: renaming interchangeable nodes changes the set of initial worlds.");
             }
         }
 
@@ -88,7 +88,7 @@ internal static class CommuteCheck
             var claim = new Claims(space, withFormulas: !symmetry).Difference(world, normal);
             Require(
                 claim is null,
-                $"{space.Name} cannot be looked at modulo a shift: {claim} changes when its numbers are shifted.");
+                $"{space.Name} cannot be checked modulo a shift: {claim} changes when its numbers are shifted.");
         }
     }
 

@@ -40,11 +40,11 @@ internal sealed partial class Explorer
     {
         if (_broken && _options.StopAtViolation)
         {
-            _stopped = "something was broken";
+            _stopped = "a property was violated";
         }
         else if (Distinct >= _options.MaxStates)
         {
-            _stopped = $"{Distinct} worlds are known, and {_options.MaxStates} were asked for";
+            _stopped = $"{Distinct} worlds were found, and the limit is {_options.MaxStates}";
         }
         else if (_options.Cancellation.IsCancellationRequested)
         {

@@ -179,5 +179,5 @@ internal abstract class WorldView : IWorld
         return _world[slot];
     }
 
-    private static NotSupportedException NoRoles() => new("This model has variables, no roles: read those.");
+    private static NotSupportedException NoRoles() => new("This model has variables, not roles: read those.");
 }

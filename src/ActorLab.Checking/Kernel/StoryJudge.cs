@@ -32,8 +32,8 @@ internal sealed class StoryJudge
             _ when ReferenceEquals(property, ModelChecker.DeadlockFreedom) => WhyNoDeadlock(_worlds[^1]),
             Property.Always always => Holds(always.Holds, _worlds[^1]) == true ? $"{property.Name} holds in its last world" : null,
             Property.Sometimes sometimes =>
-                Holds(sometimes.Reached, _worlds[^1]) is not null ? $"{property.Name} can be told of its last world" : null,
-            Property.Temporal when _story.LoopsTo is null => "it has no cycle, and so it shows nothing of what happens for ever",
+                Holds(sometimes.Reached, _worlds[^1]) is not null ? $"{property.Name} can be evaluated in its last world" : null,
+            Property.Temporal when _story.LoopsTo is null => "it has no cycle, and so it shows nothing of what happens forever",
             Property.Temporal temporal => WhyNotForEver(temporal, fairness),
             _ => $"nobody can judge {property.Name}",
         };
@@ -54,7 +54,7 @@ internal sealed class StoryJudge
         try
         {
             return Holding(property.Formula)[0] ? $"{property.Name} holds of it"
-                : Unfair(fairness) is { } action ? $"it is not fair: {action} could happen again and again, and never does"
+                : Unfair(fairness) is { } action ? $"it is not fair: {action} could happen infinitely often, but never does"
                 : null;
         }
         catch (Exception error) when (error is not (OutOfMemoryException or NotSupportedException))
@@ -101,7 +101,7 @@ internal sealed class StoryJudge
             case Formula.Eventually eventually:
                 return InTheEnd(Holding(eventually.Of));
             default:
-                throw new NotSupportedException($"{formula.GetType().Name} is no part of formulas.");
+                throw new NotSupportedException($"{formula.GetType().Name} is not part of formulas.");
         }
     }
 

@@ -58,7 +58,7 @@ internal sealed class Storyteller(StateSpace space)
             if (ordinal >= _successors.Count)
             {
                 throw new InvalidOperationException(
-                    $"Step {i} cannot be taken again: of {_successors.Count} steps it is number {ordinal}.");
+                    $"Step {i} cannot be replayed: of {_successors.Count} steps it is number {ordinal}.");
             }
 
             var (label, detail) = (_successors.LabelAt(ordinal), _successors.DetailAt(ordinal));
@@ -121,7 +121,7 @@ internal sealed class Storyteller(StateSpace space)
         var same = Enumerable.Range(0, _successors.Count)
             .Where(step => space.LabelOf(_successors.LabelAt(step)).Equals(name.Label)).Skip(name.Before).Take(1).ToList();
         return same is [var ordinal] ? ordinal : throw new InvalidOperationException(
-            $"{space.Name} is not deterministic: the step {name.Label} cannot be taken again.");
+            $"{space.Name} is not deterministic: the step {name.Label} cannot be replayed.");
     }
 
     /// <summary>

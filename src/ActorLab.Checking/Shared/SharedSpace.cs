@@ -190,7 +190,7 @@ internal sealed partial class SharedSpace : StateSpace
             if (!reads.SequenceEqual(slots) || !SameAs(_trees[step].Find(world) ?? [], again))
             {
                 return $"{Name} is not deterministic: {StepThatRan(step, again.Concat(_trees[step].Find(world) ?? []))}, run a second time "
-                    + "with the same variables, came to something else. A step may read its variables through its argument, and nothing else.";
+                    + "with the same variables, gave a different result. A step may read its variables through its argument, and nothing else.";
             }
         }
 

@@ -14,7 +14,7 @@ public sealed record GateScript(Seq<GateStep> Steps)
     {
         if (story.LoopsTo is not null)
         {
-            throw new StagingFailed("The story goes on for ever: only one that ends can be staged.");
+            throw new StagingFailed("The counterexample is infinite: only a finite one can be staged.");
         }
 
         var steps = new List<GateStep>();
@@ -26,7 +26,7 @@ public sealed record GateScript(Seq<GateStep> Steps)
             }
             catch (StagingFailed failed)
             {
-                throw new StagingFailed($"Step {i + 1} of the story, \"{story.Steps[i].Text}\", {failed.Message}");
+                throw new StagingFailed($"Step {i + 1} of the counterexample, \"{story.Steps[i].Text}\", {failed.Message}");
             }
         }
 
@@ -81,6 +81,6 @@ public sealed record GateScript(Seq<GateStep> Steps)
         (StepKind.Finish, Input.Deliver { Message: IWork done }) => new GateStep.Finish(step.Where, done.Name),
         (StepKind.Crash, _) => new GateStep.Crash(step.Where.Node),
         (StepKind.Restart, _) => new GateStep.Restart(step.Where.Node),
-        _ => throw new StagingFailed("is nothing that can be done to processes."),
+        _ => throw new StagingFailed("cannot be done to real processes."),
     };
 }

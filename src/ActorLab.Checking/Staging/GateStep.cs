@@ -98,11 +98,11 @@ public abstract record GateStep
         }
         catch (FormatException e)
         {
-            throw new FormatException($"\"{text}\" is no step: {e.Message.TrimEnd('.')}.", e);
+            throw new FormatException($"\"{text}\" is not a step: {e.Message.TrimEnd('.')}.", e);
         }
     }
 
     private static long MicrosOf(string text) => long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var micros)
         ? micros
-        : throw new FormatException($"\"{text}\" is no number of microseconds");
+        : throw new FormatException($"\"{text}\" is not a number of microseconds");
 }

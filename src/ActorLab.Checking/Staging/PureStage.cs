@@ -121,7 +121,7 @@ public sealed class PureStage
                 _ = RoleAt(expire.Where);
                 return Turn(expire.Where, StepKind.Expire, new Input.Expire(_timers[expire.Where].Remove(expire.Timer, out var timer)
                     ? timer
-                    : throw new StagingFailed($"no such timer is armed; armed are: {string.Join(", ", _timers[expire.Where].Keys)}.")));
+                    : throw new StagingFailed($"no such timer is armed; armed: {string.Join(", ", _timers[expire.Where].Keys)}.")));
             case GateStep.Finish finish:
                 RequireUp(finish.Where.Node);
                 return Turn(finish.Where, StepKind.Finish, new Input.Deliver(finish.Where, EndOf(finish)));
@@ -142,14 +142,14 @@ public sealed class PureStage
 
                 return OfNode(StepKind.Restart, restart.Node) with { Boots = Boot(restart.Node).ToSeq() };
             default:
-                throw new StagingFailed("nobody knows how to do that.");
+                throw new StagingFailed("this kind of step is not supported.");
         }
     }
 
     private IWork EndOf(GateStep.Finish finish) =>
         !_works.Remove((finish.Where, finish.Work), out var work)
             ? throw new StagingFailed(
-                $"no such work is under way; under way are: {string.Join(", ", _works.Keys.Where(key => key.Place == finish.Where).Select(key => key.Name))}.")
+                $"no such work is running; running: {string.Join(", ", _works.Keys.Where(key => key.Place == finish.Where).Select(key => key.Name))}.")
         : work.End(long.MaxValue)!.Value.Done;
 
     private static Input.Deliver Letter(HeldEnvelope held) => new(held.From, held.Message);
@@ -177,7 +177,7 @@ public sealed class PureStage
         catch (Exception e)
         {
             // A codec may fail in any way on bytes that somebody made up.
-            throw new StagingFailed($"the payload is no {role.MessageType.Name}: {e.Message}");
+            throw new StagingFailed($"the payload is not a valid {role.MessageType.Name}: {e.Message}");
         }
     }
 
@@ -205,7 +205,7 @@ public sealed class PureStage
         var at = _held.FindIndex(held => held.From == from && held.To == to && held.Text.StartsWith(text, StringComparison.Ordinal));
         return at >= 0
             ? at
-            : throw new StagingFailed($"no such message is under way; for {to} there are: {string.Join("; ", HeldAt(to))}.");
+            : throw new StagingFailed($"no such message is in flight; for {to} there are: {string.Join("; ", HeldAt(to))}.");
     }
 
     private List<StoryStep> Boot(NodeId node)
@@ -293,7 +293,7 @@ public sealed class PureStage
     private sealed class NoDice(Address place) : IChoices
     {
         public int Next(int options) =>
-            throw new StagingFailed($"{place} throws a die of {options}: a schedule does not say what comes, so this cannot be staged.");
+            throw new StagingFailed($"{place} makes a random choice among {options} options, which a schedule cannot fix, so this cannot be staged.");
     }
 }
 

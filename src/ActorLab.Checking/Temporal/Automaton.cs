@@ -84,7 +84,7 @@ internal sealed class Automaton
         (Formula.Eventually eventually, false) => Release(eventually.Of, false),
         (Formula.Always always, true) => Release(always.Of, true),
         (Formula.Always always, false) => Until(always.Of, false),
-        _ => throw new NotSupportedException($"A {formula.GetType().Name} is no formula that can be checked."),
+        _ => throw new NotSupportedException($"A {formula.GetType().Name} is not a formula that can be checked."),
     };
 
     private Node Pair(Kind kind, Formula left, Formula right, bool positive) =>

@@ -172,8 +172,8 @@ internal sealed class StateGraph
                     if (isShifted && _space.HasFallen(successors.Build(step)))
                     {
                         throw new NotSupportedException(
-                            $"{_space.Name} is looked at modulo a shift of numbers that are to grow for ever, and they fall when "
-                            + $"{LabelOf(label)} happens: nothing can be told of fair behaviours then.");
+                            $"{_space.Name} is checked modulo a shift of numbers that should only grow, but they fall when "
+                            + $"{LabelOf(label)} happens, so fair behaviours cannot be judged.");
                     }
 
                     _edges.Add(new Edge(target, label, step, isShifted));

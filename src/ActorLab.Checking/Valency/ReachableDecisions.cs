@@ -147,6 +147,6 @@ internal sealed class ReachableDecisions
         }
 
         return number < Most ? number : throw new ArgumentException(
-            $"{name} has more than {Most} different decisions: valency is for fewer. Give it fewer inputs.");
+            $"{name} has more than {Most} different decisions, too many for valency. Give it fewer inputs.");
     }
 }

@@ -9,7 +9,7 @@ internal sealed class UndecidedRuns(StateGraph graph, ReachableDecisions decisio
     /// <exception cref="ArgumentException">The scenario says of no state what it decided.</exception>
     public static (Property.Temporal Claim, Seq<Fairness> Fairness) Claim(Scenario scenario)
     {
-        var decisionOf = scenario.Decision ?? throw new ArgumentException($"{scenario.Name} says of no state what it decided.");
+        var decisionOf = scenario.Decision ?? throw new ArgumentException($"{scenario.Name} does not define what a state has decided.");
         var decided = new Formula.Eventually(new Formula.Now("somebody has decided", world =>
             world.Addresses.Any(address => decisionOf(world.StateAt(address)) is not null)));
         Seq<Fairness> always = [Fairness.EveryDelivery, Fairness.EveryOperation];

@@ -147,7 +147,7 @@ internal sealed class ValencyRun
 
         if (_scenario.Normalisation is not null)
         {
-            yield return "Worlds are counted modulo a shift of numbers that grow for ever, after a spot check that it commutes with the steps.";
+            yield return "Worlds are counted modulo a shift of numbers that grow forever, after a spot check that it commutes with the steps.";
         }
 
         if (HasFaults)

@@ -13,7 +13,7 @@ public sealed class HoconSettings(Config hocon) : ISettings
         }
         catch (Exception e) when (e is FormatException or ArgumentException)
         {
-            throw new FormatException($"'{hocon.GetString(key)}' is no time such as 50ms or 1s", e);
+            throw new FormatException($"'{hocon.GetString(key)}' is not a time such as 50ms or 1s", e);
         }
     });
 

@@ -52,7 +52,7 @@ public sealed record FaultPlanJson(long Version, IReadOnlyList<string> Cuts)
         };
         return plan.Links.Count > MostRules
                 ? throw new FormatException($"The plan has {plan.Links.Count} rules for links; at most {MostRules} are allowed.")
-            : MistakeOf(plan) is { } mistake ? throw new FormatException($"The fault plan makes no sense: {mistake}")
+            : MistakeOf(plan) is { } mistake ? throw new FormatException($"The fault plan is invalid: {mistake}")
             : plan;
     }
 

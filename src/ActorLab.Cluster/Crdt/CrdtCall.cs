@@ -47,7 +47,7 @@ public sealed record Consistency(string Text, int Replicas, TimeSpan Timeout)
             && (!Durations.TryParse(timeout, out limit) || limit <= TimeSpan.Zero || limit > MostTimeout))
         {
             throw new FormatException(
-                $"'{timeout}' is no time-out: write it as 500ms or 2s, at most {Durations.Format(MostTimeout)}.");
+                $"'{timeout}' is not a time-out: write it as 500ms or 2s, at most {Durations.Format(MostTimeout)}.");
         }
 
         return text switch
@@ -59,7 +59,7 @@ public sealed record Consistency(string Text, int Replicas, TimeSpan Timeout)
                 throw new FormatException(
                     $"There is no consistency '{text}'. There are: local, a number of replicas such as 2, majority, all."),
             _ when int.Parse(text, CultureInfo.InvariantCulture) > nodes =>
-                throw new FormatException($"{text} replicas are more than the lab has nodes: {nodes}."),
+                throw new FormatException($"{text} replicas are too many: the lab has {nodes} nodes."),
             _ => new Consistency(text, int.Parse(text, CultureInfo.InvariantCulture), limit),
         };
     }

@@ -7,14 +7,14 @@ public static class CrdtMutants
     public static Seq<Mutant> All { get; } =
     [
         Of(
-            (members, interval) => new SumsAtMerge(members, interval), "Section 2.1: a merge is a least upper bound, so that what comes twice counts once.",
+            (members, interval) => new SumsAtMerge(members, interval), "Section 2.1: a merge is a least upper bound, so that a repeated update counts once.",
             "replicas=2 type=1 updates=1", CrdtProperties.CountersCount, CrdtProperties.StrongEventualConsistency),
         Of(
-            (members, interval) => new NoTieBreak(members, interval), "LWW-Register: timestamps have a total order, nodes deciding where times are equal.",
+            (members, interval) => new NoTieBreak(members, interval), "LWW-Register: timestamps have a total order, with ties broken by node.",
             "replicas=2 type=4 updates=2", CrdtProperties.LastWriterWins, CrdtProperties.StrongEventualConsistency),
         Of(
             (members, interval) => new CollectsTombstonesEarly(members, interval),
-            "OR-Set: a removed addition stays in the version vector, for others may still send it.",
+            "OR-Set: a removed addition stays in the version vector, because others may still send it.",
             "replicas=2 type=3 updates=2", CrdtProperties.ObservedRemove, CrdtProperties.StrongEventualConsistency),
         Of(
             (members, interval) => new GossipsOnce(members, interval), "Section 2.1: replicas send their state infinitely often, so that losses do not matter.",

@@ -32,14 +32,14 @@ public static class CrdtProperties
             CountersCount, "A counter is the sum of the updates that its replica knows.",
             world => Each(world, (replica, known) => (replica.GrowsValue, replica.CounterValue) == (known.Grows, known.Counter))),
         new Property.Always(
-            ObservedRemove, "An element is in the set when some addition of it was seen by no removal of it.",
+            ObservedRemove, "An element is in the set if it has an add that no remove has observed.",
             world => Each(world, (replica, known) => replica.SetValue == known.Elements)),
         new Property.Always(
-            LastWriterWins, "The register has the known write of the latest time; of several, that of the first node.",
+            LastWriterWins, "The register holds the latest known write; ties go to the first node.",
             world => Each(world, (replica, known) => replica.Register?.Value == known.LastWrite)),
         new Property.Temporal(
             Convergence,
-            "When updates are over, all replicas know all of them in the end, and answer the same, unless a node stays down.",
+            "Once updates stop, all replicas eventually receive them and agree, unless a node stays down.",
             Formula.AlwaysEventually(new Formula.Now(
                 "all replicas know all updates, and answer the same, or a node is down",
                 world => world.Addresses.Any(address => !world.IsUp(address)) || HaveConverged(world)))),
@@ -52,10 +52,10 @@ public static class CrdtProperties
     private static Property.Always Consistency(List<CrdtUpdate> updates) => updates.OfType<Delete>().Any()
         ? new Property.Always(
             StrongEventualConsistency,
-                "Replicas that have received the same updates answer the same, but for a map with deletes (section 2.2).",
+                "Replicas that have received the same updates agree, except for a map with deletes (section 2.2).",
             world => IsConsistent(world, value => value with { Map = default }))
         : new Property.Always(
-            StrongEventualConsistency, "Replicas that have received the same updates answer the same (section 2.2).",
+            StrongEventualConsistency, "Replicas that have received the same updates agree (section 2.2).",
             world => IsConsistent(world, value => value));
 
     private static IEnumerable<Property> Witnesses(List<CrdtUpdate> updates) =>
@@ -71,21 +71,21 @@ public static class CrdtProperties
             {
                 new Property.Sometimes(
                     AddWins,
-            "A replica knows an addition and a removal of it that have not seen each other: the element is there.",
+            "A replica sees a concurrent add and remove, and the add wins.",
                     world => Some(world, (replica, known) => known.Contested.Any(replica.Set.Dots.ContainsKey))),
             },
             .. updates.OfType<Write>().Count() < 2 ? [] : new Property[]
             {
                 new Property.Sometimes(
                     LostWrite,
-            "A replica knows two writes of which neither saw the other: one of them is lost, though nobody failed.",
+            "A replica sees two concurrent writes and loses one, although nothing failed.",
                     world => Some(world, (_, known) => known.HasLostAWrite)),
             },
             .. !updates.OfType<Delete>().Any() || updates.OfType<Put>().Count() < 2 ? [] : new Property[]
             {
                 new Property.Sometimes(
                     DeletedValueReturns,
-            "Two replicas know the same, and one shows a value of the map that the other knows to be deleted.",
+            "Two replicas have the same updates, yet one shows a value of the map that the other knows to be deleted.",
                     world => !IsConsistent(world, value => value)),
             },
         ];

@@ -35,7 +35,7 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
             ModifyFailure { Cause: DataFull full } => new CrdtAnswer(false, value, full.Message) { IsRefused = true },
             ModifyFailure failure => new CrdtAnswer(false, value, $"It did not take effect: {failure.Cause.Message}"),
             AskTimeoutException => new CrdtAnswer(
-                false, value, "The replicator of this node did not answer. It is unknown whether it took this."),
+                false, value, "The replicator of this node did not answer. It is unknown whether this took effect."),
             _ => new CrdtAnswer(
                 false, value,
                 $"{Missed(consistency, "confirm it")} This replica has it all "
@@ -72,7 +72,7 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
 
     /// <summary>Updates on both sides of a cut may make more of it than any of them could.</summary>
     private static string Remark(object answer) => answer is GetSuccess { Data: { } data } && DataWeight.Of(data) > DataWeight.Max
-        ? $"This has outgrown the {DataWeight.Max / 1_000_000} MB that surely fit into a message: a node that starts again may not get it. Remove some of it."
+        ? $"This has outgrown the {DataWeight.Max / 1_000_000} MB that are sure to fit in a message: a restarted node may not get it. Remove some of it."
         : "";
 
     private string IdOf(string type, string name) => $"crdt/{start}/{type}/{SharedType.NameOf(name)}";

@@ -79,6 +79,6 @@ public abstract partial record CrdtUpdate
             Map = replica.Map.SetItem(Writers.Scratch, put.Key, put.Value, (_, _) => latest + 1).ResetDelta(),
         },
         Delete delete => replica with { Map = replica.Map.Remove(Writers.Scratch, delete.Key).ResetDelta() },
-        _ => throw new ArgumentException($"{GetType().Name} is no update."),
+        _ => throw new ArgumentException($"{GetType().Name} is not an update."),
     };
 }

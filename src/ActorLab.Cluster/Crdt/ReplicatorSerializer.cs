@@ -34,7 +34,7 @@ internal sealed class ReplicatorSerializer(ExtendedActorSystem system) : Seriali
         if (bytes.Length > _frame)
         {
             _log.Value.Warning(
-                $"Replicated data cannot be sent, and other nodes lack what is new in them: {NameOf(message)}",
+                $"Replicated data cannot be sent, and other nodes lack the latest changes: {NameOf(message)}",
                 $"{bytes.Length} bytes are more than the {_frame} of a message. Remove some of what it holds.");
         }
 

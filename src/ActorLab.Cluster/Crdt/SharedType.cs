@@ -79,7 +79,7 @@ public abstract record SharedType(string Name)
     /// <exception cref="FormatException">It is no name of a counter, set, register or map.</exception>
     public static string NameOf(string name) => name.Length is >= 1 and <= 100 && !name.AsSpan().ContainsAnyExcept(InNames)
         ? name
-        : throw new FormatException($"'{SafeText.Shorten(name, 60)}' is no name: use 1 to 100 letters, digits, hyphens and underscores.");
+        : throw new FormatException($"'{SafeText.Shorten(name, 60)}' is not a name: use 1 to 100 letters, digits, hyphens and underscores.");
 
     /// <summary>Changes it here, and waits for as many replicas as asked for.</summary>
     internal abstract Task<object> Update(
@@ -95,7 +95,7 @@ public abstract record SharedType(string Name)
     internal abstract void Try(CrdtCall call);
 
     private static FormatException Unknown(string type, CrdtCall call, string known) =>
-        new($"A {type} knows no '{call.Op}'. It knows: {known}.");
+        new($"A {type} has no operation '{call.Op}'. It has: {known}.");
 
     private static string ValueOf(CrdtCall call) => Bounded("value", call.Value);
 
@@ -104,7 +104,7 @@ public abstract record SharedType(string Name)
     private static string Bounded(string what, string? text) =>
         text is null ? throw new FormatException($"A {what} is missing.")
         : Encoding.UTF8.GetByteCount(text) > MostBytes
-            ? throw new FormatException($"A {what} has {MostBytes} bytes at most: what replicas tell each other must fit into a message.")
+            ? throw new FormatException($"A {what} is limited to {MostBytes} bytes, because replicated data must fit in a message.")
         : text;
 
     private static long NumberOf(string type, CrdtCall call, long least) =>
@@ -149,8 +149,8 @@ internal sealed record SharedType<T>(
     /// <exception cref="DataFull">It grew, and is more than fits into a message.</exception>
     internal T Fitting(string id, T before, T after) => DataWeight.Of(after) is var weight && weight > DataWeight.Max && weight > DataWeight.Of(before)
         ? throw new DataFull(
-            $"The {Name} {id[(id.LastIndexOf('/') + 1)..]} is full: it holds {DataWeight.Max / 1_000_000} MB, for what replicas tell each other must fit into a "
-            + "message. This took no effect: remove something first, or use another name.")
+            $"The {Name} {id[(id.LastIndexOf('/') + 1)..]} is full: it holds {DataWeight.Max / 1_000_000} MB, and replicated data must fit into a "
+            + "message. This had no effect: remove something first, or use another name.")
         : after;
 
     internal override Task<object> Read(IActorRef replicator, string id, Consistency consistency) =>

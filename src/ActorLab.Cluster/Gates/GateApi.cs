@@ -146,7 +146,7 @@ internal sealed class GateApi(LabNode node)
             Address.Parse(call.Role), Address.Parse(message.From ?? ""), message.Incarnation, message.Number, message.Cause,
             Read(binding, message.Payload), Bytes: 0)
         {
-            Clock = message.Clock is null ? null : ClockReading.From([.. message.Clock]) ?? throw new FormatException("Its clock is none: entries are 0 and more."),
+            Clock = message.Clock is null ? null : ClockReading.From([.. message.Clock]) ?? throw new FormatException("Its clock is invalid: entries cannot be negative."),
         };
     }
 
@@ -159,7 +159,7 @@ internal sealed class GateApi(LabNode node)
         catch (Exception e)
         {
             // A codec may fail in any way on bytes that somebody made up.
-            throw new FormatException($"The payload is no {binding.MessageType.Name}: {e.Message}", e);
+            throw new FormatException($"The payload is not a valid {binding.MessageType.Name}: {e.Message}", e);
         }
     }
 }

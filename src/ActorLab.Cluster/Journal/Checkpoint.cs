@@ -64,7 +64,7 @@ internal sealed class Checkpoint
         catch (Exception e) when (e is not UnknownForm)
         {
             // As for a change: see DiskBatch.
-            throw new DamagedDisk($"its checkpoint is no {binding.DiskType.Name} of this version ({e.Message})", e);
+            throw new DamagedDisk($"its checkpoint is not a valid {binding.DiskType.Name} of this version ({e.Message})", e);
         }
     }
 

@@ -96,7 +96,7 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
                 break;
             case SaveSnapshotFailure failed:
                 _underWay = null;
-                _log.Warning("{Disk} got no checkpoint, and its journal stays as long as it is: {Reason}", PersistenceId, failed.Cause.Message);
+                _log.Warning("{Disk} could not be checkpointed, so its journal was not shortened: {Reason}", PersistenceId, failed.Cause.Message);
                 break;
             case DeleteMessagesFailure failed:
                 CleanLater(failed.Cause);
@@ -119,7 +119,7 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
     /// <summary>What stays too long does no harm: the next boot passes it over. A store that is busy takes it a little later.</summary>
     private void CleanLater(Exception why)
     {
-        _log.Warning("What the checkpoint of {Disk} replaced stays for a while: {Reason}", PersistenceId, why.Message);
+        _log.Warning("The events that the checkpoint of {Disk} replaced could not be deleted yet: {Reason}", PersistenceId, why.Message);
         Timers.StartSingleTimer(CleanUp.Instance, CleanUp.Instance, CleanPause);
     }
 

@@ -52,7 +52,7 @@ internal sealed record DiskBatch(byte[] Packed, string? Form = null)
         catch (Exception e) when (e is not UnknownForm)
         {
             // The bytes are whole, but of no use: a disk of a user's own was changed, and data without a form cannot tell.
-            throw new DamagedDisk($"a change is no {binding.DiskType.Name} of this version ({e.Message})", e);
+            throw new DamagedDisk($"a change is not a valid {binding.DiskType.Name} of this version ({e.Message})", e);
         }
     }
 

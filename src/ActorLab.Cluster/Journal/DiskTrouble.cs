@@ -57,7 +57,7 @@ internal static class DiskTroubles
     /// <param name="advice">How to go on without it.</param>
     public static string Sentence(Address role, Exception failure, string advice) => CauseOf(failure) switch
     {
-        UnknownForm form => $"What {role} had kept is not read: {form.Message}. Run the version that wrote it, or begin anew with lab up --fresh.",
-        var cause => $"What {role} had kept cannot be read: {cause.Message}. Restore a copy. {advice}",
+        UnknownForm form => $"The stored data of {role} is incompatible: {form.Message}. Run the version that wrote it, or start over with lab up --fresh.",
+        var cause => $"The stored data of {role} cannot be read: {cause.Message}. Restore a copy. {advice}",
     };
 }

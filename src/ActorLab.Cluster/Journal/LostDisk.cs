@@ -20,11 +20,11 @@ internal static class LostDisk
         if (obstacles.Count > 0 || promising.Count == 0)
         {
             var why = string.Concat(obstacles.Select(obstacle => $"{obstacle}, and "));
-            return $"Without a copy, begin anew with lab up --fresh, which deletes the data of all nodes: {why}with an empty disk {node} could break what it promised.";
+            return $"Without a copy, start over with lab up --fresh, which deletes the data of all nodes: {why}with an empty disk {node} could break what it promised.";
         }
 
         var commands = promising.Select(setup => setup.Membership!(node)).ToList();
-        return $"Without a copy, take {node} out first, for an empty server that still votes may lose what was acknowledged: {first}, "
+        return $"Without a copy, remove {node} first, because an empty server that still votes can lose acknowledged writes: {first}, "
             + $"{string.Join(", ", commands.Select(command => command.Leave))}, move its data folder away, node start {node}, "
             + $"{string.Join(", ", commands.Select(command => command.Join))}.";
     }

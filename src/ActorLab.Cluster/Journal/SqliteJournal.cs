@@ -37,7 +37,7 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
         }
 
         // The library names another writer: rows of both in turn would look like two that wrote at once, and some be passed over.
-        Invariant.Require(!rows.Any(other => other.Payload is DiskBatch), "A disk has one event under way");
+        Invariant.Require(!rows.Any(other => other.Payload is DiskBatch), "A disk has one event in progress");
         return base.WriteMessagesAsync(writes, cancellationToken);
     }
 

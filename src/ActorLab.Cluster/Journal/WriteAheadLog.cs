@@ -43,11 +43,11 @@ internal static class WriteAheadLog
         if ((Word(header, 0) & ~1u) != Magic || page is < LeastPage or > LargestPage
             || Sum(default, header.AsSpan(0, 24), bigEndian) != Stored(header, 24))
         {
-            return "the header of its write-ahead log is not whole";
+            return "the header of its write-ahead log is damaged";
         }
 
         return CommitsBehindABadFrame(file, header, page, bigEndian) is var lost and > 1
-            ? $"its write-ahead log is broken in the middle: {lost} commits stand behind a frame that is not whole"
+            ? $"its write-ahead log is broken in the middle: {lost} commits follow a damaged frame"
             : null;
     }
 

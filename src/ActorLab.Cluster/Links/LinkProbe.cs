@@ -89,7 +89,7 @@ internal sealed class LinkProbe : ReceiveActor, IWithTimers
         if (times == 1) // one line for each outage
         {
             Context.GetLogger().Info(
-                "The link with {Peer} carries nothing in one direction at least, though it is not cut: connections with it are made anew", peer);
+                "The link to {Peer} is silent in at least one direction although it is not cut: reconnecting", peer);
         }
 
         _links.Redial(peer);
@@ -107,7 +107,7 @@ internal sealed class LinkProbe : ReceiveActor, IWithTimers
             _gone.Add(before);
             _doubts[probe.From].Renew(Environment.TickCount64);
             Context.GetLogger().Info(
-                "{Peer} has started anew: connections to its earlier incarnation are dropped", probe.From);
+                "{Peer} has restarted: connections to its earlier incarnation are dropped", probe.From);
             _remoting.Quarantine(_peers[probe.From], before);
         }
 

@@ -46,7 +46,7 @@ internal sealed class FeedWriter(string folder, ScenarioPlan plan, NodeId node) 
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
             {
-                _gap = $"{node} cannot write down its turns ({e.Message}).";
+                _gap = $"{node} cannot record its turns ({e.Message}).";
             }
         }
     }
@@ -127,7 +127,7 @@ internal sealed class RoleFeed(FeedWriter writer, int role, RoleBinding binding)
         catch (Exception e)
         {
             // A message that never leaves its node needs no codec. That must cost the verdict, not the role.
-            writer.Append(new FeedEntry.Gap($"An input of {binding.RoleType.Name} cannot be written down ({e.Message})."));
+            writer.Append(new FeedEntry.Gap($"An input of {binding.RoleType.Name} cannot be recorded ({e.Message})."));
             return null;
         }
     }

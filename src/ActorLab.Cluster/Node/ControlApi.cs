@@ -167,7 +167,7 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         }
         else
         {
-            await LabSecurity.RefuseWith(context, StatusCodes.Status429TooManyRequests, $"{MaxFollowers} readers follow this trace already.")
+            await LabSecurity.RefuseWith(context, StatusCodes.Status429TooManyRequests, $"{MaxFollowers} readers are already following this trace.")
                 .ConfigureAwait(false);
         }
     }

@@ -45,7 +45,7 @@ public static class LabCertificate
     {
         if (path is null)
         {
-            throw new NodeRefusal($"Remoting is to speak TLS ({NodeSystem.TlsKey}), and the node's configuration names no certificate.");
+            throw new NodeRefusal($"Remoting is set to use TLS ({NodeSystem.TlsKey}), but the node's configuration names no certificate.");
         }
 
         try
@@ -54,7 +54,7 @@ public static class LabCertificate
         }
         catch (Exception e) when (e is CryptographicException or IOException or UnauthorizedAccessException)
         {
-            throw new NodeRefusal($"The lab's certificate {path} cannot be read ({e.Message}): start the lab anew, which makes another one.", e);
+            throw new NodeRefusal($"The lab's certificate {path} cannot be read ({e.Message}): restart the lab to create a new one.", e);
         }
     }
 }

@@ -273,7 +273,7 @@ public sealed class LabNode : IDisposable
     {
         if (Volatile.Read(ref _stopping))
         {
-            throw new NodeBusy($"{Node} is stopping, and starts no scenarios any more: it gets the plan when it is started again.");
+            throw new NodeBusy($"{Node} is stopping and cannot start scenarios: it gets the plan when it is started again.");
         }
     }
 

@@ -96,7 +96,7 @@ public sealed class NodeFolder : IDisposable
             if (strange is not null)
             {
                 throw new NodeRefusal(
-                    $"The folder {path} holds '{strange}' but no {MarkerFile}, so it is no node's data folder: name another folder, or empty this one.");
+                    $"The folder {path} holds '{strange}' but no {MarkerFile}, so it is not a node's data folder: name another folder, or empty this one.");
             }
 
             Replace(file, JsonSerializer.Serialize(mine, NodeJson.Options));
@@ -113,7 +113,7 @@ public sealed class NodeFolder : IDisposable
         };
         if (foreign is not null)
         {
-            throw new NodeRefusal($"The data folder {path} {foreign}: name the right folder with --data, or begin anew with --fresh.");
+            throw new NodeRefusal($"The data folder {path} {foreign}: name the right folder with --data, or start over with --fresh.");
         }
     }
 
@@ -126,7 +126,7 @@ public sealed class NodeFolder : IDisposable
         }
         catch (JsonException e)
         {
-            throw new NodeRefusal($"{file} is damaged ({e.Message}), so nobody knows whose the folder is: restore a copy, or begin anew with --fresh.", e);
+            throw new NodeRefusal($"{file} is damaged ({e.Message}), so the folder's owner is unknown: restore a copy, or start over with --fresh.", e);
         }
     }
 

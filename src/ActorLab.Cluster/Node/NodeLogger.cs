@@ -96,7 +96,7 @@ internal sealed class NodeLogger : ReceiveActor, IWithTimers, IRequiresMessageQu
         var counts = _troubles.Count();
         foreach (var (level, text, more) in counts)
         {
-            _log.Write(level, "{More} more like this since it was last told of: {Text:l}", more, text);
+            _log.Write(level, "{More} more like this since it was last logged: {Text:l}", more, text);
         }
 
         return counts.Count > 0;

@@ -41,7 +41,7 @@ internal sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
         text is null ? DefaultLimit
         : Durations.TryParse(text, out var limit) && limit >= LeastLimit && limit <= MostLimit ? limit
         : throw new FormatException(
-            $"timeout wants a time from {Durations.Format(LeastLimit)} to {Durations.Format(MostLimit)}, such as 2s, not \"{SafeText.Shorten(text, 40)}\".");
+            $"timeout needs a time from {Durations.Format(LeastLimit)} to {Durations.Format(MostLimit)}, such as 2s, not \"{SafeText.Shorten(text, 40)}\".");
 
     private static OperationKind KindOf(HostedScenario running, OperationCall call)
     {

@@ -48,7 +48,7 @@ public static class Operation
 
             if (Stopwatch.GetElapsedTime(began) >= limit)
             {
-                return OperationAnswer.Error(StatusCodes.Status504GatewayTimeout, SayUnknown($"It began, and {role.Address} did not see its end in time."));
+                return OperationAnswer.Error(StatusCodes.Status504GatewayTimeout, SayUnknown($"It started, but {role.Address} did not see it finish in time."));
             }
         }
     }

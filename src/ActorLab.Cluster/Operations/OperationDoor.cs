@@ -45,7 +45,7 @@ internal sealed class OperationDoor : IDisposable
         if (Interlocked.Increment(ref _open) > _capacity)
         {
             Interlocked.Decrement(ref _open);
-            return Failed($"{_role} is too busy: {_capacity} operations wait for an answer. Try again later.");
+            return Failed($"{_role} is too busy: {_capacity} operations are waiting for an answer. Try again later.");
         }
 
         var operation = new PendingOperation(_place, reads, build, Environment.TickCount64 + (long)patience.TotalMilliseconds);
@@ -103,7 +103,7 @@ internal sealed class OperationDoor : IDisposable
             {
                 // The builder is the front's code over a user's words: its failure concerns that user alone.
                 Leave();
-                operation.Complete(new OperationResult(Outcome.Failed, null, $"The operation cannot be put to {_role}: {e.Message}"));
+                operation.Complete(new OperationResult(Outcome.Failed, null, $"The operation cannot be sent to {_role}: {e.Message}"));
             }
         }
 
@@ -197,7 +197,7 @@ internal sealed class OperationDoor : IDisposable
             if (operation.Deadline <= now && operation.Take())
             {
                 operation.Complete(new OperationResult(
-                    Outcome.Failed, null, $"{_role} took no operations for too long; this one was not begun and never will be."));
+                    Outcome.Failed, null, $"{_role} was unavailable for too long; this operation was not started and never will be."));
             }
         }
 

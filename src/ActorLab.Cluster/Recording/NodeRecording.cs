@@ -125,7 +125,7 @@ public sealed class NodeRecording : IDisposable
 
             if (_file.Position + bytes.Length > _maxBytes - RoomForTheLastLine)
             {
-                End(line.At, $"it has its full size of {_maxBytes} bytes");
+                End(line.At, $"it has reached its limit of {_maxBytes} bytes");
                 return;
             }
 
@@ -176,7 +176,7 @@ public sealed class NodeRecording : IDisposable
             Forget(before);
         }
 
-        _warn($"The recording {_file.Name} stops: {reason}. What comes now cannot be replayed.");
+        _warn($"The recording {_file.Name} stops: {reason}. Later turns cannot be replayed.");
     }
 
     /// <summary>Half a line would spoil the file for whoever goes on behind it.</summary>
@@ -200,7 +200,7 @@ public sealed class NodeRecording : IDisposable
             (_lines, _ended, _hasEnd) = (line.Line, line is RecordedLine.Full, line is RecordedLine.End);
             if (_ended)
             {
-                _warn($"The recording {_file.Name} stopped in an earlier run, and nothing is added to it: move it away to record anew.");
+                _warn($"The recording {_file.Name} stopped in an earlier run, and nothing is added to it: move it away to start a new one.");
             }
         }
     }

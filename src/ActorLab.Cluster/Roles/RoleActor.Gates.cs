@@ -76,7 +76,7 @@ internal sealed partial class RoleActor
                 }
                 else
                 {
-                    command.Answer($"{_setup.Self} has no work '{finish.Work}' under way. Under way: {string.Join(", ", _engine.Works)}.");
+                    command.Answer($"{_setup.Self} is not running the work '{finish.Work}'. Running: {string.Join(", ", _engine.Works)}.");
                 }
 
                 break;

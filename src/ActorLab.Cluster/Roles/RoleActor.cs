@@ -209,7 +209,7 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
         }
         catch (Exception e)
         {
-            _log.Error(e, "{Role} broke and boots again from its disk: {Reason}", _setup.Self, e.Message);
+            _log.Error(e, "{Role} failed and is restarting from its disk: {Reason}", _setup.Self, e.Message);
             Crash(e.Message);
         }
     }
@@ -247,7 +247,7 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
                 Halt(DiskTroubles.Sentence(_setup.Self, cause, _setup.LostDiskAdvice), damaged: true);
                 break;
             default:
-                _log.Error(cause, "{Role} could not read or write its disk and boots again from it: {Reason}", _setup.Self, cause.Message);
+                _log.Error(cause, "{Role} could not read or write its disk and is restarting from it: {Reason}", _setup.Self, cause.Message);
                 Crash(cause.Message);
                 break;
         }

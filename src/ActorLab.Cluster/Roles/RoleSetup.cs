@@ -110,7 +110,7 @@ public sealed record NodeLimits(
     private static T AtLeast<T>(Config config, string key, T least, T value)
         where T : IComparable<T> => value.CompareTo(least) >= 0
         ? value
-        : throw new NodeRefusal($"The setting actorlab.{key} = {config.GetString($"actorlab.{key}")} is too small: it is {least} or more.");
+        : throw new NodeRefusal($"The setting actorlab.{key} = {config.GetString($"actorlab.{key}")} is too small: it must be at least {least}.");
 
     private static TimeSpan Time(Config config, string key) => Read(config, key, path => config.GetTimeSpan(path, allowInfinite: false));
 

@@ -79,7 +79,7 @@ internal static class FrameCodec
 
         if (!TryClock(frame, ref at, out var clock))
         {
-            return new BadFrame("a frame with clocks that cannot be");
+            return new BadFrame("a frame with invalid clocks");
         }
 
         var target = new Address(new NodeId(targetNode), targetRole);
@@ -93,7 +93,7 @@ internal static class FrameCodec
         if (sender.Node == target.Node)
         {
             // What stays on a node travels as no frame; a role must not take a stranger's word for its own.
-            return new BadFrame($"a frame from afar that claims to come from {sender} of this node");
+            return new BadFrame($"a remote frame that claims to come from {sender} of this node");
         }
 
         if (roles.Find(scenario, target) is not { } binding)
@@ -118,7 +118,7 @@ internal static class FrameCodec
         catch (Exception e)
         {
             // A codec may fail in any way on bytes that some peer made up; none of them may hurt this node.
-            return new BadFrame($"a message from {sender} that is no {binding.MessageType.Name}: {e.Message}");
+            return new BadFrame($"a message from {sender} that is not a valid {binding.MessageType.Name}: {e.Message}");
         }
     }
 

@@ -39,7 +39,7 @@ public static class ArgumentBinder
             }
             else if (parameter.Mandatory)
             {
-                throw new BadInput($"{palette} {command.Name} wants {parameter.Shown}: {parameter.Description}.{ExampleOf(command)}");
+                throw new BadInput($"{palette} {command.Name} needs {parameter.Shown}: {parameter.Description}.{ExampleOf(command)}");
             }
         }
         return new Arguments(values);
@@ -79,7 +79,7 @@ public static class ArgumentBinder
     {
         if (text.Length == 0 && !parameter.MayBeEmpty)
         {
-            throw new BadInput($"{parameter.Shown} is empty; it wants {parameter.Description}.");
+            throw new BadInput($"{parameter.Shown} is empty; it needs {parameter.Description}.");
         }
 
         int bytes;
@@ -89,7 +89,7 @@ public static class ArgumentBinder
         }
         catch (EncoderFallbackException)
         {
-            throw new BadInput($"{parameter.Shown} holds half of a character (an unpaired surrogate); give whole ones.");
+            throw new BadInput($"{parameter.Shown} is not valid Unicode: it has an unpaired surrogate.");
         }
         return bytes <= parameter.MaxBytes
             ? text
@@ -100,7 +100,7 @@ public static class ArgumentBinder
     {
         if (!long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
         {
-            throw new BadInput($"{parameter.Shown} wants a whole number, not \"{SafeText.Shorten(text, 60)}\".");
+            throw new BadInput($"{parameter.Shown} needs a whole number, not \"{SafeText.Shorten(text, 60)}\".");
         }
 
         RequireRange(parameter, number, text, n => n.ToString("0", CultureInfo.InvariantCulture));
@@ -112,7 +112,7 @@ public static class ArgumentBinder
         const NumberStyles style = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;
         if (!double.TryParse(text, style, CultureInfo.InvariantCulture, out var number) || !double.IsFinite(number))
         {
-            throw new BadInput($"{parameter.Shown} wants a number such as 0.25, not \"{SafeText.Shorten(text, 60)}\".");
+            throw new BadInput($"{parameter.Shown} needs a number such as 0.25, not \"{SafeText.Shorten(text, 60)}\".");
         }
 
         RequireRange(parameter, number, text, n => n.ToString(CultureInfo.InvariantCulture));
@@ -123,7 +123,7 @@ public static class ArgumentBinder
     {
         if (!Durations.TryParse(text, out var duration))
         {
-            throw new BadInput($"{parameter.Shown} wants a time with its unit, such as 150ms, 2s, 1.5m or 1h, not \"{SafeText.Shorten(text, 60)}\".");
+            throw new BadInput($"{parameter.Shown} needs a time with its unit, such as 150ms, 2s, 1.5m or 1h, not \"{SafeText.Shorten(text, 60)}\".");
         }
 
         RequireRange(parameter, duration.TotalSeconds, text, n => Durations.Format(TimeSpan.FromSeconds(n)));
@@ -134,7 +134,7 @@ public static class ArgumentBinder
     {
         "" or "true" => true,
         "false" => false,
-        _ => throw new BadInput($"{parameter.Shown} takes no value: it is there or not; \"{SafeText.Shorten(text, 60)}\" is neither true nor false."),
+        _ => throw new BadInput($"{parameter.Shown} is a flag; \"{SafeText.Shorten(text, 60)}\" is neither true nor false."),
     };
 
     private static void RequireRange(Parameter parameter, double number, string text, Func<double, string> show)

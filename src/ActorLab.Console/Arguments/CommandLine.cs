@@ -87,7 +87,7 @@ public static class CommandLine
         if (tokens.Count == 1)
         {
             var only = palettes.Find(tokens[0]);
-            throw new BadInput($"{only.Name} wants a command: {string.Join(", ", only.Commands.Select(c => c.Name))}.");
+            throw new BadInput($"{only.Name} needs a command: {string.Join(", ", only.Commands.Select(c => c.Name))}.");
         }
         var (palette, command) = palettes.Find(tokens[0], tokens[1]);
         return new Call(palette.Name, command.Name, ParseArguments(palette, command, [.. tokens.Skip(2)]));
@@ -122,7 +122,7 @@ public static class CommandLine
             {
                 value = i + 1 < tokens.Count && !tokens[i + 1].StartsWith("--", StringComparison.Ordinal)
                     ? tokens[++i]
-                    : throw new BadInput($"--{name} wants a value: {parameter.Description}. Write --{name}=VALUE where the value starts with --.");
+                    : throw new BadInput($"--{name} needs a value: {parameter.Description}. Write --{name}=VALUE if the value starts with --.");
             }
 
             values[name] = values.TryGetValue(name, out var before) ? [.. before, value] : [value];
@@ -148,7 +148,7 @@ public static class CommandLine
             }
 
             var takes = places.Count == 0 ? "no more arguments" : $"only {string.Join(", ", places.Select(p => p.Name))}";
-            throw new BadInput($"{palette.Name} {command.Name} takes {takes}; \"{SafeText.Shorten(positional[places.Count], 60)}\" is one too many. Quote a value that holds blanks.");
+            throw new BadInput($"{palette.Name} {command.Name} takes {takes}; \"{SafeText.Shorten(positional[places.Count], 60)}\" is one too many. Quote a value that contains spaces.");
         }
         for (var i = 0; i < positional.Count; i++)
         {

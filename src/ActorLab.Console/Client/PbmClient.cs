@@ -54,7 +54,7 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
         }
         catch (ArgumentException e)
         {
-            throw new CommandFailed($"The definitions of {address} make no sense to this pbm: {e.Message}");
+            throw new CommandFailed($"This pbm cannot read the command definitions of {address}: {e.Message}");
         }
     }
 
@@ -80,7 +80,7 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
                 yield break;
             }
         }
-        throw new CommandFailed("The lab ended the connection before the command ended: whether it was done is unknown.");
+        throw new CommandFailed("The lab closed the connection before the command finished, so its outcome is unknown.");
     }
 
     /// <returns>The answer with its version; null where it still is the known version.</returns>

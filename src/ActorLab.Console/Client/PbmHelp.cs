@@ -16,7 +16,7 @@ public static class PbmHelp
             ["--help", "help on a palette or a command: pbm <palette> [command] --help"],
             ["--token-file PATH", "the lab's token; else $ACTORLAB_TOKEN_FILE, else the lab's default place"],
             ["--allow-remote", "talk to a lab on another machine"],
-            ["--keep-going", "in a script: go on after a command that failed"],
+            ["--keep-going", "in a script: continue after a failed command"],
         ]);
         yield return Line("Exit code: 0 done, 1 failed, 2 bad input. ", Cell.Strong("pbm help"), " lists what the running lab can do.");
     }

@@ -47,7 +47,7 @@ public sealed record PbmOptions
             {
                 options = options with
                 {
-                    TokenFile = ++i < args.Count ? args[i] : throw new BadInput("--token-file wants the path of a lab's token file."),
+                    TokenFile = ++i < args.Count ? args[i] : throw new BadInput("--token-file needs the path of a lab's token file."),
                 };
             }
             else if (args[i].StartsWith("--token-file=", StringComparison.Ordinal))

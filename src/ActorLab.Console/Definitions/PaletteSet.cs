@@ -61,7 +61,7 @@ public sealed partial class PaletteSet
 
             if (optionalSeen && parameter.Mandatory)
             {
-                throw new ArgumentException($"{palette.Name} {command.Name}: the mandatory {parameter.Name} stands after an optional one, so no place would reach it.");
+                throw new ArgumentException($"{palette.Name} {command.Name}: the mandatory {parameter.Name} cannot follow an optional parameter.");
             }
 
             optionalSeen |= !parameter.Mandatory;

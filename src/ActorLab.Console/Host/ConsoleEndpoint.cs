@@ -52,7 +52,7 @@ public static class ConsoleEndpoint
         if (!await running.WaitAsync(0).ConfigureAwait(false))
         {
             await LabSecurity.RefuseWith(context, StatusCodes.Status429TooManyRequests,
-                $"{MaxRunning} commands are running already: wait for one to end.").ConfigureAwait(false);
+                $"{MaxRunning} commands are already running: wait for one to finish.").ConfigureAwait(false);
             return;
         }
         try
@@ -125,7 +125,7 @@ public static class ConsoleEndpoint
     {
         JsonValueKind.String => value.GetString()!,
         JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False => value.GetRawText(),
-        _ => throw new JsonException("An argument is a text, a number or a truth value."),
+        _ => throw new JsonException("An argument must be a string, a number or a boolean."),
     };
 
     private static async ValueTask Send(HttpResponse response, Output output, CancellationToken stopped)

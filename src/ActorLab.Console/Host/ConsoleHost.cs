@@ -134,17 +134,17 @@ public sealed class ConsoleHost(
         {
             return (ExitCode.Failed, closing.IsCancellationRequested
                 ? $"{name} was stopped: the lab is shutting down."
-                : $"{name} was stopped: its time limit of {Durations.Format(limit)} is over.");
+                : $"{name} was stopped: it reached its time limit of {Durations.Format(limit)}.");
         }
         catch (TimeoutException) when (handling is { IsCompleted: false })
         {
-            return (ExitCode.Failed, $"{name} did not end within its time limit of {Durations.Format(limit)} and goes on unwatched.");
+            return (ExitCode.Failed, $"{name} did not end within its time limit of {Durations.Format(limit)} and is still running in the background.");
         }
         catch (Exception e)
         {
             // A handler's bug must not take the host down, and the user must see that it is one.
             failed?.Invoke(call, e);
-            return (ExitCode.Failed, $"{name} broke inside the lab ({e.GetType().Name}: {e.Message}). The lab's log has the details.");
+            return (ExitCode.Failed, $"{name} failed inside the lab ({e.GetType().Name}: {e.Message}). The lab's log has the details.");
         }
     }
 

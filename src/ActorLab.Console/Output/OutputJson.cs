@@ -118,7 +118,7 @@ public static class OutputJson
             .ToList();
         if (rows.Any(row => row.Count != columns.Length))
         {
-            throw new JsonException("A row of a table has another number of cells than the table has columns.");
+            throw new JsonException("A row of a table has a different number of cells than the table has columns.");
         }
 
         return new Output.Table(columns, rows, table["title"]?.GetValue<string>());

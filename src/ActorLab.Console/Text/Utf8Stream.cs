@@ -72,11 +72,11 @@ public sealed class Utf8Stream(Stream bytes, long mostBytes = long.MaxValue) : F
         var (text, read, status) = _form == Form.Utf8 ? Checked(length) : Converted(length);
         if (text.Span.IndexOf((byte)0) is var zero and >= 0)
         {
-            text = Stop(text[..zero], "this is no text: it has a character 0.");
+            text = Stop(text[..zero], "this is not text: it contains a NUL character.");
         }
         else if (status == OperationStatus.InvalidData || (_isEnd && read < length))
         {
-            text = Stop(text, $"this is no text in {(_form == Form.Utf8 ? "UTF-8, in which files are read" : "UTF-16, though the file begins so")}.");
+            text = Stop(text, $"this is not valid {(_form == Form.Utf8 ? "UTF-8, the expected encoding" : "UTF-16, despite its byte order mark")}.");
         }
 
         _count += text.Length;
@@ -147,7 +147,7 @@ public sealed class Utf8Stream(Stream bytes, long mostBytes = long.MaxValue) : F
         }
         catch (InvalidDataException)
         {
-            throw new FormatException("This is packed with gzip, and damaged.");
+            throw new FormatException("This gzip file is damaged.");
         }
     }
 

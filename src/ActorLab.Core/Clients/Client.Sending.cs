@@ -54,7 +54,7 @@ public sealed partial class Client<TCommand, TReply, TMessage>
         return (access, operation.EverSent) switch
         {
             (Access.Write, true) => (Outcome.Unknown,
-                $"{why} It is unknown whether this took effect: a leader was asked for it.{trouble}"),
+                $"{why} It is unknown whether this took effect: it was sent to a leader.{trouble}"),
             (Access.Write, false) => (Outcome.Failed, $"{why} This took no effect.{trouble}"),
             _ => (Outcome.Failed, why + trouble),
         };

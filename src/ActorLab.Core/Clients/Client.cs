@@ -101,9 +101,9 @@ public sealed partial class Client<TCommand, TReply, TMessage>(
         var open = access == Access.Write ? state.Writes.Count : state.Reads.Count;
         var ahead = access == Access.Write ? state.NextWrite - state.FirstOutstanding : 0;
         return open >= options.MostOpen || ahead >= options.MostAhead
-                ? $"{open} operations of this client wait already; try again when some of them are done."
+                ? $"This client already has {open} operations waiting; try again when some of them are done."
             : state.OpenBytes > 0 && state.OpenBytes + protocol.SizeOf(command) > options.MostOpenBytes
-                ? $"Operations of {state.OpenBytes} bytes wait at this client already, and it holds {options.MostOpenBytes};"
+                ? $"This client already has {state.OpenBytes} bytes of operations waiting, and its limit is {options.MostOpenBytes};"
                     + " try again when some of them are done."
             : null;
     }
@@ -143,5 +143,5 @@ public sealed partial class Client<TCommand, TReply, TMessage>(
     }
 
     private const string WhyExpired =
-        "The servers closed the client's session, as when there are too many: it is unknown whether this took effect.";
+        "The servers closed the client's session, probably because there were too many: it is unknown whether this took effect.";
 }

@@ -28,7 +28,7 @@ public sealed class TraceClocks
             var one = trace[i];
             if (one.Index != i || one.Cause >= i)
             {
-                throw new ArgumentException($"Event {one.Index} at place {i} comes of event {one.Cause}: causes come first, without gaps.");
+                throw new ArgumentException($"Event {one.Index} at position {i} is caused by event {one.Cause}: causes come first, without gaps.");
             }
 
             _turn[i] = i;
@@ -148,5 +148,5 @@ public sealed class TraceClocks
         one.Kind is TraceKind.Send or TraceKind.Note or TraceKind.Report && one.Cause >= 0 && _trace[(int)one.Cause].Where == one.Where;
 
     private VectorClock Require(int index) => _vectors[index] ?? throw new ArgumentException(
-        $"Event {index} ({_trace[index].Kind}) happened to no role, and so comes neither before nor after others.");
+        $"Event {index} ({_trace[index].Kind}) does not belong to a role, and so comes neither before nor after others.");
 }

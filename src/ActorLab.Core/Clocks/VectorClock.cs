@@ -30,7 +30,7 @@ public readonly partial record struct VectorClock
     {
         if (ticks.Values.Any(count => count < 0))
         {
-            throw new ArgumentException($"A process has a number of events, so none of {ticks} can be below 0.");
+            throw new ArgumentException($"A vector clock counts events, so no entry of {ticks} can be negative.");
         }
 
         Ticks = ticks.RemoveAll(ticks.Where(pair => pair.Value == 0).Select(pair => pair.Key));

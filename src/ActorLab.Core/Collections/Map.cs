@@ -147,7 +147,7 @@ internal sealed class MapFormatter<TKey, TValue> : MemoryPackFormatter<Map<TKey,
         var values = reader.ReadArray<TValue>();
         if (keys is null || values is null || keys.Length != values.Length)
         {
-            MemoryPackSerializationException.ThrowMessage("The bytes of a map have not as many values as keys.");
+            MemoryPackSerializationException.ThrowMessage("A serialized map has different numbers of keys and values.");
         }
 
         value = keys.Zip(values).ToMap(pair => pair.First!, pair => pair.Second!);

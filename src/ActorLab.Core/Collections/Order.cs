@@ -13,7 +13,7 @@ internal static class Order<T>
         : typeof(T).IsValueType && typeof(ITuple).IsAssignableFrom(typeof(T)) ? new TupleOrder<T>()
         : typeof(IComparable<T>).IsAssignableFrom(typeof(T)) || typeof(T).IsEnum ? Comparer<T>.Default
         : throw new NotSupportedException(
-            $"{typeof(T)} has no order, so it can be in no Set and no key of a Map: "
+            $"{typeof(T)} has no order, so it cannot be a Set element or a Map key: "
             + $"let it implement IComparable<{typeof(T).Name}>.");
 
     private static readonly bool IsNatural = typeof(T).IsValueType && Ordinal is not TupleOrder<T>;

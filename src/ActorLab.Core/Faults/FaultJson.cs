@@ -55,11 +55,11 @@ public static class FaultJson
 
         if (plan is null || (plan.Cuts.IsEmpty && plan.Messages.IsEmpty && plan.Links.IsEmpty && plan.Schedule.IsEmpty))
         {
-            throw new FormatException("The fault plan has no fault in it: it wants cuts, messages, links or a schedule.");
+            throw new FormatException("The fault plan is empty: it needs cuts, messages, links or a schedule.");
         }
 
         plan = WithIds(plan);
-        return Mistake(plan) is { } mistake ? throw new FormatException($"The fault plan makes no sense: {mistake}") : plan;
+        return Mistake(plan) is { } mistake ? throw new FormatException($"The fault plan is invalid: {mistake}") : plan;
     }
 
     /// <summary>A fault of the schedule that does not say when it strikes; null where all do. Some time would be a guess.</summary>
@@ -76,7 +76,7 @@ public static class FaultJson
         return schedule.ValueKind != JsonValueKind.Array ? null : schedule.EnumerateArray()
             .Select((fault, i) => fault.ValueKind == JsonValueKind.Object
                 && !fault.EnumerateObject().Any(field => IsCalled(field, nameof(ScriptedFault.At)) && field.Value.ValueKind != JsonValueKind.Null)
-                ? $"{Place("schedule", i)} has no \"at\": write when it strikes, such as \"at\": \"00:00:01.5\"."
+                ? $"{Place("schedule", i)} has no \"at\": write when it happens, such as \"at\": \"00:00:01.5\"."
                 : null)
             .FirstOrDefault(mistake => mistake is not null);
 
@@ -119,7 +119,7 @@ public static class FaultJson
         var ids = Set<string>.Empty;
         for (var i = 0; i < rules.Count; i++)
         {
-            if ((rules[i].Mistake() ?? (ids.Contains(rules[i].Id) ? $"a rule before it has the id {rules[i].Id} too." : null)) is { } mistake)
+            if ((rules[i].Mistake() ?? (ids.Contains(rules[i].Id) ? $"an earlier rule also has the id {rules[i].Id}." : null)) is { } mistake)
             {
                 return $"{Place(list, i)}: {mistake}";
             }
@@ -174,11 +174,11 @@ public static class FaultJson
     {
         { Action: null } => "an entry of the schedule does nothing.",
         { Action: var action } when LossesOf(action).Select(MistakeOf).FirstOrDefault(one => one is not null) is { } mistake => mistake,
-        { At.Ticks: < 0 } => $"a fault strikes at {fault.At}, before the run begins.",
+        { At.Ticks: < 0 } => $"a fault is scheduled at {fault.At}, before the run begins.",
         { Action: FaultAction.Lose { Probability: not (>= 0 and <= 1) } lose } =>
-            FormattableString.Invariant($"lose={lose.Probability} is no rate: write a number from 0 to 1."),
+            FormattableString.Invariant($"lose={lose.Probability} is not a rate: write a number from 0 to 1."),
         { Action: FaultAction.Duplicate { Probability: not (>= 0 and <= 1) } twice } =>
-            FormattableString.Invariant($"duplicate={twice.Probability} is no rate: write a number from 0 to 1."),
+            FormattableString.Invariant($"duplicate={twice.Probability} is not a rate: write a number from 0 to 1."),
         { Action: FaultAction.Flap { Period.Ticks: < TimeSpan.TicksPerMicrosecond } flap } =>
             $"a link flaps with a period of {flap.Period}: write at least a microsecond.",
         { Action: FaultAction.Slow { By: { Least: < 0 } or { Most: < 0 } } slow } =>
@@ -221,7 +221,7 @@ internal sealed class CollectionJson : JsonConverterFactory
     /// <exception cref="JsonException">It is no array, or something in it is null: the serializer adds the field's name.</exception>
     private static T[] Items<T>(ref Utf8JsonReader reader, JsonSerializerOptions options)
     {
-        var items = JsonSerializer.Deserialize<T[]>(ref reader, options) ?? throw new JsonException("A list is wanted, and there is null.");
+        var items = JsonSerializer.Deserialize<T[]>(ref reader, options) ?? throw new JsonException("Expected a list, but found null.");
         return Array.Exists(items, item => item is null) ? throw new JsonException("Something in a list is null.") : items;
     }
 

@@ -10,8 +10,8 @@ public static class JsonShape
 {
     private static readonly (string Type, string Word)[] Words =
     [
-        ("TimeSpan", "no time: write it as 00:00:01.5"), ("Double", "no number"), ("Int", "no whole number"), ("Boolean", "neither true nor false"),
-        ("NodeId", "no name of a node"), (".Link", "no link: write it as n1>n2"), ("Address", "no role: write it as n1/server"),
+        ("TimeSpan", "not a time: write it as 00:00:01.5"), ("Double", "not a number"), ("Int", "not a whole number"), ("Boolean", "neither true nor false"),
+        ("NodeId", "not a node name"), (".Link", "not a link: write it as n1>n2"), ("Address", "not a role: write it as n1/server"),
     ];
 
     /// <summary>Of plain types what is wanted, and whether a value of JSON is it.</summary>
@@ -50,7 +50,7 @@ public static class JsonShape
     {
         if (string.IsNullOrWhiteSpace(json))
         {
-            return "there is nothing in it.";
+            return "it is empty.";
         }
 
         try
@@ -63,8 +63,8 @@ public static class JsonShape
             var line = ((error.LineNumber ?? 0) + 1).ToString(CultureInfo.InvariantCulture);
             var sentence = error.Message.Split(" LineNumber:")[0].Split(". ")[0].TrimEnd('.');
             return Unfinished.Any(words => error.Message.Contains(words, StringComparison.Ordinal))
-                ? $"it ends in line {line} in the middle of something."
-                : $"line {line}, column {ColumnOf(error, json)} is no JSON: {sentence}.";
+                ? $"it ends unexpectedly in line {line}."
+                : $"line {line}, column {ColumnOf(error, json)} is not valid JSON: {sentence}.";
         }
     }
 
@@ -92,7 +92,7 @@ public static class JsonShape
     }
 
     private static string WordOf(string sentence) =>
-        Words.FirstOrDefault(known => sentence.Contains(known.Type, StringComparison.Ordinal)).Word ?? "of another kind than is wanted there";
+        Words.FirstOrDefault(known => sentence.Contains(known.Type, StringComparison.Ordinal)).Word ?? "of the wrong type";
 
     private static bool IsText(JsonElement one) => one.ValueKind == JsonValueKind.String;
 
@@ -111,7 +111,7 @@ public static class JsonShape
                 ? ("an object", one => one.ValueKind == JsonValueKind.Object)
             : ("", _ => true); // what has a converter of its own says itself what it wants
         var (wanted, isOne) = kind;
-        return isOne(element) ? null : $"{Place(where)} wants {wanted}, and {Found(element)} is there.";
+        return isOne(element) ? null : $"{Place(where)} needs {wanted}, not {Found(element)}.";
     }
 
     private static Type? ItemOf(Type type) => type.IsArray ? type.GetElementType()!

@@ -131,15 +131,15 @@ public abstract partial record LinkRule
     {
         { Id.Length: > 40 } => "its id has more than 40 characters.",
         _ when Id.Any(c => !char.IsAsciiLetterOrDigit(c) && c is not ('-' or '.' or '_')) =>
-            $"its id \"{Id}\" has other characters than letters, digits, dots, hyphens and underscores.",
-        { From: { } from, To: { } to } when from == to => $"it is about messages from {from} to itself, and those stay whole.",
+            $"its id \"{Id}\" has characters other than letters, digits, dots, hyphens and underscores.",
+        { From: { } from, To: { } to } when from == to => $"it targets messages from {from} to itself, which rules never affect.",
         { Probability: not (> 0 and <= 1) } =>
             FormattableString.Invariant($"its probability is {Probability}: write a number above 0, up to 1."),
         { Limit: < 1 } => FormattableString.Invariant($"its limit is {Limit}: write 1 or more, or leave it out."),
         Delay { By.Ticks: < 0 } delay => $"it delays by {delay.By}, a negative time.",
         Delay { Jitter.Ticks: < 0 } delay => $"its jitter is {delay.Jitter}, a negative time.",
         Delay delay when delay.Jitter > delay.By => $"its jitter {delay.Jitter} is more than the delay, {delay.By}: no message can come before it was sent.",
-        Delay { By.Ticks: 0 } => "it delays by nothing: write \"by\", such as 00:00:00.05.",
+        Delay { By.Ticks: 0 } => "it has no delay: write \"by\", such as 00:00:00.05.",
         Delay delay when delay.By + delay.Jitter > LongestDelay => $"it delays by up to {delay.By + delay.Jitter}: at most {LongestDelay} are allowed.",
         Reorder { Within.Ticks: <= 0 } reorder => $"it reorders within {reorder.Within}: write a time above 0, such as 00:00:00.05.",
         Reorder reorder when reorder.Within > LongestDelay => $"it reorders within {reorder.Within}: at most {LongestDelay} are allowed.",

@@ -42,12 +42,12 @@ public sealed partial record MessageFaults
         {
             if (!(rate is >= 0 and <= 1))
             {
-                return FormattableString.Invariant($"{name}={rate} is no rate: write a number from 0 to 1.");
+                return FormattableString.Invariant($"{name}={rate} is not a rate: write a number from 0 to 1.");
             }
         }
 
         return Delay is { Range: { Least: < 0 } or { Most: < 0 } } || Delay?.Range.Least > Delay?.Range.Most
-            ? $"a delay of {Delay.Range} is no range of durations: write the smaller end first, from 0."
+            ? $"a delay of {Delay.Range} is not a range of durations: write the smaller end first, from 0."
             : null;
     }
 }

@@ -20,7 +20,7 @@ public readonly partial record struct Wait
     public static Wait Micros(long least, long most) => least >= 0 && least <= most
         ? new Wait(least, most)
         : throw new ArgumentException(
-            $"{least} to {most} microseconds is no range of durations: write the smaller end first, from 0.");
+            $"{least} to {most} microseconds is not a range of durations: write the smaller end first, from 0.");
 
     public static Wait Millis(double least, double most) => Micros((long)(least * 1000), (long)(most * 1000));
 

@@ -56,7 +56,7 @@ public static class RecordingFormat
     {
         if (line.Length <= TailLength || !line[^TailLength..].StartsWith(SumField) || !line.EndsWith("\"}"u8))
         {
-            throw new FormatException("it is no line of a recording");
+            throw new FormatException("it is not a line of a recording");
         }
 
         var content = line[..^TailLength];

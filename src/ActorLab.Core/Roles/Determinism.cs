@@ -54,10 +54,10 @@ public static class Determinism
 
     private static string? Difference(Step first, Step second) =>
         !first.State.Equals(second.State) && Canonical.Differences(first.State, second.State) is { IsEmpty: false } changes
-            ? $"came to another state ({changes[0]})"
+            ? $"reached a different state ({changes[0]})"
         : first.DiskChanged != second.DiskChanged || first.Effects.Count != second.Effects.Count
             || first.Effects.Zip(second.Effects).Any(pair => !pair.First.Equals(pair.Second) && TextOf(pair.First) != TextOf(pair.Second))
-            ? "asked for other things"
+            ? "had different effects"
         : null;
 
     private static string Short(object? value) => Canonical.Text(value) is { Length: > 300 } text ? $"{text[..300]}..." : Canonical.Text(value);
@@ -67,6 +67,6 @@ public static class Determinism
         private int _next;
 
         public int Next(int options) =>
-            _next < shown.Count ? shown[_next++] : throw new InvalidOperationException("it threw fewer dice the first time");
+            _next < shown.Count ? shown[_next++] : throw new InvalidOperationException("it made fewer random choices the first time");
     }
 }

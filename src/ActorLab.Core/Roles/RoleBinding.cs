@@ -199,7 +199,7 @@ internal class RoleBinding<TState, TDisk, TMessage>(IRole<TState, TDisk, TMessag
     }
 
     private Step Finish(object diskBefore, TState? after, Turn<TMessage> turn) => after is null
-        ? throw new InvalidOperationException("It returned no state. Where nothing changes, a handler returns the state that it was given.")
+        ? throw new InvalidOperationException("It returned no state. If nothing changes, a handler returns the state that it was given.")
         : turn.Begun is { } work && EarFor(work) is null
         ? throw new InvalidOperationException($"It starts {work.GetType().Name} and does not say what is to happen at its end: let it implement IWorks.")
         : new(after, !ReferenceEquals(diskBefore, after.Disk), turn.End(), turn.ClockRead);

@@ -39,7 +39,7 @@ public static class RoleCode
         }
 
         var place = PlaceOf(error, role.RoleType) ?? HandlerOf(role, input); // the compiler may have left no trace of a short member
-        return error is InvariantViolation ? $"{place} broke its own claim: {error.Message}" : $"{place} threw {error.GetType().Name}: {error.Message}";
+        return error is InvariantViolation ? $"{place} failed an assertion: {error.Message}" : $"{place} threw {error.GetType().Name}: {error.Message}";
     }
 
     private static string? PlaceOf(Exception error, Type role)

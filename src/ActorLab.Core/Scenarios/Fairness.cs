@@ -15,26 +15,26 @@ public sealed record Fairness(string Name, bool IsStrong, Func<StepLabel, object
     /// being an action of its own.
     /// </summary>
     public static readonly Fairness EveryDelivery = new(
-        "every message to a live node is delivered in the end", false,
+        "every message to a live node is eventually delivered", false,
         step => step.Kind == StepKind.Deliver ? step : null);
 
     /// <summary>Every armed timer expires in the end, unless it is cancelled or started anew.</summary>
     public static readonly Fairness EveryTimer = new(
-        "every armed timer expires in the end", false, step => step.Kind == StepKind.Expire ? step : null);
+        "every armed timer eventually expires", false, step => step.Kind == StepKind.Expire ? step : null);
 
     /// <summary>What users ask for is put in in the end.</summary>
     public static readonly Fairness EveryOperation = new(
-        "every operation is put in in the end", false, step => step.Kind == StepKind.Operation ? step : null);
+        "every operation is eventually submitted", false, step => step.Kind == StepKind.Operation ? step : null);
 
     /// <summary>Every work that a role starts comes to its end, unless it is cancelled.</summary>
     public static readonly Fairness EveryWork = new(
-        "every work comes to its end", false, step => step.Kind == StepKind.Finish ? step : null);
+        "all background work eventually finishes", false, step => step.Kind == StepKind.Finish ? step : null);
 
     /// <summary>Time goes on. Every fair behaviour then goes beyond the ticks of <see cref="Scenario.Clocks"/>.</summary>
     public static readonly Fairness EveryTick = new("time goes on", false, step => step.Kind == StepKind.Tick ? step : null);
 
     public static readonly Fairness EveryRestart = new(
-        "every node that is down restarts in the end", false, step => step.Kind == StepKind.Restart ? step : null);
+        "every crashed node eventually restarts", false, step => step.Kind == StepKind.Restart ? step : null);
 
     /// <summary>Of each process, all its steps together: it does not stop while it can go on.</summary>
     public static Fairness PerProcess(bool strong = false) => new(

@@ -46,7 +46,7 @@ public sealed record ScenarioParameter(string Name, string Summary, int Default,
         }
         else if (!int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value))
         {
-            throw new FormatException($"{Name} wants {(Kind == ValueKind.Number ? "a whole number from " : "")}{Wanted}, not \"{SafeText.Shorten(text, 60)}\".");
+            throw new FormatException($"{Name} needs {(Kind == ValueKind.Number ? "a whole number from " : "")}{Wanted}, not \"{SafeText.Shorten(text, 60)}\".");
         }
 
         Check(value);

@@ -24,6 +24,6 @@ public static class ValidEnds
         Formula.Or or => IsTrueAtRest(or.Left, world) || IsTrueAtRest(or.Right, world),
         Formula.Always always => IsTrueAtRest(always.Of, world),
         Formula.Eventually eventually => IsTrueAtRest(eventually.Of, world),
-        _ => throw new NotSupportedException($"{formula.GetType().Name} is no part of formulas."),
+        _ => throw new NotSupportedException($"{formula.GetType().Name} is not part of formulas."),
     };
 }

@@ -15,7 +15,7 @@ internal static class CheckBench
     public static int Run(int rounds, int threads, int managers, IRenderer renderer, CancellationToken stopped)
     {
         renderer.Show(new Output.Line(
-            [$"medians of {rounds} rounds after a warm-up, 1 thread and {threads} by turns, no progress shown"]));
+            [$"medians of {rounds} rounds after a warm-up, 1 thread and {threads} alternating, no progress shown"]));
         var machine = new MachineGain(threads);
         var rows = new List<Cell[]>();
         foreach (var (name, values, world) in Cases(managers))
@@ -75,7 +75,7 @@ internal static class CheckBench
                     result.StoppedBecause ?? "all was explored",
                 ],
             ]));
-        return result.Distinct >= Worlds ? ExitCode.Success : throw new CommandFailed($"It did not get so far: {result.StoppedBecause}.");
+        return result.Distinct >= Worlds ? ExitCode.Success : throw new CommandFailed($"It stopped early: {result.StoppedBecause}.");
     }
 
     private static (string Name, Dictionary<string, int> Values, CheckWorld World)[] Cases(int managers) =>

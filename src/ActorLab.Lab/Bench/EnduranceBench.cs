@@ -26,7 +26,7 @@ internal static class EnduranceBench
     {
         renderer.Show(new Output.Line([
             $"{plan.Members} members, lab store {plan.Store}, {plan.Writes} writes of {WriteLoad.ValueBytes} bytes over {plan.Keys} keys with {Clients} clients; "
-            + $"then a follower is killed and restarted at rest, and once more while {plan.Missed} writes pass it by"]));
+            + $"then a follower is killed and restarted at rest, and once more after missing {plan.Missed} writes"]));
         var rows = new List<Cell[]>();
         foreach (var start in await ThroughputBench.Targets(plan.Members, plan.Store, plan.Against).ConfigureAwait(false))
         {

@@ -28,7 +28,7 @@ internal static class ThroughputBench
             : await Targets(plan.Members, plan.Store, plan.Against).ConfigureAwait(false);
         renderer.Show(new Output.Line([
             $"{plan.Members} members, lab store {plan.Store}, {WriteLoad.ValueBytes}-byte values, closed-loop clients over gRPC (etcd's KV.Put), "
-            + $"each on a connection of its own to the leader; each of {plan.Rounds} rounds starts anew, {plan.WarmUp} s warm-up with {WarmUpClients} clients, then {plan.Seconds} s a load"]));
+            + $"each on a connection of its own to the leader; each of {plan.Rounds} rounds starts afresh, {plan.WarmUp} s warm-up with {WarmUpClients} clients, then {plan.Seconds} s a load"]));
         var results = new List<WriteLoad.Result>();
         for (var round = 1; round <= plan.Rounds; round++)
         {

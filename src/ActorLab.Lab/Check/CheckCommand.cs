@@ -20,23 +20,23 @@ internal static class CheckCommand
     private static readonly Option<IReadOnlyDictionary<string, string>> Set = Switches.Pairs("--set", "Parameters, such as acceptors=3");
     private static readonly Option<bool> List = Switches.Flag("--list", "Show all models with their parameters and properties");
     private static readonly Option<bool> Lossy = Switches.Flag("--lossy", "Messages may vanish");
-    private static readonly Option<bool> Duplicating = Switches.Flag("--duplicating", "Messages may arrive again and again");
+    private static readonly Option<bool> Duplicating = Switches.Flag("--duplicating", "Messages may arrive any number of times");
     private static readonly Option<bool> Fifo = Switches.Flag("--fifo", "Messages of one link arrive in order");
-    private static readonly Option<bool> NoOpsStay = Switches.Flag("--no-ops-stay", "A delivery that changes nothing is no step");
+    private static readonly Option<bool> NoOpsStay = Switches.Flag("--no-ops-stay", "A delivery that changes nothing is not a step");
     private static readonly Option<bool> LastDelivered = Switches.Flag("--last-delivered", "The message delivered last is part of a world");
-    private static readonly Option<bool> OneCopy = Switches.Flag("--one-copy", "A second copy of a message in flight is lost at once, so that roles that repeat themselves have an end");
+    private static readonly Option<bool> OneCopy = Switches.Flag("--one-copy", "Keep only one copy of a message in flight, so that retries leave the state space finite");
     private static readonly Option<int?> Crashes = Switches.NumberIfGiven("--crashes", "How often nodes may crash", 0, 100);
     private static readonly Option<int?> Drops = Switches.NumberIfGiven("--drops", "How many messages may vanish", 0, 1_000);
     private static readonly Option<int?> Duplicates = Switches.NumberIfGiven("--duplicates", "How many messages may arrive twice", 0, 1_000);
-    private static readonly Option<string[]> Property = new("--property") { Description = "Judge this property; may be given again", HelpName = "NAME" };
-    private static readonly Option<bool> Symmetry = Switches.Flag("--symmetry", "Count worlds that differ in names only as one");
-    private static readonly Option<bool> Valency = Switches.Flag("--valency", "Of a consensus scenario: which decisions every world can still reach");
-    private static readonly Option<bool> All = Switches.Flag("--all", "Go on after the first violation");
-    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop at so many distinct worlds", "N", "none");
-    private static readonly Option<int?> MaxDepth = Switches.NumberIfGiven("--max-depth", "Go so many steps from a start and no further", 0, int.MaxValue);
-    private static readonly Option<string> Memory = Switches.Text("--memory", "What the tables may take, such as 512m or 8g; four fifths of this machine's memory if not given", "SIZE", "most");
+    private static readonly Option<string[]> Property = new("--property") { Description = "Judge this property; repeatable", HelpName = "NAME" };
+    private static readonly Option<bool> Symmetry = Switches.Flag("--symmetry", "Treat worlds that differ only in node names as one");
+    private static readonly Option<bool> Valency = Switches.Flag("--valency", "For a consensus scenario: which decisions every world can still reach");
+    private static readonly Option<bool> All = Switches.Flag("--all", "Continue after the first violation");
+    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop at this many distinct worlds", "N", "none");
+    private static readonly Option<int?> MaxDepth = Switches.NumberIfGiven("--max-depth", "Explore no deeper than this many steps", 0, int.MaxValue);
+    private static readonly Option<string> Memory = Switches.Text("--memory", "Memory limit, such as 512m or 8g; four fifths of this machine's memory if not given", "SIZE", "most");
     private static readonly Option<int> Threads = Switches.Number("--threads", "How many threads work", Math.Min(Environment.ProcessorCount, 16), 1, 64);
-    private static readonly Option<string> Out = Switches.Text("--out", "Where to keep the counterexample", "FILE", "NAME.replay.json");
+    private static readonly Option<string> Out = Switches.Text("--out", "Where to save the counterexample", "FILE", "NAME.replay.json");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
     public static Command Build()
@@ -45,7 +45,7 @@ internal static class CheckCommand
             "check",
             "Explore every reachable world of a scenario or model, and every fair behaviour.\n"
             + "Exit code: 0 all properties hold and every Sometimes was reached; 1 a violation; 2 bad input; 3 a bound was hit, or left nothing to judge.\n"
-            + "A deadlock is a violation: a world in which nothing can happen any more, and that is no valid end.\n"
+            + "A deadlock is a violation: a world in which nothing can happen any more, and that is not a valid end.\n"
             + "With --valency: 0 when valencies were computed, whatever they are; 1 when a step failed; 2 and 3 as above.");
         command.Subcommands.Add(LocksCommand.Build());
         command.Arguments.Add(Name);
@@ -70,7 +70,7 @@ internal static class CheckCommand
         }
 
         var name = parsed.GetValue(Name) ?? throw new BadInput(
-            $"lab check wants the name of a model. Known: {string.Join(", ", Checkable.All.Select(known => known.Name))}.");
+            $"lab check needs the name of a model. Known: {string.Join(", ", Checkable.All.Select(known => known.Name))}.");
         var request = new CheckRequest(name, Values(name, Checkable.Find(name).Parameters, parsed.GetRequiredValue(Set)), new CheckWorld
         {
             Lossy = parsed.GetRequiredValue(Lossy),
@@ -134,7 +134,7 @@ internal static class CheckCommand
         {
             var known = Checkable.All.Where(one => one.With(new Dictionary<string, int>(), new CheckWorld()).Valency is not null);
             throw new BadInput(
-                $"{request.Name} says of no state what it decided, so that there is no valency. "
+                $"{request.Name} does not define what a state has decided, so it has no valency. "
                 + $"Consensus scenarios are: {string.Join(", ", known.Select(one => one.Name))}.");
         }
 
@@ -198,7 +198,7 @@ internal static class CheckCommand
     internal static long Count(string name, string text) =>
         text == "none" ? long.MaxValue
         : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count > 0 ? count
-        : throw new BadInput($"{name} wants a number from 1, not \"{SafeText.Shorten(text, 60)}\".");
+        : throw new BadInput($"{name} needs a number from 1, not \"{SafeText.Shorten(text, 60)}\".");
 
     internal static long Size(string text)
     {
@@ -206,7 +206,7 @@ internal static class CheckCommand
         return text == "most" ? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 5 * 4
             : long.TryParse(shift > 0 ? text[..^1] : text, NumberStyles.None, CultureInfo.InvariantCulture, out var size)
                 && size <= long.MaxValue >> shift && size << shift >= LeastMemory ? size << shift
-            : throw new BadInput($"--memory wants a size such as 512m or 8g, {LeastMemory >> 20}m or more, not \"{SafeText.Shorten(text, 60)}\".");
+            : throw new BadInput($"--memory needs a size such as 512m or 8g, {LeastMemory >> 20}m or more, not \"{SafeText.Shorten(text, 60)}\".");
     }
 
     /// <summary>The values of <c>--set</c>, as the parameters read them.</summary>

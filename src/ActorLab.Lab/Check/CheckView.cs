@@ -116,12 +116,12 @@ internal sealed class CheckView(IRenderer renderer, bool json)
 
         if (result.StoppedBecause is { } reason)
         {
-            renderer.Show(new Output.Line([Cell.Warn($"Not all was explored: {reason}. It was at depth {result.Depth}, and {Number(result.Waiting)} known worlds wait.")]));
+            renderer.Show(new Output.Line([Cell.Warn($"The search is incomplete: {reason}. It reached depth {result.Depth}, with {Number(result.Waiting)} worlds still queued.")]));
         }
 
         if (result.StoppedAtViolation && result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Undecided))
         {
-            renderer.Show(new Output.Line(["It ended at the first violation; --all goes on, and decides what is undecided here."]));
+            renderer.Show(new Output.Line(["The search stopped at the first violation; --all continues and decides the remaining properties."]));
         }
     }
 
@@ -170,9 +170,9 @@ internal sealed class CheckView(IRenderer renderer, bool json)
         foreach (var verdict in result.Verdicts.Where(verdict => verdict is { Kind: VerdictKind.Violated, Story: not null }))
         {
             yield return verdict.Property == ModelChecker.DeadlockFreedom ? (
-                $"Deadlock: nothing can happen any more, and this is no valid end; a shortest story of {verdict.Story!.Steps.Count} steps.",
+                $"Deadlock: no step is possible, and this is not a valid end; the shortest trace has {verdict.Story!.Steps.Count} steps.",
                 verdict.Story, null) : (
-                $"{verdict.Property.Name} is violated: {(verdict.Story!.LoopsTo is null ? "a shortest story" : "a fair behaviour")} "
+                $"{verdict.Property.Name} is violated: {(verdict.Story!.LoopsTo is null ? "a shortest trace" : "a fair behaviour")} "
                 + $"of {verdict.Story.Steps.Count} steps.", verdict.Story, verdict.Error);
         }
 

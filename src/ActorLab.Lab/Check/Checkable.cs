@@ -62,7 +62,7 @@ public sealed record Checkable(
     {
         if (!HasRoles && world.IsGiven)
         {
-            throw new BadInput($"{Name} is a model over shared variables: it has no messages and no nodes, so no faults of theirs.");
+            throw new BadInput($"{Name} is a model over shared variables: message and node faults do not apply.");
         }
 
         var arguments = ArgumentsOf(Name, Parameters, values);

@@ -11,19 +11,19 @@ internal static class ReplayCommand
     private static readonly Argument<string[]> Path = new("file")
     {
         Arity = ArgumentArity.OneOrMore,
-        Description = "A counterexample that lab check kept, a run that lab simulate kept, a schedule, or what a lab recorded: its data folder, or recording.jsonl of its nodes",
+        Description = "A counterexample from lab check, a run from lab simulate, a schedule, or a recording: a lab's data folder or its nodes' recording.jsonl files",
     };
 
     private static readonly Option<bool> OnCluster = Switches.Flag(
-        "--on-cluster", "Take the steps on a cluster of processes whose messages and timers wait for them");
+        "--on-cluster", "Replay the steps on real processes, holding each message and timer until its turn");
 
     private static readonly Option<bool> Keep = Switches.Flag("--keep", "Keep the folder of that cluster");
 
     public static Command Build()
     {
-        var command = new Command("replay", "Take the steps of a counterexample again and show each. Ends with the exit code of the check or the simulation.\n"
-            + "Of a recording: every turn through the pure roles. 0 all turns the same and all properties hold; 1 not; 2 bad input; 3 the history is not judged.\n"
-            + "With --on-cluster: the exit code of the file where its property is violated on processes too; 3 where it is not; so also of a schedule that is taken on the pure roles.");
+        var command = new Command("replay", "Replay a counterexample and show each step. The exit code is that of the original check or simulation.\n"
+            + "A recording is replayed through the pure roles: 0 all turns match and all properties hold; 1 otherwise; 2 bad input; 3 the history was not judged.\n"
+            + "With --on-cluster, or for a schedule: the file's exit code if its property is violated again; 3 if it is not.");
         command.Arguments.Add(Path);
         command.Options.Add(OnCluster);
         command.Options.Add(Keep);
@@ -53,7 +53,7 @@ internal static class ReplayCommand
         if (SimulationFile.IsOne(path))
         {
             return onCluster
-                ? throw new BadInput("A run of the simulator has times of its own, and no order for a cluster: give a counterexample of lab check.")
+                ? throw new BadInput("A simulated run cannot be staged on a cluster: give a counterexample from lab check.")
                 : Task.FromResult(RunReplay.Run(path, parsed));
         }
 

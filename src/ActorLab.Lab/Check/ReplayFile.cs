@@ -92,28 +92,28 @@ public sealed record ReplayFile(
             if (!File.Exists(path))
             {
                 throw new BadInput(Directory.Exists(path)
-                    ? $"{SafeText.Shorten(path, 200)} is a folder, and a replay file is wanted."
+                    ? $"{SafeText.Shorten(path, 200)} is a folder, not a replay file."
                     : $"There is no file {SafeText.Shorten(path, 200)}.");
             }
 
             var text = TextFile.Read(path, MostBytes);
             if (JsonShape.SyntaxMistake(text) is { } damage)
             {
-                throw new BadInput($"{SafeText.Shorten(path, 200)} is no replay file: {damage}");
+                throw new BadInput($"{SafeText.Shorten(path, 200)} is not a replay file: {damage}");
             }
 
             var file = JsonSerializer.Deserialize<ReplayFile>(text, Form);
             return file is { Format: 1, Exit: ExitCode.Success or ExitCode.Failed, Name: not null, Values: not null, World: not null, Ordinals.Length: > 0, Steps: not null }
                 ? file
-                : throw new BadInput($"{SafeText.Shorten(path, 200)} is no replay file of this lab.");
+                : throw new BadInput($"{SafeText.Shorten(path, 200)} is not a replay file of this lab.");
         }
         catch (FormatException error)
         {
-            throw new BadInput($"{SafeText.Shorten(path, 200)} is no replay file. {error.Message}");
+            throw new BadInput($"{SafeText.Shorten(path, 200)} is not a replay file. {error.Message}");
         }
         catch (Exception error) when (error is JsonException or IOException or UnauthorizedAccessException)
         {
-            throw new BadInput($"{SafeText.Shorten(path, 200)} is no replay file: {JsonShape.Sentence(error)}");
+            throw new BadInput($"{SafeText.Shorten(path, 200)} is not a replay file: {JsonShape.Sentence(error)}");
         }
     }
 }

@@ -49,7 +49,7 @@ internal sealed record StoryReplay(CheckTarget Target, Story Story)
         }
 
         return WhyNot(file, target, replayed) is { } reason
-            ? throw new TakesOtherSteps($"it does not show what it says, for {reason}")
+            ? throw new TakesOtherSteps($"it does not show what it claims, because {reason}")
             : new StoryReplay(target, replayed.Story);
     }
 

@@ -38,7 +38,7 @@ internal sealed class ValencyView(IRenderer renderer)
             + $"{result.Elapsed.TotalSeconds.ToString("F2", CultureInfo.InvariantCulture)} s");
         if (result.StoppedBecause is { } reason)
         {
-            renderer.Show(new Output.Line([Cell.Warn($"Nothing is said of valencies: {reason}.")]));
+            renderer.Show(new Output.Line([Cell.Warn($"Valencies were not computed: {reason}.")]));
         }
     }
 
@@ -128,7 +128,7 @@ internal sealed class ValencyView(IRenderer renderer)
                 Line($"  Here e leads to a world that is {missing.OneValency}; after \"{missing.Neighbour}\" e leads to one that is "
                     + $"{missing.OtherValency}.");
                 Line(missing.SameProcess
-                    ? "  Both are steps of one process: all hangs on it, and if it stops nobody can decide (case 2)."
+                    ? "  Both are steps of one process: everything depends on it, and if it stops nobody can decide (case 2)."
                     : "  They are steps of two processes.");
             }
         }

@@ -23,7 +23,7 @@ internal static class Switches
                 return number;
             }
 
-            result.AddError($"{name} wants a whole number from {least} to {most}, not \"{SafeText.Shorten(text, 60)}\".");
+            result.AddError($"{name} needs a whole number from {least} to {most}, not \"{SafeText.Shorten(text, 60)}\".");
             return otherwise;
         },
     };
@@ -42,7 +42,7 @@ internal static class Switches
                 return number;
             }
 
-            result.AddError($"{name} wants a whole number from {least} to {most}, not \"{SafeText.Shorten(text, 60)}\".");
+            result.AddError($"{name} needs a whole number from {least} to {most}, not \"{SafeText.Shorten(text, 60)}\".");
             return null;
         },
     };
@@ -96,7 +96,7 @@ internal static class Switches
             {
                 if (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number < 1 || number > most)
                 {
-                    result.AddError($"{name} wants numbers from 1 to {most} separated by commas, not \"{SafeText.Shorten(text, 60)}\".");
+                    result.AddError($"{name} needs numbers from 1 to {most} separated by commas, not \"{SafeText.Shorten(text, 60)}\".");
                     return otherwise;
                 }
 
@@ -123,7 +123,7 @@ internal static class Switches
                 var equals = text.IndexOf('=', StringComparison.Ordinal);
                 if (equals <= 0)
                 {
-                    result.AddError($"{name} wants key=value, not \"{SafeText.Shorten(text, 60)}\".");
+                    result.AddError($"{name} needs key=value, not \"{SafeText.Shorten(text, 60)}\".");
                     break;
                 }
 

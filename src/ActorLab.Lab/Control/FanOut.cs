@@ -51,7 +51,7 @@ internal sealed class FanOut<T>(Supervisor supervisor, NewestPlan<T> plan, Func<
             var version = await give(node.Name, plan.Current, stopped).ConfigureAwait(false);
             if (version > plan.Version)
             {
-                _words[node.Name] = $"{node.Name} follows a plan of somebody else, of version {version}.";
+                _words[node.Name] = $"{node.Name} is following another lab's plan, version {version}.";
                 plan.Overtake(version);
             }
             else

@@ -31,7 +31,7 @@ internal sealed class FaultPlanCheck(
 
         foreach (var (place, rule) in RulesOf(plan))
         {
-            Require(rule, sentence => new BadInput($"The fault plan makes no sense: {place}: {sentence}"));
+            Require(rule, sentence => new BadInput($"The fault plan is invalid: {place}: {sentence}"));
         }
     }
 
@@ -52,7 +52,7 @@ internal sealed class FaultPlanCheck(
 
             if (MessageNames.Of(only).IsEmpty)
             {
-                throw say($"{name} sends no messages between roles of its own, so no rule strikes any: partition cuts its links.");
+                throw say($"{name} sends no messages between roles of its own, so link rules have no effect: partition cuts its links.");
             }
         }
 
@@ -61,7 +61,7 @@ internal sealed class FaultPlanCheck(
             var known = (only is null ? usual() : [only]).SelectMany(scenario => MessageNames.Of(scenario)).ToSet();
             if (!known.Contains(message))
             {
-                throw say(Suggest.Unknown("type of messages", message, known));
+                throw say(Suggest.Unknown("message type", message, known));
             }
         }
     }

@@ -61,7 +61,7 @@ public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDispo
         {
             if (_isOver || IsPlaying)
             {
-                throw new CommandFailed("A fault plan is being played: fault stop ends it, fault show tells how far it is.");
+                throw new CommandFailed("A fault plan is already running: fault stop ends it, and fault show reports its progress.");
             }
 
             await striker.TakeBack(stopped).ConfigureAwait(false); // what the last plan left
@@ -94,7 +94,7 @@ public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDispo
     {
         if (Faults.Count == 0)
         {
-            throw new CommandFailed("No fault plan was played: fault run FILE plays one.");
+            throw new CommandFailed("No fault plan has been run: fault run FILE starts one.");
         }
 
         await _one.WaitAsync(stopped).ConfigureAwait(false);

@@ -25,17 +25,17 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
     /// <param name="forgets">The lab's disks are in memory.</param>
     public static string? Obstacle(FaultAction action, bool forgets) => action switch
     {
-        FaultAction.BitRot or FaultAction.Repair => "a lab flips no bits of a disk: lab simulate plays that.",
+        FaultAction.BitRot or FaultAction.Repair => "a lab cannot corrupt disks: use lab simulate.",
         FaultAction.Clock clock when Math.Abs(clock.Offset.TotalSeconds) > ClockPlan.MaxOffset.TotalSeconds
             || Math.Abs(clock.DriftPerSecond.TotalMicroseconds) > ClockPlan.MaxDrift =>
             $"a lab's clocks can be off by at most {Durations.Format(ClockPlan.MaxOffset)} and drift by at most {ClockText.Span(ClockPlan.MaxDrift)} a second.",
-        _ when !FaultJson.LossesOf(action).IsEmpty => "a lab cannot decide what a crash leaves of the writes under way: leave \"losses\" out, or let lab simulate play it.",
+        _ when !FaultJson.LossesOf(action).IsEmpty => "a lab cannot decide what a crash leaves of the writes in progress: leave \"losses\" out, or let lab simulate play it.",
         FaultAction.Flap flap when flap.Period < FaultPlans.ShortestPeriod =>
-            $"a link of a lab flaps with a period of {Durations.Format(FaultPlans.ShortestPeriod)} at least, not {flap.Period}.",
+            $"the flap period must be at least {Durations.Format(FaultPlans.ShortestPeriod)}, not {flap.Period}.",
         FaultAction.Slow { By: var by } when by.Most > LinkRule.LongestDelay.TotalMicroseconds =>
-            $"messages of a lab are late by {LinkRule.LongestDelay} at most.",
+            $"a lab can delay messages by at most {LinkRule.LongestDelay}.",
         FaultAction.Messages messages when messages.Rules.Any(rule => rule.Faults.Delay?.Range.Most > LinkRule.LongestDelay.TotalMicroseconds) =>
-            $"messages of a lab are late by {LinkRule.LongestDelay} at most.",
+            $"a lab can delay messages by at most {LinkRule.LongestDelay}.",
         FaultAction.Restart or FaultAction.RestartAll when forgets =>
             "this lab keeps its disks in memory, and a node that came back would have forgotten its promises: start a lab with --store sqlite.",
         _ => null,
@@ -185,8 +185,8 @@ internal static class FaultWords
         FaultAction.Lose lose => FormattableString.Invariant($"lose {lose.Probability}"),
         FaultAction.Duplicate twice => FormattableString.Invariant($"duplicate {twice.Probability}"),
         FaultAction.Messages messages => messages.Rules.IsEmpty ? "no rates for messages" : $"{Counted.Of(messages.Rules.Count, "rate", "rates")} for messages",
-        FaultAction.SetLinks links => links.Rules.IsEmpty ? "no rules for links" : string.Join("; ", links.Rules),
-        FaultAction.Slow slow => slow.By.Most == 0 ? $"{slow.Node} slow no more" : $"{slow.Node} slow by {slow.By}",
+        FaultAction.SetLinks links => links.Rules.IsEmpty ? "no link rules" : string.Join("; ", links.Rules),
+        FaultAction.Slow slow => slow.By.Most == 0 ? $"{slow.Node} is no longer slow" : $"{slow.Node} slow by {slow.By}",
         _ => action.GetType().Name,
     };
 }

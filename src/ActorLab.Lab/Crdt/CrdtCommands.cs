@@ -17,7 +17,7 @@ internal static class CrdtCommands
     public static IReadOnlyList<Command> Commands(LabContext lab) =>
     [
         Status(lab),
-        Shared(lab, "counter", "A PNCounter; adding less than 0 takes away.", "add likes 1", [Number()], ("add", 1)),
+        Shared(lab, "counter", "A PNCounter; add a negative number to subtract.", "add likes 1", [Number()], ("add", 1)),
         Shared(lab, "gcounter", "A GCounter, which only grows.", "add visits 1", [Number()], ("add", 1)),
         Shared(lab, "set", "An ORSet; removing takes out what this replica has seen added.", "add cart milk", [Value("element")], ("add", 1), ("remove", 1)),
         Shared(lab, "register", "An LWWRegister: the last writer wins.", "put title hello", [Value("value")], ("put", 1)),
@@ -26,7 +26,7 @@ internal static class CrdtCommands
         Watch(lab),
     ];
 
-    private static Parameter Name() => Parameter.Text("name", "which one; it begins when it is first written", 100);
+    private static Parameter Name() => Parameter.Text("name", "its name; the first write creates it", 100);
 
     private static Parameter Number() =>
         Parameter.Integer("by", "how much").Between(-SharedType.MostAdded, SharedType.MostAdded).Optional();
@@ -60,9 +60,9 @@ internal static class CrdtCommands
                 Parameter.Choice("verb", "what to do", [.. updates.Select(update => update.Name), Show]),
                 Name(),
                 .. own,
-                Parameter.Node("node", "the replica to ask; the first that runs when left out").AsSwitch(),
-                Parameter.Text("write", "of an update: how many replicas must confirm: local, a number such as 2, majority, all", 20).AsSwitch(),
-                Parameter.Text("read", "of show: of how many replicas: local, a number such as 2, majority, all", 20).AsSwitch(),
+                Parameter.Node("node", "the replica to ask; the first running one if omitted").AsSwitch(),
+                Parameter.Text("write", "for an update: how many replicas must confirm: local, a number such as 2, majority, all", 20).AsSwitch(),
+                Parameter.Text("read", "for show: how many replicas to read: local, a number such as 2, majority, all", 20).AsSwitch(),
                 Parameter.Duration("timeout", "how long to wait for other replicas").AsSwitch()
                     .Between(TimeSpan.FromMilliseconds(10), Consistency.MostTimeout).Or(Consistency.DefaultTimeout),
             ],
@@ -124,7 +124,7 @@ internal static class CrdtCommands
         [
             Parameter.Choice("type", "of what", [.. SharedType.All.Select(type => type.Name)]),
             Name(),
-            Parameter.Duration("for", "how long; until it is stopped when left out").AsSwitch(),
+            Parameter.Duration("for", "how long; until Ctrl-C if omitted").AsSwitch(),
         ],
         Example = "crdt watch counter likes",
         Handler = (c, stopped) => Follow(lab, c, stopped),

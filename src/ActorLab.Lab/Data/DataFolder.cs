@@ -15,7 +15,7 @@ public sealed partial class DataFolder : IDisposable
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     /// <summary>What to do about a folder that takes nothing.</summary>
-    internal const string Remedy = "See that its disk has room and that you may write there, or name another folder with --data.";
+    internal const string Remedy = "Check that its disk has room and that you may write there, or name another folder with --data.";
 
     private readonly Lock _updates = new();
     private readonly FileStream _lock;
@@ -151,13 +151,13 @@ public sealed partial class DataFolder : IDisposable
     {
         if (File.Exists(root))
         {
-            throw new BadInput($"{root} is a file; --data wants a folder.");
+            throw new BadInput($"{root} is a file; --data needs a folder.");
         }
 
         if (Directory.Exists(root) && RunFile.Read(root) is null && HoldsOtherThings(root))
         {
             throw new BadInput(
-                $"The folder {root} holds other things than a lab's data (it has no {RunFile.Name} of a lab): name an empty or a new folder with --data.");
+                $"The folder {root} is not a lab's data folder (it has no {RunFile.Name} of a lab): name an empty or a new folder with --data.");
         }
     }
 
@@ -184,7 +184,7 @@ public sealed partial class DataFolder : IDisposable
         {
             var other = RunFile.Read(root) is { Pid: > 0 } run ? $" (process {run.Pid}, console on port {run.Port})" : "";
             throw new BadInput(
-                $"Another lab runs on the folder {root}{other}: stop it with \"lab down --data {ShellWord.Of(root)}\", or name another folder with --data.");
+                $"Another lab is running in the folder {root}{other}: stop it with \"lab down --data {ShellWord.Of(root)}\", or name another folder with --data.");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

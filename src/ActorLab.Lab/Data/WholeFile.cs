@@ -56,7 +56,7 @@ internal static class WholeFile
         var name = SafeText.Shorten(path, 200);
         if (path.Length == 0)
         {
-            throw new BadInput($"{what} wants the name of a file, not an empty one.");
+            throw new BadInput($"{what} needs the name of a file, not an empty one.");
         }
 
         if (Directory.Exists(path) || Path.EndsInDirectorySeparator(path))

@@ -56,7 +56,7 @@ internal static class ClusterPicture
             Events = events.Events(),
             Remarks = isKept
                 ? []
-                : ["Causes and effects of some events go round in a circle: the traces are of different runs, or damaged."],
+                : ["Some events form a causal cycle: the traces are from different runs, or damaged."],
         };
     }
 

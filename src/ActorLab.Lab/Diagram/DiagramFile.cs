@@ -41,18 +41,18 @@ internal static class DiagramFile
         if (Text(lines[0].Line["format"]) != Format || version != Version)
         {
             var format = SafeText.Shorten($"{lines[0].Line["format"]}, version {version}", 80);
-            throw new BadInput($"{name} is of the format {format}: this lab reads {Format}, version {Version}.");
+            throw new BadInput($"{name} has the format {format}: this lab reads {Format}, version {Version}.");
         }
 
         var head = Parse<Head>(name, lines[0]);
         if (head.Events != lines.Count - 1)
         {
-            throw new BadInput($"{name} is not whole: it says that it has {head.Events} events, and has {lines.Count - 1}.");
+            throw new BadInput($"{name} is incomplete: it should have {head.Events} events, but has {lines.Count - 1}.");
         }
 
         if (WhyNot(head) is { } fault)
         {
-            throw new BadInput($"Line {lines[0].Number} of {name} is no head of a picture: {fault}.");
+            throw new BadInput($"Line {lines[0].Number} of {name} is not a picture header: {fault}.");
         }
 
         var events = Seq.ToSeq(lines.Skip(1).Select((line, place) => Event(name, line, place)));
@@ -76,7 +76,7 @@ internal static class DiagramFile
         if (read.Where is null || !Enum.TryParse<TraceKind>(read.Kind, ignoreCase: true, out var kind) || !Enum.IsDefined(kind)
             || (place is not null && (read.Index != place || read.Cause >= place)))
         {
-            throw new BadInput($"Line {line.Number} of {name} is no event of a trace that this lab knows.");
+            throw new BadInput($"Line {line.Number} of {name} is not a known trace event.");
         }
 
         try
@@ -85,7 +85,7 @@ internal static class DiagramFile
         }
         catch (FormatException error)
         {
-            throw new BadInput($"Line {line.Number} of {name} is no event of a trace: {error.Message}");
+            throw new BadInput($"Line {line.Number} of {name} is not a trace event: {error.Message}");
         }
     }
 
@@ -106,12 +106,12 @@ internal static class DiagramFile
         }
         catch (JsonException error)
         {
-            throw new BadInput($"Line {line.Number} of {name} is no line of a trace: {error.Message.Split('\n')[0]}");
+            throw new BadInput($"Line {line.Number} of {name} is not a trace line: {error.Message.Split('\n')[0]}");
         }
     }
 
     private static string? WhyNot(Head head) =>
-        !Enum.IsDefined(head.Source) ? "its source is none that this lab knows"
+        !Enum.IsDefined(head.Source) ? "its source is unknown"
         : head.LoopsTo is { } from && (from < 0 || from >= head.Events) ? $"it has no event {from} to repeat from"
         : head.Remarks?.Any(remark => remark is null) == true ? "a remark is a sentence"
         : head.Violation is not { } broken ? null

@@ -12,14 +12,14 @@ internal static class DiagramOutputs
     private const int WidthOfNoTerminal = 160;
 
     private static readonly Option<string> Html = Switches.Text(
-        "--html", "Write a page with the space-time diagram, which needs nothing else", "FILE", "none");
+        "--html", "Write the space-time diagram as a self-contained page", "FILE", "none");
     private static readonly Option<string> JsonLines = Switches.Text(
         "--jsonl", "Write the events as JSON lines, which lab diagram reads", "FILE", "none");
     private static readonly Option<string> ShiViz = Switches.Text(
         "--shiviz", "Write the log that ShiViz reads, with vector clocks", "FILE", "none");
-    private static readonly Option<bool> Text = Switches.Flag("--text", "Show the space-time diagram here");
+    private static readonly Option<bool> Text = Switches.Flag("--text", "Show the space-time diagram in the terminal");
     private static readonly Option<int> Rows = Switches.Number(
-        "--rows", "Most rows of --text, the last ones", 200, 1, 1_000_000);
+        "--rows", "Show at most this many of the last rows with --text", 200, 1, 1_000_000);
 
     public static void AddTo(Command command)
     {

@@ -61,7 +61,7 @@ internal sealed class DiagramText
 
         if (_drawing.LoopsTo is >= 0 and var from && from < start)
         {
-            yield return ($"{new string(' ', _time)} all from {start - from} events before this on repeats for ever", Tone.Warn);
+            yield return ($"{new string(' ', _time)} everything from {start - from} events back repeats forever", Tone.Warn);
         }
 
         for (var place = 0; place < end; place++)
@@ -74,7 +74,7 @@ internal sealed class DiagramText
 
             if (place == _drawing.LoopsTo)
             {
-                yield return ($"{new string(' ', _time)} from here on all repeats for ever", Tone.Warn);
+                yield return ($"{new string(' ', _time)} from here on everything repeats forever", Tone.Warn);
             }
 
             yield return (Row(place).TrimEnd(), ToneOf(place));
@@ -117,8 +117,8 @@ internal sealed class DiagramText
 
         var indent = new string(' ', _time);
         return open.TakeLast(MostUnderWay).Select(letter =>
-                $"{indent} still under way: {SafeText.Escape(EventText.Carried(letter.Text))} from {NameOf(_drawing.Marks[letter.From].Lane)} to {NameOf(letter.Lane)}")
-            .Prepend(open.Count > MostUnderWay ? $"{indent} still under way: {Counted.Of(open.Count - MostUnderWay, "message")} more" : "")
+                $"{indent} still in flight: {SafeText.Escape(EventText.Carried(letter.Text))} from {NameOf(_drawing.Marks[letter.From].Lane)} to {NameOf(letter.Lane)}")
+            .Prepend(open.Count > MostUnderWay ? $"{indent} still in flight: {Counted.Of(open.Count - MostUnderWay, "message")} more" : "")
             .Where(line => line.Length > 0);
 
         string NameOf(int lane) => lane < 0 ? "outside" : _drawing.Lanes[lane].ToString();

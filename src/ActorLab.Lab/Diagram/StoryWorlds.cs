@@ -37,7 +37,7 @@ internal sealed class StoryWorlds(Scenario? scenario)
             Facts = scenario is null ? Variables() : Parts(temporal.Formula, story),
         },
         _ when property == ModelChecker.DeadlockFreedom => new PictureViolation(
-            property.Name, property.Claim, $"{NothingAfter(steps)}, and this is no valid end.", last)
+            property.Name, property.Claim, $"{NothingAfter(steps)}, and this is not a valid end.", last)
         {
             Facts = scenario is null ? Variables() : [],
         },
@@ -50,8 +50,8 @@ internal sealed class StoryWorlds(Scenario? scenario)
 
     private static string ReasonOf(Story story) => story.LoopsTo is not { } from ? "It never comes true."
         : story.Steps.Skip(from).All(step => step == StoryStep.Stutter) ? $"{NothingAfter(from)}, and it never comes true."
-        : from + 1 == story.Steps.Count ? $"Step {from + 1} repeats for ever, which is fair to all, and it never comes true."
-        : $"Steps {from + 1} to {story.Steps.Count} repeat for ever, which is fair to all, and it never comes true.";
+        : from + 1 == story.Steps.Count ? $"Step {from + 1} repeats forever, which is fair to all, and it never comes true."
+        : $"Steps {from + 1} to {story.Steps.Count} repeat forever, which is fair to all, and it never comes true.";
 
     private static string NothingAfter(int steps) => steps == 0 ? "Nothing ever happens" : $"After step {steps} nothing happens any more";
 
@@ -68,7 +68,7 @@ internal sealed class StoryWorlds(Scenario? scenario)
                 loop.TrueForAll(holds => holds) ? "true in every world that repeats"
                 : loop.TrueForAll(holds => !holds)
                     ? $"false in every world that repeats{(first >= 0 ? $", true after step {first}" : ", and before")}"
-                : "now true, now false in the worlds that repeat",
+                : "sometimes true and sometimes false in the worlds that repeat",
                 Matters: !loop.TrueForAll(holds => holds));
         }));
 

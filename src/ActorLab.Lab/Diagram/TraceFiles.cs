@@ -19,7 +19,7 @@ internal static class TraceFiles
         var files = paths.Select(path => (Name: SafeText.Shorten(path, 200), Lines: LinesOf(path))).ToList();
         if (files.FirstOrDefault(file => file.Lines.Count == 0) is { Name: not null } empty)
         {
-            throw new BadInput($"{empty.Name} is empty: a trace has an event a line.");
+            throw new BadInput($"{empty.Name} is empty: a trace has one event per line.");
         }
 
         if (files.FirstOrDefault(file => DiagramFile.IsHead(file.Lines[0].Line)) is { Name: not null } picture)
@@ -86,7 +86,7 @@ internal static class TraceFiles
         }
         catch (FormatException error)
         {
-            throw new BadInput($"{name} is no trace. {error.Message}");
+            throw new BadInput($"{name} is not a trace. {error.Message}");
         }
     }
 
@@ -104,7 +104,7 @@ internal static class TraceFiles
 
             if (lines.Count > MostEvents)
             {
-                throw new BadInput($"{name} has more than {MostEvents:N0} events, and no picture shows so many: take a part of it.");
+                throw new BadInput($"{name} has more than {MostEvents:N0} events, too many to draw: use a part of it.");
             }
 
             lines.Add((text.Line, ObjectOf(name, text.Line, line)));
@@ -121,11 +121,11 @@ internal static class TraceFiles
     {
         try
         {
-            return JsonNode.Parse(text, documentOptions: Strict) as JsonObject ?? throw new BadInput($"Line {number} of {name} is no JSON object.");
+            return JsonNode.Parse(text, documentOptions: Strict) as JsonObject ?? throw new BadInput($"Line {number} of {name} is not a JSON object.");
         }
         catch (JsonException)
         {
-            throw new BadInput($"Line {number} of {name} is no JSON: the file is no trace, or is cut off there.");
+            throw new BadInput($"Line {number} of {name} is not valid JSON: the file is not a trace, or is cut off there.");
         }
     }
 }

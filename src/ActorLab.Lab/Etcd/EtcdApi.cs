@@ -50,7 +50,7 @@ internal static class EtcdApi
     {
         context.Response.ContentType = "application/grpc";
         context.Response.Headers["grpc-status"] = ((int)StatusCode.Unauthenticated).ToString();
-        context.Response.Headers["grpc-message"] = "This lab wants its token: ETCDCTL_USER=lab:TOKEN etcdctl ..";
+        context.Response.Headers["grpc-message"] = "This lab needs its token: ETCDCTL_USER=lab:TOKEN etcdctl ..";
         return Task.CompletedTask;
     }
 }

@@ -91,7 +91,7 @@ internal static class EtcdRequests
             Etcd.Compare.Types.CompareResult.NotEqual => KvRelation.NotEqual,
             Etcd.Compare.Types.CompareResult.Less => KvRelation.Less,
             Etcd.Compare.Types.CompareResult.Greater => KvRelation.Greater,
-            _ => throw EtcdErrors.Invalid("A comparison is by none of =, !=, < and >."),
+            _ => throw EtcdErrors.Invalid("A comparison must use =, !=, < or >."),
         };
         return compare.Target switch
         {
@@ -143,7 +143,7 @@ internal static class EtcdRequests
         }
         catch (DecoderFallbackException)
         {
-            throw EtcdErrors.Invalid($"The {what} is no UTF-8: the lab's store holds text.");
+            throw EtcdErrors.Invalid($"The {what} is not valid UTF-8: the lab's store holds text.");
         }
     }
 }

@@ -56,7 +56,7 @@ internal static class GameFile
         }
         catch (InvalidOperationException)
         {
-            throw new BadInput($"{shown} holds a text that is no text: half of a surrogate pair.");
+            throw new BadInput($"{shown} is not valid Unicode: it has an unpaired surrogate.");
         }
         catch (FormatException e)
         {
@@ -90,12 +90,12 @@ internal static class GameFile
         {
             if (server.Name.Length == 0 || server.Name.AsSpan().ContainsAny(" >/"))
             {
-                throw new FormatException($"{name} has a server '{server.Name}': a name has no blank, > or / in it.");
+                throw new FormatException($"{name} has a server '{server.Name}': a name cannot contain a space, > or /.");
             }
 
             if (server.Value.ValueKind != JsonValueKind.Number || !server.Value.TryGetInt64(out var count))
             {
-                throw new FormatException($"{name} gives {server.Name} tokens that are no whole number.");
+                throw new FormatException($"{name} gives {server.Name} a token count that is not a whole number.");
             }
 
             all = all.ContainsKey(new NodeId(server.Name))
@@ -109,7 +109,7 @@ internal static class GameFile
     private static Seq<string> Texts(JsonElement game, string member, string name) =>
         Seq.ToSeq(Require(game, member, JsonValueKind.Array, name).EnumerateArray().Select(item => item.ValueKind == JsonValueKind.String
             ? item.GetString()!
-            : throw new FormatException($"{member} of {name} are texts, not {SafeText.Shorten(item.GetRawText(), 40)}.")));
+            : throw new FormatException($"{member} of {name} must be strings, not {SafeText.Shorten(item.GetRawText(), 40)}.")));
 
     private static Seq<int> Delays(JsonElement owner, string name) =>
         Seq.ToSeq(Require(owner, "delays", JsonValueKind.Array, name).EnumerateArray().Select(item =>

@@ -25,8 +25,8 @@ internal static class ReplayGameCommand
     {
         var command = new Command(
             "replay-game",
-            "Play games of tokens, sent round by the processes of Chandy and Lamport with given delays, and print the states that their\n"
-            + "snapshots recorded, as JSON. Exit code: 0 played; 2 a game makes no sense, and then nothing is printed.");
+            "Run token games on Chandy-Lamport processes with the given delays, and print the states that their\n"
+            + "snapshots recorded, as JSON. Exit code: 0 played; 2 a game is invalid, and then nothing is printed.");
         command.Arguments.Add(FilePath);
         command.SetAction(Run);
         return command;

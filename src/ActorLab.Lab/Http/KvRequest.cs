@@ -29,7 +29,7 @@ public static class KvRequest
     public static TimeSpan Limit(string text) =>
         Durations.TryParse(text, out var limit) && limit >= LeastLimit && limit <= MostLimit
             ? limit
-            : throw new FormatException($"timeout wants a time from 10ms to 60s, such as 2s or 500ms, not \"{SafeText.Shorten(text, 40)}\".");
+            : throw new FormatException($"timeout needs a time from 10ms to 60s, such as 2s or 500ms, not \"{SafeText.Shorten(text, 40)}\".");
 
     /// <summary>The key: a segment of the path as it was sent, for keys with a slash have <c>%2F</c> there.</summary>
     public static string Key(HttpContext context, int segment)
@@ -86,7 +86,7 @@ public static class KvRequest
         var limit = 100;
         return text.Length == 0 || int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out limit)
             ? new KvCommand.Scan(From(request), limit, Stale(request))
-            : throw new FormatException($"limit wants a whole number from 1 to {KvLimits.MostScanned}, not \"{SafeText.Shorten(text, 40)}\".");
+            : throw new FormatException($"limit needs a whole number from 1 to {KvLimits.MostScanned}, not \"{SafeText.Shorten(text, 40)}\".");
     }
 
     /// <summary>ASP.NET would join two keys to one, and take what is no UTF-8 for a text of percent signs.</summary>

@@ -33,7 +33,7 @@ internal sealed partial class EdnReader
         var isKeyword = token[0] == ':';
         if (token.Length == (isKeyword ? 1 : 0) || (!isPlain && token.ContainsAnyExcept(Plain) && !Encoding.UTF8.GetString(token).All(IsPlain)))
         {
-            throw Wrong($"\"{SafeText.Shorten(Encoding.UTF8.GetString(token), 40)}\" is no value");
+            throw Wrong($"\"{SafeText.Shorten(Encoding.UTF8.GetString(token), 40)}\" is not a value");
         }
 
         if (isKeyword)
@@ -94,7 +94,7 @@ internal sealed partial class EdnReader
         {
             if (text[_place] < 0)
             {
-                throw new FormatException($"Line {text.LineAt(from)}: a string has no end.");
+                throw new FormatException($"Line {text.LineAt(from)}: a string is not closed.");
             }
 
             if (text.Bytes[_place..].IndexOfAny((byte)'"', (byte)'\\') is var next and not 0)
@@ -134,7 +134,7 @@ internal sealed partial class EdnReader
                 _place += 4;
                 return (char)code;
             case var other:
-                throw Wrong($"a string has \\{(other < 0 ? ' ' : (char)other)}, which means nothing");
+                throw Wrong($"a string has the invalid escape \\{(other < 0 ? ' ' : (char)other)}");
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
 
         if (text[_place] != '{')
         {
-            throw new FormatException($"Line {line}: an event is a map, not {SafeText.Shorten(Value().Text ?? "nil", 60)}.");
+            throw new FormatException($"Line {line}: an event must be a map, not {SafeText.Shorten(Value().Text ?? "nil", 60)}.");
         }
 
         var from = _place++;
@@ -192,7 +192,7 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         var next = text[_place];
         if (next < 0)
         {
-            throw new FormatException($"Line {text.LineAt(from)}: what begins here has no '{end}'.");
+            throw new FormatException($"Line {text.LineAt(from)}: this value has no closing '{end}'.");
         }
 
         _place += next == end ? 1 : 0;

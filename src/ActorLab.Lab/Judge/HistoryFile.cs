@@ -107,7 +107,7 @@ public static class HistoryFile
         {
             if (!File.Exists(path))
             {
-                throw new BadInput(Directory.Exists(path) ? $"{name} is a folder, and a file is wanted." : $"There is no file {name}.");
+                throw new BadInput(Directory.Exists(path) ? $"{name} is a folder, not a file." : $"There is no file {name}.");
             }
 
             var watch = Stopwatch.StartNew();

@@ -146,11 +146,11 @@ internal sealed class HistoryPage
         if (Broken is { } broken)
         {
             Add($"<p>The numbers are an order of the {(broken.IsLongest ? "longest linearizable prefix" : "longest linearizable prefix that was found")}"
-                + $", which leaves <b>{Text(broken.State)}</b>. Red, and not to be placed in any order: <b>{Text(_judged.Describe(broken.Operation))}</b>.</p>");
+                + $", which leaves <b>{Text(broken.State)}</b>. In red, fitting no order: <b>{Text(_judged.Describe(broken.Operation))}</b>.</p>");
         }
         else if (_judged.Result.Verdict == LinearizabilityVerdict.Linearizable)
         {
-            Add("<p>The numbers are an order, of each key by itself, that explains every reply.</p>");
+            Add("<p>The numbers give an order, per key, that explains every reply.</p>");
         }
         else
         {
@@ -168,14 +168,14 @@ internal sealed class HistoryPage
             Add($"<p>Drawn: {_lanes.Shown.Count} of {all}.</p>");
         }
 
-        Add($"<p>Point at a bar for the whole of it, with its lines in the file. Again: <code>{Text(_judged.Command)}</code></p>");
+        Add($"<p>Hover over a bar for its details and its lines in the file. To repeat: <code>{Text(_judged.Command)}</code></p>");
     }
 
     private void Legend()
     {
         Add("<p class=\"legend\">");
         Swatch("ok", "answered");
-        Swatch("unknown", "of unknown outcome, open to the end: it takes effect at any time, or never");
+        Swatch("unknown", "outcome unknown: it may take effect at any later time, or never");
         Swatch("failed", "failed: it has no effect");
         if (Broken is not null)
         {

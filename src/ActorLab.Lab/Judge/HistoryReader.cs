@@ -57,7 +57,7 @@ internal sealed class HistoryReader(IWords words)
         words.AreKeyed = areKeyed;
         if (areKeyed && choice == KeyedValues.Auto)
         {
-            _remarks.Add("All values are pairs, and were taken for [key value]: each key is a register. With --keyed no they are taken as they stand.");
+            _remarks.Add("All values are pairs and were read as [key value], with one register per key. Use --keyed no to read them as plain values.");
         }
     }
 
@@ -90,7 +90,7 @@ internal sealed class HistoryReader(IWords words)
         if (client.Find(read.Op) is { } open)
         {
             throw new FormatException(
-                $"Line {read.Line}: process {read.Process} asks while what it asked in line {open.Asked.Line} is open.");
+                $"Line {read.Line}: process {read.Process} invokes an operation while the one from line {open.Asked.Line} is still open.");
         }
 
         if (_operations.Count == MostOperations)
@@ -108,12 +108,12 @@ internal sealed class HistoryReader(IWords words)
     {
         if (!_clients.TryGetValue(read.Process, out var client) || client.Close(read.Op) is not var (place, asked))
         {
-            throw new FormatException($"Line {read.Line}: process {read.Process} has nothing open that could be {read.Type}.");
+            throw new FormatException($"Line {read.Line}: process {read.Process} has no open operation that could be {read.Type}.");
         }
 
         if (asked.F != read.F)
         {
-            throw new FormatException($"Line {read.Line}: process {read.Process} asked for {asked.F} in line {asked.Line}, and this is of {read.F}.");
+            throw new FormatException($"Line {read.Line}: process {read.Process} invoked {asked.F} in line {asked.Line}, but this completes {read.F}.");
         }
 
         var operation = _operations[place];

@@ -148,7 +148,7 @@ internal static class HistoryText
     {
         if (opened > 0)
         {
-            throw new FormatException($"Line {opened}: what begins here has no ']'.");
+            throw new FormatException($"Line {opened}: this value has no closing ']'.");
         }
     }
 

@@ -65,7 +65,7 @@ internal sealed class JepsenLog(TextWindow text, Atoms atoms)
         if (_values.Next() is not Edn.Atom { IsKeyword: true } type || _values.Next() is not Edn.Atom { IsKeyword: true } function
             || _values.Next() is not { } value)
         {
-            throw new FormatException($"Line {line}: a process, :type, :f and a value with tabs between are wanted.");
+            throw new FormatException($"Line {line}: expected a process, :type, :f and a value, separated by tabs.");
         }
 
         var error = text.Bytes.Trim("\t \r"u8);

@@ -58,7 +58,7 @@ internal sealed class JsonReader(TextWindow text, Atoms atoms)
         }
         catch (JsonException error)
         {
-            throw new FormatException($"Line {text.Line + (error.LineNumber ?? 0)}: this is no JSON: {error.Message.Split('.')[0]}.");
+            throw new FormatException($"Line {text.Line + (error.LineNumber ?? 0)}: this is not valid JSON: {error.Message.Split('.')[0]}.");
         }
         catch (InvalidOperationException)
         {
@@ -73,7 +73,7 @@ internal sealed class JsonReader(TextWindow text, Atoms atoms)
         if (reader.TokenType != JsonTokenType.StartObject)
         {
             return Value(ref reader) is { } other
-                ? throw new FormatException($"Line {text.Line}: an event is an object, not {SafeText.Shorten(other.Text ?? "nil", 60)}.")
+                ? throw new FormatException($"Line {text.Line}: an event must be an object, not {SafeText.Shorten(other.Text ?? "nil", 60)}.")
                 : false;
         }
 

@@ -17,14 +17,14 @@ internal static class JudgeCommand
 
     public static readonly Argument<string> Path = new("file") { Description = "A history: what Jepsen writes, EDN, or JSON" };
     private static readonly Option<string> Model = Switches.Text(
-        "--model", $"What it is held against: {string.Join(", ", HistoryFile.Models.Select(model => model.Name))}", "NAME", "none");
+        "--model", $"The model to check it against: {string.Join(", ", HistoryFile.Models.Select(model => model.Name))}", "NAME", "none");
 
-    public static readonly Option<string> Format = Switches.Choice("--format", "How the file is written", "auto", HistoryText.Formats);
+    public static readonly Option<string> Format = Switches.Choice("--format", "The file's format", "auto", HistoryText.Formats);
     private static readonly Option<string> Initial = Switches.Text("--initial", "What a register holds at the start", "VALUE", "nil");
     private static readonly Option<string> Keyed = Switches.Choice(
         "--keyed", "Whether values are [key value], of many registers; auto: if all are pairs", KeyedValues.Auto, KeyedValues.Auto, KeyedValues.Yes, KeyedValues.No);
 
-    public static readonly Option<string> TimeLimit = Switches.Text("--time-limit", "Give up after so long, such as 500ms, 10s or 5m", "TIME", UsualTime);
+    public static readonly Option<string> TimeLimit = Switches.Text("--time-limit", "Give up after this long, such as 500ms, 10s or 5m", "TIME", UsualTime);
     private static readonly Option<string> Html = Switches.Text("--html", "Draw the history into this file", "FILE", "none");
     public static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
@@ -45,7 +45,7 @@ internal static class JudgeCommand
         linearizable.SetAction(Run);
         command.Subcommands.Add(linearizable);
         command.Subcommands.Add(IsolationCommand.Build());
-        command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput("lab judge wants to know what to judge: linearizable or isolation.")));
+        command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput("lab judge needs a subcommand: linearizable or isolation.")));
         return command;
     }
 
@@ -61,7 +61,7 @@ internal static class JudgeCommand
         var name = parsed.GetRequiredValue(Model);
         if (name == "none")
         {
-            throw new BadInput($"lab judge linearizable wants --model: {string.Join(", ", HistoryFile.Models.Select(known => known.Name))}.");
+            throw new BadInput($"lab judge linearizable needs --model: {string.Join(", ", HistoryFile.Models.Select(known => known.Name))}.");
         }
 
         var model = HistoryFile.ModelNamed(name, parsed.GetRequiredValue(Initial));
@@ -144,6 +144,6 @@ internal static class JudgeCommand
         return factor > 0 && double.TryParse(text[..^unit.Length], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
             && number > 0 && number * factor <= 1e6
             ? TimeSpan.FromSeconds(number * factor)
-            : throw new BadInput($"--time-limit wants a time such as 500ms, 10s or 5m, not \"{SafeText.Shorten(text, 60)}\".");
+            : throw new BadInput($"--time-limit needs a time such as 500ms, 10s or 5m, not \"{SafeText.Shorten(text, 60)}\".");
     }
 }

@@ -81,7 +81,7 @@ internal sealed class JudgeView(IRenderer renderer)
     private void Explain(Judgement judged, ObjectJudgement culprit, BrokenPrefix broken)
     {
         var order = culprit.Order;
-        Line($"{(culprit.Object is { Length: > 0 } name ? $"Of key {name}: the" : "The")} "
+        Line($"{(culprit.Object is { Length: > 0 } name ? $"For key {name}: the" : "The")} "
             + $"{(broken.IsLongest ? "longest linearizable prefix" : "longest linearizable prefix found")} has this order of {Counted.Of(order.Count, "operation")}"
             + (order.Count > MostShown ? $", of which the last {MostShown} are:" : order.Count > 0 ? ":" : "."));
         for (var i = Math.Max(0, order.Count - MostShown); i < order.Count; i++)
@@ -89,7 +89,7 @@ internal sealed class JudgeView(IRenderer renderer)
             Line($"  {i + 1,5}  {judged.Describe(order[i])}");
         }
 
-        Line($"It leaves {SafeText.Shorten(broken.State, 200)}. What cannot be placed, neither there nor in any other order:");
+        Line($"It leaves {SafeText.Shorten(broken.State, 200)}. This fits neither there nor in any other order:");
         Line(Cell.Bad($"         {judged.Describe(broken.Operation)}"));
         if (!broken.Open.IsEmpty)
         {

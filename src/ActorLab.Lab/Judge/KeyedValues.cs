@@ -75,7 +75,7 @@ internal static class KeyedValues
                 return read with { Value = null };
             case var other:
                 throw new FormatException(
-                    $"Line {read.Line}: values are [key value] here, and this is {SafeText.Shorten(other.Text ?? "nil", 40)}; with --keyed no they are taken as they stand.");
+                    $"Line {read.Line}: values are [key value] here, and this is {SafeText.Shorten(other.Text ?? "nil", 40)}; use --keyed no to read them as plain values.");
         }
     }
 }

@@ -30,14 +30,14 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
         var result = LinearizabilityChecker.Check(history, model, limits);
         if (result.Culprit is not { Broken: { } broken } culprit)
         {
-            return new HistoryJudgement(null, result.Verdict == LinearizabilityVerdict.Linearizable ? null : result.Reason ?? "The judge came to no end.");
+            return new HistoryJudgement(null, result.Verdict == LinearizabilityVerdict.Linearizable ? null : result.Reason ?? "The judge did not finish.");
         }
 
         // What was open when the stray answer came counts with the answer that it got later.
         var stray = history.Operations[broken.Operation];
         var at = history.Operations.Where(one => one.InvokedAt <= stray.CompletedAt).Max(one => one.CompletedAt) ?? stray.InvokedAt;
         return new HistoryJudgement(new HistoryFault(
-            $"{model.Describe(stray)} of {stray.Client} finds no place behind {Counted.Of(culprit.Order.Count, "operation")} on "
+            $"{model.Describe(stray)} of {stray.Client} does not fit after {Counted.Of(culprit.Order.Count, "operation")} on "
             + $"{culprit.Object ?? "all keys"}: no order explains all answers.",
             at));
     }

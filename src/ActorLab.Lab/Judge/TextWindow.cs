@@ -50,7 +50,7 @@ internal sealed class TextWindow(Stream text)
             var length = _to - _from;
             if (length > MostBytes)
             {
-                throw new FormatException($"Line {Line}: what begins here is longer than {MostBytes >> 20} MiB, and no event is.");
+                throw new FormatException($"Line {Line}: this event exceeds the limit of {MostBytes >> 20} MiB.");
             }
 
             var buffer = length > _buffer.Length / 2 ? new byte[_buffer.Length * 2] : _buffer;

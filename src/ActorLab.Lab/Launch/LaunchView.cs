@@ -23,7 +23,7 @@ public sealed record LaunchProgress(int Wanted, int Answering, int Up, int Runni
         : Up < Wanted ? $"only {Up} of {Wanted} nodes have joined the cluster"
         : Running < Wanted ? $"only {Running} of {Wanted} nodes run all their roles"
         : Leader is null ? "no leader is elected"
-        : $"only {Heard} of {Links} links carry anything";
+        : $"only {Heard} of {Links} links are up";
 
     public override string ToString() =>
         $"processes {Answering}/{Wanted}, members up {Up}/{Wanted}, roles run {Running}/{Wanted}, links heard {Heard}/{Links}, leader {Leader ?? "none yet"}";

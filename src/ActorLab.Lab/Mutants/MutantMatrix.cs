@@ -204,7 +204,7 @@ public static class MutantMatrix
             Stopped: errors.Count, StoppedBy: errors.FirstOrDefault()?.Reason)
         {
             Doubt = doubts.Count == 0 ? null
-                : $"{Counted.Of(doubts.Count, "history was", "histories were")} not judged to the end, such as that of seed {doubts.First().Key}: {doubts.First().Value}",
+                : $"{Counted.Of(doubts.Count, "history was", "histories were")} not fully judged, such as seed {doubts.First().Key}: {doubts.First().Value}",
         };
 
         // Where several are broken at once, the story is one of a property that should be.

@@ -27,7 +27,7 @@ internal static class ClocksPalette
         var lines = new List<(string Node, TraceLine Line)>();
         foreach (var node in lab.Running)
         {
-            c.Progress($"reads the trace of {node}");
+            c.Progress($"reading the trace of {node}");
             await foreach (var line in TracePalette.All(lab, node, null, stopped, clocks: true).ConfigureAwait(false))
             {
                 lines.Add((node, line));
@@ -38,7 +38,7 @@ internal static class ClocksPalette
         if (first.Scenario is null || first.Scenario != second.Scenario)
         {
             throw new CommandFailed(
-                $"{c.Text("first")} is of {first.Scenario ?? "a whole node"} and {c.Text("second")} of {second.Scenario ?? "a whole node"}: "
+                $"{c.Text("first")} belongs to {first.Scenario ?? "a whole node"} and {c.Text("second")} to {second.Scenario ?? "a whole node"}: "
                 + "clocks compare what two roles of one scenario did.");
         }
 
@@ -51,14 +51,14 @@ internal static class ClocksPalette
         }
 
         EventClock ClockOf(TraceLine line, string name) => line.Clock?.ToEvent() ?? throw new CommandFailed(
-            $"{c.Text(name)} happened to no role: a message that was lost has no clock of its own. Compare its sending.");
+            $"{c.Text(name)} does not belong to a role: a message that was lost has no clock of its own. Compare its sending.");
     }
 
     /// <exception cref="CommandFailed">They count within different starts.</exception>
     private static Causality OrderOf(EventClock first, EventClock second) => first.Start == second.Start
         ? first.Compare(second)
         : throw new CommandFailed(
-            $"One is of {first.Start} and the other of {second.Start}: clocks count anew when a scenario is started, and compare what one start did.");
+            $"One is from {first.Start} and the other from {second.Start}: clocks reset when a scenario starts, so they compare only events of one run.");
 
     private static void Show(CommandContext c, TraceLine first, TraceLine second, Causality order)
     {
@@ -73,7 +73,7 @@ internal static class ClocksPalette
         {
             Causality.Before => Cell.Good($"{c.Text("first")} came before {c.Text("second")}, and may have caused it"),
             Causality.After => Cell.Good($"{c.Text("first")} came after {c.Text("second")}, and may have been caused by it"),
-            Causality.Equal => Cell.Good("both are of the same turn"),
+            Causality.Equal => Cell.Good("both belong to the same turn"),
             _ => Cell.Warn("concurrent: neither can have caused the other"),
         });
     }
@@ -93,7 +93,7 @@ internal static class ClocksPalette
 
         if (path.IsEmpty)
         {
-            c.Line("The way from one to the other is not in the traces any more; the clocks, which each message carried, tell that there was one.", Tone.Dim);
+            c.Line("The path between them is no longer in the traces, but their vector clocks show that there was one.", Tone.Dim);
         }
     }
 
@@ -101,7 +101,7 @@ internal static class ClocksPalette
         Place(lines, name) is >= 0 and var place
             ? lines[place].Line
             : throw new CommandFailed(
-                $"No trace of a node that runs has {name.Node}:{name.Index}: it is too old, or yet to come. trace tail --node {name.Node} shows names of events.");
+                $"No running node's trace has {name.Node}:{name.Index}: it is too old, or has not happened yet. trace tail --node {name.Node} shows event names.");
 
     private static int Place(List<(string Node, TraceLine Line)> lines, (string Node, long Index) name) =>
         lines.FindIndex(line => line.Node == name.Node && line.Line.Index == name.Index);
@@ -112,7 +112,7 @@ internal static class ClocksPalette
         if (text.Split(':') is not [{ Length: > 0 } node, var index]
             || !long.TryParse(index, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
-            throw new BadInput($"\"{SafeText.Shorten(text, 40)}\" is no event: write {Form}.");
+            throw new BadInput($"\"{SafeText.Shorten(text, 40)}\" is not an event: write {Form}.");
         }
 
         var nodes = lab.Supervisor.Nodes.Select(known => known.Name).ToList();

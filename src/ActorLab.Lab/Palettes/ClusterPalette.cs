@@ -8,7 +8,7 @@ namespace ActorLab.Lab;
 internal static class ClusterPalette
 {
     private static readonly TimeSpan TailPause = TimeSpan.FromMilliseconds(500);
-    private static readonly Parameter Asked = Parameter.Node("node", "whose view to show; that of the node that reaches most when left out").AsSwitch();
+    private static readonly Parameter Asked = Parameter.Node("node", "whose view to show; the best-connected node's if omitted").AsSwitch();
 
     public static Palette For(LabContext lab) => new("cluster", "The Akka cluster: its members, and who reaches whom.",
     [
@@ -23,28 +23,28 @@ internal static class ClusterPalette
             Example = "cluster status",
             Handler = (c, stopped) => Status(lab, c, stopped),
         },
-        new Command("leader", "Who leads the algorithms, and whom Akka takes for its leader.")
+        new Command("leader", "The leader of each algorithm, and Akka's cluster leader.")
         {
             Example = "cluster leader",
             Handler = (c, stopped) => Leader(lab, c, stopped),
         },
         new Command("tail", "Follows what changes: processes, members, reachability, leader.")
         {
-            Parameters = [Parameter.Duration("for", "how long; until Ctrl-C when left out").AsSwitch().Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1))],
+            Parameters = [Parameter.Duration("for", "how long; until Ctrl-C if omitted").AsSwitch().Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1))],
             Example = "cluster tail --for=30s",
             TimeLimit = TimeSpan.FromHours(1),
             Handler = (c, stopped) => Tail(lab, c, stopped),
         },
         LeaderWatch.Of(lab),
-        new Command("leave", "Lets a node leave the Akka cluster in order; its process ends then, and its roles with it.")
+        new Command("leave", "Makes a node leave the Akka cluster gracefully; its process then exits.")
         {
             Parameters = [Parameter.Node("node", "who leaves")],
             Example = "cluster leave n5",
             Handler = LabPalettes.OrFailed((c, stopped) => Departure.Leave(lab, c, stopped)),
         },
-        new Command("down", "Declares a node gone, so that the others go on without it; its process ends when it hears of that.")
+        new Command("down", "Marks a node as down so that the others continue without it; its process exits when it finds out.")
         {
-            Parameters = [Parameter.Node("node", "who is declared gone")],
+            Parameters = [Parameter.Node("node", "the node to mark as down")],
             Example = "cluster down n5",
             Handler = LabPalettes.OrFailed((c, stopped) => Departure.Down(lab, c, stopped)),
         },
@@ -110,12 +110,12 @@ internal static class ClusterPalette
         var views = await lab.Statuses(stopped).ConfigureAwait(false);
         foreach (var view in views.Where(v => v.Answer is not null).GroupBy(v => v.Answer!.Leader))
         {
-            c.Line($"Akka's cluster leader is {view.Key ?? "nobody"}, say {string.Join(", ", view.Select(v => v.Node.Name))}", Tone.Dim);
+            c.Line($"Akka's cluster leader is {view.Key ?? "nobody"}, according to {string.Join(", ", view.Select(v => v.Node.Name))}", Tone.Dim);
         }
 
         if (leaders.Any(known => known.Leader is null))
         {
-            throw new CommandFailed("There is no leader: no majority of the nodes reach each other, or an election is under way.");
+            throw new CommandFailed("There is no leader: no majority of nodes can reach each other, or an election is in progress.");
         }
     }
 

@@ -13,12 +13,12 @@ internal static class CrashCommands
 
     public static IEnumerable<Command> Of(LabContext lab, LabScenario scenario) =>
     [
-        new Command("crash-after", "Lets a node crash at a moment that matters, when it comes to it next.")
+        new Command("crash-after", "Makes a node crash the next time it reaches a critical point.")
         {
             Parameters =
             [
                 Parameter.Choice("point", "when", [.. scenario.CrashMoments.Select(moment => moment.Name)]),
-                Parameter.Node("node", "which; the first node that runs, which operations ask too, when left out").AsSwitch(),
+                Parameter.Node("node", "the node to crash; if omitted, the first running node, which also receives operations").AsSwitch(),
             ],
             Example = $"{scenario.Name} crash-after {scenario.CrashMoments[0].Name}",
             Handler = async (c, stopped) =>
@@ -30,7 +30,7 @@ internal static class CrashCommands
                 c.Line(Cell.Strong(node), $" will crash {moment.When}: {scenario.FirstCommand} --node {node}");
             },
         },
-        new Command("recover", "Starts the nodes that are down, on their disks.")
+        new Command("recover", "Restarts the nodes that are down from their disks.")
         {
             Example = $"{scenario.Name} recover",
             Handler = (c, stopped) => Recover(lab, scenario, c, stopped),

@@ -32,7 +32,7 @@ internal static class Departure
         {
             throw new CommandFailed(
                 $"{node} did not leave within {Durations.Format(LeaveLimit)}: it can when all other members reach each other, see cluster status. "
-                + "It will go then, and its process ends.");
+                + "It will leave then, and its process will exit.");
         }
 
         if (!await Forgotten(lab, node, stopped).ConfigureAwait(false))
@@ -51,7 +51,7 @@ internal static class Departure
             .Where(status => status.Node != node).ToList();
         if (others.Count == 0)
         {
-            throw new CommandFailed($"No other node runs that could declare {node} gone.");
+            throw new CommandFailed($"No other node is running to mark {node} as down.");
         }
 
         var asked = others.Where(status => Has(status, node)).MaxBy(status => status.Members.Count(member => member.Reachable))?.Node
@@ -68,10 +68,10 @@ internal static class Departure
         }
 
         await Taken(lab, asked, node, stopped).ConfigureAwait(false);
-        c.Line(Cell.Strong(node), !runs ? $" is declared gone, as {asked} was asked; node start {node} brings it back"
+        c.Line(Cell.Strong(node), !runs ? $" was marked as down by {asked}; node start {node} brings it back"
             : await Ends(end, DownLimit, stopped).ConfigureAwait(false)
-                ? $" is declared gone, as {asked} was asked, and its process ended; node start {node} brings it back"
-            : $" is declared gone, as {asked} was asked. Its process has not heard of it and runs on, but the others do not listen to it: node restart {node} brings it back");
+                ? $" was marked as down by {asked}, and its process ended; node start {node} brings it back"
+            : $" was marked as down by {asked}. Its process does not know and is still running, but the others ignore it: node restart {node} brings it back");
     }
 
     /// <exception cref="CommandFailed">The node that was asked still counts on the other one.</exception>
@@ -81,7 +81,7 @@ internal static class Departure
         {
             if (DateTimeOffset.Now > deadline)
             {
-                throw new CommandFailed($"{asked} was asked to declare {node} gone, and has not done so within {Durations.Format(DownLimit)}: see cluster show.");
+                throw new CommandFailed($"{asked} was asked to mark {node} as down, and has not done so within {Durations.Format(DownLimit)}: see cluster show.");
             }
 
             await Task.Delay(Pause, stopped).ConfigureAwait(false);

@@ -12,7 +12,7 @@ internal static class ElectCommand
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     public static Command Of(LabContext lab, LabScenario scenario, Leading leading) =>
-        new("elect", $"Lets a {leading.Role} stand for election now, and waits for the outcome.")
+        new("elect", $"Makes a {leading.Role} stand for election now, and waits for the outcome.")
         {
             Parameters = [Parameter.Node("node", "who stands")],
             Example = $"{scenario.Name} elect n2",
@@ -22,7 +22,7 @@ internal static class ElectCommand
                 var before = await lab.Leader(scenario.Name, stopped).ConfigureAwait(false);
                 if (before?.Node == node)
                 {
-                    c.Line($"{node} leads term {before.Term} already");
+                    c.Line($"{node} already leads term {before.Term}");
                     return;
                 }
 

@@ -12,25 +12,25 @@ internal static class FaultPalette
 
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
-    public static Palette For(LabContext lab) => new("fault", "Plays faults at given times, from a file that lab simulate --plan plays too.",
+    public static Palette For(LabContext lab) => new("fault", "Injects faults on a schedule, from the same kind of file as lab simulate --plan.",
     [
-        new Command("run", "Plays a fault plan: what is in force from its start, then its schedule. What it put in force stays until fault stop.")
+        new Command("run", "Runs a fault plan: its initial faults, then its schedule. They stay in force until fault stop.")
         {
             Parameters =
             [
                 Parameter.File("plan", "a JSON file, read where pbm runs", MostBytes),
-                Parameter.Flag("wait", "end when the schedule is over; to stop waiting does not stop the plan"),
+                Parameter.Flag("wait", "wait until the schedule ends; interrupting the wait does not stop the plan"),
             ],
             Example = "fault run plan.json",
             TimeLimit = Longest + TimeSpan.FromMinutes(1),
             Handler = (c, stopped) => Run(lab, c, stopped),
         },
-        new Command("show", "How far the plan is, and which faults are in force.")
+        new Command("show", "Shows the plan's progress and the faults in force.")
         {
             Example = "fault show",
             Handler = (c, _) => Show(lab, c),
         },
-        new Command("stop", "Plays no further, and takes back the plan's cuts, rules and pauses. Nodes that it ended stay down.")
+        new Command("stop", "Stops the plan and undoes its cuts, rules and pauses. Nodes that it killed stay down.")
         {
             Example = "fault stop",
             Handler = (c, stopped) => Stop(lab, c, stopped),
@@ -55,24 +55,24 @@ internal static class FaultPalette
         var forgets = lab.Options.Shape.Store == "memory";
         if (FaultStriker.Obstacle(new FaultAction.Messages(plan.Messages), forgets) is { } wrong)
         {
-            throw new BadInput($"The fault plan cannot be played: messages: {wrong}");
+            throw new BadInput($"The fault plan cannot be run: messages: {wrong}");
         }
 
         foreach (var (fault, i) in plan.Schedule.Select((fault, i) => (fault, i)))
         {
             var obstacle = fault.At > Longest
-                ? $"it strikes after {Durations.Format(fault.At)}; a plan lasts {Durations.Format(Longest)} at most."
+                ? $"it is scheduled at {Durations.Format(fault.At)}, but a plan may last at most {Durations.Format(Longest)}."
                 : FaultStriker.Obstacle(fault.Action, forgets);
             if (obstacle is not null)
             {
-                throw new BadInput($"The fault plan cannot be played: schedule[{i.ToString(CultureInfo.InvariantCulture)}]: {obstacle}");
+                throw new BadInput($"The fault plan cannot be run: schedule[{i.ToString(CultureInfo.InvariantCulture)}]: {obstacle}");
             }
         }
 
         var mine = plan.Schedule.SelectMany(fault => (fault.Action as FaultAction.SetLinks)?.Rules ?? []).Concat(plan.Links).Select(rule => rule.Id).ToSet();
         var others = lab.Faults.Current.Links.Select(rule => rule.Id).ToSet().Except(lab.Striker.Rules);
         return mine.FirstOrDefault(others.Contains) is { } both
-            ? throw new BadInput($"The fault plan has a rule {both}, and another of that id is in force: link clear {both} takes it away, or name the plan's otherwise.")
+            ? throw new BadInput($"The fault plan has a rule {both}, but that id is in use: remove the other with link clear {both}, or rename the plan's.")
             : plan;
     }
 
@@ -83,14 +83,14 @@ internal static class FaultPalette
         var faults = lab.Player.Faults;
         var struck = faults.Count(fault => fault.Struck is not null);
         c.Line(faults.Count == 0 ? "The plan has no faults in it." : $"{struck} in force from the start, {faults.Count - struck} to come"
-            + $"{(faults.Count > struck ? $" within {Durations.Format(faults[^1].At)}: fault show tells how far it is, fault stop ends it" : "; fault stop takes it back")}");
+            + $"{(faults.Count > struck ? $" within {Durations.Format(faults[^1].At)}: fault show reports its progress, fault stop ends it" : "; fault stop undoes it")}");
         if (c.Flag("wait"))
         {
             await lab.Player.Playing.WaitAsync(stopped).ConfigureAwait(false);
             await Show(lab, c).ConfigureAwait(false);
             if (lab.Player.Faults.FirstOrDefault(fault => fault.Trouble is not null) is { } failed)
             {
-                throw new CommandFailed($"Not all could strike: {FaultWords.Of(failed.Action)}: {failed.Trouble}");
+                throw new CommandFailed($"Some faults could not be applied: {FaultWords.Of(failed.Action)}: {failed.Trouble}");
             }
         }
     }
@@ -113,18 +113,18 @@ internal static class FaultPalette
                         (_, { } trouble) => Cell.Bad(trouble),
                     },
                 }),
-                lab.Player.IsPlaying ? $"played for {Text(lab.Player.Elapsed)}" : "the plan is over; fault stop takes back what is in force");
+                lab.Player.IsPlaying ? $"played for {Text(lab.Player.Elapsed)}" : "the plan has finished; fault stop undoes the remaining faults");
         }
         else
         {
-            c.Line("No fault plan is played: fault run FILE plays one.");
+            c.Line("No fault plan is running: fault run FILE starts one.");
         }
 
         var plan = lab.Faults.Current;
         c.Line(lab.Faults.Flapping is { } flapping
-            ? $"cuts: {(flapping.Drawn is null ? "" : "some of ")}{flapping.Links.Count} of {lab.Ids.Count * (lab.Ids.Count - 1)} directions come and go every {Durations.Format(flapping.Period)}"
+            ? $"cuts: {(flapping.Drawn is null ? "" : "some of ")}{flapping.Links.Count} of {lab.Ids.Count * (lab.Ids.Count - 1)} one-way links flap every {Durations.Format(flapping.Period)}"
             : $"cuts: {(plan.Cuts.IsEmpty ? "none" : string.Join(", ", plan.Cuts))}");
-        c.Line($"rules for links: {(plan.Links.IsEmpty ? "none" : $"{plan.Links.Count}; link show tells what they did")}");
+        c.Line($"link rules: {(plan.Links.IsEmpty ? "none" : $"{plan.Links.Count}; link show reports what they did")}");
         if (!plan.Messages.IsEmpty)
         {
             c.Line($"rates for messages: {Counted.Of(plan.Messages.Count, "rate", "rates")}");
@@ -136,7 +136,7 @@ internal static class FaultPalette
     private static async Task Stop(LabContext lab, CommandContext c, CancellationToken stopped)
     {
         var down = await lab.Player.Stop(stopped).ConfigureAwait(false);
-        c.Line("The plan is stopped; its cuts and rules are out of force, and the nodes that it paused go on.");
+        c.Line("The plan is stopped: its cuts and rules are removed, and the nodes it paused are resumed.");
         if (down.Count > 0)
         {
             c.Line($"{string.Join(", ", down)} stay down: node start {string.Join(",", down)} starts them", Tone.Warn);

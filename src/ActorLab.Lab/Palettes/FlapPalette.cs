@@ -16,7 +16,7 @@ internal static class FlapPalette
     [
         ("split", "groups such as 'n1,n2|n3'", (lab, of) => Partition.Split(lab.Ids, LinkText.Groups(of, lab.Ids))),
         ("isolate", "nodes such as n3", (lab, of) => LinkText.Nodes(of, lab.Ids).SelectMany(node => Partition.Isolate(lab.Ids, node)).ToSet()),
-        ("one-way", "directions such as 'n1>n2'", (lab, of) => LinkText.Links(of, lab.Ids)),
+        ("one-way", "one-way links such as 'n1>n2'", (lab, of) => LinkText.Links(of, lab.Ids)),
         ("bridge", "a node such as n3", (lab, of) => LinkText.Nodes(of, lab.Ids) is [var bridge]
             ? Partition.Bridge(lab.Ids, bridge)
             : throw new BadInput("A bridge is one node.")),
@@ -25,16 +25,16 @@ internal static class FlapPalette
 
     public static Command Command(
         LabContext lab, Parameter add, Func<CommandContext, string, Flapping, CancellationToken, Task> flap) =>
-        new("flap", "Cuts that come and go: a shape, or without one the cuts in force; heal, or other cuts, end it.")
+        new("flap", "Repeatedly cuts and heals a shape, or the current cuts. A heal or a new partition ends it.")
         {
             Parameters =
             [
-                Parameter.Choice("shape", "what is cut by turns; the cuts in force when left out", [.. Shapes.Select(shape => shape.Name), Random]).Optional(),
-                Parameter.Text("of", "what the shape is of, as split, isolate, one-way and bridge take it").Optional(),
-                Parameter.Duration("period", "how long they are cut, and then whole").AsSwitch().Between(FaultPlans.ShortestPeriod, Longest).Or(TimeSpan.FromSeconds(2)),
-                Parameter.Integer("seed", "for random: draws other directions each time; drawn and shown when left out").AsSwitch(),
-                Parameter.Number("share", "for random: about which share of the directions is cut; 0.3 when left out").AsSwitch().Above(0, MostShare),
-                add with { Description = "beside the cuts in force, which stay" },
+                Parameter.Choice("shape", "the shape to cut; the current cuts if omitted", [.. Shapes.Select(shape => shape.Name), Random]).Optional(),
+                Parameter.Text("of", "the shape's nodes or links, as for split, isolate, one-way and bridge").Optional(),
+                Parameter.Duration("period", "how long the links stay cut, and then healed").AsSwitch().Between(FaultPlans.ShortestPeriod, Longest).Or(TimeSpan.FromSeconds(2)),
+                Parameter.Integer("seed", "for random: the seed, which picks new links each period; random and printed if omitted").AsSwitch(),
+                Parameter.Number("share", "for random: the approximate share of one-way links to cut; 0.3 if omitted").AsSwitch().Above(0, MostShare),
+                add with { Description = "keep the current cuts as well" },
             ],
             Example = "partition flap isolate n3 --period=2s",
             Handler = (c, stopped) =>
@@ -71,7 +71,7 @@ internal static class FlapPalette
     {
         if (c.TextOrNull("of") is { } of)
         {
-            throw new BadInput($"{Random} is of all nodes; leave \"{SafeText.Shorten(of, 60)}\" out.");
+            throw new BadInput($"{Random} applies to all nodes; leave \"{SafeText.Shorten(of, 60)}\" out.");
         }
 
         if (lab.Ids.Count < 2)
@@ -92,8 +92,8 @@ internal static class FlapPalette
         var shape = Array.Find(Shapes, shape => shape.Name == name);
         return (shape.Of.Length, of) switch
         {
-            (0, not null) => throw new BadInput($"{name} is of all nodes; leave \"{SafeText.Shorten(of, 60)}\" out."),
-            ( > 0, null) => throw new BadInput($"partition flap {name} wants {shape.Of}."),
+            (0, not null) => throw new BadInput($"{name} applies to all nodes; leave \"{SafeText.Shorten(of, 60)}\" out."),
+            ( > 0, null) => throw new BadInput($"partition flap {name} needs {shape.Of}."),
             _ => shape.Cuts(lab, of ?? ""),
         };
     }

@@ -13,33 +13,33 @@ internal static class LinkPalette
     /// <summary>Which messages, how often: the same for all rules.</summary>
     private static readonly IReadOnlyList<Parameter> Common =
     [
-        Parameter.Node("from", "the sender's node; all when left out").AsSwitch(),
-        Parameter.Node("to", "the receiver's node; all when left out").AsSwitch(),
+        Parameter.Node("from", "the sender's node; all if omitted").AsSwitch(),
+        Parameter.Node("to", "the receiver's node; all if omitted").AsSwitch(),
         Parameter.Flag("both-ways", "the other direction as well"),
-        Parameter.Text("scenario", "the scenario whose messages are meant, such as raft; all when left out", 100).AsSwitch(),
-        Parameter.Text("message", "the type of messages, such as AppendEntries; all when left out", 100).AsSwitch(),
-        Parameter.Number("probability", "the chance that a message is struck").AsSwitch().Above(0, 1).Or("1"),
-        Parameter.Integer("count", "so many messages of each direction of each link are struck at most").AsSwitch().Between(1, int.MaxValue),
-        Parameter.Integer("seed", "decides which messages are struck; drawn and shown when left out").AsSwitch(),
+        Parameter.Text("scenario", "the scenario to affect, such as raft; all if omitted", 100).AsSwitch(),
+        Parameter.Text("message", "the message type, such as AppendEntries; all if omitted", 100).AsSwitch(),
+        Parameter.Number("probability", "the chance that a message is affected").AsSwitch().Above(0, 1).Or("1"),
+        Parameter.Integer("count", "affect at most this many messages on each one-way link").AsSwitch().Between(1, int.MaxValue),
+        Parameter.Integer("seed", "decides which messages are affected; random and printed if omitted").AsSwitch(),
     ];
 
     public static Palette For(LabContext lab) => new(
-        "link", "What befalls messages between roles of different nodes; what stays on a node, and Akka's own messages, are never struck.",
+        "link", "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected.",
     [
         Rule(lab, "drop", "Messages vanish.", "drop --from=n1 --to=n2 --probability=0.1", [], _ => new LinkRule.Drop()),
-        Rule(lab, "delay", "Messages take longer; the order of sending is kept.", "delay 50ms --jitter=20ms --message=AppendEntries",
+        Rule(lab, "delay", "Delays messages without reordering them.", "delay 50ms --jitter=20ms --message=AppendEntries",
             [
                 Parameter.Duration("by", "so much").Between(LeastTime, LinkRule.LongestDelay),
-                Parameter.Duration("jitter", "at most so much more or less").AsSwitch().Between(TimeSpan.Zero, LinkRule.LongestDelay),
+                Parameter.Duration("jitter", "the maximum random deviation").AsSwitch().Between(TimeSpan.Zero, LinkRule.LongestDelay),
             ],
             c => new LinkRule.Delay { By = c.Duration("by"), Jitter = c.DurationOrNull("jitter") ?? TimeSpan.Zero }),
         Rule(lab, "duplicate", "Messages arrive twice.", "duplicate --probability=0.2", [], _ => new LinkRule.Duplicate()),
-        Rule(lab, "reorder", "Messages are held back for a drawn time, and overtake and are overtaken.", "reorder --window=100ms --probability=0.3",
-            [Parameter.Duration("window", "for how long at most").AsSwitch().Between(LeastTime, LinkRule.LongestDelay).Or(UsualWindow)],
+        Rule(lab, "reorder", "Holds each message for a random time, so that messages overtake each other.", "reorder --window=100ms --probability=0.3",
+            [Parameter.Duration("window", "the longest hold").AsSwitch().Between(LeastTime, LinkRule.LongestDelay).Or(UsualWindow)],
             c => new LinkRule.Reorder { Within = c.Duration("window") }),
         Rule(lab, "corrupt", "Bytes of messages change on the way; the receiver's checksum shows it, and the message is dropped.",
             "corrupt --to=n3 --probability=0.05", [], _ => new LinkRule.Corrupt()),
-        Rule(lab, "bandwidth", "Messages pass one after the other, as fast as their bytes may.", "bandwidth 100000 --from=n1",
+        Rule(lab, "bandwidth", "Limits the bandwidth of a link.", "bandwidth 100000 --from=n1",
             [Parameter.Integer("bytes", "bytes per second").Between(1, LinkRule.MostBandwidth)],
             c => new LinkRule.Bandwidth { BytesPerSecond = (int)c.Integer("bytes") }),
         new Command("show", "The rules in force, and what they did, as the nodes observed it.")
@@ -47,9 +47,9 @@ internal static class LinkPalette
             Example = "link show",
             Handler = (c, stopped) => Show(lab, c, stopped),
         },
-        new Command("clear", "Takes a rule out of force, or all; what is held back leaves at once.")
+        new Command("clear", "Removes one rule or all; held messages are sent at once.")
         {
-            Parameters = [Parameter.Text("id", "one of link show; all rules when left out", 40).Optional()],
+            Parameters = [Parameter.Text("id", "an id from link show; all rules if omitted", 40).Optional()],
             Example = "link clear l1",
             Handler = (c, stopped) => Clear(lab, c, stopped),
         },
@@ -79,7 +79,7 @@ internal static class LinkPalette
         };
         if (rule.Mistake() is { } mistake)
         {
-            throw new BadInput($"The rule makes no sense: {mistake}");
+            throw new BadInput($"The rule is invalid: {mistake}");
         }
 
         FaultPlanCheck.Of(lab).Require(rule, sentence => new BadInput(sentence));
@@ -88,7 +88,7 @@ internal static class LinkPalette
         {
             if (plan.Links.Count(one => !lab.Striker.Rules.Contains(one.Id)) >= LinkRule.MostRules)
             {
-                full = $"{LinkRule.MostRules} rules are in force, and no more are allowed: link clear ID takes one away.";
+                full = $"{LinkRule.MostRules} rules are in force, and no more are allowed: link clear ID removes one.";
                 return plan;
             }
 
@@ -134,7 +134,7 @@ internal static class LinkPalette
         {
             foreach (var line in answer?.Lines.Where(line => line.Waiting > 0 || line.NoRoom > 0) ?? [])
             {
-                c.Line($"{node.Name}>{line.To}: {line.Waiting} messages wait ({line.Bytes} bytes); {line.NoRoom} found no room and were lost");
+                c.Line($"{node.Name}>{line.To}: {line.Waiting} messages are queued ({line.Bytes} bytes); {line.NoRoom} were dropped because the queue was full");
             }
         }
 
@@ -170,15 +170,15 @@ internal static class LinkPalette
     internal static string Cleared(IReadOnlyList<string> before, string? id, int left) => before.Count switch
     {
         0 => "no rule was in force",
-        > 1 when id is null => $"{before.Count} rules are out of force; none left",
-        _ => $"{id ?? before[0]} is out of force; {(left == 0 ? "none" : left)} left",
+        > 1 when id is null => $"{before.Count} rules removed; none left",
+        _ => $"{id ?? before[0]} removed; {(left == 0 ? "none" : left)} left",
     };
 
     private static void Tell(CommandContext c, IReadOnlyList<string> missing)
     {
         if (missing.Count > 0)
         {
-            c.Line($"{string.Join(", ", missing)} did not confirm yet and will get the plan on answering", Tone.Warn);
+            c.Line($"{string.Join(", ", missing)} has not confirmed yet, and will get the plan as soon as it answers", Tone.Warn);
         }
     }
 

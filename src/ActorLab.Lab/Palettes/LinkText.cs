@@ -20,7 +20,7 @@ public static class LinkText
                 var node = Node(name, nodes);
                 if (seen.Contains(node))
                 {
-                    throw new BadInput($"{node} stands in \"{SafeText.Shorten(text, 100)}\" twice; a node is in one group.");
+                    throw new BadInput($"{node} appears twice in \"{SafeText.Shorten(text, 100)}\"; a node can be in only one group.");
                 }
 
                 seen = seen.Add(node);
@@ -50,7 +50,7 @@ public static class LinkText
             }
             catch (FormatException error)
             {
-                throw new BadInput($"{error.Message} (A shell wants quotes round it.)");
+                throw new BadInput($"{error.Message} (In a shell, put it in quotes.)");
             }
         }
 

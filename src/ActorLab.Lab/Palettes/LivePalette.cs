@@ -8,7 +8,7 @@ namespace ActorLab.Lab;
 /// <summary><c>live</c>: the link to the live page, and what the page can do that no other palette does.</summary>
 internal static class LivePalette
 {
-    private static readonly Parameter Scenario = Parameter.Text("scenario", "one that runs", 100);
+    private static readonly Parameter Scenario = Parameter.Text("scenario", "a running scenario", 100);
 
     public static Palette For(LabContext lab) => new("live", "The live page: its link, its verdict, a steady load, and mutants to break.",
     [
@@ -43,7 +43,7 @@ internal static class LivePalette
                 c.Line(rate == 0 ? "the load is off" : $"{Counted.Of(rate, "command")} a second");
             }),
         },
-        new Command("break", "Starts a mutant beside what runs, and provokes it until a property breaks.")
+        new Command("break", "Starts a mutant alongside the running scenarios, and provokes it until a property breaks.")
         {
             Parameters = [Parameter.Choice("mutant", "which", [.. LiveMutants.All.Select(one => one.Name)])],
             Example = $"live break {LiveMutants.All.FirstOrDefault().Name}",

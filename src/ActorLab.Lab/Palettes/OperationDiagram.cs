@@ -17,7 +17,7 @@ internal static class OperationDiagram
         var lines = new List<(int, PictureEvent)>();
         foreach (var (ring, node) in lab.Running.Index())
         {
-            c.Progress($"reads the trace of {node}");
+            c.Progress($"reading the trace of {node}");
             try
             {
                 await foreach (var line in TracePalette.All(lab, node, scenario.Name, stopped, since).ConfigureAwait(false))

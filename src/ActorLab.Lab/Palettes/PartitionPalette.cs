@@ -10,33 +10,33 @@ internal static class PartitionPalette
     /// <summary>Until then, what was heard may have been on its way when the plan changed, and silence may end with the next probe.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
 
-    private static readonly Parameter Add = Parameter.Flag("add", "cut these links beside those that are cut already");
+    private static readonly Parameter Add = Parameter.Flag("add", "keep the current cuts as well");
 
-    public static Palette For(LabContext lab) => new("partition", "Cut links between nodes, in each direction on its own, and heal them.",
+    public static Palette For(LabContext lab) => new("partition", "Cut and heal links between nodes, one direction at a time.",
     [
-        Shape(lab, "split", "Groups that hear only themselves; every node is in one.", "split 'n1,n2|n3,n4,n5'",
+        Shape(lab, "split", "Splits all nodes into groups that cannot reach each other.", "split 'n1,n2|n3,n4,n5'",
             [Parameter.Text("groups", "groups of nodes: commas inside, bars between, such as n1,n2|n3,n4,n5")],
             c =>
             {
                 var groups = LinkText.Groups(c.Text("groups"), lab.Ids);
                 return (LinkText.Show(groups), Partition.Split(lab.Ids, groups));
             }),
-        Shape(lab, "isolate", "Nodes that hear nobody and that nobody hears.", "isolate n3",
+        Shape(lab, "isolate", "Cuts nodes off from all others.", "isolate n3",
             [Parameter.NodeList("nodes", "one or more nodes")],
             c => (string.Join(",", c.Nodes("nodes")),
                 c.Nodes("nodes").SelectMany(node => Partition.Isolate(lab.Ids, new NodeId(node))).ToSet())),
-        Shape(lab, "one-way", "Single directions: what the first sends never reaches the second.", "one-way 'n1>n2'",
-            [Parameter.Text("links", "directions separated by commas, such as n1>n2,n3>n2")],
+        Shape(lab, "one-way", "Cuts one direction: the first node's messages never reach the second.", "one-way 'n1>n2'",
+            [Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n3>n2")],
             c => (c.Text("links"), LinkText.Links(c.Text("links"), lab.Ids))),
-        Shape(lab, "bridge", "Two halves that only one node connects, which hears both.", "bridge n3",
+        Shape(lab, "bridge", "Two halves, and one node that can reach both.", "bridge n3",
             [Parameter.Node("node", "the bridge")],
             c => (c.Node("node"), Partition.Bridge(lab.Ids, new NodeId(c.Node("node"))))),
         Shape(lab, "majority-ring", "Each node hears a majority, and no two hear the same one.", "majority-ring", [],
             _ => ("", Partition.MajorityRing(lab.Ids))),
-        Shape(lab, "random", "Random directions; the same seed cuts the same.", "random --seed=7",
+        Shape(lab, "random", "Cuts random one-way links; the same seed cuts the same links.", "random --seed=7",
             [
-                Parameter.Integer("seed", "the seed of the choice; drawn and shown when left out").AsSwitch(),
-                Parameter.Number("share", "which share of the directions is cut").AsSwitch().Between(0, 1).Or("0.3"),
+                Parameter.Integer("seed", "the seed; random and printed if omitted").AsSwitch(),
+                Parameter.Number("share", "the share of one-way links to cut").AsSwitch().Between(0, 1).Or("0.3"),
             ],
             c =>
             {
@@ -44,15 +44,15 @@ internal static class PartitionPalette
                 return ($"--seed={seed}", LinkText.Random(lab.Ids, seed, c.Number("share")));
             }),
         FlapPalette.Command(lab, Add, (c, what, cuts, stopped) => Flap(lab, c, what, cuts, stopped)),
-        new Command("heal", "Lets all links carry again, or the named ones.")
+        new Command("heal", "Heals all links, or the named ones.")
         {
-            Parameters = [Parameter.Text("links", "directions separated by commas, such as n1>n2,n2>n1; all when left out").Optional()],
+            Parameters = [Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n2>n1; all if omitted").Optional()],
             Example = "partition heal",
             Handler = (c, stopped) => c.TextOrNull("links") is { } named && LinkText.Links(named, lab.Ids) is var links
                 ? Change(lab, c, $"heal {named}", plan => plan.Cuts.Except(links), stopped)
                 : Change(lab, c, "heal", _ => [], stopped),
         },
-        new Command("show", "Draws what was asked, and what probes between the nodes observe.")
+        new Command("show", "Shows the requested cuts and what probes between the nodes observe.")
         {
             Example = "partition show",
             Handler = (c, stopped) => Show(lab, c, stopped),
@@ -88,24 +88,24 @@ internal static class PartitionPalette
     internal static Cell Changed(string what, int cuts, int all, bool isConfirmed) => (cuts, isConfirmed) switch
     {
         (0, true) => Cell.Good("all links carry"),
-        (0, false) => Cell.Warn("all links are to carry again"),
+        (0, false) => Cell.Warn("all links will be healed"),
         (_, true) => $"{what}: {cuts} of {all} directions carry nothing",
-        (_, false) => Cell.Warn($"{what}: {cuts} of {all} directions are to carry nothing"),
+        (_, false) => Cell.Warn($"{what}: {cuts} of {all} one-way links will be cut"),
     };
 
     private static void Tell(CommandContext c, IReadOnlyList<string> missing)
     {
         if (missing.Count > 0)
         {
-            c.Line($"{string.Join(", ", missing)} did not confirm yet and will get the plan on answering", Tone.Warn);
+            c.Line($"{string.Join(", ", missing)} has not confirmed yet, and will get the plan as soon as it answers", Tone.Warn);
         }
     }
 
     private static async Task Flap(LabContext lab, CommandContext c, string what, Flapping cuts, CancellationToken stopped)
     {
         var (_, missing) = await lab.Faults.Flap(what, cuts, stopped).ConfigureAwait(false);
-        var which = cuts.Drawn is null ? $"{cuts.Links.Count} directions" : "other directions each time";
-        c.Line($"{what}: {which} carry nothing for {Durations.Format(cuts.Period)}, then all for as long, until partition heal");
+        var which = cuts.Drawn is null ? $"{cuts.Links.Count} one-way links" : "different one-way links each time";
+        c.Line($"{what}: {which} are cut for {Durations.Format(cuts.Period)}, then healed for as long, until partition heal");
         Tell(c, missing);
     }
 
@@ -129,7 +129,7 @@ internal static class PartitionPalette
         if (flapping is not null)
         {
             var which = flapping.Drawn is null ? $"{flapping.Links.Count}" : "random";
-            c.Line($"{which} directions flap: they carry nothing for {Durations.Format(flapping.Period)}, then all for as long; partition heal ends it.", Tone.Warn);
+            c.Line($"{which} one-way links are flapping: cut for {Durations.Format(flapping.Period)}, then healed for as long; partition heal ends it.", Tone.Warn);
         }
 
         if (lab.Faults.Edits is { Count: > 0 } edits)

@@ -10,14 +10,14 @@ internal static class ScenarioPalette
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    public static Palette For(LabContext lab) => new("scenario", "What the nodes run: algorithms come and go while the lab is up.",
+    public static Palette For(LabContext lab) => new("scenario", "Start and stop algorithms while the lab is up.",
     [
-        new Command("list", "Lists the scenarios, and which of them run.")
+        new Command("list", "Lists the scenarios and shows which are running.")
         {
             Example = "scenario list",
             Handler = (c, stopped) => List(lab, c, stopped),
         },
-        new Command("start", "Starts a scenario's roles on the nodes, on the disks that they left when it was stopped.")
+        new Command("start", "Starts a scenario's roles, with the data from its last run.")
         {
             Parameters =
             [
@@ -35,7 +35,7 @@ internal static class ScenarioPalette
             Example = "scenario stop raft",
             Handler = LabPalettes.OrFailed((c, stopped) => Stop(lab, c, stopped)),
         },
-        new Command("show", "Which roles of a scenario run where, and what they say of themselves.")
+        new Command("show", "Shows where a scenario's roles run, and their state.")
         {
             Parameters = [Parameter.Text("name", "which", 100)],
             Example = "scenario show raft",
@@ -61,7 +61,7 @@ internal static class ScenarioPalette
     }
 
     /// <summary>What roles say of themselves.</summary>
-    internal static Command Status(LabContext lab, LabScenario scenario) => new("status", "Which roles run where, and what they say of themselves.")
+    internal static Command Status(LabContext lab, LabScenario scenario) => new("status", "Shows where the roles run, and their state.")
     {
         Example = $"{scenario.Name} status",
         Handler = (c, stopped) => Show(lab, scenario.Name, c, stopped),
@@ -98,7 +98,7 @@ internal static class ScenarioPalette
             var running = statuses.Where(status => status.Node.Life == NodeLife.Running).ToList();
             if (running.Count == 0)
             {
-                c.Line($"No node runs: {plan.Name} starts with the nodes.", Tone.Warn);
+                c.Line($"No node is running: {plan.Name} starts with the nodes.", Tone.Warn);
                 return;
             }
 
@@ -132,7 +132,7 @@ internal static class ScenarioPalette
         lab.Board.Stop(name);
         lab.Log.Information("Scenario {Name} stops", name);
         var stops = await Told(lab, c, stopped).ConfigureAwait(false) ? "is stopped" : "is stopped on the other nodes";
-        c.Line($"{name} {stops}; {(Scenarios.Find(name)?.IsDurable == false ? "what it held is gone" : "its disks stay")}");
+        c.Line($"{name} {stops}; {(Scenarios.Find(name)?.IsDurable == false ? "its data is gone" : "its disks stay")}");
     }
 
     /// <returns>Whether all nodes that run have taken it.</returns>
@@ -141,7 +141,7 @@ internal static class ScenarioPalette
         var lagging = await lab.Board.Fan(stopped).ConfigureAwait(false);
         foreach (var (node, sentence) in lagging)
         {
-            c.Line($"{node} has not taken it, and is asked again until it does: {sentence}", Tone.Warn);
+            c.Line($"{node} has not confirmed, and the lab will keep retrying: {sentence}", Tone.Warn);
         }
 
         return lagging.Count == 0;
@@ -199,7 +199,7 @@ internal static class ScenarioPalette
         {
             if (pair.Split('=') is not [{ Length: > 0 } name, { Length: > 0 } value] || !given.TryAdd(name, value))
             {
-                throw new BadInput($"--set wants values by name, each once, such as acceptors=3,lossy=on, not \"{SafeText.Shorten(text!, 60)}\".");
+                throw new BadInput($"--set needs values by name, each once, such as acceptors=3,lossy=on, not \"{SafeText.Shorten(text!, 60)}\".");
             }
         }
 

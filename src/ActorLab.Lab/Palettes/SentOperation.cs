@@ -55,7 +55,7 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
         catch (CommandFailed e) when (Stopwatch.GetElapsedTime(began) < limit) // a node that is only slow reports it itself
         {
             lab.Live.Operations.Unanswered(scenario.Name, node, kind.Name, e.Message);
-            throw orderedCrash is null ? e : new CommandFailed($"{orderedCrash}. It is unknown whether this took effect.");
+            throw orderedCrash is null ? e : new CommandFailed($"{node} reached its crash point before it answered. It is unknown whether this took effect.");
         }
         finally
         {

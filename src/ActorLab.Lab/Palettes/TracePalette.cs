@@ -13,26 +13,26 @@ internal static class TracePalette
 
     public static Palette For(LabContext lab) => new("trace", "What the roles of the nodes did: turns, messages, timers.",
     [
-        new Command("tail", "Shows the last lines of a node's trace, and with --follow what comes.")
+        new Command("tail", "Shows the end of a node's trace, without heartbeats.")
         {
             Parameters =
             [
-                Parameter.Node("node", "whose trace; all running nodes, one after the other, when left out").AsSwitch(),
-                Parameter.Integer("lines", "how many of the last lines, of each node").AsSwitch().Between(1, 10_000).Or(20),
-                Parameter.Text("scenario", "only what this scenario does, and what befalls the nodes", 100).AsSwitch(),
-                Parameter.Flag("follow", "go on until Ctrl-C; needs --node"),
+                Parameter.Node("node", "whose trace; all running nodes, one after the other, if omitted").AsSwitch(),
+                Parameter.Integer("lines", "how many lines per node").AsSwitch().Between(1, 10_000).Or(20),
+                Parameter.Text("scenario", "only this scenario's events, plus node crashes and restarts", 100).AsSwitch(),
+                Parameter.Flag("follow", "keep printing until Ctrl-C; needs --node"),
                 Parameter.Flag("heartbeats", "also show heartbeats and their replies"),
             ],
             Example = "trace tail --node=n1 --follow",
             TimeLimit = TimeSpan.FromHours(1),
             Handler = LabPalettes.OrFailed((c, stopped) => Tail(lab, c, stopped)),
         },
-        new Command("save", "Saves the traces of all running nodes, and when nodes ended and began, one JSON object a line, in the lab's folder.")
+        new Command("save", "Saves the running nodes' traces, with node starts and stops, as JSON lines in the lab's folder.")
         {
             Parameters =
             [
                 Parameter.Text("file", "a file name without a folder, such as split.ndjson"),
-                Parameter.Text("scenario", "only what this scenario does, and what befalls the nodes", 100).AsSwitch(),
+                Parameter.Text("scenario", "only this scenario's events, plus node crashes and restarts", 100).AsSwitch(),
             ],
             Example = "trace save split.ndjson",
             Handler = (c, stopped) => Save(lab, c, stopped),
@@ -45,7 +45,7 @@ internal static class TracePalette
         var follow = c.Flag("follow");
         if (follow && named is null)
         {
-            throw new BadInput("--follow wants one node: add --node=n1.");
+            throw new BadInput("--follow needs one node: add --node=n1.");
         }
 
         var lines = (int)c.Integer("lines");
@@ -155,7 +155,7 @@ internal static class TracePalette
         var path = lab.Folder.TraceFile(c.Text("file"));
         if (File.Exists(path))
         {
-            throw new CommandFailed($"{path} is there already: name another file.");
+            throw new CommandFailed($"{path} already exists: name another file.");
         }
 
         try
@@ -185,7 +185,7 @@ internal static class TracePalette
         await using var file = new StreamWriter(path);
         foreach (var node in lab.Running)
         {
-            c.Progress($"saves the trace of {node}");
+            c.Progress($"saving the trace of {node}");
             var count = 0;
             try
             {

@@ -41,7 +41,7 @@ internal static class KeptStory
         var what = $"The story in {name}";
         if (story is not { Words: not null, Picture: not null })
         {
-            throw new BadInput($"{what} lacks its words or its picture.");
+            throw new BadInput($"{what} lacks its text or its picture.");
         }
 
         try

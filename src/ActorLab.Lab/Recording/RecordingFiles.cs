@@ -62,7 +62,7 @@ internal static class RecordingFiles
 
         if (DataFolder.IsHeld(path))
         {
-            throw new BadInput($"A lab runs in {SafeText.Shorten(path, 200)} and records: stop it with lab down, and then replay.");
+            throw new BadInput($"A lab is still recording in {SafeText.Shorten(path, 200)}: stop it with lab down, and then replay.");
         }
 
         var found = Directory.EnumerateDirectories(path).Append(path)

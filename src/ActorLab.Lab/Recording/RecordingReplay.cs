@@ -91,7 +91,7 @@ internal static class RecordingReplay
         }
         catch (OperationCanceledException)
         {
-            result = result with { Remarks = result.Remarks.Add("Only these words are kept: there was no time to draw the events.") };
+            result = result with { Remarks = result.Remarks.Add("Only this summary is kept: there was no time to draw the events.") };
         }
 
         var exit = Judge(recordings[0].Start, result, new PlainRenderer(TextWriter.Null, TextWriter.Null));
@@ -125,7 +125,7 @@ internal static class RecordingReplay
             if (other.Node == first.Node || !other.Start.RunsAs(first.Start))
             {
                 throw new BadInput(
-                    $"{other.Path} ({other.Node}, {other.Start.Scenario}) and {first.Path} ({first.Node}, {first.Start.Scenario}) are no "
+                    $"{other.Path} ({other.Node}, {other.Start.Scenario}) and {first.Path} ({first.Node}, {first.Start.Scenario}) are not "
                     + "recordings of two nodes of one lab.");
             }
         }
@@ -170,7 +170,7 @@ internal static class RecordingReplay
         }
 
         var lost = result.Lost > 0 ? $"; {result.Lost} of them were lost when their role crashed or stopped" : "";
-        var open = result.Open > 0 ? $"; {result.Open} at the end of what was recorded are left out, for it does not say whether a disk kept them" : "";
+        var open = result.Open > 0 ? $"; the last {result.Open} are left out, because the recording does not say whether they reached the disk" : "";
         renderer.Show(new Output.Line([$"{Counted.Of(result.Turns, "turn")} came out the same, state for state{lost}{open}."]));
         if (result.Difference is { } difference)
         {

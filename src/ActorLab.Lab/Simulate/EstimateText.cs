@@ -30,14 +30,14 @@ internal static class EstimateText
     public static string SentenceOf(Estimate estimate)
     {
         var isShare = estimate.Property is Property.Frequency;
-        var (what, seen) = estimate.Observed is not { } observed ? ("", "no run came to an end that counts")
+        var (what, seen) = estimate.Observed is not { } observed ? ("", "no run produced a result")
             : isShare ? ("share of such runs", $"{Number(observed * (estimate.Runs - estimate.Open))} of {Counted.Of(estimate.Runs, "run")}, {Value(observed)}"
-                + (estimate.Example is { } seed ? $", such as that of seed {seed}" : ""))
+                + (estimate.Example is { } seed ? $", such as seed {seed}" : ""))
             : ("mean", $"a mean of {Value(observed)} in {Counted.Of(estimate.Runs, "run")}");
         return $"{estimate.Property.Name}: {seen}."
             + (what.Length == 0 ? "" : $" The true {what} is between {Value(estimate.Low, -1)} and {Value(estimate.High, 1)}; "
                 + $"the chance that this is wrong is {Percent(estimate.Property.Error)} at most, however often you add runs and look again.")
-            + (estimate.Open == 0 ? "" : $" {Counted.Of(estimate.Open, "run")} ended before it was known, and may count for anything in that.");
+            + (estimate.Open == 0 ? "" : $" {Counted.Of(estimate.Open, "run")} ended without a result, and the interval allows for any outcome there.");
 
         string Value(double value, int away = 0) => isShare ? Percent(value, away) : Number(value, away);
     }

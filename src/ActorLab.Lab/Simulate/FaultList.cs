@@ -20,23 +20,23 @@ internal static class FaultList
         Rate("duplicate", All.Messages.Duplicate, "messages arrive twice", (faults, rate) => faults with { Messages = faults.Messages with { Duplicate = rate } }),
         Rate("reorder", All.Messages.Reorder, "messages overtake", (faults, rate) => faults with { Messages = faults.Messages with { Reorder = rate } }),
         Rate("corrupt", All.Messages.Corrupt, "messages change on the way, and are thrown away", (faults, rate) => faults with { Messages = faults.Messages with { Corrupt = rate } }),
-        Every("delay", TimeSpan.FromMilliseconds(10), "messages take up to so much longer, few of them the most", (faults, most) => Delayed(faults, most, hasTail: true)),
+        Every("delay", TimeSpan.FromMilliseconds(10), "messages are delayed by up to this much; long delays are rare", (faults, most) => Delayed(faults, most, hasTail: true)),
         Every("delay.uniform", TimeSpan.FromMilliseconds(10), "the same, all delays equally likely", (faults, most) => Delayed(faults, most, hasTail: false)),
         Every("crash", All.CrashEvery, "a node crashes and restarts", (faults, every) => Crashing(faults) with { CrashEvery = every }),
-        Rate("power", 1, "so many of the crashes take all nodes at once", (faults, rate) => Crashing(faults) with { PowerCut = rate }),
+        Rate("power", 1, "this share of crashes hits all nodes at once", (faults, rate) => Crashing(faults) with { PowerCut = rate }),
         Every("partition", All.PartitionEvery, "links are cut, in any shape", (faults, every) => faults with { PartitionEvery = every, Shapes = All.Shapes }),
         Shape("split", PartitionShape.Split, "two groups"),
-        Shape("isolate", PartitionShape.Isolate, "one node is alone"),
-        Shape("ring", PartitionShape.MajorityRing, "each node hears another majority"),
+        Shape("isolate", PartitionShape.Isolate, "one node is isolated"),
+        Shape("ring", PartitionShape.MajorityRing, "each node hears a different majority"),
         Shape("bridge", PartitionShape.Bridge, "two halves, and a node between"),
         Shape("one-way", PartitionShape.OneWay, "one direction of one link"),
-        Shape("flapping", PartitionShape.Flapping, "one node is cut off and heard by turns"),
-        Every("pause", All.PauseEvery, "a node stands still and goes on", (faults, every) => faults with { PauseEvery = every }),
+        Shape("flapping", PartitionShape.Flapping, "one node is repeatedly cut off and reconnected"),
+        Every("pause", All.PauseEvery, "a node pauses and resumes", (faults, every) => faults with { PauseEvery = every }),
         Every("slow", All.SlowEvery, "a node's messages take longer", (faults, every) => faults with { SlowEvery = every }),
         Rate("disk", All.TornRecord, "crashes tear the record that is being written, and rot the disk of a minority", (faults, rate) => Crashing(faults) with { TornRecord = rate, BitRot = All.BitRot }),
         Rate("disk.torn", All.TornRecord, "crashes tear the record that is being written", (faults, rate) => Crashing(faults) with { TornRecord = rate }),
         Rate("disk.rot", All.BitRot, "bits of a disk flip, and the node stays down", (faults, rate) => Crashing(faults) with { BitRot = rate }),
-        Rate("disk.lying", 0.2, "crashes take acknowledged writes; not among all, for no algorithm here survives it", (faults, rate) => Crashing(faults) with { DiskLies = rate }),
+        Rate("disk.lying", 0.2, "crashes lose acknowledged writes; not included in all, because no algorithm here survives it", (faults, rate) => Crashing(faults) with { DiskLies = rate }),
         Every("clock", All.ClockEvery, "clocks jump and drift", (faults, every) => faults with { ClockEvery = every }),
     ];
 
@@ -56,12 +56,12 @@ internal static class FaultList
             var (name, value) = part.IndexOf('=', StringComparison.Ordinal) is > 0 and var at ? (part[..at].Trim(), part[(at + 1)..].Trim()) : (part.Trim(), null);
             if (!names.Add(name))
             {
-                throw new BadInput($"--faults has {SafeText.Shorten(name, 40)} twice: which counts?");
+                throw new BadInput($"--faults names {SafeText.Shorten(name, 40)} twice.");
             }
 
             if (names.Count > 1 && names.Contains("none"))
             {
-                throw new BadInput("--faults has none, and others beside it: none stands alone.");
+                throw new BadInput("--faults none cannot be combined with other faults.");
             }
 
             if (name is "all" or "none" && value is null)
@@ -105,13 +105,13 @@ internal static class FaultList
         name, otherwise.ToString(CultureInfo.InvariantCulture), summary, (faults, text) =>
             text is null ? set(faults, otherwise)
             : double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var rate) && rate is >= 0 and <= 1 ? set(faults, rate)
-            : throw new BadInput($"{name}={SafeText.Shorten(text, 40)} is no rate: write a number from 0 to 1, such as {name}=0.05."));
+            : throw new BadInput($"{name}={SafeText.Shorten(text, 40)} is not a rate: write a number from 0 to 1, such as {name}=0.05."));
 
     private static Fault Every(string name, TimeSpan otherwise, string summary, Func<FaultOptions, TimeSpan, FaultOptions> set) => new(
         name, ActorLab.Console.Durations.Format(otherwise), summary, (faults, text) =>
             text is null ? set(faults, otherwise)
             : ActorLab.Console.Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestDelay ? set(faults, time)
-            : throw new BadInput($"{name}={SafeText.Shorten(text, 40)} is no time: write a number and a unit, up to 1h, such as {name}=2s."));
+            : throw new BadInput($"{name}={SafeText.Shorten(text, 40)} is not a time: write a number and a unit, up to 1h, such as {name}=2s."));
 
     private sealed record Fault(string Name, string Default, string Summary, Func<FaultOptions, string?, FaultOptions> Apply);
 }

@@ -105,7 +105,7 @@ internal static class RunReplay
         }
         catch (Exception error) when (error is ArgumentException or KeyNotFoundException or MemoryPack.MemoryPackSerializationException)
         {
-            throw new BadInput($"The run cannot be taken again: {error.Message}");
+            throw new BadInput($"The run cannot be replayed: {error.Message}");
         }
 
         var result = run.Result;
@@ -137,7 +137,7 @@ internal static class RunReplay
         {
             var at = run.Result.Trace[place].At / 1e6;
             renderer.Show(new Output.Line([FormattableString.Invariant(
-                $"It is false after event {place}, of {at:0.000000} s{(at < broken.At.TotalSeconds ? $"; what that turn did counts from {broken.At.TotalSeconds:0.000000} s on, when its disk was safe" : "")}. v goes there, and #event={place} behind the address of its page.")]));
+                $"It is false after event {place}, of {at:0.000000} s{(at < broken.At.TotalSeconds ? $"; what that turn did counts from {broken.At.TotalSeconds:0.000000} s on, when its disk was safe" : "")}. v goes there, and #event={place} after the page's address.")]));
         }
 
         renderer.Show(new Output.Line([HashOf(run.Result) == file.TraceHash

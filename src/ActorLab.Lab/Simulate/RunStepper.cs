@@ -72,7 +72,7 @@ internal sealed class RunStepper(RecordedRun run, IRenderer renderer)
         if (DownSince(node, at) is { } crash)
         {
             renderer.Show(new Output.Line([
-                Cell.Warn(FormattableString.Invariant($"{node} is down since event {crash.Index}, {crash.At / 1e6:0.000000} s: its memory is lost. Before, it knew:"))]));
+                Cell.Warn(FormattableString.Invariant($"{node} has been down since event {crash.Index}, {crash.At / 1e6:0.000000} s: its memory is lost. Before, it knew:"))]));
         }
 
         foreach (var address in addresses)

@@ -169,8 +169,8 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         if (shrunk.IsAnother)
         {
             renderer.Show(new Output.Line([
-                "A shorter run that breaks the same property was the better start: "
-                + $"the schedule is one of seed {shrunk.Result.Seed}, not a part of the run above."]));
+                "A shorter run that breaks the same property was used instead: "
+                + $"the schedule comes from seed {shrunk.Result.Seed}, not from the run above."]));
         }
     }
 
@@ -253,7 +253,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
     /// <summary>What stopped a run that is no property, for people.</summary>
     public static string NameOf(string? violated) => violated switch
     {
-        nameof(InvariantViolation) => "a role's own claim",
+        nameof(InvariantViolation) => "a role's assertion",
         "History" => "the history's own claim",
         SimulationRun.Determinism => "roles are deterministic",
         _ => $"an exception in a role ({violated})",

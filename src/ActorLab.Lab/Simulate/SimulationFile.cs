@@ -63,7 +63,7 @@ public sealed record SimulationFile(
             using var file = File.OpenRead(path);
             if (!file.CanSeek)
             {
-                throw new BadInput($"{SafeText.Shorten(path, 200)} is a pipe or a terminal, and a file is wanted, since it is read more than once.");
+                throw new BadInput($"{SafeText.Shorten(path, 200)} is a pipe or a terminal, but must be a file because it is read more than once.");
             }
 
             using var reader = new StreamReader(new Utf8Stream(file));
@@ -109,32 +109,32 @@ public sealed record SimulationFile(
             var text = TextFile.Read(path, MostBytes);
             if (JsonShape.SyntaxMistake(text) is { } damage)
             {
-                throw new BadInput($"{name} is no whole run of this lab: {damage}");
+                throw new BadInput($"{name} is not a complete run of this lab: {damage}");
             }
 
             if (FormatOf(text) is var format && format != ThisFormat)
             {
-                throw new BadInput($"{name} is of format {format}, and this lab reads format {ThisFormat}.");
+                throw new BadInput($"{name} has format {format}, and this lab reads format {ThisFormat}.");
             }
 
             if (JsonShape.Mistake(text, typeof(SimulationFile), Form) is { } unknown)
             {
-                throw new BadInput($"{name} is no run of this lab: {unknown}");
+                throw new BadInput($"{name} is not a run of this lab: {unknown}");
             }
 
             var file = JsonSerializer.Deserialize<SimulationFile>(text, Form);
             return file is { Kind: KindOfRun, Build: not null, Request: { Name: not null, Values: not null, Faults: not null }, TraceHash: not null }
                 && file.Exit is ExitCode.Success or ExitCode.Failed && file.Time >= TimeSpan.Zero && file.Quiet >= TimeSpan.Zero
                 ? Sensible(file, name)
-                : throw new BadInput($"{name} is no run of this lab.");
+                : throw new BadInput($"{name} is not a run of this lab.");
         }
         catch (FormatException error)
         {
-            throw new BadInput($"{name} is no whole run of this lab. {error.Message}");
+            throw new BadInput($"{name} is not a complete run of this lab. {error.Message}");
         }
         catch (Exception error) when (error is JsonException or IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            throw new BadInput($"{name} is no whole run of this lab: {JsonShape.Sentence(error)}");
+            throw new BadInput($"{name} is not a complete run of this lab: {JsonShape.Sentence(error)}");
         }
     }
 
@@ -145,7 +145,7 @@ public sealed record SimulationFile(
             ?? (file.Decisions is { } decisions ? FaultJson.Mistake(decisions.Faults) : null)
             ?? (file.Decisions?.Operations.Any(operation => operation.Message is null) == true ? "an operation has no message." : null)
             ?? (file.Decisions?.Draws.Any(draws => draws.Of is null) == true ? "a draw has no name." : null);
-        return mistake is null ? file : throw new BadInput($"{name} makes no sense: {mistake}");
+        return mistake is null ? file : throw new BadInput($"{name} is invalid: {mistake}");
     }
 
     private static SimulationFile Of(SimulationRequest request, SimulationResult result, Decisions? decisions, TimeSpan time, TimeSpan quiet)

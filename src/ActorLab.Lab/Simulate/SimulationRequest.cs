@@ -65,8 +65,8 @@ public sealed record SimulationRequest(
         if (plan.Schedule.FirstOrDefault(fault => Quiet > TimeSpan.Zero ? fault.At >= Time - Quiet : fault.At > Time) is { } late)
         {
             throw new BadInput(Quiet > TimeSpan.Zero
-                ? $"The fault plan strikes at {Durations.Format(late.At)}, and the run is quiet from {Durations.Format(Time - Quiet)} to its end at {Durations.Format(Time)}: strike before, or choose a longer --time or a shorter --quiet."
-                : $"The fault plan strikes at {Durations.Format(late.At)}, and the run ends at {Durations.Format(Time)}: choose a longer --time.");
+                ? $"The fault plan has a fault at {Durations.Format(late.At)}, but the run is quiet from {Durations.Format(Time - Quiet)} to its end at {Durations.Format(Time)}: move it earlier, or choose a longer --time or a shorter --quiet."
+                : $"The fault plan has a fault at {Durations.Format(late.At)}, but the run ends at {Durations.Format(Time)}: choose a longer --time.");
         }
 
         var atOnce = new List<ScriptedFault>();

@@ -21,7 +21,7 @@ internal static class Undecided
     public static Seq<string> Of(Scenario scenario, SimulationSummary summary) =>
         summary.Runs > 0 && summary.Outside == summary.Runs
             ? [$"Nothing was judged: in no run did it stay true that {scenario.Assumption!.Claim}. Try another --seed, or more --runs."]
-            : [.. summary.Doubts.Select(doubt => Sentence(doubt.Property, doubt.Reason, $" in {Counted.Of(doubt.Runs, "run")}, such as that of seed {doubt.Seed}")),
+            : [.. summary.Doubts.Select(doubt => Sentence(doubt.Property, doubt.Reason, $" in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed}")),
                 .. summary.Estimates.Select(EstimateText.UndecidedOf).OfType<string>()];
 
     /// <summary>
@@ -33,7 +33,7 @@ internal static class Undecided
         var names = properties.Where(property => property is Property.Temporal && !isJudged(property.Name)).Select(property => property.Name).ToList();
         return names.Count == 0 ? null
             : $"Left out: {string.Join(", ", names)}. "
-            + (options.Quiet > TimeSpan.Zero ? "No run of the simulator can tell; lab check can." : "What must come true is judged in the quiet part of a run, and --quiet 0 asks for none.");
+            + (options.Quiet > TimeSpan.Zero ? "No run of the simulator can tell; lab check can." : "Liveness is judged in the quiet part of a run, and --quiet 0 leaves none.");
     }
 
     private static string Sentence(string property, string reason, string where = "") =>

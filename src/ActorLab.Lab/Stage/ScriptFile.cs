@@ -54,7 +54,7 @@ public sealed record ScriptFile(int Format, string Scenario, Dictionary<string, 
             return Read(path, text) is { Format: 1, Scenario: not null, Steps: not null } script
                 && script.Steps.All(step => step is not null)
                 ? script
-                : throw new BadInput($"{SafeText.Shorten(path, 200)} is no schedule of format 1.");
+                : throw new BadInput($"{SafeText.Shorten(path, 200)} is not a schedule of format 1.");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -71,12 +71,12 @@ public sealed record ScriptFile(int Format, string Scenario, Dictionary<string, 
         try
         {
             return JsonShape.Mistake(text, typeof(ScriptFile), Form) is { } mistake
-                ? throw new BadInput($"{SafeText.Shorten(path, 200)} is no schedule: {mistake}")
+                ? throw new BadInput($"{SafeText.Shorten(path, 200)} is not a schedule: {mistake}")
                 : JsonSerializer.Deserialize<ScriptFile>(text, Form);
         }
         catch (JsonException e)
         {
-            throw new BadInput($"{SafeText.Shorten(path, 200)} is no schedule: {JsonShape.Sentence(e)}");
+            throw new BadInput($"{SafeText.Shorten(path, 200)} is not a schedule: {JsonShape.Sentence(e)}");
         }
     }
 }

@@ -91,7 +91,7 @@ internal static class StageCommand
         }
         catch (Exception failed) when (failed is StagingFailed or NodeSilent)
         {
-            renderer.Show(new Output.Line([Cell.Bad($"The schedule does not go through on processes. {failed.Message}")]));
+            renderer.Show(new Output.Line([Cell.Bad($"The schedule cannot be carried out on real processes. {failed.Message}")]));
             return NotShown;
         }
         catch (OperationCanceledException) when (signals.Token.IsCancellationRequested)
@@ -118,14 +118,14 @@ internal static class StageCommand
         if (result.Difference is not null || !Shows(request, result.Verdicts, result.Failure is not null))
         {
             renderer.Show(new Output.Line([Cell.Bad(
-                result.Difference is not null ? "The processes took other turns than their roles do: nothing is shown."
+                result.Difference is not null ? "The processes behaved differently from the pure roles, so this run proves nothing."
                 : request.Property is { } missing ? $"{missing} is not violated on processes."
                 : "The processes do not show what the file says.")]));
             return NotShown;
         }
 
         renderer.Show(new Output.Line([request.Exit == ExitCode.Success
-            ? Cell.Good($"{request.Run}: the schedule went through on processes, and no property is violated.")
+            ? Cell.Good($"{request.Run}: the schedule ran on real processes, and no property is violated.")
             : Cell.Bad($"{request.Run}: {(request.Property is { } name ? $"{name} violated" : "a step fails")} on processes, "
                 + $"by {result.Verdicts.FirstOrDefault(one => one.Property.Name == request.Property)?.Turn ?? result.Failure?.Turn}.")]));
         return request.Exit;

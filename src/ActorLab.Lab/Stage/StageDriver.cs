@@ -86,7 +86,7 @@ internal sealed class StageDriver(StageLab lab, Scenario scenario, PureStage pur
                     await lab.Restart(restart.Node, stopped).ConfigureAwait(false);
                     return null;
                 default:
-                    return "nobody knows how to do that.";
+                    return "this kind of step is not supported.";
             }
         }
         catch (StagingFailed failed)
@@ -113,7 +113,7 @@ internal sealed class StageDriver(StageLab lab, Scenario scenario, PureStage pur
                 var number = numbers.FirstOrDefault(one => kept.All(call => call.Message.From != held.From.ToString() || call.Message.Number != one));
                 if (number == 0)
                 {
-                    throw new StagingFailed($"{held.From.Node} does not know any more that it sent {held.Text} to {held.To}.");
+                    throw new StagingFailed($"{held.From.Node} no longer remembers that it sent {held.Text} to {held.To}.");
                 }
 
                 var buffer = new ArrayBufferWriter<byte>();

@@ -64,15 +64,15 @@ public static class DijkstraConditions
             MutualExclusion, "At most one process is in the critical section.",
             s => processes.Count(p => at(s, p) == Region.Critical) <= 1);
         model.Temporal(
-            NoWaitForOutsiders, "When somebody stays outside for ever and another is in the entry code, somebody gets in.",
+            NoWaitForOutsiders, "When somebody stays outside forever and another is in the entry code, somebody gets in.",
             isOutside.Select(Formula.EventuallyAlways).Aggregate((one, other) => one | other).Implies(isSomebodyServed));
         model.Temporal(
-            NoDeadlock, "When nobody stays outside for ever and one is in the entry code, somebody gets in.",
+            NoDeadlock, "When nobody stays outside forever and one is in the entry code, somebody gets in.",
             Formula.AlwaysEventually(nobodyOutside).Implies(isSomebodyServed));
         var nobodyStaysInside = processes.Select(p => Formula.AlwaysEventually(!Is(p, Region.Critical)))
             .Aggregate((one, other) => one & other);
         model.Temporal(
-            NoStarvation, "When nobody stays inside for ever and processes get in again and again, everyone in the entry code does.",
+            NoStarvation, "When nobody stays inside forever and processes keep getting in, everyone in the entry code does.",
             (Formula.AlwaysEventually(somebodyInside) & nobodyStaysInside).Implies(processes
                 .Select(p => Is(p, Region.Entry).LeadsTo(Is(p, Region.Critical))).Aggregate((one, other) => one & other)));
         model.Sometimes(

@@ -82,7 +82,7 @@ public sealed class LockBuilder
         }
 
         Model.Fair(new Fairness(
-            $"weak fairness of each process but for {NonCriticalSection}", false,
+            $"weak fairness of each process except at {NonCriticalSection}", false,
             step => step.Name == NonCriticalSection ? null : step.Process));
         DijkstraConditions.AddTo(Model, Processes, At);
         return Model.Build();

@@ -11,7 +11,7 @@ public static class NaiveLock
     public static readonly LockModel Lock = new(
         new ModelFamily(
             "lock-naive",
-            "A lock that is looked at in one step and taken in the next.",
+            "A lock that is tested in one step and taken in the next.",
             "Dijkstra, Cooperating sequential processes (EWD 123), 1965, section 2.1",
             [LockModel.Processes(5)],
             arguments => Of(arguments["processes"])),

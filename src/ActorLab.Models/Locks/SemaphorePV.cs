@@ -12,7 +12,7 @@ public static class SemaphorePV
     public static readonly LockModel Lock = new(
         new ModelFamily(
             "lock-semaphore",
-            "A lock by a semaphore: P to get in, V to get out.",
+            "A lock built on a semaphore: P to get in, V to get out.",
             "Dijkstra, Cooperating sequential processes (EWD 123), 1965, section 3.3",
             [LockModel.Processes(6), LockModel.Strong("P")],
             arguments => Of(arguments["processes"], arguments.IsOn("strong"))),

@@ -11,7 +11,7 @@ public static class TestAndSet
     public static readonly LockModel Lock = new(
         new ModelFamily(
             "lock-test-and-set",
-            "A lock by an atomic instruction that sets a bit and gives its old value.",
+            "A lock built on an atomic instruction that sets a bit and returns its old value.",
             "Herlihy and Shavit, The Art of Multiprocessor Programming, 2008, section 7.2",
             [LockModel.Processes(5), LockModel.Strong("test-and-set")],
             arguments => Of(arguments["processes"], arguments.IsOn("strong"))),

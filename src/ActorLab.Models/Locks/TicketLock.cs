@@ -12,7 +12,7 @@ public static class TicketLock
     public static readonly LockModel Lock = new(
         new ModelFamily(
             "lock-ticket",
-            "A lock by tickets: an atomic instruction gives the next number, and the numbers are called in order.",
+            "A ticket lock: an atomic instruction gives the next number, and the numbers are called in order.",
             "Mellor-Crummey and Scott, Algorithms for scalable synchronization on shared-memory multiprocessors, 1991",
             [LockModel.Processes(6)],
             arguments => Of(arguments["processes"], arguments["processes"])),

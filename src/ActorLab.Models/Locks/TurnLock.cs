@@ -11,7 +11,7 @@ public static class TurnLock
     public static readonly LockModel Lock = new(
         new ModelFamily(
             "lock-turn",
-            "A lock that goes round: the processes get in by turns.",
+            "Strict alternation: the processes take turns.",
             "Dijkstra, Cooperating sequential processes (EWD 123), 1965, section 2.1",
             [LockModel.Processes(6)],
             arguments => Of(arguments["processes"])),

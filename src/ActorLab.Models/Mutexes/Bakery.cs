@@ -159,10 +159,10 @@ public static class Bakery
             procs.Select(Trying).Aggregate((one, other) => one | other)
                 .LeadsTo(procs.Select(InCS).Aggregate((one, other) => one | other)));
         m.Temporal(
-            "StarvationFree", "Whoever tries to get in does.",
+            "StarvationFree", "Every process that tries to get in does.",
             procs.Select(i => Trying(i).LeadsTo(InCS(i))).Aggregate((one, other) => one & other));
         m.Fair(new Fairness(
-            "weak fairness of each process but for ncs", false, step => step.Name == "ncs" ? null : step.Process));
+            "weak fairness of each process except at ncs", false, step => step.Name == "ncs" ? null : step.Process));
     }
 
     /// <summary>The inductive invariant of the proof, with the names of the specification.</summary>

@@ -90,7 +90,7 @@ public static class BcastByz
             "TypeOK", "Only what was sent, or comes from a faulty process, is received.",
             s => all.All(i => rcvd[s, i].All(from => sent[s].Contains(from) || faulty[s].Contains(from))));
         m.Always(
-            "FCConstraints", "Whoever is not correct is faulty, and those are T at most.",
+            "FCConstraints", "Every process is correct or faulty, and at most T are faulty.",
             s => faulty[s] == Set.Of(all).Except(corr[s]) && faulty[s].Count <= tolerated);
         if (broadcast)
         {

@@ -66,7 +66,7 @@ public static class DiningPhilosophers
         foreach (var p in philosophers)
         {
             m.Temporal(
-                $"NobodyStarves: {p}", "It is full again and again.",
+                $"NobodyStarves: {p}", "It eats infinitely often.",
                 Formula.AlwaysEventually(m.Now("full", s => !hungry[s, p])));
         }
 

@@ -52,7 +52,7 @@ public static class Increment
         }
 
         m.Temporal(
-            "eventually N", $"In the end the number is {count} for ever.",
+            "eventually N", $"Eventually the number is {count} and stays there.",
             Formula.EventuallyAlways(m.Now($"x = {count}", s => x[s] == count)));
         m.Fair(Fairness.PerProcess());
         m.Symmetric(threads);

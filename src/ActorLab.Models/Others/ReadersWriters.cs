@@ -75,11 +75,11 @@ public static class ReadersWriters
         foreach (var actor in actors)
         {
             m.Temporal(
-                $"Liveness: {actor} reads", "It reads again and again, and stops again and again.",
+                $"Liveness: {actor} reads", "It starts and stops reading infinitely often.",
                 Formula.AlwaysEventually(m.Now("reads", s => readers[s].Contains(actor)))
                     & Formula.AlwaysEventually(m.Now("reads not", s => !readers[s].Contains(actor))));
             m.Temporal(
-                $"Liveness: {actor} writes", "It writes again and again, and stops again and again.",
+                $"Liveness: {actor} writes", "It starts and stops writing infinitely often.",
                 Formula.AlwaysEventually(m.Now("writes", s => writers[s].Contains(actor)))
                     & Formula.AlwaysEventually(m.Now("writes not", s => !writers[s].Contains(actor))));
         }

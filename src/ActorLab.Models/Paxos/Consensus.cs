@@ -24,7 +24,7 @@ internal static class Consensus
             model.Now($"{v} is chosen", s => isChosen(s, v)).Implies(new Formula.Always(
                 model.Now($"only {v} is chosen", s => values.All(other => isChosen(s, other) == (other == v)))))));
         model.Temporal(
-            name, "Nothing is chosen at first, and once a value is, it and nothing else is for ever.",
+            name, "Nothing is chosen at first, and a chosen value never changes.",
             stays.Aggregate(nothing, (one, other) => one & other));
     }
 }

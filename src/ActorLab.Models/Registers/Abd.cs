@@ -12,7 +12,7 @@ public static class Abd
 {
     public static readonly ScenarioFamily Family = new(
         "abd",
-        "A linearizable register on servers of which a majority answers.",
+        "A linearizable register that needs a majority of its servers.",
         RegisterModels.Parameters(servers: 2, most: 5),
         given => Of(given))
     {

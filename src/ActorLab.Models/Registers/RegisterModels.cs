@@ -39,7 +39,7 @@ public static class RegisterModels
             Properties =
             [
                 new Property.Always(
-                    "Linearizable", "All operations take effect at once, at some time between their begin and their end.",
+                    "Linearizable", "Each operation takes effect atomically, between its call and its return.",
                     world => world.Observed(RegisterHistory.Observer).IsLinearizable),
                 new Property.Sometimes(
                     "Value Chosen", "A client reads a value that was written.",

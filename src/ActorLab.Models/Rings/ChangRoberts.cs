@@ -13,7 +13,7 @@ public static class ChangRoberts
         [
             new ScenarioParameter("nodes", "how many nodes (N)", 3, 1, 6),
             new ScenarioParameter(
-                "order", "in which of all orders the identities 1, 2, .. stand round the ring (Id); 0 for rising ones", 0, 0, 719),
+                "order", "which permutation of the identities 1, 2, .. is placed around the ring (Id); 0 for ascending", 0, 0, 719),
         ],
         arguments => Of(arguments["nodes"], arguments["order"]));
 
@@ -56,7 +56,7 @@ public static class ChangRoberts
         });
 
         m.Always(
-            "Correctness", "Who won is an initiator, all others lost, and no initiator has a smaller identity.",
+            "Correctness", "The winner is an initiator, all others lost, and no initiator has a smaller identity.",
             s => nodes.Where(n => state[s, n] == "won").All(n => initiator[s, n] && nodes.Where(other => other != n)
                 .All(other => state[s, other] == "lost" && (!initiator[s, other] || Id(other) > Id(n)))));
         m.ValidEnd(s => nodes.All(n => state[s, n] != "cand")); // The others go on waiting for messages.

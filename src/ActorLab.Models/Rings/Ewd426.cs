@@ -8,7 +8,7 @@ public static class Ewd426
 {
     public static readonly ModelFamily Family = new(
         "ewd426",
-        "A self-stabilising token ring: every state is a start.",
+        "A self-stabilising token ring: any state can be the initial one.",
         "tlaplus/Examples, specifications/ewd426/TokenRing.tla",
         [
             new ScenarioParameter("nodes", "how many nodes (N)", 6, 1, 7),
@@ -47,7 +47,7 @@ public static class Ewd426
         }
 
         m.Temporal(
-            "Stab", "From some time on there is one token.",
+            "Stab", "Eventually there is always exactly one token.",
             Formula.EventuallyAlways(m.Now("one token", UniqueToken)));
         m.Fair(new Fairness("weak fairness of all steps together", false, _ => "next"));
         return m.Build();

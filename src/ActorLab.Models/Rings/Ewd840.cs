@@ -55,7 +55,7 @@ public static class Ewd840
 
         bool Terminated(State s) => nodes.All(i => !active[s, i]);
         bool Detected(State s) => tpos[s] == 0 && tcolor[s] == "white" && color[s, 0] == "white" && !active[s, 0];
-        m.Always("TerminationDetection", "What is detected is so.", s => !Detected(s) || Terminated(s));
+        m.Always("TerminationDetection", "Termination is detected only after it has happened.", s => !Detected(s) || Terminated(s));
         m.Always(
             "Inv", "Dijkstra's invariant: P0, P1 or P2.",
             s => nodes.All(i => tpos[s] >= i || !active[s, i])
@@ -67,14 +67,14 @@ public static class Ewd840
             new Formula.Always(m.Now("terminated", Terminated).Implies(
                 new Formula.Always(m.Now("terminated", Terminated)))));
         m.Temporal(
-            "Liveness", "Termination is detected in the end.",
+            "Liveness", "Termination is eventually detected.",
             m.Now("terminated", Terminated).LeadsTo(m.Now("detected", Detected)));
         if (asksTooMuch)
         {
             var passive = nodes.Select(i => Formula.AlwaysEventually(m.Now($"{i} is passive", s => !active[s, i])))
                 .Aggregate((left, right) => left & right);
             m.Temporal(
-                "FalseLiveness", "Termination is detected where each node is passive again and again: it need not be.",
+                "FalseLiveness", "Termination is detected if each node is passive infinitely often, which need not hold.",
                 passive.LeadsTo(m.Now("detected", Detected)));
         }
 

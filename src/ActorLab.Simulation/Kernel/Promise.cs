@@ -70,7 +70,7 @@ internal abstract class Promise(long middle)
 
         public override void See(IWorld world, long now) => _held = _held || Holds(p, world);
 
-        public override string? Broken(long end) => _held ? null : "It was never so.";
+        public override string? Broken(long end) => _held ? null : "It never held.";
     }
 
     /// <summary>
@@ -98,8 +98,8 @@ internal abstract class Promise(long middle)
         {
             var lastNot = _is is false && !IsSettled ? end : _lastNot;
             return always
-                ? lastNot <= Middle ? null : $"It was not so at {Seconds(lastNot)}, though all was quiet since before {Seconds(Middle)}."
-                : lastNot >= Middle ? null : $"It was not so again after {Seconds(Math.Max(0, lastNot))}, though all was quiet.";
+                ? lastNot <= Middle ? null : $"It did not hold at {Seconds(lastNot)}, although the faults had ended before {Seconds(Middle)}."
+                : lastNot >= Middle ? null : $"It never held again after {Seconds(Math.Max(0, lastNot))}, although the faults had ended.";
         }
     }
 
@@ -116,7 +116,7 @@ internal abstract class Promise(long middle)
             : _owedSince;
 
         public override string? Broken(long end) =>
-            _owedSince > Middle ? null : $"It was owed since {Seconds(_owedSince)} and did not come until {Seconds(end)}.";
+            _owedSince > Middle ? null : $"It became due at {Seconds(_owedSince)} and had not happened by {Seconds(end)}.";
     }
 
     private sealed class Both(Promise one, Promise two, long middle) : Promise(middle)

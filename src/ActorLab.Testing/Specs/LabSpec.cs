@@ -49,7 +49,7 @@ public sealed class LabSpec : IAsyncDisposable
         var spec = new LabSpec(new SpecOutput(output), options);
         try
         {
-            spec.Say("seed", $"{spec._seed} (of timers and dice; {SpecSeed.Variable}={spec._seed} asks for it again)");
+            spec.Say("seed", $"{spec._seed} (for timers and random choices; repeat it with {SpecSeed.Variable}={spec._seed})");
             await Task.WhenAll(spec.Names.Select(name => Task.Run(() => spec.Open(name, port: 0))));
             await Task.WhenAll(spec._nodes.Values.Select(spec.Host));
             var founder = spec._nodes[n1].Address;

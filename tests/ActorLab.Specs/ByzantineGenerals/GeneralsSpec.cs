@@ -36,7 +36,7 @@ public sealed class GeneralsSpec(ITestOutputHelper output)
         await using var spec = await Start(4);
         await spec.CutOneWay([n2], [n4]);
         var report = await Fight(spec[n1], Attack(1, false, "n3:silent"));
-        Assert.Contains("assumption violated: of 1 messages of n2 to n4 0 came in time.", report.Violations);
+        Assert.Contains("assumption violated: of 1 messages from n2 to n4, 0 arrived in time.", report.Violations);
         Assert.Equal((BattleVerdict.Unjudged, BattleVerdict.Unjudged), (report.Ic1, report.Ic2));
 
         await spec.Heal();
@@ -56,7 +56,7 @@ public sealed class GeneralsSpec(ITestOutputHelper output)
         Assert.Equal(BattleVerdict.Unjudged, report.Ic1);
 
         var absent = await Give(spec[n1], Attack(1, false, ""));
-        Assert.Equal((Outcome.Failed, "n4 did not answer the muster: the order was not given."), (absent.Outcome, absent.Reason));
+        Assert.Equal((Outcome.Failed, "n4 did not answer the roll call: the order was not given."), (absent.Outcome, absent.Reason));
 
         await spec.Restart(n4);
         await spec.AwaitMembersUp();

@@ -15,7 +15,7 @@ public sealed class DepartureSpecs
         Assert.Contains("Not in the cluster: n4 (down)", (await Say(lab, "cluster show")).Output, StringComparison.Ordinal);
 
         Assert.Equal(
-            (ExitCode.Success, "n3 is declared gone, as n1 was asked, and its process ended; node start n3 brings it back"), await Say(lab, "cluster down n3"));
+            (ExitCode.Success, "n3 was marked as down by n1, and its process ended; node start n3 brings it back"), await Say(lab, "cluster down n3"));
         Assert.Equal(2, (await lab.NodePids()).Count);
         Assert.Equal((ExitCode.Failed, "n3 is not in the Akka cluster: cluster show has the members."), await Say(lab, "cluster down n3"));
     }

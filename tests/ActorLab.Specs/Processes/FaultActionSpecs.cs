@@ -34,7 +34,7 @@ public sealed class FaultActionSpecs
 
         await Succeeds(lab, $"fault run {Write(lab, "messages.json", Messages)} --wait");
         var shown = await Succeeds(lab, "fault show");
-        foreach (var words in (string[])["lose 0.2", "duplicate 0.3", "n2 slow by", "1 rate for messages", "rules for links: 3", "rates for messages: 1 rate"])
+        foreach (var words in (string[])["lose 0.2", "duplicate 0.3", "n2 slow by", "1 rate for messages", "link rules: 3", "rates for messages: 1 rate"])
         {
             Assert.Contains(words, shown, StringComparison.Ordinal);
         }
@@ -50,7 +50,7 @@ public sealed class FaultActionSpecs
         Assert.DoesNotContain(ofOthers, count => count.Rule.StartsWith("messages.", StringComparison.Ordinal)); // the rates are of n1
         Assert.Contains("rates of a fault plan: ", await Succeeds(lab, "link show"), StringComparison.Ordinal);
         await Succeeds(lab, "fault stop");
-        Assert.Contains("rules for links: none", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
+        Assert.Contains("link rules: none", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
         await Succeeds(lab, "raft put between falls --timeout=30s");
 
         var pids = await lab.NodePids();

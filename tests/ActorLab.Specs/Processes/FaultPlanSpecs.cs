@@ -21,11 +21,11 @@ public sealed class FaultPlanSpecs
         Assert.Equal(ExitCode.Failed, (await lab.Pbm($"fault run {RoughWeather}")).Exit); // one at a time
         Assert.Contains("twice", await Succeeds(lab, "link show"), StringComparison.Ordinal);
         await lab.Until(
-            async () => (await lab.Pbm("fault show")).Output.Contains("the plan is over", StringComparison.Ordinal), TimeSpan.FromSeconds(60), "the plan is over");
+            async () => (await lab.Pbm("fault show")).Output.Contains("the plan has finished", StringComparison.Ordinal), TimeSpan.FromSeconds(60), "the plan has finished");
         var shown = await Succeeds(lab, "fault show");
         Assert.Equal(10, System.Text.RegularExpressions.Regex.Count(shown, @"\bat \d+\.\d\d s")); // all of them struck, at their times
         await Succeeds(lab, "fault stop");
-        Assert.Contains("rules for links: none", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
+        Assert.Contains("link rules: none", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
         var before = Acknowledged(scribe);
         await lab.Until(() => Acknowledged(scribe) >= before + 20, TimeSpan.FromSeconds(60), "twenty more appends are acknowledged");
         await stop.CancelAsync();
@@ -47,8 +47,8 @@ public sealed class FaultPlanSpecs
             Assert.True(exit == ExitCode.BadInput && said.Contains(sentence, StringComparison.Ordinal), $"{line}: {exit}: {said}");
         }
 
-        Assert.Contains("No fault plan is played", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
-        Assert.Contains("rules for links: none", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
+        Assert.Contains("No fault plan is running", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
+        Assert.Contains("link rules: none", await Succeeds(lab, "fault show"), StringComparison.Ordinal);
 
         Assert.Contains("l1: drops AppendEntries of raft from n1 to n2 with probability 0.5, 5 at most, seed 7",
             await Succeeds(lab, "link drop --from n1 --to n2 --scenario raft --message AppendEntries --probability 0.5 --count 5 --seed 7"), StringComparison.Ordinal);
@@ -63,10 +63,10 @@ public sealed class FaultPlanSpecs
         await Succeeds(lab, "link clear");
 
         await Succeeds(lab, "partition flap isolate n3 --period=200ms");
-        Assert.Contains("4 directions flap", await Succeeds(lab, "partition show"), StringComparison.Ordinal);
+        Assert.Contains("4 one-way links are flapping", await Succeeds(lab, "partition show"), StringComparison.Ordinal);
         await Succeeds(lab, "raft put k w --timeout=20s");
-        Assert.Contains("flap random --seed=7: other directions each time", await Succeeds(lab, "partition flap random --seed=7 --period=300ms"), StringComparison.Ordinal);
-        Assert.Contains("random directions flap", await Succeeds(lab, "partition show"), StringComparison.Ordinal);
+        Assert.Contains("flap random --seed=7: different one-way links each time", await Succeeds(lab, "partition flap random --seed=7 --period=300ms"), StringComparison.Ordinal);
+        Assert.Contains("random one-way links are flapping", await Succeeds(lab, "partition show"), StringComparison.Ordinal);
         await Succeeds(lab, "partition heal");
         Assert.DoesNotContain("flap", (await Succeeds(lab, "partition show")).Split("since")[0], StringComparison.Ordinal);
     }
@@ -81,7 +81,7 @@ public sealed class FaultPlanSpecs
         yield return ("link drop --from n1 --to n1", "from n1 to itself");
         yield return ("link drop --scenario raff", "There is no scenario 'raff'");
         yield return ("link drop --scenario crdt", "sends no messages between roles");
-        yield return ("link drop --message Append", "Unknown type of messages \"Append\"");
+        yield return ("link drop --message Append", "Unknown message type \"Append\"");
         yield return ("link delay", "link delay wants by");
         yield return ("link delay 2m", "by must be between");
         yield return ("link delay 10ms --jitter 20ms", "is more than the delay");
@@ -109,18 +109,18 @@ public sealed class FaultPlanSpecs
 
     private static readonly (string Text, string Sentence)[] BadPlans =
     [
-        ("", "there is nothing in it"),
-        ("{}", "has no fault in it"),
+        ("", "it is empty"),
+        ("{}", "is empty"),
         ("{\"schedule\": [{\"action\": {\"do\": \"heal\"}}]}", "schedule[0] has no \"at\""),
         ("{\"schedule\": [{\"at\": \"00:00:01\", \"at\": \"00:00:02\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0] has \"at\" twice"),
         ("{\"link\": []}", "it has the unknown field \"link\""),
-        ("{\"schedule\": [{\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0]: a fault strikes at -00:00:01"),
+        ("{\"schedule\": [{\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0]: a fault is scheduled at -00:00:01"),
         ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": \"n9\"}}]}", "no such node (schedule[0])"),
-        ("{\"links\": [{\"do\": \"drop\", \"message\": \"Nonsense\"}]}", "links[0]: Unknown type of messages \"Nonsense\""),
-        ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"bitRot\", \"node\": \"n1\"}}]}", "schedule[0]: a lab flips no bits of a disk"),
+        ("{\"links\": [{\"do\": \"drop\", \"message\": \"Nonsense\"}]}", "links[0]: Unknown message type \"Nonsense\""),
+        ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"bitRot\", \"node\": \"n1\"}}]}", "schedule[0]: a lab cannot corrupt disks"),
         ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"restart\", \"node\": \"n1\"}}]}", "schedule[0]: this lab keeps its disks in memory"),
-        ("{\"schedule\": [{\"at\": \"02:00:00\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0]: it strikes after 2h"),
-        ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"flap\", \"links\": [\"n1>n2\"], \"period\": \"00:00:00.01\"}}]}", "schedule[0]: a link of a lab flaps"),
+        ("{\"schedule\": [{\"at\": \"02:00:00\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0]: it is scheduled at 2h"),
+        ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"flap\", \"links\": [\"n1>n2\"], \"period\": \"00:00:00.01\"}}]}", "schedule[0]: the flap period must be"),
     ];
 
     private static int Acknowledged(Scribe scribe) => scribe.History.Count(one => one.Answer == HttpStatusCode.OK);

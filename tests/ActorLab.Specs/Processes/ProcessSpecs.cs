@@ -198,7 +198,7 @@ public sealed class ProcessSpecs
             var up = await LabProcess.RunToEnd(folder, "up", "--port=0");
 
             Assert.Equal(ExitCode.BadInput, up.Exit);
-            Assert.Contains($"Another lab runs on the folder {folder}", up.Error, StringComparison.Ordinal);
+            Assert.Contains($"Another lab is running in the folder {folder}", up.Error, StringComparison.Ordinal);
         }
 
         Directory.Delete(folder, recursive: true);

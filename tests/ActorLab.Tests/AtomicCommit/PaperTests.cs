@@ -188,16 +188,16 @@ public sealed class PaperTests
     }
 
     [Theory]
-    [InlineData("a@n2", "a@n3", "0", "A transfer of 0 moves nothing: the amount is 1 to 1000000000.")]
-    [InlineData("a@n2", "a@n3", "-5", "A transfer of -5 moves nothing: the amount is 1 to 1000000000.")]
-    [InlineData("a@n2", "a@n3", "1000000001", "A transfer of 1000000001 is too much: the amount is 1 to 1000000000.")]
+    [InlineData("a@n2", "a@n3", "0", "A transfer of 0 moves nothing: the amount must be 1 to 1000000000.")]
+    [InlineData("a@n2", "a@n3", "-5", "A transfer of -5 moves nothing: the amount must be 1 to 1000000000.")]
+    [InlineData("a@n2", "a@n3", "1000000001", "A transfer of 1000000001 is too large: the amount must be 1 to 1000000000.")]
     [InlineData("a@n2", "a@n2", "10", "A transfer from a@n2 to itself moves nothing: name another account.")]
     [InlineData("a@n2", "a@n3,a@n2", "10", "A transfer from a@n2 to itself moves nothing: name another account.")]
-    [InlineData("a@n2", "a@n3,a@n3", "10", "A transfer names each account that it goes to once.")]
-    [InlineData("a@n9", "a@n3", "10", "a@n9 is on no node that has accounts. These have: n2, n3, n4.")]
-    [InlineData("a@n2", "b@n3,c@n1", "10", "c@n1 is on no node that has accounts. These have: n2, n3, n4.")]
-    [InlineData("a", "a@n3", "10", "'a' is no account: write it as account@node, for example a@n1.")]
-    [InlineData("a@n2", "a@n3", "much", "'much' is no amount: it is a whole number of 1 to 1000000000.")]
+    [InlineData("a@n2", "a@n3,a@n3", "10", "A transfer may name each destination only once.")]
+    [InlineData("a@n9", "a@n3", "10", "a@n9 is not on a node with accounts. Those nodes are: n2, n3, n4.")]
+    [InlineData("a@n2", "b@n3,c@n1", "10", "c@n1 is not on a node with accounts. Those nodes are: n2, n3, n4.")]
+    [InlineData("a", "a@n3", "10", "'a' is not an account: write it as account@node, for example a@n1.")]
+    [InlineData("a@n2", "a@n3", "much", "'much' is not an amount: use a whole number from 1 to 1000000000.")]
     public void Bad_input_gets_a_sentence(string from, string to, string amount, string sentence)
     {
         var transfer = CommitOperations.For(OneRole.Everybody).Single(kind => kind.Name == "transfer");
@@ -209,7 +209,7 @@ public sealed class PaperTests
     public void A_coordinator_refuses_what_no_node_has()
     {
         var coordinator = OneRole.Coordinator().Ask(1, Ten with { From = new Account("a", new NodeId("n9")) });
-        Assert.Equal("a@n9 is on no node that has accounts. These have: n2, n3, n4.", coordinator.Completed!.Reason);
+        Assert.Equal("a@n9 is not on a node with accounts. Those nodes are: n2, n3, n4.", coordinator.Completed!.Reason);
         Assert.Empty(coordinator.Sent);
         Assert.Contains("moves nothing", coordinator.Ask(2, Ten with { Amount = 0 }).Completed!.Reason, StringComparison.Ordinal);
     }

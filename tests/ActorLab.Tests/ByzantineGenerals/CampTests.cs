@@ -86,7 +86,7 @@ public sealed class CampTests(ITestOutputHelper output)
     {
         var lab = new CampLab(3) { Loses = (from, to, message) => message is Word && from == "n1" && to == "n2" };
         var report = Assert.IsType<BattleReport>(lab.Order("n1", "attack"));
-        Assert.Equal(["assumption violated: of 1 messages of n1 to n2 0 came in time."], report.Violations);
+        Assert.Equal(["assumption violated: of 1 messages from n1 to n2, 0 arrived in time."], report.Violations);
         Assert.Equal(BattleVerdict.Unjudged, report.Ic2);
     }
 
@@ -100,7 +100,7 @@ public sealed class CampTests(ITestOutputHelper output)
             Loses = (from, to, message) => message is Word { Said: GeneralsMessage.Oral { Path.Count: 2 } } && from == "n3" && to == "n2",
         };
         var report = Assert.IsType<BattleReport>(lab.Order("n1", "attack"));
-        Assert.Equal(["assumption violated: of 1 messages of n3 to n2 0 came in time."], report.Violations);
+        Assert.Equal(["assumption violated: of 1 messages from n3 to n2, 0 arrived in time."], report.Violations);
         Assert.Equal(2, report.Generals[new NodeId("n2")].Received.Count);
     }
 
@@ -108,12 +108,12 @@ public sealed class CampTests(ITestOutputHelper output)
     public void Who_does_not_answer_the_muster_or_gives_no_account_is_named()
     {
         var unheard = new CampLab(3) { Loses = (_, to, message) => message is Muster && to == "n3" };
-        Assert.Equal("n3 did not answer the muster: the order was not given.", unheard.Order("n1", "attack"));
+        Assert.Equal("n3 did not answer the roll call: the order was not given.", unheard.Order("n1", "attack"));
         Assert.Equal(3 + CampScenario.DefaultCalls - 1, unheard.Sent.Count(message => message is Muster));
         var report = Assert.IsType<BattleReport>(
             new CampLab(3) { Loses = (from, _, message) => message is Account && from == "n3" }.Order("n1", "attack"));
         Assert.Equal(Set.Of(new NodeId("n3")), report.Missing);
-        Assert.Equal(["assumption violated: n3 gave no account of the battle."], report.Violations);
+        Assert.Equal(["assumption violated: n3 did not report on the battle."], report.Violations);
     }
 
     /// <summary>Before the battle the paper assumes nothing: whose call or answer is lost is called again.</summary>
@@ -177,12 +177,12 @@ public sealed class CampTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("order=charge", "'charge' is no order")]
-    [InlineData("order=attack m=x", "m is a whole number from 0 to 2, not 'x'.")]
-    [InlineData("order=attack m=3", "m=3 does not go with 4 generals")]
-    [InlineData("order=attack traitors=n7:silent", "n7 is no general here")]
+    [InlineData("order=charge", "'charge' is not an order")]
+    [InlineData("order=attack m=x", "m must be a whole number from 0 to 2, not 'x'.")]
+    [InlineData("order=attack m=3", "m=3 is too large for 4 generals")]
+    [InlineData("order=attack traitors=n7:silent", "n7 is not a general")]
     [InlineData("order=attack traitors=n3:sly", "There is no strategy 'sly'")]
-    [InlineData("order=attack seed=-1", "seed is a whole number from 0")]
+    [InlineData("order=attack seed=-1", "seed must be a whole number from 0")]
     public void Bad_input_is_a_sentence(string given, string begins)
     {
         var order = CampScenario.OnNodes(4).Operations.First(kind => kind.Name == "order");
@@ -193,10 +193,10 @@ public sealed class CampTests(ITestOutputHelper output)
     /// <summary>What so few generals can do bounds m, and else what a battle may cost.</summary>
     [Theory]
     [InlineData(
-        3, "5", "m=5 does not go with 3 generals: a lieutenant passes an order on to those not on its path, and after 1 time there is "
-        + "nobody left; take m from 0 to 1.")]
-    [InlineData(3, "-1", "m is a whole number from 0 to 1, not '-1'.")]
-    [InlineData(3, "99999999999", "m is a whole number from 0 to 1, not '99999999999'.")]
+        3, "5", "m=5 is too large for 3 generals: a lieutenant passes an order on to those not on its path, and after 1 time there is "
+        + "nobody left; choose m from 0 to 1.")]
+    [InlineData(3, "-1", "m must be a whole number from 0 to 1, not '-1'.")]
+    [InlineData(3, "99999999999", "m must be a whole number from 0 to 1, not '99999999999'.")]
     [InlineData(5, "5", "m=5 is out of range: m is 0 to 3.")]
     [InlineData(9, "8", "m=8 is out of range: m is 0 to 3.")]
     public void An_m_that_is_too_great_is_one_sentence_with_the_range_of_these_generals(int generals, string m, string sentence)
@@ -209,7 +209,7 @@ public sealed class CampTests(ITestOutputHelper output)
     [Fact]
     public void The_role_refuses_what_an_operation_could_not_know() =>
         Assert.Equal(
-            "n9 is no general here. These are: n1, n2, n3.", new CampLab(3).Order("n1", "attack", traitors: "n9:silent"));
+            "n9 is not a general. The generals are: n1, n2, n3.", new CampLab(3).Order("n1", "attack", traitors: "n9:silent"));
 
     [Fact]
     public void Messages_and_disks_go_through_their_codecs()

@@ -25,7 +25,7 @@ public sealed class CheckerTests
             n, m, traitors, Lies: new Lies(silence), Orders: orders)));
         Assert.True(result.Passed, string.Join(", ", result.Verdicts.Select(v => $"{v.Property.Name} {v.Kind}")));
         Assert.Equal(distinct, result.Distinct);
-        Assert.Contains(result.Remarks, remark => remark.Contains("it cuts no behaviour off", StringComparison.Ordinal));
+        Assert.Contains(result.Remarks, remark => remark.Contains("no behaviour is cut off", StringComparison.Ordinal));
     }
 
     /// <summary>Pinned, as they stand in the table of the bound from both sides.</summary>

@@ -121,11 +121,11 @@ public sealed class StrategyTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("n3", "'n3' is no traitor: write node:strategy, for example n3:two-faced.")]
+    [InlineData("n3", "'n3' is not a traitor: write node:strategy, for example n3:two-faced.")]
     [InlineData("n3:sly", "There is no strategy 'sly'. There are: silent, two-faced, random, colluding, relay-liar, forger, replayer.")]
     [InlineData("n3:silent,n3:random", "n3 is named twice among the traitors: a traitor has one strategy.")]
-    [InlineData("n3:silent:attack=n2", "'n3:silent:attack=n2': silent takes nothing after its name; only two-faced says to whom what.")]
-    [InlineData("n3:two-faced:dance=n2", "'dance=n2' is no face: write attack=n2+n4, or retreat=n2+n4.")]
+    [InlineData("n3:silent:attack=n2", "'n3:silent:attack=n2': silent takes nothing after its name; only two-faced does.")]
+    [InlineData("n3:two-faced:dance=n2", "'dance=n2' is not a two-faced argument: write attack=n2+n4, or retreat=n2+n4.")]
     public void Bad_traitors_are_a_sentence(string text, string sentence) =>
         Assert.Equal(sentence, Assert.Throws<FormatException>(() => Strategy.ParseAll(text)).Message);
 
@@ -139,11 +139,11 @@ public sealed class StrategyTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData(3, "", "attack", "m=3 does not go with 4 generals")]
-    [InlineData(1, "n9:silent", "attack", "n9 is no general here")]
-    [InlineData(1, "n2:two-faced:attack=n9", "attack", "n9 is no general here")]
-    [InlineData(1, "n1:silent,n2:silent,n3:silent,n4:silent,n5:silent", "attack", "5 traitors are more than the 4 generals")]
-    [InlineData(1, "", "dance", "'dance' is no order")]
+    [InlineData(3, "", "attack", "m=3 is too large for 4 generals")]
+    [InlineData(1, "n9:silent", "attack", "n9 is not a general")]
+    [InlineData(1, "n2:two-faced:attack=n9", "attack", "n9 is not a general")]
+    [InlineData(1, "n1:silent,n2:silent,n3:silent,n4:silent,n5:silent", "attack", "There cannot be 5 traitors among 4 generals")]
+    [InlineData(1, "", "dance", "'dance' is not an order")]
     public void What_does_not_go_together_is_a_sentence(int m, string traitors, string order, string begins) =>
         Assert.StartsWith(
             begins,

@@ -253,5 +253,5 @@ internal sealed class NoDice : IChoices
 {
     public static readonly NoDice Instance = new();
 
-    public int Next(int options) => throw new InvalidOperationException("Accounts throw no dice.");
+    public int Next(int options) => throw new InvalidOperationException("Accounts make no random choices.");
 }

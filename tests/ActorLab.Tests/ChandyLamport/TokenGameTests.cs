@@ -43,7 +43,7 @@ public sealed class TokenGameTests : IDisposable
         File.WriteAllText(file, text, System.Text.Encoding.Unicode);
         Assert.Equal(ReplayGameCommand.Play(Vectors), ReplayGameCommand.Play(file));
         File.WriteAllText(file, "{\n\"é\": 1}", System.Text.Encoding.Latin1);
-        Assert.Contains("Line 2: this is no text in UTF-8", Assert.Throws<BadInput>(() => ReplayGameCommand.Play(file)).Message, StringComparison.Ordinal);
+        Assert.Contains("Line 2: this is not valid UTF-8", Assert.Throws<BadInput>(() => ReplayGameCommand.Play(file)).Message, StringComparison.Ordinal);
     }
 
     /// <summary>Any strongly linked servers, any games: every snapshot of every game has all the tokens.</summary>
@@ -97,20 +97,20 @@ public sealed class TokenGameTests : IDisposable
     [InlineData("""{"A": 1, "B": 0}""", """["A>B", "B>C"]""", """["tick"]""", "[]", "there is no server C")]
     [InlineData("""{"A": 1, "B": 0}""", """["A>B", "B>A", "A>B"]""", """["tick"]""", "[]", "named twice: A>B")]
     [InlineData("""{"A": 1, "B": 0}""", """["A-B"]""", """["tick"]""", "[]", "write it as N1>N2")]
-    [InlineData("""{"A": 1, "B": 0}""", """["A>A"]""", """["tick"]""", "[]", "leads nowhere")]
+    [InlineData("""{"A": 1, "B": 0}""", """["A>A"]""", """["tick"]""", "[]", "connects a server to itself")]
     [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["send B A 1"]""", "[1]", "unknown link: there is no B>A")]
     [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["send A B 2"]""", "[1]", "A has 1 and cannot send 2")]
     [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["send A B 0"]""", "[1]", "at least 1")]
-    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["send A B 1"]""", "[]", "a delay for no more")]
+    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["send A B 1"]""", "[]", "sends more tokens and markers than that")]
     [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["snapshot C"]""", "[1]", "there is no C")]
-    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["snapshot B"]""", "[1]", "never complete")]
-    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["snapshot A", "hop"]""", "[1]", "'hop' is no event")]
+    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["snapshot B"]""", "[1]", "never completes")]
+    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["snapshot A", "hop"]""", "[1]", "'hop' is not an event")]
     [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["tick 0"]""", "[1]", "must tick")]
-    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["tick"]""", "[-1]", "less than none")]
+    [InlineData("""{"A": 1, "B": 0}""", """["A>B"]""", """["tick"]""", "[-1]", "is negative")]
     [InlineData("""{"A": -1}""", "[]", "[]", "[]", "cannot start with -1")]
-    [InlineData("""{"A": 1.5}""", "[]", "[]", "[]", "no whole number")]
+    [InlineData("""{"A": 1.5}""", "[]", "[]", "[]", "not a whole number")]
     [InlineData("""{"A": 1, "A": 2}""", "[]", "[]", "[]", "twice")]
-    [InlineData("""{"A B": 1}""", "[]", "[]", "[]", "no blank")]
+    [InlineData("""{"A B": 1}""", "[]", "[]", "[]", "cannot contain a space")]
     [InlineData("{}", "[]", "[]", "[]", "needs servers")]
     [InlineData("""{"A": 9223372036854775807, "B": 1}""", "[]", "[]", "[]", "more than 9223372036854775807 tokens")]
     [InlineData("[]", "[]", "[]", "[]", "needs tokens, an object")]
@@ -123,10 +123,10 @@ public sealed class TokenGameTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", "holds no games: there is nothing in it.")]
-    [InlineData("{\n  \"delays\": [],\n  \"cases\": [{\"name\": \"ä\", }]\n}", "holds no games: line 3, column 27 is no JSON: ")]
-    [InlineData("{\"delays\": [1 2]}", "holds no games: line 1, column 15 is no JSON: '2' is invalid after a value.")]
-    [InlineData("{\n\"delays\": [1, ", "holds no games: it ends in line 2 in the middle of something.")]
+    [InlineData("", "holds no games: it is empty.")]
+    [InlineData("{\n  \"delays\": [],\n  \"cases\": [{\"name\": \"ä\", }]\n}", "holds no games: line 3, column 27 is not valid JSON: ")]
+    [InlineData("{\"delays\": [1 2]}", "holds no games: line 1, column 15 is not valid JSON: '2' is invalid after a value.")]
+    [InlineData("{\n\"delays\": [1, ", "holds no games: it ends unexpectedly in line 2.")]
     [InlineData("[]", "needs cases, a list")]
     [InlineData("""{"delays": [], "cases": []}""", "cases is empty")]
     [InlineData("""{"cases": [{"tokens": {"A": 1}, "links": [], "events": []}]}""", "needs delays")]

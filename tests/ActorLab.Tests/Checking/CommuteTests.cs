@@ -70,7 +70,7 @@ public sealed class CommuteTests
             ],
         };
         Assert.Contains(
-            "its users ask other things of n2/guest than of n1/guest",
+            "its users ask different things of n2/guest than of n1/guest",
             Refused(often, Symmetric with { MaxStates = 500 }), StringComparison.Ordinal);
     }
 

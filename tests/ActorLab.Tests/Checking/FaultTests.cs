@@ -84,7 +84,7 @@ public sealed class FaultTests
     public void A_role_that_throws_is_a_failure_with_its_story()
     {
         var result = ModelChecker.Check(Clumsy(new InvariantViolation("two and two are four")));
-        Assert.Equal("Checking.FaultTests.ClumsyWalker.Receive broke its own claim: two and two are four", result.Failure!.Message);
+        Assert.Equal("Checking.FaultTests.ClumsyWalker.Receive failed an assertion: two and two are four", result.Failure!.Message);
         Assert.Equal(First.ToString(), result.Failure.Where);
         Assert.Equal(["n1/walker is asked for Hint"], result.Counterexample!.Steps.Select(step => step.Text));
         Assert.False(result.Passed);
@@ -114,7 +114,7 @@ public sealed class FaultTests
         var few = ModelChecker.Check(scenario, new CheckOptions { MaxStates = 50 });
         Assert.InRange(few.Distinct, 50, 500);
         Assert.Equal((false, VerdictKind.Undecided), (few.Complete, few["never"].Kind));
-        Assert.Contains("50 were asked for", few.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("the limit is 50", few.StoppedBecause, StringComparison.Ordinal);
         var shallow = ModelChecker.Check(scenario, new CheckOptions { MaxDepth = 2 });
         Assert.Equal((2, false), (shallow.Depth, shallow.Complete));
         Assert.Equal(

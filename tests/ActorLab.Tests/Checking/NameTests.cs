@@ -84,7 +84,7 @@ public sealed class NameTests
 
     [Fact]
     public void A_guest_that_starts_unlike_the_others_is_no_symmetry() => Assert.Contains(
-        "a start is no start any more", Refused(Guests.Of(3, new Network(), tired: N1)), StringComparison.Ordinal);
+        "changes the set of initial worlds", Refused(Guests.Of(3, new Network(), tired: N1)), StringComparison.Ordinal);
 
     [Fact]
     public void A_property_that_names_one_is_no_symmetry() => Assert.Contains(

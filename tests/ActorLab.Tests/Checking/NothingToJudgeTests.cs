@@ -38,7 +38,7 @@ public sealed class NothingToJudgeTests
         m.Temporal("never", "-", new Formula.Eventually(m.Now("-", _ => false)));
         var result = ModelChecker.Check(m.Build());
         Assert.All(result.Verdicts, verdict => Assert.Equal(VerdictKind.NotJudged, verdict.Kind));
-        Assert.Contains("There is no start: nothing was judged.", result.Remarks);
+        Assert.Contains("There is no initial world: nothing was judged.", result.Remarks);
     }
 
     /// <param name="limit">Where it goes no further; null for a counter that grows for ever.</param>

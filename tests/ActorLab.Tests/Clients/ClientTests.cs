@@ -62,7 +62,7 @@ public sealed class ClientTests
     [Fact]
     public void Where_its_server_is_no_member_it_says_so_and_what_to_do_until_a_leader_is_known()
     {
-        const string outside = "n1 is no member of the Raft servers: ask another node, or make it a member (raft add n1).";
+        const string outside = "n1 is not a member of the Raft cluster: ask another node, or make it a member (raft add n1).";
         var client = new OneClient().Put(1).Get(2).Hear(new StoreMessage.LeaderIs(1, null) { IsOutside = true }, "n1").Tick(10);
         Assert.Equal([$"{outside} This took no effect.", outside], client.Completed.Select(done => done.Reason));
         client.Forget().LeaderIs(2, "n2").Get(3).Tick(10);
@@ -167,7 +167,7 @@ public sealed class ClientTests
         client.Ask(1, large).Ask(2, large).Ask(3, large);
         var refused = Assert.Single(client.Completed);
         Assert.Equal((3L, Outcome.Failed), (refused.Operation, refused.Outcome));
-        Assert.Matches("^Operations of 20[0-9]{2} bytes wait at this client already, and it holds 2500;", refused.Reason);
+        Assert.Matches("^This client already has 20[0-9]{2} bytes of operations waiting, and its limit is 2500;", refused.Reason);
         client.Hear(new StoreMessage.Reply(5, 2, new KvReply.Done())).Ask(4, large); // number 2 is operation 1: one was before
         Assert.Equal([3L, 1], client.Completed.Select(done => done.Operation));
         client.Tick(100);

@@ -124,7 +124,7 @@ public sealed class TraceClockTests
         var clocks = new TraceClocks(trace);
         var drop = trace.Select((one, i) => (one, i)).First(at => at.one.Kind == TraceKind.Drop).i;
         Assert.Null(clocks.VectorOf(drop));
-        Assert.Contains("happened to no role", Assert.Throws<ArgumentException>(() => clocks.Compare(0, drop)).Message, StringComparison.Ordinal);
+        Assert.Contains("does not belong to a role", Assert.Throws<ArgumentException>(() => clocks.Compare(0, drop)).Message, StringComparison.Ordinal);
         Assert.Throws<ArgumentException>(() => new TraceClocks(trace.Skip(1)));
     }
 

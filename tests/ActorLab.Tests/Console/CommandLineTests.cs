@@ -48,14 +48,14 @@ public class CommandLineTests
     [InlineData("", "There is no command: type help for the list.")]
     [InlineData("ehco say x", "Unknown palette \"ehco\". Did you mean echo? Known: echo, partition.")]
     [InlineData("zzzzzz say x", "Unknown palette \"zzzzzz\". Known: echo, partition.")]
-    [InlineData("echo", "echo wants a command: say, follow, hasty, fail, break.")]
+    [InlineData("echo", "echo needs a command: say, follow, hasty, fail, break.")]
     [InlineData("echo sya x", "Unknown echo command \"sya\". Did you mean say? Known: say, follow, hasty, fail, break.")]
     [InlineData("echo say x --time=2", "Unknown echo say switch \"--time\". Did you mean --times? Known: --text, --times, --loud.")]
     [InlineData("echo say x -t", "Unknown echo say switch \"-t\". Known: --text, --times, --loud.")]
     [InlineData("echo follow --now", "echo follow takes no switches; \"--now\" is one.")]
-    [InlineData("echo say x --times", "--times wants a value: how often. Write --times=VALUE where the value starts with --.")]
-    [InlineData("echo say x --times --loud", "--times wants a value: how often. Write --times=VALUE where the value starts with --.")]
-    [InlineData("echo say x y", "echo say takes only text; \"y\" is one too many. Quote a value that holds blanks.")]
+    [InlineData("echo say x --times", "--times needs a value: how often. Write --times=VALUE if the value starts with --.")]
+    [InlineData("echo say x --times --loud", "--times needs a value: how often. Write --times=VALUE if the value starts with --.")]
+    [InlineData("echo say x y", "echo say takes only text; \"y\" is one too many. Quote a value that contains spaces.")]
     [InlineData("partition ring n9 n1 --loss=0", "partition ring takes nodes separated by commas: write n9,n1.")]
     public void Bad_input_is_one_sentence_that_names_what_is_known(string line, string sentence) =>
         Assert.Equal(sentence, Assert.Throws<BadInput>(
@@ -81,7 +81,7 @@ public class CommandLineTests
     [InlineData("127.0.0.1:", "\"127.0.0.1:\" is not an address")]
     [InlineData(":9110", "\"\" is not a host")]
     [InlineData("::1:9110", "\"::1\" is not a host")]
-    [InlineData("--token-file", "--token-file wants the path")]
+    [InlineData("--token-file", "--token-file needs the path")]
     [InlineData("--bogus", "Unknown switch of pbm \"--bogus\". Known: --json, --help, --token-file, --allow-remote, --keep-going.")]
     [InlineData("--jsn", "Unknown switch of pbm \"--jsn\". Did you mean --json?")]
     public void A_wrong_or_remote_address_is_bad_input(string argument, string sentence) =>

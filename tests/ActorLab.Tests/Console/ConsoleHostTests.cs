@@ -30,15 +30,15 @@ public class ConsoleHostTests
     [Theory]
     [InlineData("echo say", "echo say wants text: what to say. Example: echo say hello --times=2")]
     [InlineData("echo say x --times=0", "--times must be between 1 and 100000, not 0.")]
-    [InlineData("echo say x --times=many", "--times wants a whole number, not \"many\".")]
+    [InlineData("echo say x --times=many", "--times needs a whole number, not \"many\".")]
     [InlineData("echo say x --times=1 --times=2", "--times was given 2 times; it takes one value.")]
-    [InlineData("echo say x --loud=perhaps", "--loud takes no value: it is there or not; \"perhaps\" is neither true nor false.")]
+    [InlineData("echo say x --loud=perhaps", "--loud is a flag; \"perhaps\" is neither true nor false.")]
     [InlineData("partition isolate n9", "Unknown node \"n9\". Did you mean n1? Known: n1, n2, n3.")]
-    [InlineData("partition isolate n1 --for=5", "--for wants a time with its unit, such as 150ms, 2s, 1.5m or 1h, not \"5\".")]
+    [InlineData("partition isolate n1 --for=5", "--for needs a time with its unit, such as 150ms, 2s, 1.5m or 1h, not \"5\".")]
     [InlineData("partition isolate n1 --for=2h", "--for must be between 100ms and 1m, not 2h.")]
     [InlineData("partition isolate n1 --way=botj", "Unknown --way \"botj\". Did you mean both? Known: in, out, both.")]
     [InlineData("partition ring n1,n1", "nodes names n1 twice.")]
-    [InlineData("partition ring n1 NaN", "loss wants a number such as 0.25, not \"NaN\".")]
+    [InlineData("partition ring n1 NaN", "loss needs a number such as 0.25, not \"NaN\".")]
     public async Task Bad_arguments_never_reach_the_handler(string line, string sentence) =>
         Assert.Equal((ExitCode.BadInput, sentence), await Run(line));
 
@@ -68,13 +68,13 @@ public class ConsoleHostTests
         var seen = new List<Exception>();
         var (exit, outputs) = await TestPalettes.Host((_, e) => seen.Add(e)).Run("echo break");
         Assert.Equal(ExitCode.Failed, exit);
-        Assert.Contains("broke inside the lab (InvalidOperationException: boom)", Assert.IsType<Output.Error>(outputs[0]).Sentence);
+        Assert.Contains("failed inside the lab (InvalidOperationException: boom)", Assert.IsType<Output.Error>(outputs[0]).Sentence);
         Assert.IsType<InvalidOperationException>(Assert.Single(seen));
     }
 
     [Fact]
     public async Task A_command_ends_at_its_time_limit() =>
-        Assert.Equal((ExitCode.Failed, "echo hasty was stopped: its time limit of 20ms is over."), await Run("echo hasty"));
+        Assert.Equal((ExitCode.Failed, "echo hasty was stopped: it reached its time limit of 20ms."), await Run("echo hasty"));
 
     [Fact]
     public async Task A_command_ends_when_its_host_closes()
@@ -151,7 +151,7 @@ public class ConsoleHostTests
         Assert.Contains("belongs to pbm itself", Assert.Throws<ArgumentException>(() => With(Parameter.Flag("json", ""))).Message);
         Assert.Contains("Two definitions", Assert.Throws<ArgumentException>(
             () => With(Parameter.Text("a", ""), Parameter.Text("a", ""))).Message);
-        Assert.Contains("after an optional one", Assert.Throws<ArgumentException>(
+        Assert.Contains("cannot follow an optional parameter", Assert.Throws<ArgumentException>(
             () => With(Parameter.Text("a", "").Optional(), Parameter.Text("b", ""))).Message);
         Assert.Contains("cannot be typed", Assert.Throws<ArgumentException>(() => With(Parameter.Text("A b", ""))).Message);
     }

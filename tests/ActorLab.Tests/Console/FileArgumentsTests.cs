@@ -32,9 +32,9 @@ public sealed class FileArgumentsTests
         await File.WriteAllTextAsync(path, "12345678901");
         Assert.Contains("the text is longer than 10 bytes", Refusal(path), StringComparison.Ordinal);
         await File.WriteAllBytesAsync(path, [0xff, 0xfe, 0x00]);
-        Assert.Contains("Line 1: this is no text in UTF-16", Refusal(path), StringComparison.Ordinal);
+        Assert.Contains("Line 1: this is not valid UTF-16", Refusal(path), StringComparison.Ordinal);
         await File.WriteAllBytesAsync(path, [(byte)'a', (byte)'\n', 0xe9]);
-        Assert.Contains("Line 2: this is no text in UTF-8", Refusal(path), StringComparison.Ordinal);
+        Assert.Contains("Line 2: this is not valid UTF-8", Refusal(path), StringComparison.Ordinal);
         File.Delete(path);
     }
 

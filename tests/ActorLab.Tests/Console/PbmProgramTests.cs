@@ -71,7 +71,7 @@ public class PbmProgramTests
         Assert.Equal((0, $"{prompt}echo say café\ncafé\n", ""), await lab.Pbm(Saved("echo say café\r\n", new UTF8Encoding(true))));
         Assert.Equal((0, $"{prompt}echo say café\ncafé\n", ""), await lab.Pbm(Saved("echo say café\r\n", Encoding.Unicode)));
         Assert.Equal(
-            (2, $"{prompt}echo say a\na\n", "Line 2: this is no text in UTF-8, in which files are read.\n"),
+            (2, $"{prompt}echo say a\na\n", "Line 2: this is not valid UTF-8, the expected encoding.\n"),
             await lab.Pbm(Saved("echo say a\necho say café\n", Encoding.Latin1)));
 
         static TextReader Saved(string script, Encoding encoding) =>

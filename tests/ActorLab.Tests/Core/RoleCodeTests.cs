@@ -11,7 +11,7 @@ public sealed class RoleCodeTests
     [InlineData(1, "Core.RoleCodeTests.Clumsy.Receive threw KeyNotFoundException: ")]
     [InlineData(2, "Core.RoleCodeTests.Clumsy.Numbers threw FormatException: ")]
     [InlineData(3, "Core.RoleCodeTests.Clumsy.Largest threw OverflowException: ")]
-    [InlineData(4, "Core.RoleCodeTests.Clumsy.Receive broke its own claim: two and two are four")]
+    [InlineData(4, "Core.RoleCodeTests.Clumsy.Receive failed an assertion: two and two are four")]
     [InlineData(5, "Core.RoleCodeTests.Clumsy.Receive threw ")]
     public void It_is_the_innermost_member_of_the_roles_own_code(int how, string sentence)
     {

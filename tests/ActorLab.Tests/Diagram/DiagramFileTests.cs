@@ -65,8 +65,8 @@ public sealed class DiagramFileTests : IDisposable
         var lines = text.Split('\n');
         foreach (var (damaged, sentence) in new[]
         {
-            (text[..(text.Length / 2)], "is no JSON: the file is no trace, or is cut off there."),
-            (string.Join('\n', lines.Take(9)), "is not whole: it says that it has 40 events, and has 8."),
+            (text[..(text.Length / 2)], "is not valid JSON: the file is not a trace, or is cut off there."),
+            (string.Join('\n', lines.Take(9)), "is incomplete: it should have 40 events, but has 8."),
             (text.Replace("\"version\":1", "\"version\":2", StringComparison.Ordinal), "this lab reads actorlab-picture, version 1"),
             (text.Replace("\"kind\":\"boot\"", "\"kind\":\"boots\"", StringComparison.Ordinal), "Line 2 of"),
             (text.Replace("\"cause\":-1", "\"cause\":99", StringComparison.Ordinal), "Line 2 of"),
@@ -80,7 +80,7 @@ public sealed class DiagramFileTests : IDisposable
             (Regex.Replace(text, "\"value\":\"", "\"volume\":\""), "a fact has what it is of, a path and a value"),
             (Regex.Replace(text, "\"event\":[0-9]+", "\"event\":40"), "it has no event 40"),
             ("", "is empty"),
-            ("[1]", "is no JSON object"),
+            ("[1]", "is not a JSON object"),
         })
         {
             await File.WriteAllTextAsync(path, damaged);

@@ -30,10 +30,10 @@ public sealed class OpeningTests(Browser browser) : IClassFixture<Browser>
     {
         var page = await browser.Open(Trace() with { Source = PictureSource.Simulator });
         var legend = await page.InnerTextAsync("#legend");
-        Assert.Contains("message still under way", legend, StringComparison.Ordinal);
+        Assert.Contains("message still in flight", legend, StringComparison.Ordinal);
         Assert.Contains("recorded state", legend, StringComparison.Ordinal);
         Assert.DoesNotContain("lost message", legend, StringComparison.Ordinal);
-        Assert.Contains("2 messages (1 still under way)", await page.InnerTextAsync("#summary"), StringComparison.Ordinal);
+        Assert.Contains("2 messages (1 still in flight)", await page.InnerTextAsync("#summary"), StringComparison.Ordinal);
     }
 
     [BrowserFact]

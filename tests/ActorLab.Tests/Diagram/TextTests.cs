@@ -33,14 +33,14 @@ public sealed class TextTests
               12 │          │          ├─────────▶●          │          │           Accept { Proposal = Proposal { Number = 1.n1, Value = "v1" } }
               13 ●◀─────────┼──────────┼──────────┼──────────┤          │           Accept { Proposal = Proposal { Number = 1.n2, Value = "v2" } }
               14 │          │          │          ●◀─────────┤          │           Accept { Proposal = Proposal { Number = 1.n2, Value = "v2" } }
-                 still under way: Prepare { Number = 1.n1 } from n1/proposer to n3/acceptor
-                 still under way: Prepare { Number = 1.n2 } from n2/proposer to n3/acceptor
-                 still under way: Accept { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n1/proposer to n3/acceptor
-                 still under way: Accept { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n2/proposer to n3/acceptor
-                 still under way: Accepted { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n1/acceptor to n1/learner
-                 still under way: Accepted { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n2/acceptor to n1/learner
-                 still under way: Accepted { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n1/acceptor to n1/learner
-                 still under way: Accepted { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n2/acceptor to n1/learner
+                 still in flight: Prepare { Number = 1.n1 } from n1/proposer to n3/acceptor
+                 still in flight: Prepare { Number = 1.n2 } from n2/proposer to n3/acceptor
+                 still in flight: Accept { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n1/proposer to n3/acceptor
+                 still in flight: Accept { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n2/proposer to n3/acceptor
+                 still in flight: Accepted { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n1/acceptor to n1/learner
+                 still in flight: Accepted { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n2/acceptor to n1/learner
+                 still in flight: Accepted { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n1/acceptor to n1/learner
+                 still in flight: Accepted { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n2/acceptor to n1/learner
             Consistency: Only a single value is chosen.
               It does not hold after step 14.
               * acceptances [1.n1]: {"v1": {n1/acceptor, n2/acceptor}}
@@ -56,7 +56,7 @@ public sealed class TextTests
     {
         var lines = Lines(Samples.Raft, 160, 20);
         var events = new Drawing(Samples.Raft).Marks.Count;
-        Assert.Equal(1 + 2 + 1 + 20 + 1, lines.Count(line => !line.Contains("still under way: ", StringComparison.Ordinal)));
+        Assert.Equal(1 + 2 + 1 + 20 + 1, lines.Count(line => !line.Contains("still in flight: ", StringComparison.Ordinal)));
         Assert.Contains($"... {events - 20} earlier events", lines[3], StringComparison.Ordinal);
         Assert.All(lines.Skip(4).Take(20), line => Assert.InRange(line.Length, 20, 170));
     }
@@ -78,9 +78,9 @@ public sealed class TextTests
         var from = new Drawing(picture).LoopsTo;
         var count = new Drawing(picture).Marks.Count;
         var lines = Lines(picture, 160, 5);
-        Assert.Equal($"     all from {count - 5 - from} events before this on repeats for ever", lines[4]);
+        Assert.Equal($"     everything from {count - 5 - from} events back repeats forever", lines[4]);
         lines = Lines(picture, 160, 1000);
-        Assert.Equal("     from here on all repeats for ever", lines[3 + from]);
+        Assert.Equal("     from here on everything repeats forever", lines[3 + from]);
     }
 
     private static List<string> Lines(Picture picture, int width, int rows) =>

@@ -19,7 +19,7 @@ public sealed class UnderWayTests
         made.Add(0, TraceKind.Boot, B, "");
         made.Add(1, TraceKind.Send, A, "17: marker n1#2", B, 1, turn);
         var picture = new Picture { Title = "", Source = PictureSource.Simulator, Events = made.Events() };
-        Assert.Contains(TextOf(picture), line => line.TrimStart() == "still under way: marker n1#2 from n1/server to n2/server");
+        Assert.Contains(TextOf(picture), line => line.TrimStart() == "still in flight: marker n1#2 from n1/server to n2/server");
         Assert.Contains("1 message without a known receipt", TextOf(picture with { Source = PictureSource.Cluster }));
     }
 

@@ -23,7 +23,7 @@ public sealed class ViolationTests
             "Never Kept", "In the end something happens that cannot.", Formula.AlwaysEventually(new Formula.Now("no", _ => false)));
         var picture = PictureOf(Samples.RaftScenarioOf5, Short with { Properties = [promise] });
         Assert.Equal((promise.Name, promise.Claim, -1), (picture.Violation!.Property, picture.Violation.Claim, picture.Violation.Event));
-        Assert.StartsWith("It was not so again", picture.Violation.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("It never held again", picture.Violation.Reason, StringComparison.Ordinal);
         Assert.Equal(-1, new Drawing(picture).ViolationAt);
     }
 

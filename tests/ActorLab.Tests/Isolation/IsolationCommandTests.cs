@@ -32,7 +32,7 @@ public sealed class IsolationCommandTests : IDisposable
 
     [Theory]
     [InlineData("", "", "has no operations")]
-    [InlineData(Invoke + "[[:w :x 1]", "", "Line 2: what begins here has no ']'.")]
+    [InlineData(Invoke + "[[:w :x 1]", "", "Line 2: this value has no closing ']'.")]
     [InlineData(Invoke + "3}", "", "Line 2: a transaction is a list of steps")]
     [InlineData(Invoke + "[[:w :x]]}", "", "Line 2: a step is [function key value], not [w x].")]
     [InlineData(Invoke + "[[:cas :x 1]]}", "", "Line 2: the function of a step is r, w or append, not cas.")]

@@ -10,20 +10,20 @@ public sealed class CheckCommandTests
 {
     [Theory]
     [InlineData("check nope", "Unknown model \"nope\".")]
-    [InlineData("check", "lab check wants the name of a model.")]
+    [InlineData("check", "lab check needs the name of a model.")]
     [InlineData("check paxos --set accptors=3", "Did you mean acceptors?")]
     [InlineData("check paxos --set acceptors=99", "acceptors=99 is out of range")]
     [InlineData("check paxos --set acceptors=many", "wants a whole number")]
-    [InlineData("check twophase --lossy", "no messages and no nodes")]
-    [InlineData("check twophase --max-states -1", "--max-states wants a number from 1")]
-    [InlineData("check twophase --memory 1q", "--memory wants a size such as 512m")]
+    [InlineData("check twophase --lossy", "message and node faults do not apply")]
+    [InlineData("check twophase --max-states -1", "--max-states needs a number from 1")]
+    [InlineData("check twophase --memory 1q", "--memory needs a size such as 512m")]
     [InlineData("check twophase --memory 1", "1m or more")]
     [InlineData("check paxos --set acceptors=1 --set acceptors=3", "--set acceptors is given twice")]
     [InlineData("check agreement --set zeros=9", "zeros=9 is too many for n=3")]
-    [InlineData("check twophase --max-depth -1", "--max-depth wants a whole number")]
+    [InlineData("check twophase --max-depth -1", "--max-depth needs a whole number")]
     [InlineData("check twophase --property Nothing", "Unknown property of twophase \"Nothing\".")]
     [InlineData("check raft --valency", "Consensus scenarios are: ben-or, first-come, paxos, rotating-coordinator, wait-for-all.")]
-    [InlineData("check twophase --valency", "says of no state what it decided")]
+    [InlineData("check twophase --valency", "does not define what a state has decided")]
     [InlineData("check wait-for-all --valency --symmetry", "without symmetry")]
     [InlineData("check ben-or --set processes=3 --set t=2", "give t=1 at most")]
     [InlineData("check ewd840 --symmetry", "no interchangeable nodes")]
@@ -36,8 +36,8 @@ public sealed class CheckCommandTests
     [InlineData("check locks --set processes=9", "processes=9 is out of range: processes is 2 to 4.")]
     [InlineData("check locks --set procesess=3", "Did you mean processes?")]
     [InlineData("check locks --lossy", "Unknown switch of lab check locks \"--lossy\".")]
-    [InlineData("check --lossy locks", "takes its switches after its name: --lossy stands before it")]
-    [InlineData("check lock-turn locks", "takes its switches after its name: lock-turn stands before it")]
+    [InlineData("check --lossy locks", "takes its switches after its name: --lossy comes before it")]
+    [InlineData("check lock-turn locks", "takes its switches after its name: lock-turn comes before it")]
     [InlineData("check twophase --out /no/such/x.json", "there is no folder /no/such")]
     [InlineData("check ben-or --valency --out /", "that is a folder")]
     [InlineData("check locks more", "see lab check locks --help")]
@@ -95,7 +95,7 @@ public sealed class CheckCommandTests
             .Result[DijkstraConditions.NoStarvation].Story!;
         Assert.Equal(
             [
-                "  1 p 1: ncs", "  2 p 2: ncs", "for ever from here, with p 1 at P, p 2 at P:",
+                "  1 p 1: ncs", "  2 p 2: ncs", "forever from here, with p 1 at P, p 2 at P:",
                 "  3 p 2: P   semaphore: 1 -> 0", "  4 p 2: cs", "  5 p 2: V   semaphore: 0 -> 1", "  6 p 2: ncs",
             ],
             ShortStory.Lines(story));
@@ -158,7 +158,7 @@ public sealed class CheckCommandTests
             return lines.Text;
         }
 
-        Assert.Contains("--all goes on, and decides what is undecided here.", Shown(stops: true), StringComparison.Ordinal);
+        Assert.Contains("--all continues and decides the remaining properties.", Shown(stops: true), StringComparison.Ordinal);
         Assert.DoesNotContain("--all", Shown(stops: false), StringComparison.Ordinal);
 
         static Model TwoMinds()

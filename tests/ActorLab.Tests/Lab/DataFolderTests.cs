@@ -39,7 +39,7 @@ public sealed class DataFolderTests : IDisposable
         {
             Assert.True(DataFolder.IsHeld(_root));
             var refusal = Assert.Throws<BadInput>(() => Open());
-            Assert.StartsWith($"Another lab runs on the folder {_root}", refusal.Message, StringComparison.Ordinal);
+            Assert.StartsWith($"Another lab is running in the folder {_root}", refusal.Message, StringComparison.Ordinal);
         }
 
         Assert.False(DataFolder.IsHeld(_root));

@@ -51,7 +51,7 @@ public sealed class FormCommandTests
     [InlineData("raft", "members", 11, "members=11 names n1 twice: write the number of each node once, such as members=123 for n1, n2 and n3.")]
     [InlineData("raft", "members", 1231, "members=1231 names n1 twice")]
     [InlineData("raft", "members", 0, "members=0 names no nodes")]
-    [InlineData("raft", "members", 14, "The members are 1 to 9 of the servers n1, n2, n3, not n1, n4.")]
+    [InlineData("raft", "members", 14, "The members must be 1 to 9 of the servers n1, n2, n3, not n1, n4.")]
     [InlineData("paxos", "acceptors", 335, "acceptors=335 names n3 twice")]
     public void A_node_is_a_member_once(string scenario, string parameter, int digits, string sentence)
     {

@@ -18,7 +18,7 @@ public sealed class KvAnswerTests
         { new KvReply.Deleted(false), 200, """{"existed":false}""" },
         { new KvReply.Appended(7), 200, """{"bytes":7}""" },
         { new KvReply.Swapped(), 200, """{"swapped":true}""" },
-        { new KvReply.Differs("v"), 409, """{"error":"The key has another value than the expected one.","actual":"v"}""" },
+        { new KvReply.Differs("v"), 409, """{"error":"The key does not have the expected value.","actual":"v"}""" },
         { new KvReply.Differs(null), 409, """{"error":"There is no such key.","actual":null}""" },
         { new KvReply.Page([new KvPair("a", "1")], "b"), 200, """{"pairs":[{"key":"a","value":"1"}],"next":"b"}""" },
         { new KvReply.TooLarge("too large"), 413, """{"error":"too large"}""" },

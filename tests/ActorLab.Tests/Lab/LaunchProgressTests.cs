@@ -9,7 +9,7 @@ public sealed class LaunchProgressTests
     [InlineData(5, 4, 4, null, 0, "only 4 of 5 nodes have joined the cluster")]
     [InlineData(5, 5, 2, null, 20, "only 2 of 5 nodes run all their roles")]
     [InlineData(5, 5, 5, null, 20, "no leader is elected")]
-    [InlineData(5, 5, 5, "n1 of raft in term 2", 18, "only 18 of 20 links carry anything")]
+    [InlineData(5, 5, 5, "n1 of raft in term 2", 18, "only 18 of 20 links are up")]
     public void What_a_lab_waits_for_is_the_first_thing_that_is_missing(int answering, int up, int running, string? leader, int heard, string missing)
     {
         var progress = new LaunchProgress(5, answering, up, running, leader, heard);

@@ -27,9 +27,9 @@ public sealed class LinkTextTests
 
     [Theory]
     [InlineData("", null, 0, "no rule was in force")]
-    [InlineData("l1", null, 0, "l1 is out of force; none left")]
-    [InlineData("l1,l2,l3", null, 0, "3 rules are out of force; none left")]
-    [InlineData("l1,l2,l3", "l2", 2, "l2 is out of force; 2 left")]
+    [InlineData("l1", null, 0, "l1 removed; none left")]
+    [InlineData("l1,l2,l3", null, 0, "3 rules removed; none left")]
+    [InlineData("l1,l2,l3", "l2", 2, "l2 removed; 2 left")]
     public void Who_clears_rules_hears_which(string before, string? id, int left, string sentence) =>
         Assert.Equal(sentence, LinkPalette.Cleared(before.Split(',', StringSplitOptions.RemoveEmptyEntries), id, left));
 
@@ -39,7 +39,7 @@ public sealed class LinkTextTests
 
     [Theory]
     [InlineData("n1", "\"n1\" is not one direction of a link")]
-    [InlineData("n1>n1", "n1>n1 is no link")]
+    [InlineData("n1>n1", "n1>n1 is not a link")]
     [InlineData("n1>n2>n3", "\"n1>n2>n3\" is not one direction of a link")]
     [InlineData("n1>n7", "Unknown node \"n7\"")]
     public void Bad_directions_are_named(string text, string sentence) =>

@@ -34,14 +34,14 @@ public sealed class ReplayCommandTests : IDisposable
         await Refuses("holds no *.recording.jsonl, itself or one folder below: lab up --record makes them", _folder);
         using (DataFolder.Open(Path.Combine(_folder, "lab"), new LabShape(3, "sqlite"), fresh: false))
         {
-            await Refuses("and records: stop it with lab down", Path.Combine(_folder, "lab"));
+            await Refuses(": stop it with lab down", Path.Combine(_folder, "lab"));
         }
 
         await Refuses("There is no file or folder", Path.Combine(_folder, "nowhere.jsonl"));
         var whole = RecordingFormat.Write(Start);
         var first = Write("a.jsonl", whole);
-        await Refuses("line 2 is damaged: it is no line of a recording", Write("b.jsonl", [.. whole, .. "{}\n"u8]));
-        await Refuses("holds no recording: it has no whole line", Write("c.jsonl", whole[..20]));
+        await Refuses("line 2 is damaged: it is not a line of a recording", Write("b.jsonl", [.. whole, .. "{}\n"u8]));
+        await Refuses("holds no recording: it has no complete line", Write("c.jsonl", whole[..20]));
         await Refuses("are no recordings of two nodes of one lab", first, Write("d.jsonl", whole));
         await Refuses("are no recordings of two nodes of one lab", first, Write("e.jsonl", RecordingFormat.Write(Start with { Node = "n2", Nodes = ["n2", "n3"] })));
         await Refuses(
@@ -59,15 +59,15 @@ public sealed class ReplayCommandTests : IDisposable
 
     [Theory]
     [InlineData("\"scenario\": \"raaft\", \"steps\": []", "Unknown model \"raaft\".")]
-    [InlineData("\"scenario\": \"raft\", \"steps\": [null]", "is no schedule of format 1")]
-    [InlineData("\"scenario\": \"raft\", \"steps\": [7]", "is no schedule: steps[0] wants a text, and 7 is there.")]
-    [InlineData("\"scenario\": \"raft\", \"parameters\": {\"servers\": \"five\"}, \"steps\": []", "parameters.servers wants a whole number, and \"five\" is there.")]
-    [InlineData("\"scenario\": \"raft\", \"steps\": [\"jump\"]", "\"jump\" is no step")]
+    [InlineData("\"scenario\": \"raft\", \"steps\": [null]", "is not a schedule of format 1")]
+    [InlineData("\"scenario\": \"raft\", \"steps\": [7]", "is not a schedule: steps[0] needs a text, not 7.")]
+    [InlineData("\"scenario\": \"raft\", \"parameters\": {\"servers\": \"five\"}, \"steps\": []", "parameters.servers needs a whole number, not \"five\".")]
+    [InlineData("\"scenario\": \"raft\", \"steps\": [\"jump\"]", "\"jump\" is not a step")]
     [InlineData("\"scenario\": \"raft\", \"parameters\": {\"servers\": 99}, \"steps\": []", "servers=99 is out of range")]
     [InlineData("\"scenario\": \"raft\", \"property\": \"Election Safty\", \"steps\": []", "Did you mean Election Safety?")]
     [InlineData("\"scenario\": \"raft\", \"steps\": [\"# nothing\", \"crash n7\"]", "Step 1, crash n7: raft has no node n7.")]
     [InlineData("\"scenario\": \"twophase\", \"steps\": []", "it has no nodes, so nothing of it can be staged")]
-    [InlineData("\"scenario\": \"ben-or\", \"steps\": []", "throws a die of 2: a schedule does not say what comes")]
+    [InlineData("\"scenario\": \"ben-or\", \"steps\": []", "makes a random choice among 2 options")]
     public async Task A_schedule_that_cannot_be_staged_is_a_sentence_and_exit_code_2(string fields, string sentence)
     {
         var path = Write("script.json", System.Text.Encoding.UTF8.GetBytes($"{{\"format\": 1, {fields}}}"));

@@ -48,7 +48,7 @@ public sealed class ScenarioBoardTests : IDisposable
         _versions["n1"] = 99;
         board.Start("snapshot", Defaults, fresh: false);
 
-        Assert.Equal([("n1", "n1 follows a plan of somebody else, of version 99.")], await board.Fan(default));
+        Assert.Equal([("n1", "n1 is following another lab's plan, version 99.")], await board.Fan(default));
         Assert.Empty(await board.Fan(default));
         Assert.Equal((100, 100), (board.Current.Version, _versions["n1"]));
     }

@@ -19,22 +19,22 @@ public sealed class SimulateCommandTests
     [InlineData("simulate rft", "Did you mean raft?")]
     [InlineData("simulate twophase", "a model over shared variables")]
     [InlineData("simulate raft --faults drp", "Did you mean drop?")]
-    [InlineData("simulate raft --faults drop=1.5", "drop=1.5 is no rate: write a number from 0 to 1")]
-    [InlineData("simulate raft --faults drop=-0.1", "drop=-0.1 is no rate")]
-    [InlineData("simulate raft --faults drop=NaN", "drop=NaN is no rate")]
-    [InlineData("simulate raft --faults crash=-2s", "crash=-2s is no time")]
-    [InlineData("simulate raft --faults crash=0s", "crash=0s is no time")]
+    [InlineData("simulate raft --faults drop=1.5", "drop=1.5 is not a rate: write a number from 0 to 1")]
+    [InlineData("simulate raft --faults drop=-0.1", "drop=-0.1 is not a rate")]
+    [InlineData("simulate raft --faults drop=NaN", "drop=NaN is not a rate")]
+    [InlineData("simulate raft --faults crash=-2s", "crash=-2s is not a time")]
+    [InlineData("simulate raft --faults crash=0s", "crash=0s is not a time")]
     [InlineData("simulate raft --time -1s", "--time wants a time above 0")]
     [InlineData("simulate raft --time 10", "--time wants a time above 0")]
     [InlineData("simulate raft --time 5s --quiet 6s", "--quiet 6s is longer than the run, 5s")]
     [InlineData("simulate raft --quiet -1s", "--quiet wants a time of 0 or more")]
-    [InlineData("simulate raft --faults drop,drop=0.2", "--faults has drop twice: which counts?")]
-    [InlineData("simulate raft --faults none,drop", "none stands alone")]
-    [InlineData("simulate raft --faults drop,none", "none stands alone")]
+    [InlineData("simulate raft --faults drop,drop=0.2", "--faults names drop twice.")]
+    [InlineData("simulate raft --faults none,drop", "none cannot be combined")]
+    [InlineData("simulate raft --faults drop,none", "none cannot be combined")]
     [InlineData("simulate raft --out /there/is/none/a.json", "The run cannot be written to /there/is/none/a.json: there is no folder /there/is/none.")]
     [InlineData("simulate raft --out /tmp", "The run cannot be written to /tmp: that is a folder.")]
     [InlineData("simulate raft --seed x", "--seed wants a whole number")]
-    [InlineData("simulate raft --runs 0", "--runs wants a whole number")]
+    [InlineData("simulate raft --runs 0", "--runs needs a whole number")]
     [InlineData("simulate raft --set servers=10", "servers=10 is out of range: servers is 1 to 9.")]
     [InlineData("simulate raft --plan /there/is/no/plan.json", "cannot be read")]
     public async Task Bad_input_is_a_sentence_and_exit_code_2(string line, string sentence)
@@ -49,20 +49,20 @@ public sealed class SimulateCommandTests
     [InlineData("{\"cuts\": [\"n1>n9\"]}", "names n9, and raft has no such node")]
     [InlineData("{\"cuts\": [\"n1-n2\"]}", "is not one direction of a link")]
     [InlineData("{\"cuts\": [\"n1>n2\"", "cannot be read")]
-    [InlineData("", "The fault plan cannot be read: there is nothing in it.")]
-    [InlineData("{\"cuts\": [],\n}", "The fault plan cannot be read: line 2, column 1 is no JSON: ")]
+    [InlineData("", "The fault plan cannot be read: it is empty.")]
+    [InlineData("{\"cuts\": [],\n}", "The fault plan cannot be read: line 2, column 1 is not valid JSON: ")]
     [InlineData("{\"cutz\": []}", "it has the unknown field \"cutz\"; known: version, cuts, messages, links, schedule.")]
     [InlineData("{\"messages\": [{\"faults\": {\"dorp\": 0.2}}]}", "messages[0].faults has the unknown field \"dorp\"; known: drop, duplicate, reorder, corrupt, delay.")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"nod\": \"n1\"}}]}", "schedule[0].action has the unknown field \"nod\"; known: node, losses.")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\"}}]}", "schedule[0].action has no \"node\".")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"node\": \"n1\"}}]}", "schedule[0].action has no \"do\"; known: crash, powerCut, ")]
-    [InlineData("{\"schedule\": [{\"at\": \"soon\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0].at wants a time, written as 00:00:01.5, and \"soon\" is there.")]
-    [InlineData("{\"schedule\": [{\"at\": 3, \"action\": {\"do\": \"heal\"}}]}", "schedule[0].at wants a time, written as 00:00:01.5, and 3 is there.")]
-    [InlineData("{\"schedule\": {\"at\": 3}}", "schedule wants a list, and an object is there.")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": \"heal\"}]}", "schedule[0].action wants an object, and \"heal\" is there.")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"lose\", \"probability\": \"much\"}}]}", "schedule[0].action.probability wants a number, and \"much\" is there.")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": 1}}]}", "schedule[0].action.node wants the name of a node, and 1 is there.")]
-    [InlineData("{\"messages\": [{\"faults\": {\"drop\": 2}}]}", "drop=2 is no rate")]
+    [InlineData("{\"schedule\": [{\"at\": \"soon\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0].at needs a time, written as 00:00:01.5, not \"soon\".")]
+    [InlineData("{\"schedule\": [{\"at\": 3, \"action\": {\"do\": \"heal\"}}]}", "schedule[0].at needs a time, written as 00:00:01.5, not 3.")]
+    [InlineData("{\"schedule\": {\"at\": 3}}", "schedule needs a list, not an object.")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": \"heal\"}]}", "schedule[0].action needs an object, not \"heal\".")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"lose\", \"probability\": \"much\"}}]}", "schedule[0].action.probability needs a number, not \"much\".")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": 1}}]}", "schedule[0].action.node needs the name of a node, not 1.")]
+    [InlineData("{\"messages\": [{\"faults\": {\"drop\": 2}}]}", "drop=2 is not a rate")]
     [InlineData("{\"schedule\": [{\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}", "before the run begins")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"explode\"}}]}", "schedule[0].action has the unknown \"do\" explode; known: crash, powerCut, restart, ")]
     [InlineData("{\"links\": [{\"do\": \"lose\"}]}", "links[0] has the unknown \"do\" lose; known: drop, delay, duplicate, reorder, corrupt, bandwidth.")]
@@ -70,38 +70,38 @@ public sealed class SimulateCommandTests
     [InlineData("{\"links\": [{\"do\": \"drop\"}, {\"do\": \"drop\", \"probability\": 1.5}]}", "links[1]: its probability is 1.5: write a number above 0, up to 1.")]
     [InlineData("{\"links\": [{\"do\": \"drop\", \"probability\": 0}]}", "links[0]: its probability is 0")]
     [InlineData("{\"links\": [{\"do\": \"drop\", \"limit\": 0}]}", "links[0]: its limit is 0: write 1 or more")]
-    [InlineData("{\"links\": [{\"do\": \"delay\"}]}", "links[0]: it delays by nothing")]
+    [InlineData("{\"links\": [{\"do\": \"delay\"}]}", "links[0]: it has no delay")]
     [InlineData("{\"links\": [{\"do\": \"delay\", \"by\": \"00:02:00\"}]}", "links[0]: it delays by up to 00:02:00: at most 00:01:00 are allowed.")]
     [InlineData("{\"links\": [{\"do\": \"delay\", \"by\": \"-00:00:01\"}]}", "links[0]: it delays by -00:00:01, a negative time.")]
     [InlineData("{\"links\": [{\"do\": \"delay\", \"by\": \"00:00:01\", \"jitter\": \"00:00:02\"}]}", "links[0]: its jitter 00:00:02 is more than the delay")]
     [InlineData("{\"links\": [{\"do\": \"reorder\"}]}", "links[0]: it reorders within 00:00:00: write a time above 0")]
     [InlineData("{\"links\": [{\"do\": \"bandwidth\", \"bytesPerSecond\": 0}]}", "links[0]: its bytesPerSecond is 0: write 1 to ")]
-    [InlineData("{\"links\": [{\"do\": \"drop\", \"id\": \"a\"}, {\"do\": \"drop\", \"id\": \"a\"}]}", "links[1]: a rule before it has the id a too.")]
-    [InlineData("{\"links\": [{\"do\": \"drop\", \"id\": \"a b\"}]}", "links[0]: its id \"a b\" has other characters")]
-    [InlineData("{\"links\": [{\"do\": \"drop\", \"from\": \"n1\", \"to\": \"n1\"}]}", "links[0]: it is about messages from n1 to itself")]
+    [InlineData("{\"links\": [{\"do\": \"drop\", \"id\": \"a\"}, {\"do\": \"drop\", \"id\": \"a\"}]}", "links[1]: an earlier rule also has the id a.")]
+    [InlineData("{\"links\": [{\"do\": \"drop\", \"id\": \"a b\"}]}", "links[0]: its id \"a b\" has characters other")]
+    [InlineData("{\"links\": [{\"do\": \"drop\", \"from\": \"n1\", \"to\": \"n1\"}]}", "links[0]: it targets messages from n1 to itself")]
     [InlineData("{\"links\": [{\"do\": \"drop\", \"from\": \"n9\"}]}", "names n9, and raft has no such node (links[0])")]
-    [InlineData("{\"links\": [{\"do\": \"drop\", \"message\": \"AppendEntrys\"}]}", "links[0]: Unknown type of messages \"AppendEntrys\". Did you mean AppendEntries?")]
+    [InlineData("{\"links\": [{\"do\": \"drop\", \"message\": \"AppendEntrys\"}]}", "links[0]: Unknown message type \"AppendEntrys\". Did you mean AppendEntries?")]
     [InlineData("{\"links\": [{\"do\": \"drop\", \"scenario\": \"raff\"}]}", "links[0]: Unknown scenario \"raff\". Did you mean raft?")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"links\", \"rules\": [{\"do\": \"drop\", \"to\": \"n7\"}]}}]}", "(schedule[0].action.rules[0])")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"links\", \"rules\": [{\"do\": \"corrupt\", \"probability\": -1}]}}]}", "schedule[0].action.rules[0]: its probability is -1")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"heal\"}}, {\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}", "schedule[1]: a fault strikes at -00:00:01")]
-    [InlineData("{}", "The fault plan has no fault in it: it wants cuts, messages, links or a schedule.")]
-    [InlineData("{\"version\": 3, \"schedule\": []}", "The fault plan has no fault in it")]
-    [InlineData("null", "The fault plan has no fault in it")]
-    [InlineData("[]", "it wants an object, and a list is there.")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"heal\"}}, {\"action\": {\"do\": \"heal\"}}]}", "schedule[1] has no \"at\": write when it strikes")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"heal\"}}, {\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}", "schedule[1]: a fault is scheduled at -00:00:01")]
+    [InlineData("{}", "The fault plan is empty: it needs cuts, messages, links or a schedule.")]
+    [InlineData("{\"version\": 3, \"schedule\": []}", "The fault plan is empty")]
+    [InlineData("null", "The fault plan is empty")]
+    [InlineData("[]", "it needs an object, not a list.")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"heal\"}}, {\"action\": {\"do\": \"heal\"}}]}", "schedule[1] has no \"at\": write when it happens")]
     [InlineData("{\"schedule\": [{\"at\": null, \"action\": {\"do\": \"heal\"}}]}", "schedule[0] has no \"at\"")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"At\": \"00:00:02\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0] has \"At\" twice.")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"heal\", \"do\": \"heal\"}}]}", "schedule[0].action has \"do\" twice.")]
     [InlineData("{\"cuts\": [], \"cuts\": [\"n1>n2\"]}", "it has \"cuts\" twice.")]
     [InlineData("{\"schedule\": [null]}", "Something in a list is null. ($.schedule)")]
     [InlineData("{\"messages\": [null]}", "Something in a list is null. ($.messages)")]
-    [InlineData("{\"messages\": null}", "A list is wanted, and there is null. ($.messages)")]
+    [InlineData("{\"messages\": null}", "Expected a list, but found null. ($.messages)")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"messages\", \"rules\": [null]}}]}", "null. ($[0].action.rules)")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": \"n1\", \"losses\": [null]}}]}", "null. ($[0].action.losses)")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"powerCut\", \"losses\": [{\"role\": \"n1/server\", \"written\": -1}]}}]}", "a negative count of what n1/server wrote")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": \"n1\", \"losses\": [{\"role\": \"n1/srv\", \"written\": 1}]}}]}", "names n1/srv, and raft has no such role")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:50\", \"action\": {\"do\": \"heal\"}}]}", "strikes at 50s, and the run is quiet from 50s to its end at 1m")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:50\", \"action\": {\"do\": \"heal\"}}]}", "has a fault at 50s, but the run is quiet from 50s to its end at 1m")]
     public async Task A_plan_that_makes_no_sense_is_a_sentence(string plan, string sentence)
     {
         using var file = new Temporary();
@@ -120,7 +120,7 @@ public sealed class SimulateCommandTests
         using var file = new Temporary();
         const string plan = "{\r\n\"cuts\": [\"é>n2\"]}";
         foreach (var (encoding, sentence) in ((Encoding, string)[])
-            [(Encoding.Unicode, "names é, and"), (new UTF8Encoding(true), "names é, and"), (Encoding.Latin1, "Line 2: this is no text in UTF-8")])
+            [(Encoding.Unicode, "names é, and"), (new UTF8Encoding(true), "names é, and"), (Encoding.Latin1, "Line 2: this is not valid UTF-8")])
         {
             await File.WriteAllTextAsync(file.Path, plan, encoding);
             var error = new StringWriter();
@@ -139,7 +139,7 @@ public sealed class SimulateCommandTests
         Assert.Equal(2, await LabCommandLine.Run(["simulate", "ben-or", "--plan", file.Path, "--time", "4s", "--quiet", "0s"], error));
         Assert.Equal("{\"at\":\"00:00:00\",\"action\":{\"do\":\"heal\"}}", System.Text.Json.JsonSerializer.Serialize(
             new ScriptedFault(TimeSpan.Zero, new FaultAction.Heal()), FaultJson.Options)); // what is written can be read
-        Assert.Contains("strikes at 5s, and the run ends at 4s", error.ToString(), StringComparison.Ordinal);
+        Assert.Contains("has a fault at 5s, but the run ends at 4s", error.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -257,10 +257,10 @@ public sealed class SimulateCommandTests
         Assert.Equal(0, await LabCommandLine.Run(["simulate", "raft", "--time", "1s", "--out", file.Path], new StringWriter()));
         var text = await File.ReadAllTextAsync(file.Path);
         await Replays(text, 0);
-        await Replays("", 2, "is no replay file: there is nothing in it.");
-        await Replays(text[..(text.Length / 2)], 2, "is no whole run of this lab: it ends in line ");
+        await Replays("", 2, "is not a replay file: it is empty.");
+        await Replays(text[..(text.Length / 2)], 2, "is not a complete run of this lab: it ends unexpectedly in line ");
         await Replays(text.Replace("\"turns\":", "\"tunrs\": 1, \"turns\":", StringComparison.Ordinal), 2, "it has the unknown field \"tunrs\"; known: ");
-        await Replays(text.Replace("\"time\": \"00:00:01\"", "\"time\": \"-00:00:01\"", StringComparison.Ordinal), 2, "is no run of this lab");
+        await Replays(text.Replace("\"time\": \"00:00:01\"", "\"time\": \"-00:00:01\"", StringComparison.Ordinal), 2, "is not a run of this lab");
         await Replays(text.Replace("\"turns\":", "\"decisions\": {\"faults\": [null]}, \"turns\":", StringComparison.Ordinal), 2, "null. ($.decisions.faults)");
         await Replays(
             text.Replace("\"turns\":", "\"decisions\": {\"faults\": [{\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}, \"turns\":", StringComparison.Ordinal),
@@ -268,7 +268,7 @@ public sealed class SimulateCommandTests
         await Replays(
             text.Replace("\"turns\":", "\"decisions\": {\"operations\": [{\"at\": \"00:00:01\", \"target\": \"n1/client\"}]}, \"turns\":", StringComparison.Ordinal),
             2, "an operation has no message");
-        await Replays(text.Replace("\"format\": 1", "\"format\": 2", StringComparison.Ordinal), 2, "is of format 2, and this lab reads format 1");
+        await Replays(text.Replace("\"format\": 1", "\"format\": 2", StringComparison.Ordinal), 2, "has format 2, and this lab reads format 1");
         await Replays(text.Replace("\"name\": \"raft\"", "\"name\": \"rift\"", StringComparison.Ordinal), 2, "Did you mean raft?");
         await Replays(text.Replace(SimulationFile.Load(file.Path).TraceHash, new string('0', 32), StringComparison.Ordinal), 1, "does not replay");
 
@@ -358,7 +358,7 @@ public sealed class SimulateCommandTests
             $"{crash - 1}\ns n1\n{crash}\ns n1\n{restart - 1}\ns n1\ns n2\n{restart + 1}\ns n1\nq\n"));
         var down = lines.Texts.Where(line => line.Contains("is down", StringComparison.Ordinal)).ToArray();
         Assert.Equal(2, down.Length);
-        Assert.All(down, line => Assert.Equal($"n1 is down since event {crash}, 0.100000 s: its memory is lost. Before, it knew:", line));
+        Assert.All(down, line => Assert.Equal($"n1 has been down since event {crash}, 0.100000 s: its memory is lost. Before, it knew:", line));
     }
 
     /// <summary>A role may break a property at its boot: then a run lasts no time.</summary>
@@ -398,7 +398,7 @@ public sealed class SimulateCommandTests
         Assert.Contains(lines, line => line.StartsWith("Hard was not judged: it takes too long. ", StringComparison.Ordinal));
         (lines, code) = Simulate(2, hard);
         Assert.Equal(JudgeCommand.Undecided, code);
-        Assert.Contains(lines, line => line.StartsWith("Hard was not judged in 2 runs, such as that of seed 1: it takes too long. ", StringComparison.Ordinal));
+        Assert.Contains(lines, line => line.StartsWith("Hard was not judged in 2 runs, such as seed 1: it takes too long. ", StringComparison.Ordinal));
 
         var both = Toys.Conversation() with { Properties = [hard, new Property.OfHistory("Easy", "Never.", _ => new HistoryJudgement(new HistoryFault("It is not so.", 1)))] };
         var broken = Simulator.Run(both, options);

@@ -20,7 +20,7 @@ public sealed class SnapshotWordsTests
         Assert.Equal(
             ["n1#2: worker | tasks | on their way in", "n1 | 7 | from n2: 5", "n2 | 1 | ", "13 tasks in all: 8 with workers, 5 on their way"],
             Shown(TerminationScenario.Name, One));
-        Assert.Equal("tasks 7; 1 complete snapshot begun here is kept", Shown(TerminationScenario.Name, new AccountStatement(7, [One]))[0]);
+        Assert.Equal("tasks 7; 1 complete snapshot started here is kept", Shown(TerminationScenario.Name, new AccountStatement(7, [One]))[0]);
         Assert.Equal(["tasks: 200"], Shown(TerminationScenario.Name, new AccountStatement(200, [])));
     }
 
@@ -30,7 +30,7 @@ public sealed class SnapshotWordsTests
         Assert.Equal(
             ["n1#2: account | balance | on its way in", "n1 | 7 | from n2: 5", "n2 | 1 | ", "total 13: 8 in accounts, 5 on its way"],
             Shown(SnapshotScenario.Name, One));
-        Assert.Equal("balance 7; 1 complete snapshot begun here is kept", Shown(SnapshotScenario.Name, new AccountStatement(7, [One]))[0]);
+        Assert.Equal("balance 7; 1 complete snapshot started here is kept", Shown(SnapshotScenario.Name, new AccountStatement(7, [One]))[0]);
     }
 
     [Fact]

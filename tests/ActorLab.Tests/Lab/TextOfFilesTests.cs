@@ -20,7 +20,7 @@ public sealed class TextOfFilesTests : IDisposable
     public async Task What_is_no_text_is_refused_with_its_line(string command, string text)
     {
         await File.WriteAllTextAsync(_file, text, Encoding.Latin1);
-        Assert.Contains("Line 2: this is no text in UTF-8", await Refusal(command, _file), StringComparison.Ordinal);
+        Assert.Contains("Line 2: this is not valid UTF-8", await Refusal(command, _file), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -39,14 +39,14 @@ public sealed class TextOfFilesTests : IDisposable
     {
         foreach (var command in (string[][])[["replay"], ["replay-game"], ["diagram"], ["judge", "linearizable", "--model=register"]])
         {
-            Assert.Contains("Line 1: this is no text: it has a character 0.", await Refusal([.. command, "/dev/zero"]), StringComparison.Ordinal);
+            Assert.Contains("Line 1: this is not text: it contains a NUL character.", await Refusal([.. command, "/dev/zero"]), StringComparison.Ordinal);
         }
     }
 
     [LinuxFact]
     public void A_recording_without_an_end_is_refused()
     {
-        Assert.Equal("/dev/zero, line 1 does not begin as a line of a recording does.", Assert.Throws<BadRecording>(() => RecordingFile.Load("/dev/zero")).Message);
+        Assert.Equal("/dev/zero, line 1 does not look like a line of a recording.", Assert.Throws<BadRecording>(() => RecordingFile.Load("/dev/zero")).Message);
         using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
         pipe.Write("{}\n"u8);
         Assert.Contains("line 1 is damaged", Assert.Throws<BadRecording>(() => RecordingFile.Load($"/proc/self/fd/{pipe.ClientSafePipeHandle.DangerousGetHandle()}")).Message, StringComparison.Ordinal);
@@ -57,7 +57,7 @@ public sealed class TextOfFilesTests : IDisposable
     {
         using var pipe = new AnonymousPipeServerStream(PipeDirection.Out); // It stays open: who waits for its end waits for ever.
         pipe.Write("{\"a\":1}\n"u8);
-        Assert.Contains("is no event of a trace", await Refusal("diagram", $"/proc/self/fd/{pipe.ClientSafePipeHandle.DangerousGetHandle()}"), StringComparison.Ordinal);
+        Assert.Contains("is not a trace event", await Refusal("diagram", $"/proc/self/fd/{pipe.ClientSafePipeHandle.DangerousGetHandle()}"), StringComparison.Ordinal);
     }
 
     [LinuxFact]
@@ -65,7 +65,7 @@ public sealed class TextOfFilesTests : IDisposable
     {
         using var pipe = new AnonymousPipeServerStream(PipeDirection.In);
         Assert.EndsWith(
-            " is a pipe or a terminal, and a file is wanted, since it is read more than once.",
+            " is a pipe or a terminal, but must be a file because it is read more than once.",
             (await Refusal("replay", $"/proc/self/fd/{pipe.SafePipeHandle.DangerousGetHandle()}")).TrimEnd(), StringComparison.Ordinal);
     }
 

@@ -168,7 +168,7 @@ public sealed class HistoryFormatTests : IDisposable
         }
 
         File.WriteAllText(_file, text, Encoding.Latin1);
-        Assert.Contains("Line 1: this is no text in UTF-8", Assert.Throws<BadInput>(() => Load("register")).Message, StringComparison.Ordinal);
+        Assert.Contains("Line 1: this is not valid UTF-8", Assert.Throws<BadInput>(() => Load("register")).Message, StringComparison.Ordinal);
         using (var packed = new GZipStream(File.Create(_file), CompressionLevel.Fastest))
         {
             packed.Write(Encoding.UTF8.GetBytes(text));
@@ -195,7 +195,7 @@ public sealed class HistoryFormatTests : IDisposable
         var events = HistoryText.Read(new Utf8Stream(new Endless(line), 1 << 20), "edn");
         Assert.EndsWith("the text is longer than 1 MiB.", Assert.Throws<FormatException>(() => events.Count()).Message, StringComparison.Ordinal);
         var endless = HistoryText.Read(new Endless([(byte)'x']), "edn");
-        Assert.Equal("Line 1: what begins here is longer than 16 MiB, and no event is.", Assert.Throws<FormatException>(() => endless.Count()).Message);
+        Assert.Equal("Line 1: this event exceeds the limit of 16 MiB.", Assert.Throws<FormatException>(() => endless.Count()).Message);
     }
 
     private bool IsLinearizable(string text, string model)

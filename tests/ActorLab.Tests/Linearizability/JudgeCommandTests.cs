@@ -45,17 +45,17 @@ public sealed class JudgeCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("{:process 0 :type :invoke :f :write", "register", "Line 1: what begins here has no '}'.")]
+    [InlineData("{:process 0 :type :invoke :f :write", "register", "Line 1: this value has no closing '}'.")]
     [InlineData("{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :okay :f :write}", "register", "Line 2: the type of an event is")]
-    [InlineData("{:process 0 :type :invoke :f :write :value 1}\n\n{:process 0 :type :invoke :f :read}", "register", "Line 3: process 0 asks while what it asked in line 1 is open.")]
-    [InlineData("{:process 0 :type :ok :f :write :value 1}", "register", "Line 1: process 0 has nothing open that could be ok.")]
+    [InlineData("{:process 0 :type :invoke :f :write :value 1}\n\n{:process 0 :type :invoke :f :read}", "register", "Line 3: process 0 invokes an operation while the one from line 1 is still open.")]
+    [InlineData("{:process 0 :type :ok :f :write :value 1}", "register", "Line 1: process 0 has no open operation that could be ok.")]
     [InlineData("{:process 0 :type :invoke :f :append :value 1}", "register", "Line 1: the model register has read, write, not \"append\".")]
     [InlineData("{:process 0 :type :invoke :f :cas :value 1}", "cas-register", "Line 1: the value of cas is [from to], not 1.")]
-    [InlineData("{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :write :value 1}", "register", "Line 2: process 0 asked for read in line 1, and this is of write.")]
-    [InlineData("{\"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":3}\n{\"process\":", "register", "Line 2: this is no JSON")]
+    [InlineData("{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :write :value 1}", "register", "Line 2: process 0 invoked read in line 1, but this completes write.")]
+    [InlineData("{\"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":3}\n{\"process\":", "register", "Line 2: this is not valid JSON")]
     [InlineData("{\"process\":1,\"type\":\"invoke\",\"value\":3}", "register", "Line 1: the event has no f.")]
-    [InlineData("INFO  jepsen.util - 0\t:invoke\t:read", "register", "Line 1: a process, :type, :f and a value with tabs between are wanted")]
-    [InlineData("INFO  jepsen.util - 0\t:invoke\t:cas\t[1 2", "cas-register", "Line 1: what begins here has no ']'.")]
+    [InlineData("INFO  jepsen.util - 0\t:invoke\t:read", "register", "Line 1: expected a process, :type, :f and a value, separated by tabs")]
+    [InlineData("INFO  jepsen.util - 0\t:invoke\t:cas\t[1 2", "cas-register", "Line 1: this value has no closing ']'.")]
     [InlineData("{:process 0 :type :invoke :f :put :value \"a\"}", "kv", "Line 1: invoke of put has no key.")]
     [InlineData("{:process 0 :type :invoke :f :put :key \"k\" :value \"a\"}\n{:process 0 :type :ok :f :put :key \"k\" :value \"a\"}\n{:process 0 :type :invoke :f :get :kye \"k\"}\n{:process 0 :type :ok :f :get :kye \"k\" :value \"\"}", "kv", "Line 3: invoke of get has no key.")]
     [InlineData("{:process 0 :type :invoke :f :get :key nil}", "kv", "Line 1: invoke of get has no key.")]
@@ -89,13 +89,13 @@ public sealed class JudgeCommandTests : IDisposable
 
     [Theory]
     [InlineData("judge linearizable /there/is/no/such.file --model register", "There is no file")]
-    [InlineData("judge linearizable / --model register", "/ is a folder, and a file is wanted.")]
+    [InlineData("judge linearizable / --model register", "/ is a folder, not a file.")]
     [InlineData("judge linearizable x.edn --model register --html /there/is/none/page.html", "The page cannot be written to /there/is/none/page.html: there is no folder /there/is/none.")]
     [InlineData("judge linearizable x.edn --model register --html /tmp", "The page cannot be written to /tmp: that is a folder.")]
     [InlineData("judge linearizable x.edn", "wants --model: register, cas-register, kv, mutex, queue, kv-store.")]
-    [InlineData("judge linearizable x.edn --model register --time-limit soon", "--time-limit wants a time such as 500ms")]
+    [InlineData("judge linearizable x.edn --model register --time-limit soon", "--time-limit needs a time such as 500ms")]
     [InlineData("judge linearizable x.edn --model register --format xml", "Unknown --format \"xml\".")]
-    [InlineData("judge", "lab judge wants to know what to judge: linearizable or isolation.")]
+    [InlineData("judge", "lab judge needs a subcommand: linearizable or isolation.")]
     public async Task Bad_input_is_a_sentence_and_exit_code_2(string line, string sentence)
     {
         var error = new StringWriter();
@@ -151,7 +151,7 @@ public sealed class JudgeCommandTests : IDisposable
         Assert.Contains("Again: <code>lab judge linearizable h --model kv</code>", html, StringComparison.Ordinal);
         Assert.Contains("(lines 6 to 7)", html, StringComparison.Ordinal);
         Assert.Contains(".names { position: sticky;", html, StringComparison.Ordinal);
-        Assert.All(new[] { "answered", "of unknown outcome", "failed", "its answer fits no order", "where the prefix ends" },
+        Assert.All(new[] { "answered", "outcome unknown", "failed", "its answer fits no order", "where the prefix ends" },
             meaning => Assert.Contains($"</svg>{meaning}", html, StringComparison.Ordinal));
     }
 

@@ -59,8 +59,8 @@ public sealed class RaftStatusTests
 
     [Theory]
     [InlineData("n2", null)]
-    [InlineData("n3", "n3 is a learner: it can lead when it has caught up and votes.")]
-    [InlineData("n4", "n4 is no member: the members are n1, n2.")]
+    [InlineData("n3", "n3 is a learner: it can lead only after it has caught up and become a voter.")]
+    [InlineData("n4", "n4 is not a member: the members are n1, n2.")]
     public void Only_a_member_stands_for_election(string node, string? refusal)
     {
         Assert.Equal(refusal, RaftStatus.WhyNotElected(node, new RaftFacts { Voters = "n1 n2", Learners = "n3" }));

@@ -51,7 +51,7 @@ public sealed class RaftWholeTests(ITestOutputHelper output)
         Assert.Contains(summary.Failures, failure => failure.Reason.StartsWith(property, StringComparison.Ordinal));
     }
 
-    /// <summary>Five servers, of which four are members at first.</summary>
+    /// <summary>Five servers, of which four are the initial members.</summary>
     private static Scenario WholeScenario(RaftOptions options, Func<Set<NodeId>, RaftOptions, RaftServer> server)
     {
         var scenario = RaftScenario.Of(NodeId.Range(5), NodeId.Range(4), options, ClientOptions.Default, server);

@@ -24,8 +24,8 @@ public sealed class GateScriptTests
     [InlineData("deliver n1 n2/b Ping", "is not an address")]
     [InlineData("deliver n1/a n2/b", "write it as deliver FROM TO MESSAGE")]
     [InlineData("explode n1", "write it as deliver FROM TO MESSAGE")]
-    [InlineData("operate n1/server %%", "is no step")]
-    [InlineData("clock n1/server now then", "is no number of microseconds")]
+    [InlineData("operate n1/server %%", "is not a step")]
+    [InlineData("clock n1/server now then", "is not a number of microseconds")]
     public void What_is_no_step_is_a_sentence(string text, string sentence) =>
         Assert.Contains(sentence, Assert.Throws<FormatException>(() => GateStep.Parse(text)).Message, StringComparison.Ordinal);
 
@@ -128,12 +128,12 @@ public sealed class GateScriptTests
             "cannot be stopped within a turn",
             Assert.Throws<StagingFailed>(() => GateScript.Of(scenario, new Story([], [step]))).Message, StringComparison.Ordinal);
         Assert.Contains(
-            "goes on for ever",
+            "is infinite",
             Assert.Throws<StagingFailed>(() => GateScript.Of(scenario, new Story([], [step]) { LoopsTo = 0 })).Message, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("deliver n2/ponger n1/pinger Pong { Value = 7", "Step 1, deliver n2/ponger n1/pinger Pong { Value = 7: no such message is under way; for n1/pinger there are: .")]
+    [InlineData("deliver n2/ponger n1/pinger Pong { Value = 7", "Step 1, deliver n2/ponger n1/pinger Pong { Value = 7: no such message is in flight; for n1/pinger there are: .")]
     [InlineData("expire n1/pinger tick", "no such timer is armed")]
     [InlineData("restart n1", "n1 runs")]
     [InlineData("crash n9", "has no node n9")]
@@ -149,7 +149,7 @@ public sealed class GateScriptTests
     public void An_operation_wants_its_node_up_and_a_message_that_can_be_read()
     {
         var stage = new PureStage(RaftScenario.Family.With(("servers", 1), ("clients", 0)));
-        Assert.Contains("the payload is no RaftMessage", Assert.Throws<StagingFailed>(
+        Assert.Contains("the payload is not a valid RaftMessage", Assert.Throws<StagingFailed>(
             () => stage.Do(GateStep.Parse("operate n1/server AAEC/w=="))).Message, StringComparison.Ordinal);
         stage.Do(GateStep.Parse("crash n1"));
         Assert.Contains("n1 is down", Assert.Throws<StagingFailed>(

@@ -51,7 +51,7 @@ public sealed class ThreePhaseTests
     }
 
     [Theory]
-    [InlineData("a@n1", "a@n9", 1, "on no node")]
+    [InlineData("a@n1", "a@n9", 1, "not on a node")]
     [InlineData("z@n1", "a@n2", 1, "no account 'z'")]
     [InlineData("a@n1", "a@n2", 101, "has 100 free")]
     [InlineData("a@n1", "a@n2", 0, "moves nothing")]

@@ -125,7 +125,7 @@ public sealed class ValencyTests
         var bounded = ModelChecker.Valency(CoordinatorScenario.Of(new CoordinatorOptions()), new CheckOptions { MaxStates = 100 });
         Assert.False(bounded.Complete);
         Assert.Empty(bounded.Worlds);
-        Assert.Contains("100 were asked for", bounded.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("the limit is 100", bounded.StoppedBecause, StringComparison.Ordinal);
         Assert.Contains(
             "has no Decision",
             Assert.Throws<ArgumentException>(() => ModelChecker.Valency(PingPongScenario.Of(2, new Network()))).Message,

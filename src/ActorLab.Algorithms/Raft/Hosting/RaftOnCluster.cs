@@ -19,7 +19,7 @@ internal static class RaftOnCluster
     {
         Parameters =
         [
-            ScenarioParameter.Nodes(Members, "members at first"),
+            ScenarioParameter.Nodes(Members, "the initial members"),
             .. RaftScenario.Family.Parameters.Where(one => one.Name != Members),
         ],
         Live = RaftLive.Form,

@@ -15,12 +15,12 @@ public static class RaftOperations
     [
         new("add", "Makes a server a member: a learner first, and a voter once it has caught up.", [Server("who joins")], role,
             given => new RaftChange.Add(NodeOf(given, "server"))) { Limit = AddLimit },
-        new("remove", "Removes a server from the members.", [Server("who leaves")], role,
+        new("remove", "Removes a server from the cluster.", [Server("who leaves")], role,
             given => new RaftChange.Remove(NodeOf(given, "server"))),
-        new("transfer", "Lets the leader make way for another member.",
-            [new OperationParameter("to", "who is to lead; the one that has most of the log when left out", MostBytes, Optional: true, Example: "n3")], role,
+        new("transfer", "Transfers leadership to another member.",
+            [new OperationParameter("to", "the new leader; the most up-to-date follower if omitted", MostBytes, Optional: true, Example: "n3")], role,
             given => new RaftChange.Transfer(given.ContainsKey("to") ? NodeOf(given, "to") : null)),
-        new("snapshot", "Lets a server compact its log by a snapshot now.", [], role, _ => new RaftChange.TakeSnapshot()),
+        new("snapshot", "Makes a server take a snapshot and compact its log now.", [], role, _ => new RaftChange.TakeSnapshot()),
     ];
 
     private static OperationParameter Server(string who) => new("server", who, MostBytes, Example: "n4");

@@ -37,7 +37,7 @@ internal static class RaftSettings
         return options.HeartbeatInterval <= TimeSpan.Zero || options.HeartbeatInterval >= options.ElectionTimeoutEarliest
                 ? throw new FormatException($"{Section}: heartbeat-interval must be more than 0 and less than election-timeout-earliest.")
             : options.ElectionTimeoutLatest <= options.ElectionTimeoutEarliest
-                ? throw new FormatException($"{Section}: election-timeout-latest must be more than election-timeout-earliest, or elections split for ever.")
+                ? throw new FormatException($"{Section}: election-timeout-latest must be more than election-timeout-earliest, or elections split forever.")
             : options.MaxBatchBytes is < 1 or > MostBatchBytes
                 ? throw new FormatException($"{Section}: max-batch-bytes must be 1 to {MostBatchBytes}, to fit in a frame.")
             : options.MaxInFlight is < 1 or > 1_000

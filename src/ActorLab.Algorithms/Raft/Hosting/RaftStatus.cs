@@ -24,7 +24,7 @@ public static class RaftStatus
         }
 
         c.Say(leader is null
-            ? Cell.Warn("no leader: no majority of the nodes reach each other, or an election is under way")
+            ? Cell.Warn("no leader: no majority of nodes can reach each other, or an election is in progress")
             : Cell.Good($"{leader.Node} leads term {leader.Term}"));
         if (members is not null)
         {
@@ -57,8 +57,8 @@ public static class RaftStatus
     /// </summary>
     public static string? WhyNotElected(string node, RaftFacts? members) =>
         members is null || members.Votes(node) ? null
-        : members.Learns(node) ? $"{node} is a learner: it can lead when it has caught up and votes."
-        : $"{node} is no member: the members are {members.Voters.Replace(" ", ", ", StringComparison.Ordinal)}.";
+        : members.Learns(node) ? $"{node} is a learner: it can lead only after it has caught up and become a voter."
+        : $"{node} is not a member: the members are {members.Voters.Replace(" ", ", ", StringComparison.Ordinal)}.";
 
     private static Cell[] Row(RoleReport server, RaftFacts raft, bool leads, RaftFacts? members) =>
     [

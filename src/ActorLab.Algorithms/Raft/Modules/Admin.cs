@@ -36,15 +36,15 @@ internal sealed class Admin(RaftServer server, RaftOptions options)
         }
 
         var says = Configurations.IsOutside(state, turn.Self.Node)
-            ? $"{turn.Self.Node} is no member of the Raft servers, and only members can do this: ask one, or start one."
-            : $"{turn.Self.Node} knows no leader: ask another node, or again later.";
+            ? $"{turn.Self.Node} is not a member of the Raft cluster, and only members can do this: ask one, or start one."
+            : $"{turn.Self.Node} has no leader: ask another node, or try again later.";
         return Finish(state, operation, ChangeOutcome.Failed, says, turn);
     }
 
     public RaftState TakeForwarded(RaftState state, Address asker, ManageFor request, Turn<RaftMessage> turn) =>
         state.Role == ServerRole.Leader
             ? Start(state, asker, request.Operation, request.Change, turn)
-            : Answer(state, asker, request.Operation, ChangeOutcome.Failed, $"{turn.Self.Node} leads no more: ask again.", turn);
+            : Answer(state, asker, request.Operation, ChangeOutcome.Failed, $"{turn.Self.Node} is no longer the leader: try again.", turn);
 
     /// <summary>Reports the outcome to the server that took the request, which may be this one.</summary>
     public static RaftState Answer(
@@ -90,7 +90,7 @@ internal sealed class Admin(RaftServer server, RaftOptions options)
         {
             state = Finish(
                 state, operation, ChangeOutcome.Unknown,
-                "The leader gave no answer in time: it is unknown whether this took effect. Ask for the status, or again.", turn);
+                "The leader did not answer in time, so it is unknown whether this took effect. Check raft status, or try again.", turn);
         }
 
         return state;
@@ -124,16 +124,16 @@ internal sealed class Admin(RaftServer server, RaftOptions options)
         var (voters, all) = (leader.Voters, string.Join(", ", leader.Voters));
         return change switch
         {
-            RaftChange.Add(var node) when voters.Contains(node) => $"{node} is a member already.",
+            RaftChange.Add(var node) when voters.Contains(node) => $"{node} is already a member.",
             RaftChange.Add(var node) when !options.Servers.IsEmpty && !options.Servers.Contains(node) =>
                 $"{node} has no server: the servers are {string.Join(", ", options.Servers)}.",
-            RaftChange.Remove(var node) when !Configurations.Includes(leader, node) => $"{node} is no member: the members are {all}.",
+            RaftChange.Remove(var node) when !Configurations.Includes(leader, node) => $"{node} is not a member: the members are {all}.",
             RaftChange.Remove(var node) when voters.Remove(node).IsEmpty =>
-                $"{node} is the last member: without it there would be nobody to ask. Add another one first.",
-            RaftChange.Transfer(null) when voters.Remove(self).IsEmpty => $"{self} is the only member: there is nobody to make way for.",
+                $"{node} is the last member and cannot be removed. Add another one first.",
+            RaftChange.Transfer(null) when voters.Remove(self).IsEmpty => $"{self} is the only member: there is nobody to hand over to.",
             RaftChange.Transfer({ } to) when leader.Configuration.Learners.Contains(to) =>
-                $"{to} is a learner: it can lead when it has caught up and votes.",
-            RaftChange.Transfer({ } to) when !voters.Contains(to) => $"{to} is no member: the members are {all}.",
+                $"{to} is a learner: it can lead only after it has caught up and become a voter.",
+            RaftChange.Transfer({ } to) when !voters.Contains(to) => $"{to} is not a member: the members are {all}.",
             _ => null,
         };
     }

@@ -23,7 +23,7 @@ internal sealed class Batching(RaftServer server, RaftOptions options)
     private readonly Timer _linger = Timer.Fixed("linger", options.Linger);
 
     public string? WhyBusy(RaftState leader) => leader.Leadership!.UncommittedBytes >= options.MaxUncommittedBytes
-        ? $"The leader waits for a majority to store {leader.Leadership.UncommittedBytes} bytes, and takes no more till then."
+        ? $"The leader is waiting for a majority to store {leader.Leadership.UncommittedBytes} bytes, and accepts no commands until then."
         : null;
 
     public static RaftState Admit(RaftState leader, LogCommand command) => AddBytes(leader, command.Bytes);

@@ -35,7 +35,7 @@ internal sealed class LeadershipTransfer(RaftServer server, RaftOptions options)
 
         if (leader.Leadership!.Handover is { } other)
         {
-            return Answer(leader, handover, ChangeOutcome.Failed, $"{turn.Self.Node} is making way for {other.To} already.", turn);
+            return Answer(leader, handover, ChangeOutcome.Failed, $"{turn.Self.Node} is already handing over to {other.To}.", turn);
         }
 
         turn.Start(_deadline);
@@ -59,7 +59,7 @@ internal sealed class LeadershipTransfer(RaftServer server, RaftOptions options)
     public static RaftState Abort(RaftState state, Turn<RaftMessage> turn) => state.Leadership?.Handover is { } handover
         ? Answer(
             state with { Leadership = state.Leadership with { Handover = null } }, handover, ChangeOutcome.Failed,
-            $"{handover.To} did not take over in time: {turn.Self.Node} leads on.", turn)
+            $"{handover.To} did not take over in time: {turn.Self.Node} remains the leader.", turn)
         : state;
 
     /// <summary>The leader is stepping down. A new term means that an election has begun, not that the successor won it.</summary>
@@ -73,7 +73,7 @@ internal sealed class LeadershipTransfer(RaftServer server, RaftOptions options)
         var node = turn.Self.Node;
         leader = term > leader.CurrentTerm
             ? Answer(leader, handover, ChangeOutcome.Done, $"{node} stepped down for {handover.To}, and term {term} began.", turn)
-            : Answer(leader, handover, ChangeOutcome.Failed, $"{node} leads no more, and {handover.To} not yet.", turn);
+            : Answer(leader, handover, ChangeOutcome.Failed, $"{node} stepped down before {handover.To} could take over.", turn);
         turn.Cancel(_deadline);
         return leader;
     }

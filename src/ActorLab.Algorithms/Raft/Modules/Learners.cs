@@ -98,8 +98,8 @@ internal class Learners(RaftServer server, RaftOptions options)
         Stop(turn);
         if (change.Asker is not null)
         {
-            var says = $"{change.Server} did not catch up in {MaxRounds} rounds, and it is unknown when it will. It is a learner, and votes"
-                + " from then on; to call that off, remove it.";
+            var says = $"{change.Server} did not catch up in {MaxRounds} rounds. It remains a learner and becomes a voter"
+                + " once it has caught up; to cancel that, remove it.";
             leader = Admin.Answer(leader, change.Asker, change.Operation, ChangeOutcome.Unknown, says, turn);
         }
 

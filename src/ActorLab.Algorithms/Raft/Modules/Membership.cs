@@ -97,25 +97,25 @@ internal class Membership(RaftServer server, RaftOptions options)
 
         var node = turn.Self.Node;
         var says = change.Round > 0
-            ? $"{node} leads no more: it is unknown whether the next leader knows of the learner {change.Server}. If so, it goes on"
-                + " with it: ask for the status, or again."
-            : $"{node} leads no more: it is unknown whether the next leader has the change of {change.Server}.";
+            ? $"{node} is no longer the leader, and it is unknown whether the next one knows of the learner {change.Server}. If so, it will"
+                + " finish adding it: check raft status, or try again."
+            : $"{node} is no longer the leader, and it is unknown whether the change for {change.Server} will survive.";
         leader = Admin.Answer(leader, change.Asker, change.Operation, ChangeOutcome.Unknown, says, turn);
         server.Modules.Learners.Stop(turn);
         return leader;
     }
 
     private string? WhyNotYet(RaftState leader) =>
-        !MayChange(leader) ? "The leader has committed nothing in its term yet: ask again in a moment."
+        !MayChange(leader) ? "The leader has committed nothing in its term yet: try again in a moment."
         : leader.ConfigurationIndex > leader.CommitIndex || leader.Leadership!.Change is { Asker: not null }
-            ? $"{InProgress(leader)}, and the members change one at a time: ask again when that is done."
+            ? $"{InProgress(leader)}, and only one membership change can run at a time: try again when that is done."
         : null;
 
     private static string InProgress(RaftState leader) => leader.Leadership!.Change switch
     {
         { Round: > 0 } change => $"{change.Server} is being added and has not caught up yet",
         { } change => $"{change.Server} is being {(leader.Voters.Contains(change.Server) ? "added" : "removed")}",
-        null => "Another change is under way", // only if the leader did not wait for its no-op
+        null => "Another change is in progress", // only if the leader did not wait for its no-op
     };
 
     /// <summary>

@@ -19,7 +19,7 @@ internal sealed partial class RoleSpace
     {
         if (scenario.Clocks is { } clocks && (clocks.Ticks < 0 || clocks.Error < 0 || clocks.ReallyOff < 0 || clocks.Tick < TimeSpan.FromMicroseconds(1)))
         {
-            throw new ArgumentException($"{scenario.Name} has clocks that cannot be: ticks and errors are 0 or more, and a tick takes a microsecond or more.");
+            throw new ArgumentException($"{scenario.Name} has invalid clocks: ticks and errors must be 0 or more, and a tick takes a microsecond or more.");
         }
 
         if (scenario is { Clocks: not null, RoundsCommute: true } or { Clocks: not null, Network.NoOpDeliversVanish: true })

@@ -154,7 +154,7 @@ internal sealed partial class RoleSpace
             if (!here.Messages.Select(message => Canonical.Rename(message, of)).SequenceEqual(there.Messages))
             {
                 throw new ArgumentException(
-                    $"{scenario.Name} is not symmetric: its users ask other things of {there.Target} than of {here.Target}.");
+                    $"{scenario.Name} is not symmetric: its users ask different things of {there.Target} than of {here.Target}.");
             }
         }
     }

@@ -10,7 +10,7 @@ internal sealed partial class RoleSpace
         if (scenario.Placements.Any(placement => placement.Role.DoesWork) && (scenario.RoundsCommute || scenario.Normalisation is not null))
         {
             throw new ArgumentException(
-                $"{scenario.Name} has roles with works under way, which no normalisation shifts and no round waits for: leave out "
+                $"{scenario.Name} has roles with background work, which no normalisation shifts and no round waits for: leave out "
                 + "Normalisation and RoundsCommute.");
         }
     }

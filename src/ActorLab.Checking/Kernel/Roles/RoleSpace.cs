@@ -23,14 +23,14 @@ internal sealed partial class RoleSpace : StateSpace
         if (scenario is { Timing: Timing.SynchronousRounds, Network: { Duplicating: true, FifoPerLink: false } })
         {
             throw new ArgumentException(
-                $"{scenario.Name} has synchronous rounds on a duplicating network: a message stays in flight for ever there, "
+                $"{scenario.Name} has synchronous rounds on a duplicating network: a message stays in flight forever there, "
                 + "so that no round would ever end. Give it a network that does not duplicate, or asynchronous timing.");
         }
 
         if (scenario.Network is { FifoPerLink: true, OneCopy: true })
         {
             throw new ArgumentException(
-                $"{scenario.Name} has one copy of each message and FIFO links: what is lost at once there has no place in the line. "
+                $"{scenario.Name} has one copy of each message and FIFO links: dropping the extra copies would change the order. "
                 + "Give it an unordered network.");
         }
 

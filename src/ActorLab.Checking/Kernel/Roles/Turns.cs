@@ -134,7 +134,7 @@ internal sealed partial class Turns(Scenario scenario)
     {
         if (one.Length != other.Length)
         {
-            return $"had {other.Length} ways to go on instead of {one.Length}";
+            return $"had {other.Length} possible outcomes instead of {one.Length}";
         }
 
         for (var i = 0; i < one.Length; i++)
@@ -146,14 +146,14 @@ internal sealed partial class Turns(Scenario scenario)
 
             if (one[i].After != other[i].After)
             {
-                return "came to another state";
+                return "reached a different state";
             }
 
             if (!one[i].Sends.AsSpan().SequenceEqual(other[i].Sends)
                 || one[i].Effects.Count != other[i].Effects.Count
                 || !one[i].Effects.Select(Determinism.TextOf).SequenceEqual(other[i].Effects.Select(Determinism.TextOf)))
             {
-                return "asked for other things";
+                return "had different effects";
             }
         }
 

@@ -64,7 +64,7 @@ internal sealed class WorkSets(int places)
     }
 
     private static IWork EndOf(IWork work) => work.End(MostSlices)?.Done ?? throw new ArgumentException(
-        $"{Canonical.Text(work)} is not over after {MostSlices} slices, and a check takes each work to its end: give the scenario an easier one.");
+        $"{Canonical.Text(work)} has not finished after {MostSlices} slices, and the checker runs all work to completion: give the scenario less work.");
 
     private static Interner<object> Started()
     {

@@ -9,7 +9,7 @@ public sealed class MutexModel : HistoryModel
 
     public override string Name => "mutex";
 
-    public override string Summary => "acquire and release, by turns; free at the start";
+    public override string Summary => "acquire and release in alternation; initially free";
 
     public override string? ObjectOf(HistoryOperation operation) =>
         operation.Command is ObjectCommand command ? command.Key : throw Unknown(operation);

@@ -14,8 +14,8 @@ internal static class LocksCommand
         Switches.Pairs("--set", "Parameters: processes=3");
     private static readonly Option<int> Threads = Switches.Number(
         "--threads", "How many threads work", Math.Min(Environment.ProcessorCount, 16), 1, 64);
-    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop each lock at so many distinct worlds", "N", "none");
-    private static readonly Option<string> Memory = Switches.Text("--memory", "What the tables may take, such as 512m or 8g", "SIZE", "most");
+    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop each lock at this many distinct worlds", "N", "none");
+    private static readonly Option<string> Memory = Switches.Text("--memory", "Memory limit, such as 512m or 8g", "SIZE", "most");
     private static readonly Option<bool> Details = Switches.Flag("--details", "Show every variable that changes");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
@@ -23,8 +23,8 @@ internal static class LocksCommand
     {
         var command = new Command(
             "locks",
-            "All locks against Dijkstra's conditions: a table, and a story for each violation.\n"
-            + "Exit code: 0 each verdict is the one that is known of the lock; 1 one is not; 2 bad input; 3 interrupted, or a bound was hit.");
+            "All locks against Dijkstra's conditions: a table, and a trace for each violation.\n"
+            + "Exit code: 0 every verdict is as expected; 1 one is not; 2 bad input; 3 interrupted, or a bound was hit.");
         foreach (var option in (Option[])[Set, Threads, MaxStates, Memory, Details, Json])
         {
             command.Options.Add(option);
@@ -74,7 +74,7 @@ internal static class LocksCommand
         {
             throw new BadInput(
                 $"lab check locks takes its switches after its name: {given.Tokens.Select(token => token.Value)
-                    .Prepend((given as OptionResult)?.Option.Name).First(text => text is not null)} stands before it.");
+                    .Prepend((given as OptionResult)?.Option.Name).First(text => text is not null)} comes before it.");
         }
     }
 }

@@ -69,7 +69,7 @@ internal sealed class LocksView(IRenderer renderer)
         var word = CheckView.WordOf(verdict.Kind);
         return verdict.Kind switch
         {
-            _ when verdict.Kind is not VerdictKind.Undecided && !row.IsClaimed(verdict) => Cell.Bad($"{word}, not as known"),
+            _ when verdict.Kind is not VerdictKind.Undecided && !row.IsClaimed(verdict) => Cell.Bad($"{word}, unexpected"),
             VerdictKind.Holds => Cell.Good(word),
             VerdictKind.Violated => Cell.Bad(word),
             _ => Cell.Warn(word),
@@ -98,7 +98,7 @@ internal sealed class LocksView(IRenderer renderer)
         renderer.Show(new Output.Line([""]));
         foreach (var row in rows.Where(row => !row.IsAsClaimed))
         {
-            var why = row.Result.StoppedBecause is { } reason ? $"not all was explored: {reason}"
+            var why = row.Result.StoppedBecause is { } reason ? $"the search is incomplete: {reason}"
                 : row.Result.Failure is { } failure ? $"{failure.Where} failed: {failure.Message}"
                 : row.Result[DijkstraConditions.SomebodyInside].Kind != VerdictKind.Reached ? "nobody ever gets in"
                 : $"it is known to break {(row.Breaks.IsEmpty ? "none" : string.Join(" and ", row.Breaks))}";
@@ -107,7 +107,7 @@ internal sealed class LocksView(IRenderer renderer)
 
         if (rows.All(row => row.IsAsClaimed))
         {
-            renderer.Show(new Output.Line([Cell.Good("Each lock breaks just what is known of it.")]));
+            renderer.Show(new Output.Line([Cell.Good("Each lock breaks exactly the conditions it is known to break.")]));
         }
     }
 }

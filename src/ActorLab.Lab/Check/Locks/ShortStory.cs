@@ -16,7 +16,7 @@ internal static class ShortStory
             if (i == story.LoopsTo)
             {
                 var who = string.Join(", ", places.Select(place => $"p {place.Key} at {place.Value}"));
-                yield return $"for ever from here, with {who}:";
+                yield return $"forever from here, with {who}:";
             }
 
             var step = story.Steps[i];

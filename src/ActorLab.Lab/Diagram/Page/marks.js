@@ -175,7 +175,7 @@ function flag(i, color, words, w) {
 }
 
 function drawMarks(w, h) {
-  if (D.loopsTo >= 0) flag(D.loopsTo, ink.warn, "from here on for ever", w);
+  if (D.loopsTo >= 0) flag(D.loopsTo, ink.warn, "repeats forever", w);
   if (brokenAt >= 0) {
     flag(brokenAt, ink.bad, "✗ " + D.violation.property, w);
     for (const [sx, sy] of spotsOf(brokenAt)) { ctx.strokeStyle = ink.bad; ctx.lineWidth = 2.5; ctx.beginPath(); ctx.arc(sx, sy, 11, 0, 7); ctx.stroke(); }

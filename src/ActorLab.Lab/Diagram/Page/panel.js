@@ -17,7 +17,7 @@ const section = (title, ...children) => [make("h3", {}, title), ...children];
 function showPanel() {
   const i = view.chosen;
   if (i < 0) {
-    panel.replaceChildren(make("h2", {}, "No event is chosen"), make("p", { class: "hint" }, "Click an event, or step with the arrow keys. Its cause, its effects and what it changed are told here; what it knows of is shaded in the diagram."));
+    panel.replaceChildren(make("h2", {}, "No event selected"), make("p", { class: "hint" }, "Click an event, or step with the arrow keys. Its cause, its effects and what it changed appear here; what it knows of is shaded in the diagram."));
     return;
   }
   const parts = [

@@ -75,7 +75,7 @@ function showLegend() {
   for (const [occurs, name, drawn] of signs) {
     if (!occurs) continue;
     const item = make("li", { class: name === "its past" && "of" });
-    if (name === "its past") item.append("with an event chosen: ");
+    if (name === "its past") item.append("with an event selected: ");
     if (drawn) item.insertAdjacentHTML("beforeend", `<svg viewBox="0 0 14 14" aria-hidden="true">${drawn}</svg>`);
     item.append(name);
     $("legend").append(item);

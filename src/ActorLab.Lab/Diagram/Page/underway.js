@@ -3,7 +3,7 @@
 const LOST = 1, NO_EFFECT = 2;
 const underWay = Array.from(M.to.keys()).filter(m => M.to[m] < 0 && M.lost[m] !== NO_EFFECT);
 // A node may have been killed before it saved the trace of a receipt, so cluster traces cannot tell that a message is still coming.
-const openFate = D.source === "cluster" ? "without a known receipt" : "still under way";
+const openFate = D.source === "cluster" ? "without a known receipt" : "still in flight";
 const lostCount = M.lost.filter(fate => fate === LOST).length;
 
 // Messages of one turn in the same direction stand side by side: the place of each, and the groups.

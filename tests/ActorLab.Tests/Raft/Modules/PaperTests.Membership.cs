@@ -54,7 +54,7 @@ public sealed class PaperTestsMembership
         var leader = Leader();
         Ask(leader, 1, new RaftChange.Remove(N3));
         Ask(leader, 2, new RaftChange.Remove(N2));
-        Assert.Equal("n3 is being removed, and the members change one at a time: ask again when that is done.", Failure(leader, 2));
+        Assert.Equal("n3 is being removed, and only one membership change can run at a time: try again when that is done.", Failure(leader, 2));
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class PaperTestsMembership
 
         var told = Completed(leader, 1);
         Assert.Equal(Outcome.Unknown, told.Outcome);
-        Assert.Contains("It is a learner, and votes from then on", told.Reason, StringComparison.Ordinal);
+        Assert.Contains("It remains a learner and becomes a voter", told.Reason, StringComparison.Ordinal);
         Ask(leader, 2, new RaftChange.Add(N4)); // again: it is a learner already
         leader.HearMatch(4, 4);
         Assert.Equal(NodeId.Range(4), leader.State.Configuration.Voters);
@@ -156,7 +156,7 @@ public sealed class PaperTestsMembership
         leader.Hear(2, new RaftMessage.AppendEntries(2, 0, 0, default, 0, 1));
         var told = Completed(leader, 1);
         Assert.Equal(Outcome.Unknown, told.Outcome);
-        Assert.Contains("knows of the learner n4. If so, it goes on with it", told.Reason, StringComparison.Ordinal);
+        Assert.Contains("knows of the learner n4. If so, it will finish adding it", told.Reason, StringComparison.Ordinal);
         Assert.DoesNotContain("catch-up", leader.Armed.Keys);
     }
 
@@ -168,7 +168,7 @@ public sealed class PaperTestsMembership
         var said = outside.Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<StoreMessage.LeaderIs>().ToList();
         Assert.Equal(new StoreMessage.LeaderIs(0, null) { IsOutside = true }, Assert.Single(said));
         Ask(outside, 1, new RaftChange.Add(N4));
-        Assert.Equal("n4 is no member of the Raft servers, and only members can do this: ask one, or start one.", Failure(outside, 1));
+        Assert.Equal("n4 is not a member of the Raft cluster, and only members can do this: ask one, or start one.", Failure(outside, 1));
 
         // Once its leader has it as a learner, it knows whom to ask.
         var learned = LogCommandOf(N4);
@@ -285,7 +285,7 @@ public sealed class PaperTestsMembership
 
         var alone = new OneServer(1).Expire("election");
         Ask(alone, 1, new RaftChange.Transfer(null));
-        Assert.Equal(new ChangeReply(true, "n1 is the only member: there is nobody to make way for."), Reply(alone, 1));
+        Assert.Equal(new ChangeReply(true, "n1 is the only member: there is nobody to hand over to."), Reply(alone, 1));
 
         static NodeId? To(OneServer leader)
         {
@@ -300,7 +300,7 @@ public sealed class PaperTestsMembership
         var leader = Leader().HearPut(1, "k", "v");
         Ask(leader, 1, new RaftChange.Transfer(N3));
         leader.Expire("handover");
-        Assert.Contains("n1 leads on", Failure(leader, 1), StringComparison.Ordinal);
+        Assert.Contains("n1 remains the leader", Failure(leader, 1), StringComparison.Ordinal);
         Assert.Empty(leader.Forget().HearPut(2, "k", "w").SentToClient<StoreMessage.Refused>());
     }
 
@@ -316,9 +316,9 @@ public sealed class PaperTestsMembership
 
     public static TheoryData<RaftChange, string> Nonsense => new()
     {
-        { new RaftChange.Add(N2), "n2 is a member already." },
-        { new RaftChange.Remove(N4), "n4 is no member: the members are n1, n2, n3." },
-        { new RaftChange.Transfer(N4), "n4 is no member: the members are n1, n2, n3." },
+        { new RaftChange.Add(N2), "n2 is already a member." },
+        { new RaftChange.Remove(N4), "n4 is not a member: the members are n1, n2, n3." },
+        { new RaftChange.Transfer(N4), "n4 is not a member: the members are n1, n2, n3." },
         { new RaftChange.Add(new NodeId("n9")), "n9 has no server: the servers are n1, n2, n3, n4." },
     };
 
