@@ -100,6 +100,9 @@ public class Proposer(Seq<Address> acceptors, int ballots, bool goesOn = false)
 
     /// <summary>
     /// Phase 2(a): the value of the highest-numbered proposal among the responses, or any value if there is none.
+    /// If a value was chosen under a lower number, a majority accepted it, and one of them is among those that promised. Every
+    /// proposal since then has carried that value, by this same rule, so the highest one reported does too. If none is reported,
+    /// nothing was chosen under a lower number, and the promises ensure that nothing will be.
     /// </summary>
     protected virtual string ValueOf(ProposerState state) => state.Highest?.Value ?? state.Value!;
 
