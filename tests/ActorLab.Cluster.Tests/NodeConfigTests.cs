@@ -37,7 +37,7 @@ public sealed class NodeConfigTests
         using var folder = new TemporaryFolder();
         var path = Path.Combine(folder.Path, "node.json");
         File.WriteAllText(path, content);
-        Assert.Contains("is no node configuration", Assert.Throws<NodeRefusal>(() => NodeConfig.Read(path)).Message, StringComparison.Ordinal);
+        Assert.Contains("is not a node configuration", Assert.Throws<NodeRefusal>(() => NodeConfig.Read(path)).Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -42,7 +42,7 @@ internal sealed class ConformanceRun
                     Take(turn);
                     break;
                 default:
-                    throw new InvalidOperationException($"{item.GetType().Name} is no part of a run.");
+                    throw new InvalidOperationException($"{item.GetType().Name} is not part of a run.");
             }
         }
 

@@ -73,7 +73,7 @@ public sealed class FollowedRun
         catch (Exception error)
         {
             // Roles and codecs are users' code, and may throw anything.
-            Gap = new Since(at, error is FeedMismatch ? error.Message : $"A turn could not be taken again ({error.Message}).");
+            Gap = new Since(at, error is FeedMismatch ? error.Message : $"A turn could not be replayed ({error.Message}).");
         }
     }
 

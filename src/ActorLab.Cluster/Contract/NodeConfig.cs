@@ -106,7 +106,7 @@ public sealed record NodeConfig
         }
         catch (Exception e) when (e is JsonException or FormatException)
         {
-            throw new NodeRefusal($"{path} is no node configuration: {e.Message}. Let 'lab up' write it anew.", e);
+            throw new NodeRefusal($"{path} is not a node configuration: {e.Message}. Let 'lab up' rewrite it.", e);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

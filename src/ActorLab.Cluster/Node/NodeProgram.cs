@@ -34,7 +34,7 @@ public static class NodeProgram
             using var parent = ParentWatch.Start(config.ParentPid, EndAtOnce, System.Console.Error.WriteLine);
             if (config.Peers.All(peer => peer.Id != config.Id))
             {
-                throw new NodeRefusal($"Its configuration names {config.Name}, which is none of the lab's nodes: {string.Join(", ", config.Peers.Select(peer => peer.Name))}.");
+                throw new NodeRefusal($"Its configuration names {config.Name}, which is not one of the lab's nodes: {string.Join(", ", config.Peers.Select(peer => peer.Name))}.");
             }
 
             var hocon = NodeSystem.Hocon(config);
@@ -61,7 +61,7 @@ public static class NodeProgram
             await using var end = new LogEnd(log);
             if (limits.BatchScheduling && !BatchScheduling.Begin())
             {
-                log.Information("The threads of {Node} are scheduled as any others: this system has no batch scheduling, or does not allow it", config.Name);
+                log.Information("The threads of {Node} are scheduled normally: this system has no batch scheduling, or does not allow it", config.Name);
             }
 
             var peers = NodeSystem.Peers(config, NodeSystem.HasTls(hocon));

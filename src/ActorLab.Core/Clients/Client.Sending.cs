@@ -49,13 +49,13 @@ public sealed partial class Client<TCommand, TReply, TMessage>
     {
         var why = state.Leader is { } leader ? protocol.WhySilent(node, leader)
             : state.IsOutside ? protocol.WhyOutside(node)
-            : $"{node} knows no leader: it can reach no majority of the servers.";
+            : $"{node} has no leader: it cannot reach a majority of the servers.";
         var trouble = operation.Trouble.Length > 0 ? $" {operation.Trouble}" : "";
         return (access, operation.EverSent) switch
         {
             (Access.Write, true) => (Outcome.Unknown,
                 $"{why} It is unknown whether this took effect: it was sent to a leader.{trouble}"),
-            (Access.Write, false) => (Outcome.Failed, $"{why} This took no effect.{trouble}"),
+            (Access.Write, false) => (Outcome.Failed, $"{why} This had no effect.{trouble}"),
             _ => (Outcome.Failed, why + trouble),
         };
     }

@@ -35,7 +35,7 @@ internal static class CheckCommand
     private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop at this many distinct worlds", "N", "none");
     private static readonly Option<int?> MaxDepth = Switches.NumberIfGiven("--max-depth", "Explore no deeper than this many steps", 0, int.MaxValue);
     private static readonly Option<string> Memory = Switches.Text("--memory", "Memory limit, such as 512m or 8g; four fifths of this machine's memory if not given", "SIZE", "most");
-    private static readonly Option<int> Threads = Switches.Number("--threads", "How many threads work", Math.Min(Environment.ProcessorCount, 16), 1, 64);
+    private static readonly Option<int> Threads = Switches.Number("--threads", "How many threads to use", Math.Min(Environment.ProcessorCount, 16), 1, 64);
     private static readonly Option<string> Out = Switches.Text("--out", "Where to save the counterexample", "FILE", "NAME.replay.json");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 

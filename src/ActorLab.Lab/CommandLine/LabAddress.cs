@@ -37,7 +37,7 @@ internal sealed record LabAddress(int Port, string TokenFile)
         var folder = Path.GetFullPath(parsed.GetRequiredValue(data));
         return DataFolder.IsHeld(folder) && RunFile.Read(folder) is { Port: > 0 } run
             ? new LabAddress(run.Port, run.TokenFile)
-            : throw new CommandFailed($"No lab runs on the folder {folder}. Start one with \"lab up\", or name its folder with --data or its port with --port.");
+            : throw new CommandFailed($"No lab is running in the folder {folder}. Start one with \"lab up\", or name its folder with --data or its port with --port.");
     }
 
     public Task<LabReport> Report(CancellationToken stopped) => Ask(stopped, async (http, token) =>

@@ -74,7 +74,7 @@ public static class LabCommandLine
         }
         catch (UnauthorizedAccessException e)
         {
-            return await Fail(error, $"This user may not do that: {e.Message}", ExitCode.BadInput).ConfigureAwait(false);
+            return await Fail(error, $"Permission denied: {e.Message}", ExitCode.BadInput).ConfigureAwait(false);
         }
     }
 
@@ -97,13 +97,13 @@ public static class LabCommandLine
     {
         var root = new RootCommand(
             "ActorLab: run classic distributed algorithms on a real cluster of processes on this machine, break them, and see whether their guarantees held.\n\n"
-            + "  lab up                      five nodes run Raft; a prompt opens in front of them\n"
+            + "  lab up                      five nodes run Raft; a prompt opens\n"
             + "  lab up --detach; pbm raft status; lab down\n"
             + "  lab check paxos --lossy     every reachable world of Paxos\n"
             + "  lab simulate raft --faults all --runs 100\n\n"
-            + "Exit code: 0 done, 1 failed, 2 bad input. Of check, simulate and replay 1 is also a violation, of judge a history that fails, of\n"
-            + "mutants one that survives. 3 is none of these: of check a bound was hit; of judge not decided in time; of simulate and mutants\n"
-            + "interrupted; of replay --on-cluster not violated there. The --help of each says more.");
+            + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, replay), a failing history (judge) or a\n"
+            + "surviving mutant. 3 means undecided: a bound was hit (check), time ran out (judge), the run was interrupted (simulate, mutants),\n"
+            + "or the violation did not recur (replay --on-cluster). Each command's --help says more.");
         foreach (var command in Commands.TryGetValue(first, out var only) ? [only] : Commands.Values.ToArray())
         {
             root.Subcommands.Add(command());
@@ -135,7 +135,7 @@ public static class LabCommandLine
 
         var own = parsed.Errors[0].Message.Replace('\n', ' ');
         return parsed.Errors[0].SymbolResult is OptionResult { Tokens.Count: 0 } option && own.Contains("Required argument", StringComparison.Ordinal)
-            ? $"{option.Option.Name} wants a value: {option.Option.Description}."
+            ? $"{option.Option.Name} needs a value: {option.Option.Description}."
             : own;
     }
 

@@ -11,11 +11,11 @@ internal static class UpCommand
 {
     private static readonly Option<int> Nodes = Switches.Number("--nodes", "How many nodes", 5, 1, 9);
     private static readonly Option<string> Run = Switches.Text(
-        "--run", $"What they run from the start on, separated by commas, or none; of {string.Join(", ", Scenarios.Names)}, and {Scenarios.AsChecked}NAME for what lab check knows", "NAMES", "raft");
+        "--run", $"Scenarios to start, separated by commas, or none: {string.Join(", ", Scenarios.Names)}, or one from lab check --list (as {Scenarios.AsChecked}NAME if the name is taken)", "NAMES", "raft");
     private static readonly Option<string> Store = new("--store")
     {
         Description = "Where they keep their disks: sqlite, postgres=CONNECTION (both synced on every commit) or memory. "
-            + $"postgres alone reads the connection string from {PostgresStore.Variable}, where it may hold a password unseen",
+            + $"postgres alone reads the connection string from {PostgresStore.Variable}, which keeps a password off the command line",
         HelpName = "STORE",
         DefaultValueFactory = _ => "sqlite",
     };
@@ -30,17 +30,17 @@ internal static class UpCommand
     private static readonly Option<int?> Etcd = Switches.NumberIfGiven(
         "--etcd", "Serve clients of etcd, such as etcdctl, from this port on, a port for each node; 0 takes free ones", 0, 65_535 - 8);
 
-    private static readonly Option<bool> Detach = Switches.Flag("--detach", "Run in the background; return when a leader leads");
+    private static readonly Option<bool> Detach = Switches.Flag("--detach", "Run in the background; return once there is a leader");
     private static readonly Option<bool> Fresh = Switches.Flag("--fresh", "First delete what an earlier lab left in the data folder");
-    private static readonly Option<bool> Restart = Switches.Flag("--restart", "Start a node again when it ends by itself");
+    private static readonly Option<bool> Restart = Switches.Flag("--restart", "Restart a node that exits unexpectedly");
     private static readonly Option<string> Without = Switches.Text(
-        "--without", "Nodes that are down at first, separated by commas; node start starts them", "NODES", "");
+        "--without", "Nodes to leave stopped, separated by commas; node start starts them", "NODES", "");
 
     private static readonly Option<bool> Record = Switches.Flag(
         "--record", "Write every turn to SCENARIO.recording.jsonl in each node's folder, for lab replay");
 
     private static readonly Option<bool> Tls = Switches.Flag(
-        "--tls", "Nodes speak TLS with each other, and let nobody in who lacks the lab's certificate");
+        "--tls", "Use TLS between nodes, and reject peers without the lab's certificate");
 
     private static readonly Option<IReadOnlyDictionary<string, string>> Settings = Switches.Pairs(
         "--settings", "HOCON settings for every node, such as akka.loglevel=DEBUG");
@@ -52,7 +52,7 @@ internal static class UpCommand
     {
         var command = new Command(
             "up",
-            "Start the nodes as processes on loopback, watch over them, and open the console.\n"
+            "Start the nodes as processes on loopback, supervise them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
         foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls, Settings, Hocon, .. MachineOptions.All, Background])
         {
@@ -76,7 +76,7 @@ internal static class UpCommand
         var (store, postgres) = StoreOf(parsed.GetRequiredValue(Store));
         if (parsed.GetRequiredValue(Restart) && store == "memory")
         {
-            throw new BadInput("--restart wants --store sqlite: a node whose disk was memory would come back having forgotten its promises.");
+            throw new BadInput("--restart needs --store sqlite: a node with an in-memory store would come back having forgotten its promises.");
         }
 
         var (hoconFile, tokenFile) = (FileOf(parsed, Hocon), FileOf(parsed, TokenFile));
@@ -117,7 +117,7 @@ internal static class UpCommand
             using var file = File.OpenRead(path);
             return file.CanSeek
                 ? path
-                : throw new BadInput($"{option.Name} wants a file, since each node reads it when it starts; {SafeText.Shorten(path, 200)} is a pipe or a terminal.");
+                : throw new BadInput($"{option.Name} needs a file, since each node reads it when it starts; {SafeText.Shorten(path, 200)} is a pipe or a terminal.");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -206,7 +206,7 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
         }
         catch (JsonException e)
         {
-            throw new NodeSilent($"{node} answered something that is no answer ({e.Message}).");
+            throw new NodeSilent($"{node} sent an invalid response ({e.Message}).");
         }
     }
 

@@ -24,7 +24,7 @@ internal static class EtcdErrors
     public const string NoLeader = "etcdserver: no leader";
 
     /// <summary>A broken connection ends with the same code; these words tell that the server itself refused.</summary>
-    private const string NoEffect = "This took no effect.";
+    private const string NoEffect = "This had no effect.";
 
     public static RpcException Of(Status status) => new(status);
 

@@ -54,7 +54,7 @@ public sealed class LaunchSequence(LabContext lab)
             if (!portTaken || attempt == Attempts)
             {
                 var sentence = SentenceOf(ended.Name, lab.Supervisor.LastLines(ended.Name), ended.LastEnd);
-                throw ended.Refused ? new BadInput(sentence) : new CommandFailed($"{sentence.TrimEnd('.')}. All that it printed is in {lab.Folder.NodeOutput(ended.Name)}.");
+                throw ended.Refused ? new BadInput(sentence) : new CommandFailed($"{sentence.TrimEnd('.')}. Its full output is in {lab.Folder.NodeOutput(ended.Name)}.");
             }
 
             lab.Log.Warning("{Node} found its port taken by another program: all nodes start again with other ports", ended.Name);
@@ -106,8 +106,8 @@ public sealed class LaunchSequence(LabContext lab)
             {
                 await lab.Supervisor.KillAll().ConfigureAwait(false);
                 throw new CommandFailed(
-                    $"The lab was not ready within {Durations.Format(Limit)}: {progress.Missing}. Other programs may keep this machine busy: try again when it has time, or with fewer --nodes. "
-                    + $"What the nodes did until then is in {Path.Combine(lab.Folder.Root, "n1", "logs")} and so on.");
+                    $"The lab was not ready within {Durations.Format(Limit)}: {progress.Missing}. This machine may be busy: try again later, or with fewer --nodes. "
+                    + $"The nodes' logs are in {Path.Combine(lab.Folder.Root, "n1", "logs")} and so on.");
             }
 
             await Task.Delay(Pause, stopped).ConfigureAwait(false);
@@ -185,5 +185,5 @@ public sealed class LaunchSequence(LabContext lab)
     }
 
     private static string SentenceOf(string node, IReadOnlyList<string> lines, string? end) =>
-        $"{node} ended while it started ({end}){NodeProcess.ReasonIn(lines)}";
+        $"{node} exited during startup ({end}){NodeProcess.ReasonIn(lines)}";
 }

@@ -79,7 +79,7 @@ public static class Launcher
         }
         catch (BadInput e)
         {
-            log.Warning("The lab ended, and cannot note it: {Reason}", e.Message); // why it ended is what its user shall read
+            log.Warning("The lab ended, but could not record that: {Reason}", e.Message); // why it ended is what its user shall read
         }
     }
 
@@ -153,7 +153,7 @@ public static class Launcher
 
         if (lab.Folder.OthersMayRead)
         {
-            view.Line($"Other users may read what this lab keeps: {lab.Folder.Root} is not yours to close to them. Name a folder of your own with --data.", Tone.Warn);
+            view.Line($"Other users may be able to read this lab's data: you do not own {lab.Folder.Root}, so it cannot be made private. Name a folder of your own with --data.", Tone.Warn);
         }
 
         if (lab.Options.Etcd is not null)
@@ -204,7 +204,7 @@ public static class Launcher
 
         var why = end.ExitCode == killed
             ? "was killed from outside"
-            : $"ended by itself (exit code {end.ExitCode}){NodeProcess.ReasonIn(end.LastLines)}";
+            : $"exited unexpectedly (exit code {end.ExitCode}){NodeProcess.ReasonIn(end.LastLines)}";
         Tell(view, log, $"{end.Node} {why}{(restart ? "" : $"; node start {end.Node} starts it again")}", Tone.Bad);
     }
 

@@ -10,17 +10,17 @@ namespace ActorLab.Lab;
 internal static class MutantsCommand
 {
     private static readonly Argument<string> Algorithm = new("algorithm") { Arity = ArgumentArity.ZeroOrOne, Description = "Only its mutants, or one of them, such as raft:forgets-its-vote" };
-    private static readonly Option<string[]> By = new("--by") { Description = "checker, simulator or judge; all if not given; may be given again", HelpName = "NAME" };
+    private static readonly Option<string[]> By = new("--by") { Description = "checker, simulator or judge; all if not given; repeatable", HelpName = "NAME" };
     private static readonly Option<int> Seeds = Switches.Number("--seeds", "How many seeds the simulator may try", 1_000, 1, 100_000);
-    private static readonly Option<bool> Any = Switches.Flag("--any", "Of each mutant, stop at the first that catches it");
+    private static readonly Option<bool> Any = Switches.Flag("--any", "For each mutant, stop at the first tool that catches it");
     private static readonly Option<bool> Json = Switches.Flag("--json", "One line of JSON for each mutant instead");
 
     public static Command Build()
     {
         var command = new Command(
             "mutants",
-            "Break algorithms on purpose and see what finds it out: every mutant against the checker, the simulator and the judge.\n"
-            + "Exit code: 0 all are caught by a property that should; 1 one survives; 2 bad input; 3 interrupted, or of one that was not caught not all was judged.");
+            "Break algorithms on purpose and see what catches it: every mutant against the checker, the simulator and the judge.\n"
+            + "Exit code: 0 all are caught by a property that should; 1 one survives; 2 bad input; 3 interrupted, or an uncaught mutant was not fully judged.");
         command.Arguments.Add(Algorithm);
         foreach (var option in (Option[])[By, Seeds, Any, Json, .. SpreadLab.Options])
         {
@@ -148,7 +148,7 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
 
             foreach (var claim in row.Catches.Values.Select(one => one.StoppedBy).OfType<string>().Distinct())
             {
-                renderer.Show(new Output.Line([Cell.Dim($"  a role's own claim that stopped runs: {claim}")]));
+                renderer.Show(new Output.Line([Cell.Dim($"  a role's assertion that stopped runs: {claim}")]));
             }
         }
     }
@@ -160,9 +160,9 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
         !row.Catches.TryGetValue(instrument, out var found) ? "-"
         : found.Property is { } property && row.IsAsExpected(property) ? Cell.Good($"{property}, {StepsOf(found)}, {found.Effort}")
         : found.Property is { } other ? Cell.Warn($"{SafeText.Shorten(other, 60)}, {StepsOf(found)}, {found.Effort}")
-        : Cell.Warn($"not in {found.Effort}{(found.Stopped > 0 ? $", of which {found.Stopped} were stopped by the role's own claim" : "")}");
+        : Cell.Warn($"not in {found.Effort}{(found.Stopped > 0 ? $", of which {found.Stopped} were stopped by the role's assertion" : "")}");
 
-    private static string StepsOf(Catch found) => found.Steps == 0 ? "not shrunk" : found.IsShortest ? $"{found.Steps} steps" : $"{found.Steps} steps or fewer (not shrunk to the end)";
+    private static string StepsOf(Catch found) => found.Steps == 0 ? "not shrunk" : found.IsShortest ? $"{found.Steps} steps" : $"{found.Steps} steps or fewer (not fully shrunk)";
 
     private static void Write(MatrixRow row) => System.Console.Out.WriteLine(JsonSerializer.Serialize(
         new

@@ -27,7 +27,7 @@ public static class LabPalettes
     {
         if (named is null)
         {
-            return lab.Running.FirstOrDefault() ?? throw new CommandFailed("No node runs: node start starts one, node list lists them.");
+            return lab.Running.FirstOrDefault() ?? throw new CommandFailed("No node is running: node start starts one, node list lists them.");
         }
 
         lab.RequireRunning(named);
@@ -40,7 +40,7 @@ public static class LabPalettes
         switch (lab.Supervisor[node].Life)
         {
             case NodeLife.Paused:
-                throw new CommandFailed($"{node} is paused: node resume {node} lets it go on.");
+                throw new CommandFailed($"{node} is paused: node resume {node} resumes it.");
             case NodeLife.Stopped or NodeLife.Failed:
                 throw new CommandFailed($"{node} is down: node start {node} starts it.");
             case NodeLife.Unreachable:

@@ -10,7 +10,7 @@ internal static class NodePalette
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    public static Palette For(LabContext lab) => new("node", "The processes of the nodes: end them, freeze them, start them.",
+    public static Palette For(LabContext lab) => new("node", "Kill, pause and start the nodes' processes.",
     [
         new Command("list", "Lists the nodes and their processes, and the machines of a lab that has several.")
         {
@@ -26,20 +26,20 @@ internal static class NodePalette
         OnNodes(lab, "pause", "Freezes processes (SIGSTOP): they keep their ports and answer nobody.", async (c, node) =>
         {
             await lab.Supervisor.Pause(node).ConfigureAwait(false);
-            c.Line(Cell.Strong(node), $" is paused; node resume {node} lets it go on");
+            c.Line(Cell.Strong(node), $" is paused; node resume {node} resumes it");
         }),
-        OnNodes(lab, "resume", "Lets paused processes go on (SIGCONT).", async (c, node) =>
+        OnNodes(lab, "resume", "Resumes paused processes (SIGCONT).", async (c, node) =>
         {
             await lab.Supervisor.Resume(node).ConfigureAwait(false);
-            c.Line(Cell.Strong(node), " goes on");
+            c.Line(Cell.Strong(node), " is running again");
         }),
-        OnNodes(lab, "stop", $"Asks processes to end in order (SIGTERM), and kills them after {Durations.Format(lab.Supervisor.StopLimit)}.", async (c, node) =>
+        OnNodes(lab, "stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {Durations.Format(lab.Supervisor.StopLimit)}.", async (c, node) =>
         {
             var ended = await lab.Supervisor.Stop(node).ConfigureAwait(false);
             c.Line(Cell.Strong(node), ended ? " stopped" : $" did not stop within {Durations.Format(lab.Supervisor.StopLimit)} and was killed");
         }),
-        OnNodes(lab, "start", "Starts nodes that are down, on the data that they left.", (c, node) => Start(lab, c, node, lab.Supervisor.Start)),
-        OnNodes(lab, "restart", "Stops nodes in order and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart)),
+        OnNodes(lab, "start", "Starts stopped nodes from their data.", (c, node) => Start(lab, c, node, lab.Supervisor.Start)),
+        OnNodes(lab, "restart", "Stops nodes gracefully and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart)),
         .. MachineCommands.For(lab),
     ]);
 
@@ -110,7 +110,7 @@ internal static class NodePalette
             var info = lab.Supervisor[node];
             if (info.Life is NodeLife.Failed or NodeLife.Stopped)
             {
-                throw new CommandFailed($"{node} ended while it started ({info.LastEnd}){NodeProcess.ReasonIn(lab.Supervisor.LastLines(node))}");
+                throw new CommandFailed($"{node} exited during startup ({info.LastEnd}){NodeProcess.ReasonIn(lab.Supervisor.LastLines(node))}");
             }
 
             try

@@ -87,9 +87,9 @@ internal static class PartitionPalette
     /// <param name="isConfirmed">Whether all nodes that run have taken it.</param>
     internal static Cell Changed(string what, int cuts, int all, bool isConfirmed) => (cuts, isConfirmed) switch
     {
-        (0, true) => Cell.Good("all links carry"),
+        (0, true) => Cell.Good("all links are healed"),
         (0, false) => Cell.Warn("all links will be healed"),
-        (_, true) => $"{what}: {cuts} of {all} directions carry nothing",
+        (_, true) => $"{what}: {cuts} of {all} one-way links are cut",
         (_, false) => Cell.Warn($"{what}: {cuts} of {all} one-way links will be cut"),
     };
 

@@ -19,15 +19,15 @@ internal static class SimulateCommand
     private static readonly Argument<string> Name = new("name") { Arity = ArgumentArity.ZeroOrOne, Description = "What to run; see --list" };
     private static readonly Option<bool> List = Switches.Flag("--list", "Show all scenarios with their parameters");
     private static readonly Option<IReadOnlyDictionary<string, string>> Set = Switches.Pairs("--set", "Parameters, such as servers=5");
-    private static readonly Option<string> Seed = Switches.Text("--seed", "Decides everything that is left to chance", "N", "1");
-    private static readonly Option<string> Time = Switches.Text("--time", "How long a run lasts, in its own time", "TIME", "1m");
-    private static readonly Option<string> Quiet = Switches.Text("--quiet", "The part of that at the end without faults, in which temporal properties must come true; 10s or half of the time if not given", "TIME", "usual");
+    private static readonly Option<string> Seed = Switches.Text("--seed", "Determines every random choice", "N", "1");
+    private static readonly Option<string> Time = Switches.Text("--time", "How long a run lasts, in virtual time", "TIME", "1m");
+    private static readonly Option<string> Quiet = Switches.Text("--quiet", "The fault-free period at the end, in which temporal properties must come true; 10s or half of the time if not given", "TIME", "usual");
     private static readonly Option<string> Faults = Switches.Text("--faults", "all, none, or names with optional rates such as drop=0.05,crash=2s", "LIST", "none");
     private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON: cuts, message faults and a schedule", "FILE", "none");
-    private static readonly Option<int?> Runs = Switches.NumberIfGiven("--runs", "So many runs, from this seed on, side by side", 1, 10_000_000);
-    private static readonly Option<int> Threads = Switches.Number("--threads", "How many threads work", Math.Min(Environment.ProcessorCount, 64), 1, 64);
-    private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "How long a violation is shrunk at most", "TIME", "60s");
-    private static readonly Option<string> Out = Switches.Text("--out", "Where to keep the run; a violation is kept in any case", "FILE", "NAME.run.json");
+    private static readonly Option<int?> Runs = Switches.NumberIfGiven("--runs", "How many runs, in parallel, starting from this seed", 1, 10_000_000);
+    private static readonly Option<int> Threads = Switches.Number("--threads", "How many threads to use", Math.Min(Environment.ProcessorCount, 64), 1, 64);
+    private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "The time limit for shrinking a violation", "TIME", "60s");
+    private static readonly Option<string> Out = Switches.Text("--out", "Where to save the run; a violation is always saved", "FILE", "NAME.run.json");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
     public static Command Build()
@@ -35,7 +35,7 @@ internal static class SimulateCommand
         var command = new Command(
             "simulate",
             "Run a scenario in virtual time, from a seed, under faults. A violation is shrunk and kept; lab replay shows it again.\n\n"
-            + $"Faults, with their usual rates:\n{FaultList.Help}\n\n"
+            + $"Faults, with their default rates:\n{FaultList.Help}\n\n"
             + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be judged, or it was interrupted before anything was found.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json, .. SpreadLab.Options])
@@ -80,10 +80,10 @@ internal static class SimulateCommand
     private static SimulationRequest RequestOf(ParseResult parsed)
     {
         var name = parsed.GetValue(Name) ?? throw new BadInput(
-            $"lab simulate wants the name of a scenario. Known: {string.Join(", ", Simulatable.All.Select(known => known.Family.Name))}.");
+            $"lab simulate needs the name of a scenario. Known: {string.Join(", ", Simulatable.All.Select(known => known.Family.Name))}.");
         var seed = long.TryParse(parsed.GetRequiredValue(Seed), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw new BadInput($"--seed wants a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
+            : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
         var time = TimeOf("--time", parsed.GetRequiredValue(Time));
         var quiet = parsed.GetRequiredValue(Quiet) is not "usual" and var asked
             ? QuietOf(asked)
@@ -102,12 +102,12 @@ internal static class SimulateCommand
     private static TimeSpan TimeOf(string name, string text) =>
         Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestTime
             ? time
-            : throw new BadInput($"{name} wants a time above 0 and up to 30 days, such as 150ms, 2s, 10m or 1h, not \"{SafeText.Shorten(text, 60)}\".");
+            : throw new BadInput($"{name} needs a time above 0 and up to 30 days, such as 150ms, 2s, 10m or 1h, not \"{SafeText.Shorten(text, 60)}\".");
 
     private static TimeSpan QuietOf(string text) =>
         text == "0" ? TimeSpan.Zero
         : Durations.TryParse(text, out var time) && time >= TimeSpan.Zero && time <= LongestTime ? time
-        : throw new BadInput($"--quiet wants a time of 0 or more, up to 30 days, such as 0, 150ms, 2s or 10m, not \"{SafeText.Shorten(text, 60)}\".");
+        : throw new BadInput($"--quiet needs a time of 0 or more, up to 30 days, such as 0, 150ms, 2s or 10m, not \"{SafeText.Shorten(text, 60)}\".");
 
     private static FaultPlan PlanIn(string path)
     {

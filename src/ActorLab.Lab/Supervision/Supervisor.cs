@@ -83,7 +83,7 @@ public sealed class Supervisor : IAsyncDisposable
         if (slot.Process is { Alive: true })
         {
             var process = Running(slot);
-            throw new CommandFailed($"{node} runs already (process {process.Pid}{(process.Paused ? ", paused" : "")}).");
+            throw new CommandFailed($"{node} is already running (process {process.Pid}{(process.Paused ? ", paused" : "")}).");
         }
 
         await Launch(slot).ConfigureAwait(false);
@@ -125,7 +125,7 @@ public sealed class Supervisor : IAsyncDisposable
         var process = RunningWithSignals(slot, "pause");
         if (process.Paused)
         {
-            throw new CommandFailed($"{node} is paused already: node resume {node} lets it go on.");
+            throw new CommandFailed($"{node} is already paused: node resume {node} resumes it.");
         }
 
         await process.Pause().ConfigureAwait(false);
@@ -229,7 +229,7 @@ public sealed class Supervisor : IAsyncDisposable
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new BadInput($"{node} was not started: what it prints cannot be kept ({e.Message}). {DataFolder.Remedy}");
+            throw new BadInput($"{node} was not started: its output cannot be saved ({e.Message}). {DataFolder.Remedy}");
         }
     }
 

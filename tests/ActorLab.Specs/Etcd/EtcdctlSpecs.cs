@@ -63,11 +63,11 @@ public sealed class EtcdctlSpecs
         Assert.Equal(0, (await lab.Pbm($"partition isolate {lab.Run.Nodes[0].Name}")).Exit);
         await lab.Until(
             async () => (await Etcdctl(cut, user, "", "endpoint", "status")).Output.Contains("etcdserver: no leader", StringComparison.Ordinal),
-            LabProcess.EndLimit, "the node that is cut off knows no leader");
+            LabProcess.EndLimit, "the node that is cut off has no leader");
 
         var refusal = await Refusal(cut, user, "", "put", "a", "1", "--command-timeout=10s");
         Assert.Contains("code = Unavailable", refusal);
-        Assert.Contains("This took no effect.", refusal);
+        Assert.Contains("This had no effect.", refusal);
     }
 
     private static async Task<(int Exit, string Output)> Etcdctl(string endpoints, string user, string input, params string[] arguments)

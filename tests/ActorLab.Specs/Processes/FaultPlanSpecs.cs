@@ -76,13 +76,13 @@ public sealed class FaultPlanSpecs
         yield return ("link drop --probability 2", "--probability must be above 0, up to 1, not 2");
         yield return ("link drop --probability 0", "--probability must be above 0, up to 1, not 0");
         yield return ("link drop --count 0", "--count must be between 1");
-        yield return ("link drop --seed x", "--seed wants a whole number");
+        yield return ("link drop --seed x", "--seed needs a whole number");
         yield return ("link drop --from n9", "Unknown node \"n9\"");
         yield return ("link drop --from n1 --to n1", "from n1 to itself");
         yield return ("link drop --scenario raff", "There is no scenario 'raff'");
         yield return ("link drop --scenario crdt", "sends no messages between roles");
         yield return ("link drop --message Append", "Unknown message type \"Append\"");
-        yield return ("link delay", "link delay wants by");
+        yield return ("link delay", "link delay needs by");
         yield return ("link delay 2m", "by must be between");
         yield return ("link delay 10ms --jitter 20ms", "is more than the delay");
         yield return ("link delay 40s --jitter 40s", "at most 00:01:00");
@@ -90,13 +90,13 @@ public sealed class FaultPlanSpecs
         yield return ("link bandwidth 0", "bytes must be between 1");
         yield return ("link clear l7", "Unknown rule \"l7\"");
         yield return ("partition flap", "nothing to flap");
-        yield return ("partition flap isolate", "wants nodes");
+        yield return ("partition flap isolate", "needs nodes");
         yield return ("partition flap isolate n9", "Unknown node \"n9\"");
         yield return ("partition flap majority-ring n1", "leave \"n1\" out");
         yield return ("partition flap isolate n1 --period 10ms", "--period must be between 100ms");
         yield return ("partition flap random n1", "leave \"n1\" out");
         yield return ("partition flap random --share 0", "--share must be above 0, up to 0.95, not 0");
-        yield return ("partition flap random --seed x", "--seed wants a whole number");
+        yield return ("partition flap random --seed x", "--seed needs a whole number");
         yield return ("partition flap isolate n1 --seed 7", "--seed is for partition flap random");
         yield return ("fault run /no/such/plan.json", "cannot be read");
         foreach (var (i, (text, sentence)) in BadPlans.Index())

@@ -97,7 +97,7 @@ public sealed class MembersSpec(ITestOutputHelper output)
                 RaftServer.RoleName, number => new Invoke(number, change), PerChange);
             spec.Say($"{change}: {result.Outcome} {(result.Reply as ChangeReply)?.Says}{result.Reason}");
             var isDone = result.Reply is ChangeReply reply && (!reply.IsRefusal || reply.Says.Contains("already", StringComparison.Ordinal)
-                || reply.Says.Contains("no member", StringComparison.Ordinal));
+                || reply.Says.Contains("not a member", StringComparison.Ordinal));
             if (isDone)
             {
                 return;

@@ -73,7 +73,7 @@ public sealed class MinoritySpec(ITestOutputHelper output)
             Assert.Equal(Outcome.Failed, read.Outcome);
             Assert.Contains("majority", read.Reason);
             Assert.Equal(Outcome.Failed, (await write).Outcome);
-            Assert.Contains("took no effect", (await write).Reason);
+            Assert.Contains("had no effect", (await write).Reason);
         });
 
         await spec.Heal();

@@ -114,7 +114,7 @@ public sealed class TokenGameTests : IDisposable
     [InlineData("{}", "[]", "[]", "[]", "needs servers")]
     [InlineData("""{"A": 9223372036854775807, "B": 1}""", "[]", "[]", "[]", "more than 9223372036854775807 tokens")]
     [InlineData("[]", "[]", "[]", "[]", "needs tokens, an object")]
-    [InlineData("""{"A": 1}""", "[1]", "[]", "[]", "texts")]
+    [InlineData("""{"A": 1}""", "[1]", "[]", "[]", "must be strings")]
     [InlineData("""{"A": 1}""", "[]", "[]", """["x"]""", "whole numbers")]
     public async Task A_game_that_makes_no_sense_is_a_sentence(string tokens, string links, string events, string delays, string says)
     {

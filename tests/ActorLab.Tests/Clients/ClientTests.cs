@@ -55,7 +55,7 @@ public sealed class ClientTests
         Assert.Empty(client.Completed);
         client.Tick();
         Assert.All(client.Completed, done => Assert.Equal(Outcome.Failed, done.Outcome));
-        Assert.Equal("n1 knows no leader: it can reach no majority of the servers. This took no effect.", client.Completed[0].Reason);
+        Assert.Equal("n1 has no leader: it cannot reach a majority of the servers. This had no effect.", client.Completed[0].Reason);
         Assert.Equal(2, client.Completed.Count);
     }
 
@@ -64,11 +64,11 @@ public sealed class ClientTests
     {
         const string outside = "n1 is not a member of the Raft cluster: ask another node, or make it a member (raft add n1).";
         var client = new OneClient().Put(1).Get(2).Hear(new StoreMessage.LeaderIs(1, null) { IsOutside = true }, "n1").Tick(10);
-        Assert.Equal([$"{outside} This took no effect.", outside], client.Completed.Select(done => done.Reason));
+        Assert.Equal([$"{outside} This had no effect.", outside], client.Completed.Select(done => done.Reason));
         client.Forget().LeaderIs(2, "n2").Get(3).Tick(10);
         Assert.Equal("The leader n2 did not answer n1 in time.", client.Completed[^1].Reason);
         client.LeaderIs(2, null).Get(4).Tick(10);
-        Assert.StartsWith("n1 knows no leader", client.Completed[^1].Reason, StringComparison.Ordinal);
+        Assert.StartsWith("n1 has no leader", client.Completed[^1].Reason, StringComparison.Ordinal);
     }
 
     [Fact]

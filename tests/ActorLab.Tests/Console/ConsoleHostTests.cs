@@ -28,7 +28,7 @@ public class ConsoleHostTests
         Assert.Equal((ExitCode.Success, text), await Run(line));
 
     [Theory]
-    [InlineData("echo say", "echo say wants text: what to say. Example: echo say hello --times=2")]
+    [InlineData("echo say", "echo say needs text: what to say. Example: echo say hello --times=2")]
     [InlineData("echo say x --times=0", "--times must be between 1 and 100000, not 0.")]
     [InlineData("echo say x --times=many", "--times needs a whole number, not \"many\".")]
     [InlineData("echo say x --times=1 --times=2", "--times was given 2 times; it takes one value.")]

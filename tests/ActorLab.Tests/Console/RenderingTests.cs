@@ -115,8 +115,8 @@ public class RenderingTests
 
     [Fact]
     public void A_sentence_that_is_longer_than_the_terminal_is_broken_between_words() => Assert.Equal(
-        "!n5 knows no leader:\nthis took no\neffect.\n",
-        Show((o, e) => new TerminalRenderer(o, e, colour: false, width: 19), new Output.Error("n5 knows no leader: this took no effect.")));
+        "!n5 has no leader:\nthis took no\neffect.\n",
+        Show((o, e) => new TerminalRenderer(o, e, colour: false, width: 19), new Output.Error("n5 has no leader: this had no effect.")));
 
     [Fact]
     public void Without_colours_a_terminal_gets_none()

@@ -146,7 +146,7 @@ public sealed class DiagramFileTests : IDisposable
             """{"index":1,"at":2,"kind":"send","where":"n2/a","peer":"n1/a","message":1,"cause":0,"text":"M"}""");
         var picture = TraceFiles.Read([one]);
         Assert.Equal(4, picture.Events.Count);
-        Assert.Contains("circle", Assert.Single(picture.Remarks), StringComparison.Ordinal);
+        Assert.Contains("causal cycle", Assert.Single(picture.Remarks), StringComparison.Ordinal);
     }
 
     private string Saved(Picture picture)

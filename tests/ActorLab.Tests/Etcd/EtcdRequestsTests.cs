@@ -97,7 +97,7 @@ public sealed class EtcdRequestsTests
         Refused("UTF-8", () => EtcdRequests.Command(new PutRequest { Key = ByteString.CopyFrom(0xff) }));
         Refused("UTF-8", () => EtcdRequests.Command(new PutRequest { Key = Utf8("a"), Value = ByteString.CopyFrom(0xff) }));
         Refused("value", () => EtcdRequests.Command(new PutRequest { Key = Utf8("a"), IgnoreValue = true }));
-        Refused("none of", () => EtcdRequests.Command(new TxnRequest { Compare = { new Compare { Key = Utf8("a"), Result = (Compare.Types.CompareResult)9 } } }));
+        Refused("must use", () => EtcdRequests.Command(new TxnRequest { Compare = { new Compare { Key = Utf8("a"), Result = (Compare.Types.CompareResult)9 } } }));
         Refused("revision", () => EtcdRequests.Command(Txn(
             new RequestOp { RequestPut = new PutRequest { Key = Utf8("a") } },
             new RequestOp { RequestRange = new RangeRequest { Key = Utf8("b"), Revision = 3 } })));

@@ -79,7 +79,7 @@ public sealed class ExperimentTests
         Assert.Equal(Quorum.VectorTests.Cases("pacelc").Select(one => new PublishedStore((string)one["store"]!, (string)one["class"]!)), PublishedStore.All);
 
     [Theory]
-    [InlineData("cap --nodes 2", "--nodes wants")]
+    [InlineData("cap --nodes 2", "--nodes needs")]
     [InlineData("cap --replicas 6", "6 replicas do not fit on 5 nodes")]
     [InlineData("cap --html no-such-folder/cap.html", "The page cannot be written")]
     [InlineData("pacelc --links 1,2,3,4,5,6,7", "--links takes up to 6")]

@@ -13,7 +13,7 @@ public sealed class CheckCommandTests
     [InlineData("check", "lab check needs the name of a model.")]
     [InlineData("check paxos --set accptors=3", "Did you mean acceptors?")]
     [InlineData("check paxos --set acceptors=99", "acceptors=99 is out of range")]
-    [InlineData("check paxos --set acceptors=many", "wants a whole number")]
+    [InlineData("check paxos --set acceptors=many", "needs a whole number")]
     [InlineData("check twophase --lossy", "message and node faults do not apply")]
     [InlineData("check twophase --max-states -1", "--max-states needs a number from 1")]
     [InlineData("check twophase --memory 1q", "--memory needs a size such as 512m")]

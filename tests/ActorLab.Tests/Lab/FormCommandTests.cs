@@ -32,8 +32,8 @@ public sealed class FormCommandTests
     }
 
     [Theory]
-    [InlineData("add", "raft add n4", "raft add wants server: who joins. Example: raft add n4")]
-    [InlineData("remove", "raft remove n4", "raft remove wants server: who leaves. Example: raft remove n4")]
+    [InlineData("add", "raft add n4", "raft add needs server: who joins. Example: raft add n4")]
+    [InlineData("remove", "raft remove n4", "raft remove needs server: who leaves. Example: raft remove n4")]
     [InlineData("transfer", "raft transfer n3", null)]
     public void A_change_of_the_members_names_its_server_by_place_or_by_name(string name, string example, string? sentence)
     {

@@ -34,7 +34,7 @@ public sealed class LabCommandLineTests
     [InlineData("up --nodes=10", "--nodes needs a whole number from 1 to 9, not \"10\".")]
     [InlineData("up --nodes=0", "--nodes needs a whole number from 1 to 9, not \"0\".")]
     [InlineData("up --nodes=five", "--nodes needs a whole number from 1 to 9, not \"five\".")]
-    [InlineData("up --nodes", "--nodes wants a value: How many nodes, 1 to 9.")]
+    [InlineData("up --nodes", "--nodes needs a value: How many nodes, 1 to 9.")]
     [InlineData("up --run=raft,paxso", "Unknown scenario \"paxso\".")]
     [InlineData("up --run=raft,raft", "--run raft,raft names a scenario twice; it runs once.")]
     [InlineData("up --store=floppy", "Unknown --store \"floppy\".")]
@@ -45,7 +45,7 @@ public sealed class LabCommandLineTests
     [InlineData("up --nodes=3 --without=n4", "Unknown node \"n4\".")]
     [InlineData("up --nodes=3 --without=n2,", "Unknown node \"\".")]
     [InlineData("up --nodes=3 --without=n2,n3,n1", "--without n2,n3,n1 leaves no node to start.")]
-    [InlineData("up --without=", "--without wants a value: Nodes that are down at first")]
+    [InlineData("up --without=", "--without needs a value: Nodes to leave stopped")]
     [InlineData("up --settings=akka", "--settings needs key=value, not \"akka\".")]
     [InlineData("up --settings=actorlab.raft.hearbeat-interval=50ms", "--settings: Unknown setting \"actorlab.raft.hearbeat-interval\". Did you mean actorlab.raft.heartbeat-interval?")]
     [InlineData("up --settings actorlab.raft.keep-entries=1 actorlab.trace.evnts=1 actorlab.gates=on", "--settings: Unknown setting \"actorlab.trace.evnts\". Did you mean actorlab.trace.events?")]
@@ -72,7 +72,7 @@ public sealed class LabCommandLineTests
         {
             var error = new StringWriter();
             Assert.Equal(ExitCode.BadInput, await LabCommandLine.Run(["up", $"{option}=/proc/self/fd/{pipe.SafePipeHandle.DangerousGetHandle()}"], error));
-            Assert.StartsWith($"{option} wants a file, since each node reads it when it starts; ", error.ToString(), StringComparison.Ordinal);
+            Assert.StartsWith($"{option} needs a file, since each node reads it when it starts; ", error.ToString(), StringComparison.Ordinal);
         }
     }
 

@@ -19,7 +19,7 @@ public sealed class LinkTextTests
 
     [Theory]
     [InlineData("n1,n2|n9", "Unknown node \"n9\".")]
-    [InlineData("n1,n2|n2,n3", "n2 stands in \"n1,n2|n2,n3\" twice")]
+    [InlineData("n1,n2|n2,n3", "n2 appears twice in \"n1,n2|n2,n3\"")]
     [InlineData("n1,n2|", "Unknown node \"\".")]
     [InlineData("n1,n2", "split must name every node; left out: n3, n4, n5.")]
     public void Bad_groups_are_named(string text, string sentence) =>

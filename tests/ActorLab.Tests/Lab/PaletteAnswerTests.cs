@@ -7,9 +7,9 @@ namespace ActorLab.Tests.Lab;
 public sealed class PaletteAnswerTests
 {
     [Theory]
-    [InlineData(0, true, "all links carry")]
+    [InlineData(0, true, "all links are healed")]
     [InlineData(0, false, "all links will be healed")]
-    [InlineData(4, true, "isolate n3: 4 of 6 directions carry nothing")]
+    [InlineData(4, true, "isolate n3: 4 of 6 one-way links are cut")]
     [InlineData(4, false, "isolate n3: 4 of 6 one-way links will be cut")]
     public void A_cut_that_a_node_has_not_confirmed_is_yet_to_come(int cuts, bool isConfirmed, string said) =>
         Assert.Equal(said, PartitionPalette.Changed("isolate n3", cuts, all: 6, isConfirmed).Text);

@@ -36,7 +36,7 @@ public sealed class SupervisorTests : IDisposable
         await supervisor.Start("n1");
         await supervisor.Pause("n1");
         Assert.Equal(NodeLife.Paused, supervisor["n1"].Life);
-        Assert.Equal("n1 is paused already: node resume n1 lets it go on.", (await Assert.ThrowsAsync<CommandFailed>(() => supervisor.Pause("n1"))).Message);
+        Assert.Equal("n1 is already paused: node resume n1 resumes it.", (await Assert.ThrowsAsync<CommandFailed>(() => supervisor.Pause("n1"))).Message);
 
         await supervisor.Resume("n1");
         Assert.Equal(NodeLife.Running, supervisor["n1"].Life);

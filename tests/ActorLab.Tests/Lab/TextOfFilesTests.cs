@@ -57,7 +57,7 @@ public sealed class TextOfFilesTests : IDisposable
     {
         using var pipe = new AnonymousPipeServerStream(PipeDirection.Out); // It stays open: who waits for its end waits for ever.
         pipe.Write("{\"a\":1}\n"u8);
-        Assert.Contains("is not a trace event", await Refusal("diagram", $"/proc/self/fd/{pipe.ClientSafePipeHandle.DangerousGetHandle()}"), StringComparison.Ordinal);
+        Assert.Contains("is not a known trace event", await Refusal("diagram", $"/proc/self/fd/{pipe.ClientSafePipeHandle.DangerousGetHandle()}"), StringComparison.Ordinal);
     }
 
     [LinuxFact]

@@ -92,7 +92,7 @@ public sealed class JudgeCommandTests : IDisposable
     [InlineData("judge linearizable / --model register", "/ is a folder, not a file.")]
     [InlineData("judge linearizable x.edn --model register --html /there/is/none/page.html", "The page cannot be written to /there/is/none/page.html: there is no folder /there/is/none.")]
     [InlineData("judge linearizable x.edn --model register --html /tmp", "The page cannot be written to /tmp: that is a folder.")]
-    [InlineData("judge linearizable x.edn", "wants --model: register, cas-register, kv, mutex, queue, kv-store.")]
+    [InlineData("judge linearizable x.edn", "needs --model: register, cas-register, kv, mutex, queue, kv-store.")]
     [InlineData("judge linearizable x.edn --model register --time-limit soon", "--time-limit needs a time such as 500ms")]
     [InlineData("judge linearizable x.edn --model register --format xml", "Unknown --format \"xml\".")]
     [InlineData("judge", "lab judge needs a subcommand: linearizable or isolation.")]

@@ -66,7 +66,7 @@ public sealed class FeedTests : IDisposable
         File.WriteAllText(Path.Combine(_folder, "file"), "");
         using var writer = new FeedWriter(Path.Combine(_folder, "file"), Plan, new NodeId("n1"));
         writer.Append(Turn(1, 0));
-        Assert.Contains("n1 cannot write", writer.Gap, StringComparison.Ordinal);
+        Assert.Contains("n1 cannot record", writer.Gap, StringComparison.Ordinal);
     }
 
     private FeedWriter Writer(string node) => new(_folder, Plan, new NodeId(node));

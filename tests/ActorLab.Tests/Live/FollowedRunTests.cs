@@ -44,7 +44,7 @@ public sealed class FollowedRunTests
         NotJudged("a message from a turn", Keeping, Boot(0), Keep(2, 1) with { Sender = Self, Envelope = 7 });
         NotJudged("none of its known turns", Keeping, Boot(0), Boot(4));
         NotJudged("not deterministic", Keeping, Boot(0), Keep(2, 1) with { Effects = 1 });
-        NotJudged("could not be taken again", Keeping, Boot(0), Keep(2, 1) with { Payload = [99] });
+        NotJudged("could not be replayed", Keeping, Boot(0), Keep(2, 1) with { Payload = [99] });
         NotJudged("Too fast", Keeping, Boot(0), new FeedEntry.Gap("Too fast."), Keep(2, 10), new FeedEntry.Durable(0, 2));
         NotJudged("synchronous", Keeping with { Timing = Timing.SynchronousRounds }, Boot(0));
         NotJudged("Nobody lies", Keeping with { Assumption = new("Nobody lies.", _ => false) }, Boot(0));

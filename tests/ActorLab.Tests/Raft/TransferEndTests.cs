@@ -12,7 +12,7 @@ public sealed class TransferEndTests
     [InlineData("n3", 3, null, null, null)] // somebody stands
     [InlineData("n3", 2, "n1", null, null)] // not heard of yet
     [InlineData("n3", 3, "n3", 200, "n3 leads term 3.")]
-    [InlineData("n1", 2, "n1", 200, "n1 already leads term 2.")] // it led
+    [InlineData("n1", 2, "n1", 200, "n1 leads term 2.")] // it led already
     [InlineData("n3", 4, "n2", 503, "n3 did not take over: n2 leads term 4.")]
     [InlineData("n3", 4, "n1", 503, "n3 did not take over: n1 leads term 4.")]
     [InlineData(null, 2, "n1", null, null)]

@@ -348,7 +348,7 @@ public sealed class PaperTestsMembership
     {
         var follower = new OneServer(3, node: 2);
         Ask(follower, 1, new RaftChange.Add(N4));
-        Assert.Contains("knows no leader", Failure(follower, 1), StringComparison.Ordinal);
+        Assert.Contains("has no leader", Failure(follower, 1), StringComparison.Ordinal);
         follower.Hear(1, new RaftMessage.AppendEntries(1, 0, 0, default, 0, 1));
         Ask(follower, 2, new RaftChange.Add(N4));
         Assert.Equal(new RaftMessage.ManageFor(2, new RaftChange.Add(N4)), Assert.Single(follower.SentTo<RaftMessage.ManageFor>(1)));
