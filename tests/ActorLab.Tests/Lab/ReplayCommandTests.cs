@@ -42,8 +42,8 @@ public sealed class ReplayCommandTests : IDisposable
         var first = Write("a.jsonl", whole);
         await Refuses("line 2 is damaged: it is not a line of a recording", Write("b.jsonl", [.. whole, .. "{}\n"u8]));
         await Refuses("holds no recording: it has no complete line", Write("c.jsonl", whole[..20]));
-        await Refuses("are no recordings of two nodes of one lab", first, Write("d.jsonl", whole));
-        await Refuses("are no recordings of two nodes of one lab", first, Write("e.jsonl", RecordingFormat.Write(Start with { Node = "n2", Nodes = ["n2", "n3"] })));
+        await Refuses("are not recordings of two nodes of one lab", first, Write("d.jsonl", whole));
+        await Refuses("are not recordings of two nodes of one lab", first, Write("e.jsonl", RecordingFormat.Write(Start with { Node = "n2", Nodes = ["n2", "n3"] })));
         await Refuses(
             "n1 has no role n1/clerk in raft; it has n1/server",
             Write("f.jsonl", [.. whole, .. RecordingFormat.Write(new RecordedLine.Durable(2, "n1/clerk", 1, 1) { Line = 2 })]));

@@ -356,7 +356,7 @@ public sealed class SimulateCommandTests
         var lines = new Lines();
         new RunStepper(new RecordedRun(scenario, [], result, turns, null), lines).Walk(new StringReader(
             $"{crash - 1}\ns n1\n{crash}\ns n1\n{restart - 1}\ns n1\ns n2\n{restart + 1}\ns n1\nq\n"));
-        var down = lines.Texts.Where(line => line.Contains("is down", StringComparison.Ordinal)).ToArray();
+        var down = lines.Texts.Where(line => line.Contains("has been down", StringComparison.Ordinal)).ToArray();
         Assert.Equal(2, down.Length);
         Assert.All(down, line => Assert.Equal($"n1 has been down since event {crash}, 0.100000 s: its memory is lost. Before, it knew:", line));
     }

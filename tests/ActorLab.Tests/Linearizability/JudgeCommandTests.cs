@@ -148,7 +148,7 @@ public sealed class JudgeCommandTests : IDisposable
         Assert.Contains($">read: {value}</text>", html, StringComparison.Ordinal);
         Assert.Contains("<tspan class=\"place\">1</tspan> write 2</text>", html, StringComparison.Ordinal);
         Assert.Contains("Drawn: key <b>b</b>, 2 of its 2 operations. The history has 3 operations on 2 keys.", html, StringComparison.Ordinal);
-        Assert.Contains("Again: <code>lab judge linearizable h --model kv</code>", html, StringComparison.Ordinal);
+        Assert.Contains("To repeat: <code>lab judge linearizable h --model kv</code>", html, StringComparison.Ordinal);
         Assert.Contains("(lines 6 to 7)", html, StringComparison.Ordinal);
         Assert.Contains(".names { position: sticky;", html, StringComparison.Ordinal);
         Assert.All(new[] { "answered", "outcome unknown", "failed", "its answer fits no order", "where the prefix ends" },
