@@ -45,12 +45,12 @@ internal static class FormCommands
     }
 
     private static Command Place(LabContext lab, LabScenario scenario) =>
-        new("place", $"Starts {scenario.Name} with each kind of role on the nodes that you name; on all where you name none.")
+        new("place", $"Starts {scenario.Name} with each kind of role on the given nodes; on all nodes by default.")
         {
             Parameters =
             [
                 .. scenario.Places.Select(kind => Parameter.NodeList(kind, "these nodes").AsSwitch()),
-                Parameter.Flag("fresh", "begin with empty disks: those of another placement would be other promises"),
+                Parameter.Flag("fresh", "start with empty disks, as a new placement requires"),
             ],
             Example = $"{scenario.Name} place --{scenario.Places[0]} n1,n2 --{scenario.Places[^1]} n1,n2,n3 --fresh",
             Handler = LabPalettes.OrFailed((c, stopped) => ScenarioPalette.Start(
@@ -71,7 +71,7 @@ internal static class FormCommands
         Parameters =
         [
             Parameter.Node("node", "whose"),
-            Parameter.Integer("from", "the first index; the end when left out").AsSwitch().Between(1, long.MaxValue),
+            Parameter.Integer("from", "the first index; the end if omitted").AsSwitch().Between(1, long.MaxValue),
             Parameter.Integer("limit", "how many entries").AsSwitch().Between(1, FormRoutes.MostEntries).Or(FormRoutes.UsualEntries),
         ],
         Example = $"{scenario.Name} {excerpt.Name} n1 --limit=10",
