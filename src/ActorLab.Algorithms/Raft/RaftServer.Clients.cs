@@ -11,6 +11,7 @@ public partial class RaftServer : IStoreServer<RaftState, RaftMessage>, IServes<
 {
     private readonly ReplicatedStore.Lookup _findReply;
 
+    /// <summary>The wire tag of an operator's request, which <see cref="RaftMessage"/> leaves free.</summary>
     public byte OperationTag => 11;
 
     /// <summary>How clients reach these servers.</summary>

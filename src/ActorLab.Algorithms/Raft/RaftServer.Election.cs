@@ -57,7 +57,7 @@ public partial class RaftServer
         }
 
         Invariant.Require(state.Role is ServerRole.Follower or ServerRole.PreCandidate, "Leaders and candidates have voted");
-        if (state.LeaderId is null)
+        if (state.LeaderId is null) // otherwise the leader has just restarted the timeout
         {
             _electionTimeout.Start(turn); // give this candidate time to win before competing with it
         }
@@ -77,6 +77,7 @@ public partial class RaftServer
             return state; // that election is over
         }
 
+        // Unlike in Figure 4, a candidate that a majority has refused gives up at once: it can no longer win.
         var votes = state.Candidacy!.Count(voter.Node, reply.VoteGranted);
         return Quorums.IsMajority(votes.Granted, state.Voters) ? BecomeLeader(state, turn)
             : Quorums.IsMajority(votes.Refused, state.Voters) ? BecomeFollower(state, state.CurrentTerm, turn)
@@ -112,7 +113,10 @@ public partial class RaftServer
         return SendHeartbeats(leader, turn);
     }
 
-    /// <summary>Heartbeats keep followers from starting elections. Rounds are numbered, and replies echo the number.</summary>
+    /// <summary>
+    /// Heartbeats keep followers from starting elections. They refer to matchIndex, not nextIndex - 1, so that one that
+    /// overtakes entries is not rejected. Conflicts are found by the AppendEntries that carries the no-op.
+    /// </summary>
     internal RaftState SendHeartbeats(RaftState leader, Turn<RaftMessage> turn)
     {
         leader = leader with { Leadership = leader.Leadership! with { Round = leader.Leadership.Round + 1 } };

@@ -14,12 +14,28 @@ public partial class RaftServer
     internal RaftState Propose(RaftState leader, LogCommand command, Turn<RaftMessage> turn) =>
         Append(Batching.Admit(leader, command), Seq.Of(new LogEntry(leader.CurrentTerm, command)), turn);
 
-    /// <summary>Appends to the leader's log, and sends each follower the entries from its nextIndex on.</summary>
+    /// <summary>Appends to the leader's log, and runs <see cref="SendEntries"/> for each follower.</summary>
     internal RaftState Append(RaftState leader, Seq<LogEntry> entries, Turn<RaftMessage> turn)
     {
         var log = leader.Log.AddRange(entries);
         turn.Tell(turn.Self, new Persisted(leader.CurrentTerm, log.LastIndex));
         return Modules.Pipeline.SendToAll(leader with { Disk = leader.Disk with { Log = log } }, turn);
+    }
+
+    /// <summary>
+    /// Figure 2, leaders: "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting
+    /// at nextIndex."
+    /// </summary>
+    internal Progress SendEntries(RaftState leader, NodeId follower, Progress progress, Turn<RaftMessage> turn)
+    {
+        while (leader.Log.LastIndex >= progress.NextIndex && progress.InFlight.Count < Options.MaxInFlight)
+        {
+            var entries = leader.Log.Batch(progress.NextIndex, Options.MaxBatchBytes);
+            SendAppend(leader, follower, prevLogIndex: progress.NextIndex - 1, entries, turn);
+            progress = progress.Send(entries.Count, leader.Leadership!.Round);
+        }
+
+        return progress;
     }
 
     /// <summary>
@@ -39,26 +55,28 @@ public partial class RaftServer
     {
         if (append.Term < state.CurrentTerm) // step 1: the term in the reply makes the old leader step down
         {
-            turn.Tell(leader, new AppendEntriesReply(state.CurrentTerm, false, append.PrevLogIndex, 0, 0, append.Round));
+            turn.Tell(leader, Reply(success: false, append.PrevLogIndex));
             return state;
         }
 
         state = Follow(state, leader.Node, turn);
         if (!IsConsistent(state.Log, append)) // step 2
         {
-            var (term, first) = state.Log.ConflictAt(append.PrevLogIndex);
-            turn.Tell(leader, new AppendEntriesReply(state.CurrentTerm, false, append.PrevLogIndex, term, first, append.Round));
+            turn.Tell(leader, Reply(success: false, append.PrevLogIndex, state.Log.ConflictAt(append.PrevLogIndex)));
             return state;
         }
 
         var log = StoreEntries(state, append); // steps 3 and 4
         var stored = ReferenceEquals(log, state.Log) ? state : state with { Disk = state.Disk with { Log = log } };
         var lastNew = append.PrevLogIndex + append.Entries.Count;
-        Acknowledge(leader, new AppendEntriesReply(state.CurrentTerm, true, lastNew, 0, 0, append.Round), turn);
+        Acknowledge(leader, Reply(success: true, lastNew), turn);
         stored = Modules.AfterAppend(state, stored, append, turn);
 
         // Step 5. Entries after lastNew have not been compared with the leader's, and may be left over from an old term.
         return CommitThrough(stored, Math.Min(append.LeaderCommit, lastNew), turn);
+
+        AppendEntriesReply Reply(bool success, long index, (long Term, long FirstIndex) conflict = default) =>
+            new(state.CurrentTerm, success, index, conflict.Term, conflict.FirstIndex, append.Round);
     }
 
     /// <summary>

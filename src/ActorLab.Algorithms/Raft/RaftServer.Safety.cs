@@ -18,8 +18,8 @@ public partial class RaftServer
         || (lastLogTerm == voter.Log.LastTerm && lastLogIndex >= voter.Log.LastIndex);
 
     /// <summary>
-    /// Section 5.4.2. An entry from an earlier term is not safe even on a majority: a server without it may end in a later
-    /// term, pass the test above and overwrite it (Figure 8). An entry of the current term on a majority outranks every such
+    /// Section 5.4.2. An entry from an earlier term is not safe even on a majority: a server whose log ends in a later
+    /// term may pass the test above and overwrite it (Figure 8). An entry of the current term on a majority outranks every such
     /// log. Committing it also commits everything before it, by Log Matching.
     /// </summary>
     protected virtual bool MayCommitByCounting(RaftState leader, long index) =>

@@ -9,7 +9,7 @@ namespace ActorLab.Algorithms.Raft;
 /// Servers that apply the same commands in the same order stay identical, so all they must agree on is a log. Raft lets
 /// one server decide what goes into it. That leaves three problems, with a file each: choosing the leader (5.2), copying
 /// its log (5.3), and making sure that no later leader undoes what it committed (5.4). This file has the terms that tell
-/// an old leader from a new one (5.1). Calls to <see cref="Modules"/> lead beyond Figure 2: skip them on a first reading.
+/// an old leader from a new one (5.1). <see cref="Modules"/> holds the bookkeeping and the extensions.
 /// </para>
 /// </summary>
 public partial class RaftServer : IRole<RaftState, RaftDisk, RaftMessage>
@@ -63,7 +63,7 @@ public partial class RaftServer : IRole<RaftState, RaftDisk, RaftMessage>
     {
         var after = timer.Name switch
         {
-            "lease" => _electionTimeout.EndLease(state, turn),
+            "lease" => _electionTimeout.EndLease(state, turn), // the fixed first part of the election timeout
             "election" => StandForElection(state, turn),
             "heartbeat" => Beat(state, turn),
             _ => Modules.Expire(state, timer, turn),
@@ -73,7 +73,7 @@ public partial class RaftServer : IRole<RaftState, RaftDisk, RaftMessage>
 
     /// <summary>
     /// Figure 2, all servers: a higher term means that there has been an election since this server last looked. Whatever
-    /// it believed about who leads is out of date, so it becomes a follower before it handles the message.
+    /// it believed about the leader is out of date, so it becomes a follower before it handles the message.
     /// </summary>
     private RaftState HearPeer(RaftState state, Address sender, RaftMessage message, Turn<RaftMessage> turn)
     {

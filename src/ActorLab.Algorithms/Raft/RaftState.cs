@@ -47,13 +47,13 @@ public sealed record RaftState(RaftDisk Disk) : IOnDisk<RaftDisk>
     /// <summary>Section 8: each client's latest serial numbers and replies.</summary>
     public SessionTable<KvReply> Sessions { get; init; } = SessionTable<KvReply>.Empty;
 
-    // The state of the modules, which describe it.
-    public CompactionState Compaction { get; init; }
-    public LogCommand.Configure Configuration { get; init; } = new([], []);
-    public long ConfigurationIndex { get; init; }
-    public Set<long> Managing { get; init; }
-    public FollowerReadState Reads { get; init; } = FollowerReadState.None;
-    public IncomingSnapshot? Incoming { get; init; }
+    // Beyond Figure 2: each is described in the module named beside it.
+    public CompactionState Compaction { get; init; } // Compaction
+    public LogCommand.Configure Configuration { get; init; } = new([], []); // Configurations
+    public long ConfigurationIndex { get; init; } // Configurations
+    public Set<long> Managing { get; init; } // Admin
+    public FollowerReadState Reads { get; init; } = FollowerReadState.None; // FollowerReads
+    public IncomingSnapshot? Incoming { get; init; } // SnapshotReceiver
 
     /// <summary>Null unless the server is a candidate or pre-candidate.</summary>
     public Candidacy? Candidacy { get; init; }
@@ -81,14 +81,14 @@ public sealed record Candidacy(Set<NodeId> Granted, Set<NodeId> Refused)
 /// <param name="DurableIndex">The leader's own matchIndex: its log is on disk up to here.</param>
 public sealed record Leadership(Map<NodeId, Progress> Followers, long FirstIndex, long DurableIndex)
 {
-    // The state of the modules, which describe it.
-    public long UncommittedBytes { get; init; }
-    public long Round { get; init; }
-    public long ConfirmedRound { get; init; }
-    public ReadQueue Reads { get; init; }
-    public SnapshotImage? Image { get; init; }
-    public Batch Batch { get; init; }
-    public long ForAll { get; init; }
-    public OpenChange? Change { get; init; }
-    public Handover? Handover { get; init; }
+    // Beyond Figure 2: each is described in the module named beside it.
+    public long UncommittedBytes { get; init; } // Batching
+    public long Round { get; init; } // LeaderReads
+    public long ConfirmedRound { get; init; } // LeaderReads
+    public ReadQueue Reads { get; init; } // LeaderReads
+    public SnapshotImage? Image { get; init; } // SnapshotSender
+    public Batch Batch { get; init; } // Batching
+    public long ForAll { get; init; } // Pipeline
+    public OpenChange? Change { get; init; } // Membership
+    public Handover? Handover { get; init; } // LeadershipTransfer
 }

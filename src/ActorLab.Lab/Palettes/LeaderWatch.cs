@@ -16,14 +16,15 @@ internal static class LeaderWatch
         Handler = (c, stopped) => Watch(lab, c, stopped),
     };
 
-    /// <summary>The fault that can cost a leader its followers; null if there is none.</summary>
+    /// <summary>The fault that by itself costs a leader its majority; null if there is none.</summary>
     internal static string? FaultOf(NodeInfo leader, Set<NodeId> nodes, FaultPlan faults)
     {
         var id = new NodeId(leader.Name);
         var cut = nodes.Where(other => faults.IsCut(id, other) || faults.IsCut(other, id)).ToList();
         return leader.Life is NodeLife.Stopped or NodeLife.Failed ? $"{id} went down"
             : leader.Life == NodeLife.Paused ? $"{id} was paused"
-            : cut.Count > 0 ? $"{id} was cut off from {string.Join(", ", cut)}"
+            : leader.Life == NodeLife.Unreachable ? $"the machine of {id} stopped answering"
+            : cut.Count * 2 >= nodes.Count ? $"{id} was cut off from {string.Join(", ", cut)}"
             : null;
     }
 
@@ -73,9 +74,9 @@ internal static class LeaderWatch
     /// <summary>For a change that no fault explains; null if a user asked for it.</summary>
     private static string? Guess(LabContext lab, string scenario, string node) =>
         lab.KnownLeaders.IsChangeExpected(scenario) ? null
-        : lab.Faults.Current is { Links.IsEmpty: true, Messages.IsEmpty: true }
+        : lab.Faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true }
             ? $"{node} was not heard in time; no fault affects it now, so the machine may be busy"
-        : $"{node} was not heard in time; link rules are in force (link show)";
+        : $"{node} was not heard in time; cuts or link rules are in force (fault show)";
 
     private sealed record Tenure(LeaderInTerm Leader, long? Run, int Starts, string? Cause = null);
 }

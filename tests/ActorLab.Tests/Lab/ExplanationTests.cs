@@ -26,10 +26,12 @@ public sealed class ExplanationTests
     [Theory]
     [InlineData("n1", NodeLife.Stopped, "n1 went down")]
     [InlineData("n1", NodeLife.Paused, "n1 was paused")]
-    [InlineData("n1", NodeLife.Running, "n1 was cut off from n2")]
+    [InlineData("n1", NodeLife.Running, "n1 was cut off from n2, n3")]
+    [InlineData("n2", NodeLife.Unreachable, "the machine of n2 stopped answering")]
     [InlineData("n3", NodeLife.Running, null)]
     public void Only_a_fault_of_the_old_leader_explains_a_new_one(string leader, NodeLife life, string? cause) =>
-        Assert.Equal(cause, LeaderWatch.FaultOf(new NodeInfo(leader, life, null, null, 1, null), NodeId.Range(3), OneCut));
+        Assert.Equal(cause, LeaderWatch.FaultOf(
+            new NodeInfo(leader, life, null, null, 1, null), NodeId.Range(3), OneCut.WithCuts(OneCut.Cuts.Add(Link.Parse("n1>n3")))));
 
     [Theory]
     [InlineData("n1 n2 n3", null)]

@@ -4,10 +4,10 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.Raft;
 
 /// <summary>
-/// When a follower gets the entries from its nextIndex on, and how many at once (thesis 10.2.2). This affects speed only:
-/// what is committed depends on the replies.
+/// Calls <see cref="RaftServer.SendEntries"/> for each follower, unless it needs a snapshot or a thrifty leader lets it wait.
+/// This cannot affect safety: what is committed depends only on the replies.
 /// </summary>
-internal sealed class Pipeline(RaftOptions options)
+internal sealed class Pipeline(RaftServer server, RaftOptions options)
 {
     public RaftState SendToAll(RaftState leader, Turn<RaftMessage> turn)
     {
@@ -43,19 +43,9 @@ internal sealed class Pipeline(RaftOptions options)
             return SnapshotSender.Send(leader, follower, progress, options.MaxChunkBytes, turn);
         }
 
-        if (options.Thrifty && CanWait(leader, follower, progress))
-        {
-            return progress;
-        }
-
-        while (progress.NextIndex <= leader.Log.LastIndex && progress.InFlight.Count < options.MaxInFlight)
-        {
-            var entries = leader.Log.Batch(progress.NextIndex, options.MaxBatchBytes);
-            RaftServer.SendAppend(leader, follower, progress.NextIndex - 1, entries, turn);
-            progress = progress.Send(entries.Count, leader.Leadership!.Round);
-        }
-
-        return progress;
+        return options.Thrifty && CanWait(leader, follower, progress)
+            ? progress
+            : server.SendEntries(leader, follower, progress, turn);
     }
 
     /// <summary>

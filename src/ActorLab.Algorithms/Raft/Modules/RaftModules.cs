@@ -11,7 +11,7 @@ internal sealed record RaftModules(RaftServer Server, Set<NodeId> InitialVoters,
 {
     public PreVote PreVote { get; } = new(Server);
     public CheckQuorum CheckQuorum { get; } = new(Server, Options);
-    public Pipeline Pipeline { get; } = new(Options);
+    public Pipeline Pipeline { get; } = new(Server, Options);
     public Batching Batching { get; } = new(Server, Options);
     public LeaderReads LeaderReads { get; } = new(Server, Options);
     public FollowerReads FollowerReads { get; } = new(Server, Options);
