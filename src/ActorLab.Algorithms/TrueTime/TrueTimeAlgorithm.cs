@@ -25,6 +25,7 @@ public static class TrueTimeAlgorithm
         Live = new LiveForm
         {
             Legend = "What each daemon learned from its last successful poll. Set clocks wrong under Commands, clocks.",
+            Rows = state => state is DaemonState daemon ? [.. Inspect(daemon).Select(fact => new StateRow(fact.Name, [new StateCell($"{fact.Value}")]))] : [],
             Caption = state => state is DaemonState { Fix: { } fix } ? $"± {ClockText.Span(fix.Time.Epsilon())}" : null,
             Describe = value => value is ClockInterval time ? TextOf(time) : "now",
             Load = (_, _) => "now",

@@ -16,8 +16,10 @@ public sealed class TraceRing
     private const long BusyMicros = 2_000_000;
     private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(100);
 
-    private static readonly DateTime Began = DateTime.UtcNow;
     private static readonly long BeganTicks = Stopwatch.GetTimestamp();
+
+    /// <summary>A pause between reading the two clocks would leave this process behind the others for good, so the best of a few tries counts.</summary>
+    private static readonly DateTime Began = Enumerable.Range(0, 5).Max(_ => DateTime.UtcNow - Stopwatch.GetElapsedTime(BeganTicks));
 
     private readonly Lock _lock = new();
     private readonly Entry[] _entries;

@@ -30,7 +30,7 @@ internal static class FaultPalette
             Example = "fault show",
             Handler = (c, _) => Show(lab, c),
         },
-        new Command("stop", "Stops the plan and undoes its cuts, rules and pauses. Nodes that it killed stay down.")
+        new Command("stop", "Stops the plan and undoes its cuts, rules, clocks and pauses. Nodes that it killed stay down.")
         {
             Example = "fault stop",
             Handler = (c, stopped) => Stop(lab, c, stopped),
