@@ -15,13 +15,17 @@ public static class StakeProperties
     public const string OffencesAreNoticed = "Offences Are Noticed";
     public const string OffendersAreSlashed = "Offenders Are Slashed";
 
+    /// <summary>Compares with the state before, because the turn that leaves a checkpoint may also finalize a later one.</summary>
+    internal static Observer<bool> Reverted { get; } = new("reverted", false, (reverted, turn) =>
+        reverted || (turn is { Before: ValidatorState before, After: ValidatorState after } && !after.Tree.Follows(before.Finalized.Hash)));
+
     public static Seq<Property> Safety { get; } =
     [
         new Property.Always(
             AccountableSafety, "If conflicting checkpoints are finalized, the two chains convict at least a third of the stake.",
             world => Conflicts(world).All(pair => ConvictAThird(pair.Lower, pair.Higher))),
         OfEach(TwoThirdsJustify, "A justified checkpoint has the votes of two thirds of the forward and of the rear set.", HasItsVotes),
-        OfEach(FinalIsFinal, "A node never leaves a checkpoint that it has seen finalized.", state => state.Tree.Follows(state.Finalized.Hash)),
+        new Property.Always(FinalIsFinal, "A node never leaves a checkpoint that it has seen finalized.", world => !world.Observed(Reverted)),
         OfEach(NoForgedRewards, "No node follows a block that overpays its proposer.", state => state.Tree.Head.Value.Block.Reward <= StakeRules.Reward),
         new Property.Always(
             HonestStakeIsSafe, "There is never evidence against a validator that follows the protocol.",
@@ -74,7 +78,7 @@ public static class StakeProperties
         var guilty = blocks.SelectMany(node => node.Value.Block.Transactions.OfType<Vote>()).GroupBy(vote => vote.Validator)
             .Where(votes => votes.Any(vote => votes.Any(vote.ConflictsWith))).Select(votes => votes.Key)
             .Union(Slashed(one.Registry)).Union(Slashed(other.Registry)).ToSet();
-        return Enumerable.Range(fork.Dynasty - 1, 3).Any(dynasty => 3 * fork.StakeOf(guilty, dynasty) >= fork.TotalStake(dynasty));
+        return Enumerable.Range(fork.Dynasty - 1, 3).Any(dynasty => 3 * fork.StakeOf(guilty, dynasty) >= Math.Max(1, fork.TotalStake(dynasty)));
     }
 
     /// <summary>Counts again if the head justified a checkpoint. Stake that this very block slashed cannot have stood in the way.</summary>

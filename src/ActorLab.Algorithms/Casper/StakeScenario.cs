@@ -42,6 +42,7 @@ public sealed record StakeScenario(StakeOptions Options)
             Name = Name,
             Placements = [.. Options.Nodes.Select(node => new Placement(Validator.At(node), RoleBinding.Of(NewValidator(rules, keys.SignerOf(node)))))],
             Operations = StakeOnCluster.Operations,
+            Observers = [StakeProperties.Reverted],
             Properties = StakeProperties.Safety,
             Highlights = turn => turn is { Before: ValidatorState before, After: ValidatorState after } && before.Finalized != after.Finalized
                 ? Highlight.Decision($"finalizes {after.Finalized.Epoch}")
@@ -75,7 +76,7 @@ public sealed record StakeScenario(StakeOptions Options)
         return plan.Build() with
         {
             Workload = given.IsOn("turnover") ? offence.AddRange(turnover) : offence,
-            Observers = [Syncs.Count, StakeProperties.Witnessed],
+            Observers = [StakeProperties.Reverted, Syncs.Count, StakeProperties.Witnessed],
             Properties = plan.Options.Slashes
                 ? [.. StakeProperties.Safety, StakeProperties.Notices, offence.IsEmpty ? StakeProperties.Finalizes : StakeProperties.Slashes]
                 : [.. StakeProperties.Safety, StakeProperties.Finalizes],

@@ -38,9 +38,10 @@ public class ChainRules(Difficulty difficulty, PublicKeys keys)
     {
         var (header, parent) = (block.Header, chain.Tree[block.Header.Previous]);
         var bits = BitsAfter(parent, chain.Tree);
+        var latest = Math.Max(now + MaxSecondsAhead, parent.Value.Header.Time); // Mining goes on after the clock is set back.
         return block.Size > MaxBlockBytes ? $"The block has {block.Size} bytes, and the limit is {MaxBlockBytes}."
             : header.Bits != bits ? $"The header has the target {header.Bits:x8}, but block {parent.Height + 1} must have {bits:x8}."
-            : header.Time < parent.Value.Header.Time || header.Time > now + MaxSecondsAhead ? "The block is dated before its parent or in the future."
+            : header.Time < parent.Value.Header.Time || header.Time > latest ? "The block is dated before its parent or in the future."
             : header.MerkleRoot != block.MerkleRoot ? "The merkle root does not match the transactions."
             : block.Height != parent.Height + 1 || block.Coinbase.Reward != Reward ? $"The coinbase must create {Reward} at height {parent.Height + 1}."
             : block.Payments.IsEmpty ? null

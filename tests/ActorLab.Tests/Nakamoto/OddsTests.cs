@@ -13,6 +13,7 @@ public sealed class OddsTests
     public async Task Double_spending_follows_the_exact_odds()
     {
         var races = await Run(new DoubleSpend(20, 3), 500);
+        Assert.Equal([500, 214, 106, 62], Enumerable.Range(0, 4).Select(z => races.Count(race => race.Outrun >= z))); // The margin alone is wide.
         Assert.All(Enumerable.Range(0, 4), z =>
             Assert.Equal(Odds.Exact(0.2, z), races.Count(race => race.Outrun >= z) / 500.0, DoubleSpendExperiment.MarginOf(500)));
     }

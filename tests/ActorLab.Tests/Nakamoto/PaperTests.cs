@@ -90,6 +90,15 @@ public sealed class PaperTests
     }
 
     [Fact]
+    public void A_head_from_the_future_can_be_extended()
+    {
+        var rules = Two.MinerOn(N1).Rules;
+        var head = rules.Candidate(On(N1), N1, now: 1000);
+        var state = On(N1) with { Chain = rules.Genesis.Add(head).SwitchTo(head.Header.Hash) };
+        Assert.Null(rules.ContentRefusal(rules.Candidate(state, N1, now: 0), state.Chain, now: 0));
+    }
+
+    [Fact]
     public void A_bad_command_is_refused_and_starts_nothing()
     {
         Ask(N1, new Pay("alice", "bob", 1));

@@ -53,7 +53,7 @@ internal sealed class DoubleSpendExperiment : IExperiment
         ShowEnough(output);
         var gap = rows.Max(row => Math.Abs(row.Measured - row.Exact));
         var allowed = margin + ((double)unfinished / races);
-        var sentence = Invariant($"{(gap <= allowed ? "agrees" : "disagrees")} with the exact odds. The largest gap is {100 * gap:0.00} points; ")
+        var sentence = Invariant($"It {(gap <= allowed ? "agrees" : "disagrees")} with the exact odds. The largest gap is {100 * gap:0.00} points; ")
             + Invariant($"chance{(unfinished > 0 ? " and open races allow" : " allows")} {100 * allowed:0.00} (error probability {Error:P0}).");
         return new Findings(new { attack.Share, races, unfinished, gap, margin, error = Error, rows }, [new Panel("The measurement", sentence, [PlotOf(rows)])]);
     }

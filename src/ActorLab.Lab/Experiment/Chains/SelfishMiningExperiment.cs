@@ -42,7 +42,7 @@ internal sealed class SelfishMiningExperiment : IExperiment
             [.. Seq.Of("power %", "measured %", "margin", "formula %").Select(Column.Right), "selfishness"],
             rows.Select(row => new[] { row.Share, Fixed(row.Measured), Fixed(row.Margin), Fixed(row.Formula), row.Verdict }));
         var threshold = 100 * Odds.SelfishThreshold(gamma / 100.0);
-        var sentence = Invariant($"with g = {gamma} %, selfish mining should pay above (1 - g) / (3 - 2g) = {threshold:0.0} % of the power.");
+        var sentence = Invariant($"With g = {gamma} %, selfish mining should pay above (1 - g) / (3 - 2g) = {threshold:0.0} % of the power.");
         return new Findings(new { gamma, races, threshold, rows }, [new Panel("The threshold", sentence, [PlotOf(rows, gamma, threshold)])]);
     }
 

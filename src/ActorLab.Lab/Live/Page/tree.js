@@ -32,7 +32,7 @@ function merge(rows) {
   return items;
 }
 
-// Branches that nodes follow come first. Each takes the first lane in which it touches no other.
+// A branch that nodes follow gets its own lane. Any other takes the first lane in which it touches nothing.
 function assignLanes(items) {
   const lanes = [], isHead = item => item.heads.length > 0;
   for (const tip of [...items.values()].sort((a, b) => isHead(b) - isHead(a) || b.depth - a.depth || a.id - b.id)) {
@@ -40,7 +40,7 @@ function assignLanes(items) {
     for (let item = tip; item && item.lane === undefined && !branch.includes(item); item = items.get(item.parent)) branch.push(item);
     if (!branch.length) continue;
     const from = branch.at(-1).depth - 1, free = lanes.findIndex(taken => taken.every(depth => depth < from || depth > tip.depth + 1));
-    const lane = free >= 0 ? free : lanes.push([]) - 1;
+    const lane = free >= 0 && !isHead(tip) ? free : lanes.push([]) - 1;
     lanes[lane].push(...branch.map(item => item.depth));
     for (const item of branch) Object.assign(item, { lane, isFollowed: isHead(tip) });
   }
