@@ -19,6 +19,7 @@ using ActorLab.Algorithms.RotatingCoordinator;
 using ActorLab.Algorithms.Termination;
 using ActorLab.Algorithms.ThreePhase;
 using ActorLab.Algorithms.Tickets;
+using ActorLab.Algorithms.Transactions;
 using ActorLab.Algorithms.TrueTime;
 using ActorLab.Algorithms.WaitForAll;
 using ActorLab.Algorithms.Web;
@@ -48,6 +49,7 @@ public static class Classics
         TrueTimeAlgorithm.Value,
         CommitWaitAlgorithm.Value,
         WebAlgorithm.Value,
+        TxAlgorithm.Value,
         BenOrAlgorithm.Value,
         CoordinatorAlgorithm.Value,
         ChainAlgorithm.Value,

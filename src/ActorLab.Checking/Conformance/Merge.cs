@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Core.Entities;
 
 namespace ActorLab.Checking;
 
@@ -99,7 +100,7 @@ internal sealed class Merge
         var message = ((Input.Deliver)turn.Input!).Message;
         if (_sent.TryGetValue(cause, out var send))
         {
-            return send.To == turn.Name.Where && send.Message.Equals(message)
+            return EntityKind.Reaches(send.To, turn.Name.Where) && send.Message.Equals(message)
                 ? null
                 : new ConformanceDifference(
                     turn.Name,

@@ -132,7 +132,7 @@ public static class PostgresStore
         }
     }
 
-    private static string Quote(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    internal static string Quote(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
     private static void Do(string connection, Action<NpgsqlConnection> work)
     {

@@ -22,7 +22,7 @@ public static class SqliteStore
     internal static readonly TimeSpan BusyTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>On macOS a sync ends in the cache of the drive unless it is asked to write that out too; elsewhere these change nothing.</summary>
-    private const string PowerFailure = "PRAGMA fullfsync = ON; PRAGMA checkpoint_fullfsync = ON;";
+    internal const string PowerFailure = "PRAGMA fullfsync = ON; PRAGMA checkpoint_fullfsync = ON;";
 
     /// <summary>
     /// The tables of Akka.Persistence.Sql's default mapping, with no index but the one that finds a role's events. Those that

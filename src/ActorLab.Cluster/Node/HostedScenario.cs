@@ -30,6 +30,9 @@ public sealed record ScenarioSetup(Scenario Scenario, ScenarioPlan Plan)
 
     /// <inheritdoc cref="ScenarioEntry.Stopped"/>
     public Func<ActorSystem, TimeSpan, Task>? Stopped { get; init; }
+
+    /// <summary>Where its sharded entities are kept; null if it has none.</summary>
+    internal EntityDatabase? Entities { get; init; }
 }
 
 /// <summary>A scenario on one node: its roles, and the doors to them.</summary>
@@ -102,10 +105,11 @@ public sealed class HostedScenario : IDisposable
     internal void Start(RoleHost host, Func<long> firstIncarnation, Random seeds)
     {
         _system = host.System;
+        var sharded = Scenario.ShardedKinds.IsEmpty ? null : StartSharding(host.System);
         _recording = host.Record(_setup.Recording);
         var roles = Placements.Zip(Roles, (placement, hosted) => SetupOf(placement, hosted, host, firstIncarnation, new Random(seeds.Next())))
             .ToList();
-        _supervisor = host.System.ActorOf(Props.Create(() => new ScenarioActor(Plan.Label, roles)), Plan.Label);
+        _supervisor = host.System.ActorOf(Props.Create(() => new ScenarioActor(Plan.Label, roles, sharded)), Plan.Label);
         _setup.Started?.Invoke(host.System); // last: where a start fails, nothing of it goes on
     }
 
@@ -127,6 +131,17 @@ public sealed class HostedScenario : IDisposable
         }
 
         Dispose();
+    }
+
+    private ShardedScenario StartSharding(ActorSystem system)
+    {
+        if (_setup.Entities is not { } database || !ShardingSetup.IsOn(system.Settings.Config))
+        {
+            throw new NodeRefusal($"{Name} has sharded entities, which need node processes that were started with {ShardingSetup.Setting} = on.");
+        }
+
+        ShardedHost.Of(system).Start(_here);
+        return new ShardedScenario(_here, Plan, Scenario.ShardedKinds, database);
     }
 
     private RoleSetup SetupOf(Placement placement, HostedRole hosted, RoleHost host, Func<long> firstIncarnation, Random random)

@@ -24,20 +24,18 @@ public static class LabHocon
     /// <exception cref="NodeRefusal">A file or a value cannot be read, or a variable sets what there is not.</exception>
     public static Config Load(IReadOnlyDictionary<string, string> settings, string? file = null, IDictionary? environment = null)
     {
-        var config = Defaults();
-        if (file is not null)
-        {
-            config = HoconFile.Read(file).WithFallback(config);
-        }
-
+        var own = file is null ? Config.Empty : HoconFile.Read(file);
         var variables = environment ?? Environment.GetEnvironmentVariables();
         if ((UnknownVariable(variables) ?? MisspeltVariable(variables)) is { } unknown)
         {
             throw new NodeRefusal(unknown);
         }
 
-        config = FromPairs(FromEnvironment(variables).Select(variable => variable.Setting)).WithFallback(config);
-        return FromPairs(settings).WithFallback(config);
+        Config[] layers = [own, FromPairs(FromEnvironment(variables).Select(variable => variable.Setting)), FromPairs(settings)];
+        var config = Over(Defaults());
+        return ShardingSetup.IsOn(config) ? Over(ShardingSetup.Over(Defaults())) : config;
+
+        Config Over(Config defaults) => layers.Aggregate(defaults, (weaker, layer) => layer.WithFallback(weaker));
     }
 
     /// <summary>Keys and values as HOCON; a value is HOCON itself, such as <c>["a"]</c> or <c>5s</c>.</summary>

@@ -37,6 +37,7 @@ internal sealed class ScenarioBuilder(NodeConfig config, ScenarioCatalogue catal
                 Membership = entry.Membership,
                 Started = entry.Started,
                 Stopped = entry.Stopped,
+                Entities = scenario.ShardedKinds.IsEmpty ? null : EntityDatabase.Of(config),
             };
         }
         catch (FormatException e)

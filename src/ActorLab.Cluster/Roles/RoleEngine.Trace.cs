@@ -5,7 +5,7 @@ internal sealed partial class RoleEngine
 {
     private void RecordSend(SentMessage sent, long at, long cause, ClockReading clock)
     {
-        if (_setup.Activity.IsWatched && sent.Send.To.Node != _setup.Self.Node)
+        if (_setup.Activity.IsWatched && sent.Send.To.Node != _setup.Self.Node && sent.Send.To.Node != Address.Outside.Node)
         {
             _setup.Activity.Sent(sent);
         }

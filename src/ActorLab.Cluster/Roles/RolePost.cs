@@ -57,6 +57,11 @@ internal sealed class RolePost
             return 0;
         }
 
+        if (to.Node == Address.Outside.Node && ShardedHost.Of(_system).Find(_label, to) is { } kind)
+        {
+            return SendSharded(kind, new RoleEnvelope(to, from, incarnation, number, cause, message, 0) { Clock = clock });
+        }
+
         if (Target(to) is not { } target)
         {
             _log.Warning("A message was lost", $"{from} sent it to {to}, but {_scenario.Name} has no such role");
@@ -99,6 +104,24 @@ internal sealed class RolePost
         {
             _buffer.Clear();
         }
+    }
+
+    /// <summary>To the shared journal, or to an entity. Sharding picks the link, so cuts affect a letter but rules for links do not.</summary>
+    private int SendSharded(HostedKind kind, RoleEnvelope envelope)
+    {
+        if (!kind.Kind.Kind.Has(envelope.Target))
+        {
+            kind.Journal.Tell(new SharedJournal.Request(envelope.Message, _system.Scheduler.MonotonicClock));
+            return 0;
+        }
+
+        _encoded = null;
+        _buffer.ResetWrittenCount();
+        kind.Binding.WriteMessage(_buffer, envelope.Message);
+        var frame = FrameCodec.Write(
+            _label, kind.AnyRegion, envelope.Sender, envelope.Incarnation, envelope.Number, envelope.Cause, _buffer.WrittenSpan, envelope.Clock);
+        ShardedHost.Of(_system).Send(new ShardedLetter(_label, envelope.Target.Role, frame));
+        return frame.Length;
     }
 
     private (IActorRef Actor, RoleBinding Binding)? Target(Address to)

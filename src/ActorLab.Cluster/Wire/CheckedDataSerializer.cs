@@ -17,14 +17,17 @@ namespace ActorLab.Cluster;
 /// </summary>
 internal sealed class CheckedDataSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
 {
-    /// <summary>Akka's, of replicated data and of strings: what may be within a message.</summary>
-    private const int OfData = 11, OfPrimitives = 17;
+    /// <summary>Akka's, of replicated data, of sharding and of strings: what may be within a message.</summary>
+    private const int OfData = 11, OfSharding = 13, OfPrimitives = 17;
+
+    /// <summary>Where shards live. By name, so that a lab without sharding does not load its assembly.</summary>
+    private const string ShardHomes = "Akka.Cluster.Sharding.ShardCoordinator+CoordinatorState, Akka.Cluster.Sharding";
 
     /// <summary>Compressed bytes may become so many; a message as a whole has at most 4 MiB.</summary>
     private const int MostBytes = 64 << 20;
 
     private static readonly FrozenSet<string> Types = FrozenSet.ToFrozenSet(
-        [typeof(ORSet<string>).TypeQualifiedName(), typeof(LWWRegister<string>).TypeQualifiedName()],
+        [typeof(ORSet<string>).TypeQualifiedName(), typeof(LWWRegister<string>).TypeQualifiedName(), ShardHomes],
         StringComparer.Ordinal);
 
     /// <summary>The message of each manifest of counters, sets, registers and maps, their changes and their keys.</summary>
@@ -95,7 +98,7 @@ internal sealed class CheckedDataSerializer(ExtendedActorSystem system) : Serial
             {
                 case ("TypeDescriptor", string { Length: > 0 } name) when !Types.Contains(name):
                     throw new SerializationException("Replicated data name a type that is not used here.");
-                case ("OtherMessage", int and not (OfData or OfPrimitives)): // the number of a serializer
+                case ("OtherMessage", int and not (OfData or OfSharding or OfPrimitives)): // the number of a serializer
                     throw new SerializationException("Replicated data hold a message of a kind that is not used here.");
                 case (_, IMessage within):
                     Check(within);

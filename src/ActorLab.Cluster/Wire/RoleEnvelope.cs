@@ -16,6 +16,9 @@ internal sealed record RoleEnvelope(
 
     /// <summary>What the sender's clocks showed at the turn that sent it; null where nobody knows.</summary>
     public ClockReading? Clock { get; init; }
+
+    /// <summary>A message that no role sent.</summary>
+    public static RoleEnvelope FromHost(Address target, object message) => new(target, Address.Outside, 0, 0, 0, message, 0);
 }
 
 /// <summary>A message for a role of another node, as the bytes that travel.</summary>

@@ -11,16 +11,18 @@ internal sealed class WireSerializer(ExtendedActorSystem system) : SerializerWit
     public const int Id = 7101;
     public const string RoleManifest = "role";
     public const string ProbeManifest = "probe";
+    public const string LetterManifest = "letter";
 
     private readonly Lazy<RoleDirectory> _roles = new(() => RoleDirectory.Of(system));
 
     public override int Identifier => Id;
 
-    public override string Manifest(object o) => o is LinkProbe.Ping ? ProbeManifest : RoleManifest;
+    public override string Manifest(object o) => o is LinkProbe.Ping ? ProbeManifest : o is ShardedLetter ? LetterManifest : RoleManifest;
 
     public override byte[] ToBinary(object obj) => obj switch
     {
         OutgoingFrame frame => frame.Bytes,
+        ShardedLetter letter => MemoryPack.MemoryPackSerializer.Serialize(letter),
         LinkProbe.Ping ping => WriteProbe(ping),
         _ => throw new ArgumentException($"{obj.GetType()} does not travel between nodes."),
     };
@@ -29,6 +31,7 @@ internal sealed class WireSerializer(ExtendedActorSystem system) : SerializerWit
     public override object FromBinary(byte[] bytes, string manifest) => manifest switch
     {
         RoleManifest => FrameCodec.Read(bytes, _roles.Value),
+        LetterManifest => ShardedLetter.Read(bytes),
         ProbeManifest when bytes.Length is >= ProbeHead and <= 255 => ReadProbe(bytes),
         ProbeManifest => new BadFrame($"a probe of {bytes.Length} bytes"),
         _ => new BadFrame($"{bytes.Length} bytes with a manifest that this node does not know"),

@@ -38,6 +38,12 @@ public sealed record EntityKind(string Name)
         ? key
         : throw new FormatException($"A key has 1 to {MaxKeyLength} characters and no slash; '{SafeText.Shorten(key, MaxKeyLength)}' does not fit.");
 
+    /// <summary>Whether the address is that of an entity of this kind.</summary>
+    public bool Has(Address address) => IsEntity(address) && address.Role.AsSpan(0, address.Role.IndexOf(':')).SequenceEqual(Name);
+
+    /// <summary>Whether a message for an address may arrive at a role: that address itself, or for an entity any of its regions.</summary>
+    public static bool Reaches(Address to, Address role) => FirstHop(role.Node, to) == role;
+
     internal static bool IsEntity(Address address) => address.Node == Address.Outside.Node && address.Role.Contains(':');
 
     /// <summary>Where a role on this node hands in a letter: at its own region if it is for an entity, else at the receiver.</summary>

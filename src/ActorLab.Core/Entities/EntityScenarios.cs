@@ -15,21 +15,21 @@ public static class EntityScenarios
         this Scenario scenario, EntityKind kind, IRole<TState, TDisk, TMessage> role, NodeId journalNode)
         where TState : class, IOnDisk<TDisk>
         where TDisk : class
-        where TMessage : class
-    {
-        var region = RoleBinding.Of(new Region<TState, TDisk, TMessage>(kind, role, journalNode));
-        return scenario with
+        where TMessage : class => scenario with
         {
-            Placements =
-            [
-                .. scenario.Placements.Select(placed => placed.Role is not MailBinding<TMessage> && placed.Role.MessageType == typeof(TMessage)
-                    ? placed with { Role = new MailBinding<TMessage>(placed.Role) }
-                    : placed),
-                .. scenario.Nodes.Select(node => new Placement(new Address(node, kind.RegionRole), region)),
-                new Placement(new Address(journalNode, kind.JournalRole), RoleBinding.Of(new EntityJournal<TDisk>())),
-            ],
+            Placements = WithRegions(scenario, kind, role, journalNode)
+                .Add(new Placement(new Address(journalNode, kind.JournalRole), RoleBinding.Of(new EntityJournal<TDisk>()))),
         };
-    }
+
+    /// <summary>
+    /// The same for a <see cref="ClusterForm"/> that <see cref="ClusterForm.IsSharded"/>: Akka.Cluster.Sharding places the entities and routes
+    /// their messages, and the journal is a database that all nodes share. Only the cluster can run it.
+    /// </summary>
+    public static Scenario WithShardedEntities<TState, TDisk, TMessage>(this Scenario scenario, EntityKind kind, IRole<TState, TDisk, TMessage> role)
+        where TState : class, IOnDisk<TDisk>
+        where TDisk : class
+        where TMessage : class =>
+        scenario with { Placements = WithRegions(scenario, kind, role, null), ShardedKinds = scenario.ShardedKinds.Add(new ShardedKind<TDisk>(kind)) };
 
     /// <summary>The owner and the durable disk of every entity of a kind, by key.</summary>
     public static Map<string, JournalRow<TDisk>> Entities<TDisk>(this IWorld world, EntityKind kind)
@@ -37,5 +37,20 @@ public static class EntityScenarios
     {
         var journal = kind.JournalRole;
         return ((JournalState<TDisk>)world.StateAt(world.Addresses.First(address => address.Role == journal))).Disk.Rows;
+    }
+
+    private static Seq<Placement> WithRegions<TState, TDisk, TMessage>(Scenario scenario, EntityKind kind, IRole<TState, TDisk, TMessage> role, NodeId? journalNode)
+        where TState : class, IOnDisk<TDisk>
+        where TDisk : class
+        where TMessage : class
+    {
+        var region = RoleBinding.Of(new Region<TState, TDisk, TMessage>(kind, role, journalNode));
+        return
+        [
+            .. scenario.Placements.Select(placed => placed.Role is not MailBinding<TMessage> && placed.Role.MessageType == typeof(TMessage)
+                ? placed with { Role = new MailBinding<TMessage>(placed.Role, isSharded: journalNode is null) }
+                : placed),
+            .. scenario.Nodes.Select(node => new Placement(new Address(node, kind.RegionRole), region)),
+        ];
     }
 }

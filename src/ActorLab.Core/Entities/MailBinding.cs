@@ -3,7 +3,7 @@ using System.Buffers;
 namespace ActorLab.Core.Entities;
 
 /// <summary>Lets an ordinary role talk with entities: it puts what the role tells them into letters, and opens theirs.</summary>
-internal sealed class MailBinding<TMessage>(RoleBinding role) : RoleBinding
+internal sealed class MailBinding<TMessage>(RoleBinding role, bool isSharded) : RoleBinding
     where TMessage : class
 {
     public override Type RoleType => role.RoleType;
@@ -57,12 +57,12 @@ internal sealed class MailBinding<TMessage>(RoleBinding role) : RoleBinding
     internal override RoleBinding OverReliableLink() => throw new NotSupportedException(
         $"{RoleCode.NameOf(RoleType)} talks with entities, and a move loses messages whatever the links do: let it repeat its requests instead.");
 
-    private static Step Post(Step step, Address self) => step with
+    private Step Post(Step step, Address self) => step with
     {
         Effects =
         [
             .. step.Effects.Select(effect => effect is Effect.Send { Message: TMessage message } send && EntityKind.IsEntity(send.To)
-                ? send with { To = EntityKind.FirstHop(self.Node, send.To), Message = new Letter<TMessage>(self, send.To, message, 0) }
+                ? send with { To = isSharded ? send.To : EntityKind.FirstHop(self.Node, send.To), Message = new Letter<TMessage>(self, send.To, message, 0) }
                 : effect),
         ],
     };

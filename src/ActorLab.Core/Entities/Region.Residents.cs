@@ -59,7 +59,7 @@ public partial class Region<TState, TDisk, TMessage>
             switch (effect)
             {
                 case Effect.Send { To: var to, Message: TMessage message }:
-                    var send = new Effect.Send(EntityKind.FirstHop(turn.Self.Node, to), new Letter<TMessage>(inner.Self, to, message, 0));
+                    var send = new Effect.Send(IsSharded ? to : EntityKind.FirstHop(turn.Self.Node, to), new Letter<TMessage>(inner.Self, to, message, 0));
                     if (WaitsForJournal(diskChanged))
                     {
                         resident = Queue(resident, send);

@@ -10,8 +10,11 @@ namespace ActorLab.Core.Entities;
 /// </remarks>
 /// <param name="kind">Which entities.</param>
 /// <param name="role">The role that each of them plays. It finds its key in <c>turn.Self</c>.</param>
-/// <param name="journalNode">Where the journal is.</param>
-public partial class Region<TState, TDisk, TMessage>(EntityKind kind, IRole<TState, TDisk, TMessage> role, NodeId journalNode)
+/// <param name="journalNode">
+/// Where the journal is. Null if the host provides the journal and routes the letters: the region then claims every entity that it gets
+/// a letter for, and forwards nothing.
+/// </param>
+public partial class Region<TState, TDisk, TMessage>(EntityKind kind, IRole<TState, TDisk, TMessage> role, NodeId? journalNode)
     : IRole<RegionState<TState, TDisk, TMessage>, RegionDisk, RegionMessage<TDisk>>,
         IHears<RegionState<TState, TDisk, TMessage>, Mail<TMessage>, RegionMessage<TDisk>>,
         IServes<RegionState<TState, TDisk, TMessage>, MoveHere, RegionMessage<TDisk>>
@@ -28,9 +31,11 @@ public partial class Region<TState, TDisk, TMessage>(EntityKind kind, IRole<TSta
     private const string SaveTimer = "save";
     private const string EntityTimer = "entity";
 
-    private readonly Address _journal = new(journalNode, kind.JournalRole);
+    private readonly Address _journal = new(journalNode ?? Address.Outside.Node, kind.JournalRole);
 
     public RegionDisk EmptyDisk { get; } = new(0);
+
+    private bool IsSharded => journalNode is null;
 
     public RegionState<TState, TDisk, TMessage> Boot(RegionDisk disk, Turn<RegionMessage<TDisk>> turn) => new(NextLife(disk), default);
 
@@ -39,7 +44,7 @@ public partial class Region<TState, TDisk, TMessage>(EntityKind kind, IRole<TSta
     {
         var letter = (Letter<TMessage>)message;
         var slot = SlotOf(state, EntityKind.KeyOf(letter.To));
-        if (slot.Resident is { } resident && sender.Node != turn.Self.Node)
+        if (!IsSharded && slot.Resident is { } resident && sender.Node != turn.Self.Node)
         {
             // It waits for the journal like the entity's own messages: an owner that cannot save should be replaced.
             var alive = new Effect.Send(sender, new Alive<TDisk>(slot.Key));
@@ -79,6 +84,11 @@ public partial class Region<TState, TDisk, TMessage>(EntityKind kind, IRole<TSta
                 turn.Cancel(TimerOf(OwnerTimer, key));
                 return With(state, slot with { AwaitsOwner = false });
 
+            case Evicted<TDisk>(var key) when SlotOf(state, key) is var slot:
+                turn.Cancel(TimerOf(ClaimTimer, key));
+                Stop(slot, turn);
+                return With(state, new(key, slot.Owner));
+
             default: // A late or repeated answer.
                 return state;
         }
@@ -110,7 +120,7 @@ public partial class Region<TState, TDisk, TMessage>(EntityKind kind, IRole<TSta
             return Deliver(slot, letter, turn);
         }
 
-        var knowsOwner = slot.Owner.Epoch > letter.Epoch && slot.Owner.Node != turn.Self.Node;
+        var knowsOwner = !IsSharded && slot.Owner.Epoch > letter.Epoch && slot.Owner.Node != turn.Self.Node;
         if (!knowsOwner)
         {
             return Claim(slot.Waiting.Count < MaxWaiting ? slot with { Waiting = slot.Waiting.Add(letter) } : slot, life, turn);
@@ -143,8 +153,8 @@ public partial class Region<TState, TDisk, TMessage>(EntityKind kind, IRole<TSta
         turn.Cancel(TimerOf(OwnerTimer, old.Key));
         Stop(old, turn);
 
-        var slot = new Slot<TState, TDisk, TMessage>(old.Key, owned.Owner);
-        if ((owned.Owner.Node, owned.Owner.Life) == (turn.Self.Node, life))
+        var slot = new Slot<TState, TDisk, TMessage>(old.Key, owned.Owner) { IsFenced = IsSharded && old.Resident is not null };
+        if ((owned.Owner.Node, owned.Owner.Life) == (turn.Self.Node, life) && (old.IsClaiming || !IsSharded))
         {
             slot = Start(slot, owned, turn);
             foreach (var operation in old.Moves.Where(operation => operation > 0))

@@ -21,6 +21,7 @@ public sealed partial record Owner(long Epoch, NodeId Node, long Life)
 [MemoryPackUnion(2, typeof(Save<>))]
 [MemoryPackUnion(3, typeof(Saved<>))]
 [MemoryPackUnion(4, typeof(Alive<>))]
+[MemoryPackUnion(5, typeof(Evicted<>))]
 public abstract partial record RegionMessage<TDisk>
     where TDisk : class;
 
@@ -47,6 +48,11 @@ public sealed partial record Saved<TDisk>(string Key, long Epoch, long Version) 
 /// <summary>From the owner to a region that forwarded a letter: there is no need to take over.</summary>
 [MemoryPackable]
 public sealed partial record Alive<TDisk>(string Key) : RegionMessage<TDisk>
+    where TDisk : class;
+
+/// <summary>From the cluster's sharding: the entity no longer lives on this node.</summary>
+[MemoryPackable]
+public sealed partial record Evicted<TDisk>(string Key) : RegionMessage<TDisk>
     where TDisk : class;
 
 /// <summary>The protocol of letters, which all roles of a scenario with entities hear beside their own messages.</summary>

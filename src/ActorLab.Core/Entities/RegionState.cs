@@ -22,6 +22,9 @@ public sealed record Slot<TState, TDisk, TMessage>(string Key, Owner Owner)
     /// <summary>The entity, if it runs here.</summary>
     public Resident<TState, TDisk>? Resident { get; init; }
 
+    /// <summary>The cluster's sharding still places the entity here, but another node has taken it over.</summary>
+    public bool IsFenced { get; init; }
+
     /// <summary>A claim is unanswered.</summary>
     public bool IsClaiming { get; init; }
 

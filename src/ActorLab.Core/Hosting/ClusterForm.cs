@@ -31,6 +31,9 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
     /// <summary>Whether what it holds lies on disks, and outlives a stop.</summary>
     public bool IsDurable { get; init; } = true;
 
+    /// <summary>Whether it has sharded entities. A lab that runs it from the start gets sharding and a split-brain resolver.</summary>
+    public bool IsSharded { get; init; }
+
     /// <summary>What users may ask for: each is a command.</summary>
     public Seq<OperationKind> Operations { get; init; }
 

@@ -62,6 +62,9 @@ public sealed record Scenario
 
     public required Seq<Placement> Placements { get; init; }
 
+    /// <summary>The kinds of entities that the cluster places and stores.</summary>
+    public Seq<Entities.ShardedKind> ShardedKinds { get; internal init; }
+
     /// <summary>What users may ask for: palettes and routes derive from these.</summary>
     public Seq<OperationKind> Operations { get; init; }
 

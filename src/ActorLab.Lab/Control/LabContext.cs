@@ -64,6 +64,7 @@ public sealed class LabContext : IAsyncDisposable
     {
         FaultPlans faults = null!;
         ScenarioBoard board = null!;
+        options = ShardedLab.Enable(options);
         var hocon = HoconOf(options);
         var setup = new NodePreparation(folder, options, token.File);
         var nodes = new NodeClient(node => setup.Ports[node].ControlPort, token.Text);

@@ -56,6 +56,7 @@ public sealed class ScenarioBoard
     public ScenarioPlan Start(string name, IReadOnlyDictionary<string, int> parameters, bool fresh)
     {
         var scenario = RequireBuilds(name, parameters);
+        ShardedLab.Require(name, fresh, _hocon, _folder);
         lock (_plan.Gate)
         {
             if (Runs(name))

@@ -70,7 +70,7 @@ internal static partial class LabFiles
     [GeneratedRegex(@"^n[1-9]\z")]
     private static partial Regex NodeName();
 
-    [GeneratedRegex(@"^(lab\.json(\.\d+\.new)?|lab\.log|lab\.pfx(\.[a-z0-9]{8}\.[a-z0-9]{3})?)\z")]
+    [GeneratedRegex(@"^(lab\.json(\.\d+\.new)?|lab\.log|entities\.db(-wal|-shm|-journal)?|lab\.pfx(\.[a-z0-9]{8}\.[a-z0-9]{3})?)\z")]
     private static partial Regex TopFile();
 
     [GeneratedRegex(@"^n[1-9](\.1)?\.log\z")]

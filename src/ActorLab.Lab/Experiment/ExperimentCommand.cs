@@ -42,6 +42,7 @@ internal static class ExperimentCommand
         For(new DoubleSpendExperiment()),
         For(new SelfishMiningExperiment()),
         For(new FinalityExperiment()),
+        For(new IsolationExperiment()),
     };
 
     private static Command For(IExperiment experiment)

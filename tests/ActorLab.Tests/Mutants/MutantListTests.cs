@@ -12,7 +12,7 @@ public sealed class MutantListTests
     private static readonly Set<string> Slow =
     [
         "raft:acknowledges-before-disk", "raft:truncates-on-stale-append", "raft:skips-up-to-date-check", "raft:forgets-its-term",
-        "raft:changes-before-commit", "three-phase:backup-decides-at-once", "lease:forgets-the-fence",
+        "raft:changes-before-commit", "three-phase:backup-decides-at-once", "lease:forgets-the-fence", "tx:ignores-epochs",
         "ben-or:begins-anew", "paxos:forgets-its-promise", "multi-paxos:reuses-its-ballot",
     ];
 
@@ -44,7 +44,7 @@ public sealed class MutantListTests
             Assert.NotEmpty(mutant.Breaks);
             var arguments = Checkable.ArgumentsOf(mutant.Family.Name, mutant.Family.Parameters, new Dictionary<string, int>());
             var properties = mutant.Family.With().Properties.AddRange(Simulatable.Find(mutant.Family.Name).Promises(arguments))
-                .Select(property => property.Name).Append(Mutant.Linearizability);
+                .Select(property => property.Name).Append(Mutant.Linearizability).Append(Mutant.Isolation);
             Assert.All(mutant.Breaks, broken => Assert.Contains(broken, properties));
         });
     }

@@ -1,0 +1,14 @@
+using ActorLab.Core;
+
+namespace ActorLab.Algorithms.Transactions;
+
+/// <summary>A multi-version transactional store on entities.</summary>
+public static class TxAlgorithm
+{
+    public static Algorithm Value { get; } = new(TxScenario.Name, TxScenario.Summary)
+    {
+        Families = [TxScenario.Family],
+        Mutants = TxMutants.All,
+        OnCluster = [TxOnCluster.Form],
+    };
+}

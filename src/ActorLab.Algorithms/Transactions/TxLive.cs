@@ -1,0 +1,74 @@
+using ActorLab.Core;
+using ActorLab.Core.Entities;
+
+namespace ActorLab.Algorithms.Transactions;
+
+/// <summary>Versions, locks and waits on the live page.</summary>
+internal static class TxLive
+{
+    private const int MaxVersionsShown = 3;
+    private const int MaxValueShown = 12;
+
+    public static LiveForm Form { get; } = new()
+    {
+        Rows = Rows,
+        Legend = "Each key lists its versions, oldest first, in the colour of its range. A dashed cell is not committed yet. " +
+            "n2.1.7 is the seventh transaction since n2 first started.",
+        Caption = state => state is RegionState<RangeState, RangeDisk, TxMessage>
+            ? string.Join(' ', TxOnCluster.Residents(state).Select(range => range.Name).DefaultIfEmpty("no range"))
+            : null,
+        Describe = said => said switch
+        {
+            TxCommand => $"{said}",
+            TxReply reply => $"{reply.Summary} {string.Join(", ", reply.Rows.Take(4))}".Trim(),
+            _ => null,
+        },
+        Load = (number, _) => $"run \"{ScriptOf(number)}\"",
+        Explain = (property, world) => world.Observed(TxProperties.Ledger).Breaches.Find(property),
+    };
+
+    private static string ScriptOf(long number)
+    {
+        var digits = number * 7; // Coprime to every choice, so all combinations come up.
+        var statements = TxScenario.Mixed(options =>
+        {
+            digits = Math.DivRem(digits, options, out var digit);
+            return (int)digit;
+        }, $"v{number}");
+        return string.Join("; ", statements);
+    }
+
+    private static Seq<StateRow> Rows(object state)
+    {
+        if (state is not RegionState<RangeState, RangeDisk, TxMessage>)
+        {
+            return state is TxState node ? [new("sessions", [.. node.Sessions.Values.Select(CellOf)])] : [];
+        }
+
+        var ranges = TxOnCluster.Residents(state).ToList();
+        return
+        [
+            new("versions", [.. from range in ranges from key in range.State.Disk.Versions orderby key.Value.Count == 1 select CellOf(key.Key, key.Value, range.Name)])
+            {
+                Note = string.Join(", ", ranges.Select(range => $"{range.Name} in epoch {range.Epoch}")),
+            },
+            new("locks", [.. from range in ranges from held in range.State.Disk.Locks select CellOf(held.Key, held.Value, range.State.Disk)]),
+            new("waits", [.. ranges.SelectMany(range => range.State.Waiting).Select(CellOf)]),
+        ];
+    }
+
+    private static StateCell CellOf(Session session) =>
+        new($"{session.Name} {session.Id}: {TxOnCluster.Doing(session)}".TrimStart(), IsPending: true, Detail: session.Level.Name());
+
+    private static StateCell CellOf(string key, Seq<KeyVersion> versions, string range) => new(
+        $"{key}: {(versions.Count > MaxVersionsShown ? "… " : "")}{string.Join(" → ", versions.TakeLast(MaxVersionsShown).Select(version => Short(version.Value)))}",
+        range[0],
+        Detail: $"{Counted.Of(versions.Count, "version")}, the last by {versions.Last.Writer} at {versions.Last.At}");
+
+    private static StateCell CellOf(string key, WriteLock held, RangeDisk disk) =>
+        new($"{key} = {Short(held.Value)} by {held.Holder}{(disk.Prepared.ContainsKey(held.Holder) ? ", prepared" : "")}", IsPending: true);
+
+    private static StateCell CellOf(Waiter waiter) => new($"{waiter.Request.Transaction} waits for {waiter.For}", IsPending: true, Detail: $"{waiter.Request.Statement}");
+
+    private static string Short(string? value) => SafeText.Shorten(value ?? "nil", MaxValueShown);
+}

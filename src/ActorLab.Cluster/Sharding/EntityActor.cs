@@ -1,0 +1,67 @@
+using ActorLab.Core.Entities;
+using Akka.Actor;
+using MemoryPack;
+
+namespace ActorLab.Cluster;
+
+/// <summary>
+/// An entity as Akka.Cluster.Sharding sees it. Where this actor runs, the node's region claims the entity and takes its turns, so they
+/// are traced, judged and replayed like any others. When Akka stops the actor, the region lets go.
+/// </summary>
+internal sealed class EntityActor(NodeId here) : UntypedActor
+{
+    private readonly RoleDirectory _directory = RoleDirectory.Of(Context.System);
+    private (IActorRef Region, RoleEnvelope Eviction)? _host;
+
+    protected override void OnReceive(object message)
+    {
+        if (message is ShardedLetter letter)
+        {
+            Deliver(letter);
+        }
+        else if (message is Terminated)
+        {
+            Context.Stop(Self); // The scenario has stopped.
+        }
+    }
+
+    protected override void PostStop() => _host?.Region.Tell(_host.Value.Eviction);
+
+    private void Deliver(ShardedLetter letter)
+    {
+        var entity = Address.Outside with { Role = letter.Entity };
+        if (ShardedHost.Of(Context.System).Find(letter.Scenario, entity) is not { } hosted)
+        {
+            return; // The scenario does not run here yet, or any more. Senders repeat their letters.
+        }
+
+        var region = new Address(here, hosted.Kind.Kind.RegionRole);
+        _host ??= (Context.Watch(hosted.Region), RoleEnvelope.FromHost(region, hosted.Kind.Eviction(EntityKind.KeyOf(entity))));
+        var read = FrameCodec.Read(letter.Frame, _directory);
+        hosted.Region.Tell(read is RoleEnvelope envelope ? envelope with { Target = region } : read);
+    }
+}
+
+/// <summary>A frame on its way to an entity, wherever that lives.</summary>
+[MemoryPackable]
+internal sealed partial record ShardedLetter(string Scenario, string Entity, byte[] Frame)
+{
+    private const int MaxNameLength = 255;
+
+    /// <summary>A letter, or a <see cref="BadFrame"/> for anything else.</summary>
+    public static object Read(byte[] bytes)
+    {
+        try
+        {
+            return MemoryPackSerializer.Deserialize<ShardedLetter>(bytes)
+                is { Scenario.Length: <= MaxNameLength, Entity.Length: > 0 and <= MaxNameLength, Frame: not null } letter
+                ? letter
+                : new BadFrame("a letter without an address");
+        }
+        catch (Exception error)
+        {
+            // The codec may fail in any way on bytes that a peer made up.
+            return new BadFrame($"a damaged letter: {error.Message}");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using ActorLab.Cluster;
+using ActorLab.Core.Entities;
+using ActorLab.Lab;
+
+namespace ActorLab.Specs.Processes;
+
+/// <summary>Claims: both databases fence a former owner, and the experiment finds in PostgreSQL what Hermitage reports of it.</summary>
+[Collection(nameof(ProcessSpecs))]
+public sealed class DatabaseSpecs
+{
+    [Fact]
+    public void A_shared_file_refuses_an_earlier_epoch()
+    {
+        var folder = LabProcess.NewFolder();
+        RequireFencing(EntityDatabase.InSqlite(Path.Combine(folder, ShardingSetup.JournalFile)));
+        Directory.Delete(folder, recursive: true);
+    }
+
+    [PostgresFact]
+    public async Task PostgreSQL_refuses_an_earlier_epoch_and_has_its_known_anomalies()
+    {
+        await using var server = await PostgresServer.Start();
+        RequireFencing(EntityDatabase.InPostgres(server.Connection, "shared"));
+
+        var start = OwnProgram.StartInfo("experiment", "isolation", "--against=postgres", "--json");
+        start.Environment[PostgresStore.Variable] = server.Connection;
+        using var process = Process.Start(start)!;
+        var said = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()).WaitAsync(LabProcess.StartLimit);
+        Assert.True(said[0].Length > 0, said[1]);
+        Assert.Equal(
+            ["-----XXXXXX", "-----XXXXXX", "--------XXX", "-----------"],
+            JsonNode.Parse(said[0])!["cases"]!.AsArray()
+                .GroupBy(play => $"{play!["level"]}", (_, row) => string.Concat(row.Select(play => $"{play!["outcome"]}" == "ANOMALY" ? 'X' : '-'))));
+    }
+
+    private static void RequireFencing(EntityDatabase database)
+    {
+        using var former = new SqlEntityStore(database, "", typeof(RegionDisk));
+        using var later = new SqlEntityStore(database, "", typeof(RegionDisk));
+        var winner = new Owner(2, new NodeId("n2"), 1);
+        former.Claim("a", new Owner(1, new NodeId("n1"), 1));
+        Assert.True(former.Save("a", 1, 2, [2]));
+        Assert.True(former.Save("a", 1, 1, [1]));
+
+        later.Claim("a", winner);
+        former.Claim("a", new Owner(1, new NodeId("n1"), 2));
+        former.Claim("a", new Owner(2, new NodeId("n1"), 2));
+        Assert.False(former.Save("a", 1, 3, [3]));
+        Assert.False(former.Save("a", 1, 3, null));
+        Assert.Equal(winner, later.Read("a").Owner);
+        Assert.Equal([2], later.Read("a").Disk);
+
+        using var damage = later.Connect().CreateCommand();
+        damage.CommandText = $"UPDATE {database.Table} SET checksum = 0";
+        damage.ExecuteNonQuery();
+        Assert.Throws<DamagedDisk>(() => later.Read("a"));
+    }
+}

@@ -1,0 +1,54 @@
+using System.Text.RegularExpressions;
+
+namespace ActorLab.Specs.Processes;
+
+/// <summary>Claim: while ranges move under load, every acknowledged transaction is kept, and each is kept whole.</summary>
+[Collection(nameof(ProcessSpecs))]
+public sealed class ShardingSpecs
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(120);
+
+    private int _acknowledged;
+    private int _unknown;
+
+    [Fact]
+    public async Task Ranges_survive_a_kill_a_rebalance_and_a_cut()
+    {
+        // The failure detector gets slack, so that a busy node is not downed. Dead ones are downed after that, which is the slow part.
+        await using var lab = await LabProcess.Start("--nodes=3", "--run=tx", "--settings=akka.cluster.failure-detector.acceptable-heartbeat-pause=6s");
+        await LoadUntilRangesAreOn(lab, "n1", "n2", "n3");
+
+        await Task.WhenAll(Increment(lab), Do(lab, "node kill n2"));
+        await Do(lab, "node start n2");
+        await LoadUntilRangesAreOn(lab, "n1", "n2", "n3");
+
+        await Task.WhenAll(Increment(lab), Do(lab, "partition isolate n3"));
+        await LoadUntilRangesAreOn(lab, "n1", "n2");
+        await lab.Until(async () => (await lab.NodePids()).Count == 2, Limit, "the minority has shut itself down");
+
+        var counts = Regex.Matches(await Do(lab, "tx run scan --node n2"), @" = (\d+)").Select(match => int.Parse(match.Groups[1].Value)).ToList();
+        Assert.Equal([counts[0], counts[0], counts[0]], counts);
+        Assert.InRange(counts[0], _acknowledged, _acknowledged + _unknown);
+    }
+
+    private Task LoadUntilRangesAreOn(LabProcess lab, params string[] nodes) => lab.Until(
+        async () => await Increment(lab)
+            && Regex.Matches(await Do(lab, "tx status"), @"^(n\d) +[a-z]-[a-z] ", RegexOptions.Multiline).Select(match => match.Groups[1].Value).ToHashSet().SetEquals(nodes),
+        Limit,
+        $"transactions commit with ranges on {string.Join(", ", nodes)}");
+
+    private async Task<bool> Increment(LabProcess lab)
+    {
+        var (exit, output) = await lab.Pbm("tx run \"add alice 1; add kim 1; add zoe 1\" --node n1");
+        _acknowledged += exit == 0 ? 1 : 0;
+        _unknown += exit != 0 && !output.Contains("was aborted", StringComparison.Ordinal) ? 1 : 0;
+        return exit == 0;
+    }
+
+    private static async Task<string> Do(LabProcess lab, string line)
+    {
+        var (exit, output) = await lab.Pbm(line);
+        Assert.True(exit == 0, $"{line}: {output}");
+        return output;
+    }
+}
