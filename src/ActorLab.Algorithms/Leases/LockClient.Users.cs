@@ -27,7 +27,7 @@ public partial class LockClient
     private static string? Refusal(LockClientState state, LeaseCommand command, NodeId node) => command switch
     {
         LeaseCommand.Read => "Only the file server can read the file.",
-        _ when state.Pending is not null => $"{node} has a write in progress: try again when the file server has answered it.",
+        not LeaseCommand.Release when state.Pending is not null => $"{node} has a write in progress: try again when the file server has answered it.",
         LeaseCommand.Acquire when state.Phase != LockPhase.Idle => $"{node} already holds the lock or waits for it: lease release --node {node} ends that.",
         LeaseCommand.Save when !state.IsHolding => $"{node} does not hold the lock: lease acquire --node {node} takes it.",
         LeaseCommand.Release when state.Phase == LockPhase.Idle => $"{node} neither holds the lock nor waits for it.",
