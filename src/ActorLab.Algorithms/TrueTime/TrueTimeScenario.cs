@@ -64,6 +64,7 @@ public static class TrueTimeScenario
         Placements = [.. masters.Select((node, i) => new Placement(TimeMaster.At(node), RoleBinding.Of(new TimeMaster(i < wrong ? WrongBy : 0)))), .. others],
         Operations = [NowKind],
         Observers = [Order],
+        ValidEnd = world => !world.Running<DaemonState>().Any(), // a daemon polls for ever
         Properties =
         [
             new Property.Always(

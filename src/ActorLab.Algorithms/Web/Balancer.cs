@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorLab.Core;
 
 namespace ActorLab.Algorithms.Web;
@@ -19,6 +20,8 @@ public sealed record BalancerState(NodeId Last, Set<NodeId> Silent, Map<long, Fo
 public class Balancer(Set<NodeId> nodes, TimeSpan timeout) : IRole<BalancerState, WebMessage>, IServes<BalancerState, Factor, WebMessage>
 {
     public const string RoleName = "balancer";
+
+    private const string Deadline = "deadline-";
 
     private readonly Timer _health = Timer.Fixed("health", timeout);
 
@@ -60,7 +63,7 @@ public class Balancer(Set<NodeId> nodes, TimeSpan timeout) : IRole<BalancerState
 
     public virtual BalancerState Expire(BalancerState state, Timer timer, Turn<WebMessage> turn)
     {
-        if (state.Open.Values.FirstOrDefault(open => DeadlineOf(open.Request).Name == timer.Name) is { } late)
+        if (timer.Name != _health.Name && state.Open.Find(long.Parse(timer.Name[Deadline.Length..], CultureInfo.InvariantCulture)) is { } late)
         {
             turn.NoteRequest(late.Request.Id, $"{late.Server} did not answer in time");
             state = state with { Silent = state.Silent.Add(late.Server) };
@@ -87,7 +90,7 @@ public class Balancer(Set<NodeId> nodes, TimeSpan timeout) : IRole<BalancerState
     protected virtual Forwarded? Match(BalancerState state, WebMessage.Response response) =>
         state.Open.Find(response.Operation) is { } open && (open.Request.Id, open.Request.Number) == (response.Id, response.Number) ? open : null;
 
-    private Timer DeadlineOf(WebMessage.Request request) => Timer.Fixed($"deadline-{request.Operation}", timeout);
+    private Timer DeadlineOf(WebMessage.Request request) => Timer.Fixed($"{Deadline}{request.Operation}", timeout);
 
     private BalancerState Forward(BalancerState state, Forwarded open, Turn<WebMessage> turn)
     {

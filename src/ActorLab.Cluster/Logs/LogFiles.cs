@@ -22,11 +22,12 @@ public sealed class LogFiles(string folder, int fileBytes = 512 * 1024) : IDispo
     /// <summary>The complete lines from a position on. A position beyond the end belongs to a log that was deleted, and reads all.</summary>
     public static LogPage Read(string folder, long after)
     {
-        var (lines, next) = (new List<LogLine>(), after);
+        var (lines, next, hasGap) = (new List<LogLine>(), after, false);
         try
         {
             var starts = Starts(folder);
             next = starts.Count > 0 && after > starts[^1] + new FileInfo(PathOf(folder, starts[^1])).Length ? 0 : Math.Max(0, after);
+            hasGap = starts.FirstOrDefault() > next;
             foreach (var start in starts)
             {
                 using var file = new FileStream(PathOf(folder, start), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
@@ -42,7 +43,7 @@ public sealed class LogFiles(string folder, int fileBytes = 512 * 1024) : IDispo
             // There is no log yet, or its oldest file has just been deleted. The next read continues from here.
         }
 
-        return new LogPage(lines, next);
+        return new LogPage(lines, next) { HasGap = hasGap };
     }
 
     /// <exception cref="IOException">The disk is full or fails.</exception>

@@ -21,4 +21,8 @@ public sealed record LogClock(string Start, int Role, IReadOnlyList<long> Ticks)
 }
 
 /// <summary>Lines of a log, oldest first, and the position after the last of them.</summary>
-public sealed record LogPage(IReadOnlyList<LogLine> Lines, long Next);
+public sealed record LogPage(IReadOnlyList<LogLine> Lines, long Next)
+{
+    /// <summary>Whether lines before these were deleted before the reader got to them.</summary>
+    public bool HasGap { get; init; }
+}

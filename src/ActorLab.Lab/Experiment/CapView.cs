@@ -23,6 +23,11 @@ internal static class CapView
                 side.RecoverySeconds is { } seconds ? FormattableString.Invariant($"{seconds:0.0} s") : Cell.Bad("not seen"), VerdictOf(store.Verdict),
             })));
         output.Line("Counts are of updates during the cut. Recovery: from the heal until updates get fresh answers again.", Tone.Dim);
+        if (stores.SelectMany(store => store.Samples).Any(one => one.Ended < cut.From && one.Outcome != Outcome.Ok))
+        {
+            output.Line("Some updates failed even before the cut, so not every failure in this table is due to it.", Tone.Warn);
+        }
+
         if (Percentiles.Of(stores.SelectMany(store => store.Samples).Where(one => one.At < cut.From).Select(one => one.Millis)).Median > BusyMillis)
         {
             output.Line($"Most updates took over {BusyMillis} ms even before the cut: this machine is busy. Try a lower --rate or fewer --nodes.", Tone.Warn);

@@ -112,7 +112,10 @@ internal sealed class CentralLog : IAsyncDisposable
     {
         var page = await Ask(source, stopped).ConfigureAwait(false) ?? (source.IsLocal ? LogFiles.Read(source.Folder, source.Position) : null);
         (source.IsUnread, source.Position) = (page is null, page?.Next ?? source.Position);
-        foreach (var line in page?.Lines ?? [])
+        var lines = page is { HasGap: true, Lines: [var first, ..] }
+            ? page.Lines.Prepend(new LogLine(first.At, source.Node, "node", "warn", "Lines are missing here: the node deleted them before the lab read them."))
+            : page?.Lines;
+        foreach (var line in lines ?? [])
         {
             source.Lines.Enqueue((Interlocked.Increment(ref _count), line));
             if (source.Lines.Count > MaxLinesPerNode)

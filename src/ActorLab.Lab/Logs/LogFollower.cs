@@ -14,7 +14,13 @@ internal sealed class LogFollower
     public List<LogLine> Next(IEnumerable<LogLine> round)
     {
         var newest = _held.Select(line => line.Clock).OfType<LogClock>().GroupBy(clock => (clock.Start, clock.Role), (_, same) => same.Last()).ToList();
-        var isCause = round.ToLookup(line => line.Clock is { } clock && newest.Exists(clock.IsKnownTo));
+        var lines = round.Index().ToList();
+        var lastCause = lines.Where(one => one.Item.Clock is { } clock && newest.Exists(clock.IsKnownTo))
+            .GroupBy(one => one.Item.Node).ToDictionary(node => node.Key, node => node.Last().Index);
+
+        // A line of the process has no clock, and goes along with the causes that its node wrote after it.
+        var isCause = lines.ToLookup(
+            one => one.Item.Clock is { } clock ? newest.Exists(clock.IsKnownTo) : one.Index < lastCause.GetValueOrDefault(one.Item.Node), one => one.Item);
         var ready = LogOrder.Of(_held.Concat(isCause[true]));
         _held = [.. isCause[false]];
         return ready;

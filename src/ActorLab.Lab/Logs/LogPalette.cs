@@ -60,7 +60,7 @@ internal static class LogPalette
 
         if (lines.Count == 0)
         {
-            c.Line("No line matches.", Tone.Dim);
+            c.Line("No line matches. Only the latest lines of each node are kept.", Tone.Dim);
         }
 
         async Task<List<LogLine>> Round()

@@ -105,9 +105,9 @@ internal sealed class SkewCommands(LabContext lab)
     {
         var (_, missing) = await lab.Faults.Change(what, plan => plan with { Clocks = edit(plan.Clocks) }, stopped).ConfigureAwait(false);
         c.Line(what);
-        if (Plan.Source is null && Beyond(Epsilon) is { } worst)
+        if (Beyond(Epsilon) is { } worst)
         {
-            c.Line($"The bound of {ClockText.Span(Epsilon)} is broken: {worst}.", Tone.Warn);
+            c.Line($"The bound of {ClockText.Span(Epsilon)} is broken: {worst}.{(Plan.Source is { } source ? $" It is up to {source} to correct that." : "")}", Tone.Warn);
         }
 
         if (missing.Count > 0)

@@ -39,9 +39,9 @@ public sealed class LogTests : IDisposable
     public void A_cause_that_was_written_or_read_late_still_comes_first()
     {
         var (cause, effect, follower) = (Line("n1", 2, 0, 1, 0), Line("n1", 1, 1, 1, 1), new LogFollower());
-        var later = Line("n1", 3, 0, 2, 0);
+        var (before, later) = (new LogLine(0, "n1", "node", "info", "started"), Line("n1", 3, 0, 2, 0));
         Assert.Empty(follower.Next([effect]));
-        Assert.Equal([cause, effect], follower.Next([cause, later]));
+        Assert.Equal([cause, effect, before], follower.Next([before, cause, later]));
         Assert.Equal([later], follower.Next([]));
     }
 
@@ -62,6 +62,7 @@ public sealed class LogTests : IDisposable
         }
 
         Assert.Equal(4, Directory.GetFiles(_folder).Length);
+        Assert.Equal((true, false), (LogFiles.Read(_folder, 0).HasGap, LogFiles.Read(_folder, position).HasGap));
         Assert.Equal(29, LogFiles.Read(_folder, long.MaxValue).Lines[^1].At);
     }
 
