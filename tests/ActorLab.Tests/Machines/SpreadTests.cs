@@ -60,6 +60,18 @@ public sealed class SpreadTests
     }
 
     [Fact]
+    public void A_stalled_range_is_repeated_and_counts_once()
+    {
+        var queue = new WorkQueue(1, patience: TimeSpan.Zero);
+        var range = queue.Take(1)!.Value;
+        Assert.Equal(range, queue.Take(1)!.Value);
+        Assert.True(queue.Finish(range));
+        Assert.False(queue.Finish(range));
+        queue.GiveBack(range);
+        Assert.True(queue.IsDone);
+    }
+
+    [Fact]
     public async Task An_interruption_counts_the_runs_that_were_under_way()
     {
         using var stop = new CancellationTokenSource();

@@ -34,17 +34,19 @@ internal sealed class MachineGathering(LabContext lab, MachineOptions options, I
 
     private void Invite()
     {
-        var missing = options.Expected - Door.Machines.Count;
-        if (missing <= 0)
+        // Until nodes are placed, the machines that come may be others than last time.
+        var missing = options.Expected - (lab.Folder.Run.Placement is null ? 0 : Door.Machines.Count);
+        if (Door.Machines.Count > 0)
         {
             view.Line($"Known machines rejoin with lab join {Door.EndPoint}; pbm node invite prints a line for a new one.");
         }
-        else if (options.Codes is { } folder)
+
+        if (missing > 0 && options.Codes is { } folder)
         {
             WriteCodes(folder);
             view.Line($"Machines join at {Door.EndPoint} with the codes in {folder}.");
         }
-        else
+        else if (missing > 0)
         {
             view.Line($"Type {(missing == 1 ? "this line on the" : "one line on each")} other machine. A code works once, within {Invitations.Lifetime.TotalMinutes} minutes:");
             for (var i = 0; i < missing; i++)

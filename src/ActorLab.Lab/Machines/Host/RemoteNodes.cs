@@ -47,7 +47,7 @@ internal sealed class RemoteNodes(FileMirror mirror, Action<string> warn)
             _lastEntry = Math.Max(_lastEntry, ours);
             return ours;
         }));
-        List<string> behind = [.. reply.Files.Where(file => isCopied && file.HasMore).Select(file => file.Name)];
+        List<string> behind = isCopied && reply.Files.Any(mirror.Takes) ? [.. reply.Files.Where(file => file.HasMore).Select(file => file.Name)] : [];
 
         // The judge must get a process's last turns before it learns of its end.
         if (!behind.Any(SharedFiles.IsFeed))

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.CommandLine;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -13,6 +14,8 @@ internal sealed class SpreadLab(LabAddress lab)
     private static readonly Option<bool> Spread = Switches.Flag("--spread", "Share the work among the machines that joined the running lab");
     private static readonly Option<string> Data = LabAddress.DataSwitch();
     private static readonly Option<int> Port = LabAddress.PortSwitch();
+
+    private readonly ConcurrentDictionary<string, string> _failures = new(StringComparer.Ordinal);
 
     public static IEnumerable<Option> Options => [Spread, Data, Port];
 
@@ -47,7 +50,7 @@ internal sealed class SpreadLab(LabAddress lab)
         SpreadJob.ReserveThreads();
         using var http = lab.Client(Timeout.InfiniteTimeSpan);
         var here = new SpreadWorker(MachineIdentity.ConsoleName, threads, (job, token) => job.Run(token));
-        var sharing = new WorkSharing(work, machine => Remark($"Machine {machine} dropped out; the others take over its {unit}s."));
+        var sharing = new WorkSharing(work, machine => Remark($"Machine {machine} dropped out; the others take over its {unit}s. {_failures.GetValueOrDefault(machine)}".TrimEnd()));
         var hasAnswered = false;
         sharing.Run(Workers, stopped).GetAwaiter().GetResult();
         Remark($"Spread: {string.Join(", ", sharing.Shares.Select(share => $"{Counted.Of(share.Value, unit)} on {share.Key}").DefaultIfEmpty("nothing finished"))}.");
@@ -69,7 +72,7 @@ internal sealed class SpreadLab(LabAddress lab)
     }
 
     /// <summary>A job that fails elsewhere is done again. If the job itself is at fault, it ends up failing here, with its reason.</summary>
-    private static async Task<SpreadResult> Relay(HttpClient http, string machine, SpreadJob job, CancellationToken stopped)
+    private async Task<SpreadResult> Relay(HttpClient http, string machine, SpreadJob job, CancellationToken stopped)
     {
         try
         {
@@ -80,6 +83,7 @@ internal sealed class SpreadLab(LabAddress lab)
         }
         catch (Exception e) when (e is CommandFailed or BadInput)
         {
+            _failures[machine] = SafeText.Escape(e.Message);
             throw new MachineSilent(e);
         }
     }

@@ -1,14 +1,27 @@
+using System.Diagnostics;
+
 namespace ActorLab.Lab;
 
-/// <summary>Hands out the items 0 to count - 1 in ranges. A range that is given back is handed out again, so each item counts once.</summary>
-internal sealed class WorkQueue(int count)
+/// <summary>Hands out the items 0 to count - 1 in ranges. A range may be handed out again, but each item counts once.</summary>
+/// <param name="count">How many items.</param>
+/// <param name="patience">After this long an idle core repeats a range, so that a stalled machine cannot hold up the end.</param>
+internal sealed class WorkQueue(int count, TimeSpan patience)
 {
     private readonly Lock _lock = new();
     private readonly Stack<(int First, int Count)> _waiting = new(count > 0 ? [(0, count)] : []);
-    private int _lanes;
+    private readonly Dictionary<(int First, int Count), long> _handedOutAt = [];
 
     /// <summary>Items that are handed out and neither finished nor given back.</summary>
-    public int InFlight { get; private set; }
+    public int InFlight
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _handedOutAt.Keys.Sum(range => range.Count);
+            }
+        }
+    }
 
     public bool IsDone
     {
@@ -16,38 +29,33 @@ internal sealed class WorkQueue(int count)
         {
             lock (_lock)
             {
-                return _waiting.Count == 0 && InFlight == 0;
+                return _waiting.Count == 0 && _handedOutAt.Count == 0;
             }
         }
     }
 
-    /// <summary>Ranges shrink towards the end, so that all machines finish at about the same time.</summary>
-    /// <returns>Null if nothing is waiting now.</returns>
+    /// <returns>Null if there is nothing to do now.</returns>
     public (int First, int Count)? Take(int wanted)
     {
         lock (_lock)
         {
-            if (!_waiting.TryPop(out var range))
+            var range = _waiting.Count > 0 ? Cut(wanted) : _handedOutAt.FirstOrDefault(one => Stopwatch.GetElapsedTime(one.Value) >= patience).Key;
+            if (range.Count == 0)
             {
                 return null;
             }
 
-            var taken = Math.Clamp(range.Count / (2 * ++_lanes), 1, wanted);
-            if (taken < range.Count)
-            {
-                _waiting.Push((range.First + taken, range.Count - taken));
-            }
-
-            InFlight += taken;
-            return (range.First, taken);
+            _handedOutAt[range] = Stopwatch.GetTimestamp();
+            return range;
         }
     }
 
-    public void Finish((int First, int Count) range)
+    /// <returns>Whether this result counts; false if another one does.</returns>
+    public bool Finish((int First, int Count) range)
     {
         lock (_lock)
         {
-            (InFlight, _lanes) = (InFlight - range.Count, _lanes - 1);
+            return _handedOutAt.Remove(range);
         }
     }
 
@@ -55,8 +63,23 @@ internal sealed class WorkQueue(int count)
     {
         lock (_lock)
         {
-            _waiting.Push(range);
-            Finish(range);
+            if (_handedOutAt.Remove(range))
+            {
+                _waiting.Push(range);
+            }
         }
+    }
+
+    /// <summary>Ranges shrink towards the end, so that all machines finish at about the same time.</summary>
+    private (int First, int Count) Cut(int wanted)
+    {
+        var (first, left) = _waiting.Pop();
+        var taken = Math.Clamp(left / (2 * (_handedOutAt.Count + 1)), 1, wanted);
+        if (taken < left)
+        {
+            _waiting.Push((first + taken, left - taken));
+        }
+
+        return (first, taken);
     }
 }

@@ -27,7 +27,7 @@ internal sealed class WorkSharing(SpreadWork work, Action<string> lost)
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(20);
 
     private readonly Lock _lock = new();
-    private readonly WorkQueue _queue = new(work.Count);
+    private readonly WorkQueue _queue = new(work.Count, patience: 60 * JobTime);
     private readonly HashSet<string> _lost = [];
     private readonly SortedDictionary<string, int> _shares = new(StringComparer.Ordinal);
 
@@ -108,14 +108,17 @@ internal sealed class WorkSharing(SpreadWork work, Action<string> lost)
         try
         {
             var result = await worker.Run(work.JobOf(range.First, range.Count), stopped).ConfigureAwait(false);
+            if (!_queue.Finish(range))
+            {
+                return;
+            }
+
             lock (_lock)
             {
                 work.Collect(range.First, result);
                 _shares[worker.Name] = _shares.GetValueOrDefault(worker.Name) + range.Count;
                 _lost.Remove(worker.Name);
             }
-
-            _queue.Finish(range);
         }
         catch (MachineSilent)
         {
