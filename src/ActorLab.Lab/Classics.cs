@@ -8,10 +8,12 @@ using ActorLab.Algorithms.FirstCome;
 using ActorLab.Algorithms.Hybrid;
 using ActorLab.Algorithms.LaiYang;
 using ActorLab.Algorithms.Leases;
+using ActorLab.Algorithms.Liars;
 using ActorLab.Algorithms.MultiPaxos;
 using ActorLab.Algorithms.Mutex;
 using ActorLab.Algorithms.Nakamoto;
 using ActorLab.Algorithms.Paxos;
+using ActorLab.Algorithms.Pbft;
 using ActorLab.Algorithms.PingPong;
 using ActorLab.Algorithms.Quorum;
 using ActorLab.Algorithms.Raft;
@@ -38,6 +40,8 @@ public static class Classics
         CommitAlgorithm.Value,
         ThreePhaseAlgorithm.Value,
         GeneralsAlgorithm.Value,
+        PbftAlgorithm.Value,
+        LiarsAlgorithm.Value,
         SnapshotAlgorithm.Value,
         TerminationAlgorithm.Value,
         MutexAlgorithm.Value,

@@ -20,12 +20,15 @@ public sealed class StoreProtocol(Func<NodeId, Address> serverOn) : IClientProto
     /// <summary>All servers: a client that waits for several equal answers asks all of them.</summary>
     public Seq<Address> Servers { get; init; }
 
+    /// <summary>Reads go through the log like writes, so that all servers give the same answer.</summary>
+    public bool OrdersReads { get; init; }
+
     public NodeId? ServerFor(KvCommand read, NodeId self, NodeId? leader) =>
         AccessOf(read) == Access.StaleRead || (ReadsHere && leader is not null) ? self : leader;
 
     public Address ServerOn(NodeId node) => serverOn(node);
 
-    public Access AccessOf(KvCommand command) => KvStore.Instance.AccessOf(command);
+    public Access AccessOf(KvCommand command) => OrdersReads ? Access.Write : KvStore.Instance.AccessOf(command);
 
     public string? Refusal(KvCommand command) => KvStore.Instance.Refusal(command);
 

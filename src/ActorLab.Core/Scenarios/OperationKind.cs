@@ -50,6 +50,9 @@ public sealed record OperationKind(
     /// </summary>
     public bool IsBalanced { get; init; }
 
+    /// <summary>Narrows <see cref="AskedOfAll"/> to the nodes that its arguments name; throws <see cref="FormatException"/> with a sentence.</summary>
+    public Func<Map<string, string>, Set<NodeId>>? Targets { get; init; }
+
     /// <summary>Whether the console draws the diagram of all that nodes did for it.</summary>
     public bool IsDrawn { get; init; }
 }

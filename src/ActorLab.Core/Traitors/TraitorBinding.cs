@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace ActorLab.Core;
 
 /// <summary>What a traitor knows.</summary>
@@ -14,30 +12,22 @@ public sealed record TraitorState(object Mask, Seq<object> Heard);
 /// <param name="lies">What it may say instead; null for a message that it leaves alone.</param>
 /// <param name="others">All other roles, in the order of the scenario.</param>
 internal sealed class TraitorBinding(
-    RoleBinding loyal, Betrayal betrayal, bool isSure, Func<Address, object, IEnumerable<object>?> lies, Seq<Address> others) : RoleBinding
+    RoleBinding loyal, Betrayal betrayal, bool isSure, Func<Address, object, IEnumerable<object>?> lies, Seq<Address> others) : WrappingBinding(loyal)
 {
     /// <summary>So many messages are remembered.</summary>
     private const int MostHeard = 4;
 
     public override Type StateType => typeof(TraitorState);
 
-    public override Type DiskType => loyal.DiskType;
-
-    public override Type MessageType => loyal.MessageType;
-
-    public override IEnumerable<Type> Protocols => loyal.Protocols;
-
-    public override object EmptyDisk => loyal.EmptyDisk;
-
     public override Step Boot(object disk, TurnContext context) => isSure || context.Choices.Next(2) == 1
-        ? Betray(loyal.Boot(disk, context), default, context)
-        : loyal.Boot(disk, context);
+        ? Betray(Loyal.Boot(disk, context), default, context)
+        : Loyal.Boot(disk, context);
 
     public override Step Receive(object state, Address sender, object message, TurnContext context)
     {
         if (state is not TraitorState(var mask, var heard))
         {
-            return loyal.Receive(state, sender, message, context);
+            return Loyal.Receive(state, sender, message, context);
         }
 
         if (betrayal == Betrayal.Replaying && sender != Address.Outside && lies(context.Self, message) is not null && !heard.Contains(message))
@@ -45,28 +35,14 @@ internal sealed class TraitorBinding(
             heard = heard.Skip(Math.Max(0, heard.Count + 1 - MostHeard)).Add(message);
         }
 
-        return Betray(loyal.Receive(mask, sender, message, context), heard, context);
+        return Betray(Loyal.Receive(mask, sender, message, context), heard, context);
     }
 
     public override Step Expire(object state, Timer timer, TurnContext context) => state is TraitorState(var mask, var heard)
-        ? Betray(loyal.Expire(mask, timer, context), heard, context)
-        : loyal.Expire(state, timer, context);
+        ? Betray(Loyal.Expire(mask, timer, context), heard, context)
+        : Loyal.Expire(state, timer, context);
 
-    public override object MessageFor(OperationRequest request) => loyal.MessageFor(request);
-
-    public override object DiskOf(object state) => loyal.DiskOf((state as TraitorState)?.Mask ?? state);
-
-    public override void WriteMessage(IBufferWriter<byte> writer, object message) => loyal.WriteMessage(writer, message);
-
-    public override object ReadMessage(ReadOnlySpan<byte> bytes) => loyal.ReadMessage(bytes);
-
-    public override byte[] WriteDisk(object disk) => loyal.WriteDisk(disk);
-
-    public override object ReadDisk(ReadOnlySpan<byte> bytes) => loyal.ReadDisk(bytes);
-
-    public override byte[] WriteDelta(object earlier, object later) => loyal.WriteDelta(earlier, later);
-
-    public override object ApplyDelta(object earlier, ReadOnlySpan<byte> delta) => loyal.ApplyDelta(earlier, delta);
+    public override object DiskOf(object state) => Loyal.DiskOf((state as TraitorState)?.Mask ?? state);
 
     private Step Betray(Step step, Seq<object> heard, TurnContext context)
     {

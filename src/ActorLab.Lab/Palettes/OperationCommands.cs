@@ -58,7 +58,7 @@ internal static class OperationCommands
     {
         var arguments = Arguments(kind, c);
         var operation = new SentOperation(lab, scenario, kind, arguments);
-        var hosts = lab.Board.HostsOf(scenario.Name, kind.Role).Intersect(lab.Running).ToList();
+        var hosts = TargetsOf(lab, scenario, kind, arguments);
         var answers = await Task.WhenAll(hosts.Select(One)).ConfigureAwait(false);
         foreach (var (node, sentence) in answers.Where(answer => answer.Sentence is not null))
         {
@@ -83,6 +83,23 @@ internal static class OperationCommands
             {
                 return (node, e.Message);
             }
+        }
+    }
+
+    private static List<string> TargetsOf(LabContext lab, LabScenario scenario, OperationKind kind, Dictionary<string, string> arguments)
+    {
+        var hosts = lab.Board.HostsOf(scenario.Name, kind.Role);
+        try
+        {
+            return kind.Targets?.Invoke(arguments.ToMap(pair => pair.Key, pair => pair.Value)) is { } named
+                ? [.. named.Select(node => hosts.Contains(node.Name)
+                    ? lab.Asked(node.Name)
+                    : throw new BadInput($"{scenario.Name} has no {kind.Role} on {node}: choose from {string.Join(", ", hosts)}."))]
+                : [.. hosts.Intersect(lab.Running)];
+        }
+        catch (FormatException e)
+        {
+            throw new BadInput(e.Message);
         }
     }
 

@@ -1,0 +1,74 @@
+using ActorLab.Algorithms.Raft;
+using ActorLab.Core;
+using static ActorLab.Algorithms.Raft.RaftMessage;
+
+namespace ActorLab.Algorithms.Liars;
+
+/// <summary>Raft, unchanged, with a server that lies.</summary>
+internal static class LyingRaft
+{
+    private const string Name = "lying-raft";
+    private const string Summary = "Raft with servers that may lie, which it is not made for.";
+
+    private static readonly LoyalAgreement Agreement = LoyalAgreement.Of<RaftState>(server => server.LastApplied, AppliedSince, StoreLies.Quote);
+
+    public static ScenarioFamily Family { get; } = RaftScenario.Family with
+    {
+        Name = Name,
+        Summary = Summary,
+        Parameters = [new("servers", "how many servers", 3, 2, 9), StoreLies.Clients, .. StoreLies.Parameters(Strategies([]))],
+        Promises = _ => [],
+        Build = given =>
+        {
+            var values = ScenarioArguments.Read(given.IsOn("clients") ? "" : "clients=0 prevote=0 lossy=0 operations=1 terms=1 rounds=1");
+            var raft = StoreLies.Small.ApplyTo(RaftScenario.Family.With(values.Set("servers", given["servers"])));
+            return Betrayed(raft, StoreLies.TraitorsOf(given, raft.Nodes, Strategies(raft.Nodes)));
+        },
+    };
+
+    public static ClusterForm Form { get; } = (RaftOnCluster.Form with
+    {
+        Name = Name,
+        Summary = Summary,
+        Build = request => Betrayed(RaftOnCluster.Form.Build(request), default),
+        FirstCommand = $"{Name} betray n1:two-faced",
+        StorePaths = [$"/{Name}"],
+        Membership = node => ($"{Name} remove {node}", $"{Name} add {node}"),
+        Live = RaftOnCluster.Form.Live with
+        {
+            Mutants = [],
+            Explain = (property, world) => Agreement.Explain(property, world) ?? RaftOnCluster.Form.Live.Explain(property, world),
+        },
+    }).WithBetray(RaftServer.RoleName, Strategies([]));
+
+    private static Scenario Betrayed(Scenario raft, Map<NodeId, string> traitors) =>
+        raft.WithTurncoats(RaftServer.RoleName, Strategies(raft.Nodes), traitors) with
+        {
+            Name = Name,
+            Observers = [Agreement.Observer, RaftProperties.LeadersByTerm],
+            Properties = [Agreement.Property, RaftProperties.ElectionSafety],
+        };
+
+    private static Seq<TraitorStrategy> Strategies(Set<NodeId> nodes) => StoreLies.Unsigned(
+        nodes,
+        forge: truth => truth is AppendEntries append
+            ? append with { Entries = [.. append.Entries.Select(entry => new LogEntry(entry.Term, StoreLies.Forge(entry.Command)))] }
+            : truth,
+        agree: truth => truth is RequestVoteReply vote ? vote with { VoteGranted = true } : truth,
+        stale: truth => truth switch
+        {
+            AppendEntries append => append with { Term = append.Term - 1 },
+            AppendEntriesReply reply => reply with { Term = reply.Term - 1 },
+            RequestVote request => request with { Term = request.Term - 1 },
+            RequestVoteReply vote => vote with { Term = vote.Term - 1 },
+            _ => truth,
+        });
+
+    private static IEnumerable<(long, object)> AppliedSince(RaftState server, long after)
+    {
+        for (var index = Math.Max(after, server.Log.SnapshotIndex) + 1; index <= server.LastApplied; index++)
+        {
+            yield return (index, server.Log[index].Command);
+        }
+    }
+}
