@@ -7,7 +7,8 @@ public static class BenOrAlgorithm
 {
     public static Algorithm Value { get; } = new("ben-or", "Consensus by throwing coins.")
     {
-        Families = [BenOrScenario.Family],
+        Families = [BenOrScenario.Family, ByzantineScenario.Family],
         Mutants = BenOrMutants.All,
+        OnCluster = [BenOrOnCluster.Form],
     };
 }

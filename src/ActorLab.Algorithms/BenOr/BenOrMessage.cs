@@ -15,6 +15,14 @@ public abstract partial record BenOrMessage
     /// <summary>(2, r, v, D), or (2, r, ?) with no value.</summary>
     [MemoryPackable]
     public sealed partial record Proposal(int Round, int? Value) : BenOrMessage;
+
+    /// <summary>The step that it belongs to, and its value.</summary>
+    public (Position Position, int? Value) Content() => this switch
+    {
+        Report report => (new Position(report.Round, BenOrStep.Reports), report.Value),
+        Proposal proposal => (new Position(proposal.Round, BenOrStep.Proposals), proposal.Value),
+        _ => default,
+    };
 }
 
 /// <summary>Which messages a process waits for.</summary>

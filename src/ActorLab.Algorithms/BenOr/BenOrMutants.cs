@@ -22,7 +22,17 @@ public static class BenOrMutants
             Check = new("coin=0 crashes=1"),
             Simulate = new("crashes=1", FaultMixes.Restless with { Loss = 0, Duplication = 0 }),
         },
+        OfByzantine((all, t, inputs) => new AdoptsOneClaim(all, t, inputs), "Protocol B, step 3(a): it takes t + 1 D-messages to set a value."),
+        OfByzantine((all, t, inputs) => new DecidesAsIfNobodyLied(all, t, inputs), "Protocol B, step 3(b): it takes more than (N + t)/2 D-messages to decide."),
     ];
+
+    private static Mutant OfByzantine<T>(Func<Seq<Address>, int, Seq<int>, T> process, string givesUp)
+        where T : ByzantineProcess =>
+        Mutant.Of<T>(ByzantineScenario.Family, givesUp, ["Agreement", "Validity"], given => ByzantineScenario.With(given, process)) with
+        {
+            Check = null,
+            Simulate = new("ones=-1", FaultMixes.Overtaking),
+        };
 
     private static Mutant Of<T>(Func<Seq<Address>, int, Seq<int>, Seq<int>, T> process, string givesUp, string breaks)
         where T : BenOrProcess =>
@@ -49,6 +59,18 @@ public static class BenOrMutants
     private sealed class FallsOnItsEdge(Seq<Address> processes, int t, Seq<int> coin, Seq<int> inputs) : BenOrProcess(processes, t, coin, inputs)
     {
         protected override int Coin(Turn<BenOrMessage> turn) => 2;
+    }
+
+    private sealed class AdoptsOneClaim(Seq<Address> processes, int t, Seq<int> inputs) : ByzantineProcess(processes, t, inputs)
+    {
+        protected override IEnumerable<int> Counting(IEnumerable<int> dMessages) => dMessages.GroupBy(value => value).Take(1).SelectMany(same => same);
+
+        protected override bool SetsValue(int dMessages) => dMessages > 0;
+    }
+
+    private sealed class DecidesAsIfNobodyLied(Seq<Address> processes, int t, Seq<int> inputs) : ByzantineProcess(processes, t, inputs)
+    {
+        protected override bool IsDecisive(int dMessages) => dMessages > T;
     }
 
     private sealed class BeginsAnew(Seq<Address> processes, int t, Seq<int> coin, Seq<int> inputs) : BenOrProcess(processes, t, coin, inputs)

@@ -27,6 +27,8 @@ public class BenOrProcess(Seq<Address> processes, int t, Seq<int> coin, Seq<int>
 
     protected int N => processes.Count;
 
+    protected int T => t;
+
     public ConsensusDisk EmptyDisk => ConsensusDisk.Empty;
 
     public virtual BenOrState Boot(ConsensusDisk disk, Turn<BenOrMessage> turn)
@@ -47,12 +49,7 @@ public class BenOrProcess(Seq<Address> processes, int t, Seq<int> coin, Seq<int>
 
     public BenOrState Receive(BenOrState state, Address sender, BenOrMessage message, Turn<BenOrMessage> turn)
     {
-        var (position, value) = message switch
-        {
-            Report report => (new Position(report.Round, BenOrStep.Reports), report.Value),
-            Proposal proposal => (new Position(proposal.Round, BenOrStep.Proposals), proposal.Value),
-            _ => (default, (int?)null),
-        };
+        var (position, value) = message.Content();
         if (state.At is not { } at || position < at || HeardAt(state, position).ContainsKey(sender))
         {
             return state; // It has decided, or left that step behind with N - t messages, or heard this before.
@@ -73,6 +70,9 @@ public class BenOrProcess(Seq<Address> processes, int t, Seq<int> coin, Seq<int>
 
     /// <summary>How many D-messages set x: one (a).</summary>
     protected virtual bool SetsValue(int dMessages) => dMessages > 0;
+
+    /// <summary>The D-messages that count. Without liars, all those of a round have the same value.</summary>
+    protected virtual IEnumerable<int> Counting(IEnumerable<int> dMessages) => dMessages;
 
     private static Map<Address, int?> HeardAt(BenOrState state, Position position) => state.Heard.FindOr(position, default);
 
@@ -97,11 +97,11 @@ public class BenOrProcess(Seq<Address> processes, int t, Seq<int> coin, Seq<int>
     /// <summary>Step 3, and step 4 with step 1 of the next round.</summary>
     private BenOrState Conclude(BenOrState state, Position at, Turn<BenOrMessage> turn)
     {
-        var dMessages = HeardAt(state, at).Values.Where(value => value is not null).ToList();
+        var dMessages = Counting(HeardAt(state, at).Values.OfType<int>()).ToList();
         var next = new Position(at.Round + 1, BenOrStep.Reports);
         if (IsDecisive(dMessages.Count))
         {
-            return Decide(state, next, dMessages[0]!.Value, turn);
+            return Decide(state, next, dMessages[0], turn);
         }
 
         return Enter(state, next, SetsValue(dMessages.Count) ? dMessages[0] : Coin(turn), turn);

@@ -27,7 +27,7 @@ public static class BenOrScenario
         "ben-or",
         "Ben-Or's randomized consensus: no schedule can hold off a decision for ever, but a schedule and an unlucky coin can.",
         [
-            new ScenarioParameter("processes", "how many processes", 3, 1, 5),
+            new ScenarioParameter("processes", "how many processes", 3, 1, 9),
             new ScenarioParameter("t", "how many may die; the protocol is for processes > 2t", 1, 0, 4),
             new ScenarioParameter("coin", "0 or 1 for a coin that always shows that, 2 for a fair one", 2, 0, 2),
             new ScenarioParameter("drift", "how many steps, two to a round, processes may be apart in an exploration", 2, 1, 8),

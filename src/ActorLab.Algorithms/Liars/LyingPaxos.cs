@@ -49,7 +49,6 @@ internal static class LyingPaxos
             Decrees decrees => decrees with { Commands = [.. decrees.Commands.Select(StoreLies.Forge)] },
             _ => truth,
         },
-        agree: truth => truth is Promise promise ? promise with { Votes = [], More = false } : truth,
         stale: truth => truth switch
         {
             Prepare prepare => prepare with { Number = Before(prepare.Number) },

@@ -16,13 +16,24 @@ internal static class LyingRaft
     {
         Name = Name,
         Summary = Summary,
-        Parameters = [new("servers", "how many servers", 3, 2, 9), StoreLies.Clients, .. StoreLies.Parameters(Strategies([]))],
+        Parameters =
+        [
+            new("servers", "how many servers", 3, 2, 9),
+            new("candidates", "the checker lets only this many servers stand for election, from n1 on", 1, 1, 9),
+            StoreLies.Clients,
+            .. StoreLies.Parameters(Strategies([])),
+        ],
         Promises = _ => [],
         Build = given =>
         {
             var values = ScenarioArguments.Read(given.IsOn("clients") ? "" : "clients=0 prevote=0 lossy=0 operations=1 terms=1 rounds=1");
             var raft = StoreLies.Small.ApplyTo(RaftScenario.Family.With(values.Set("servers", given["servers"])));
-            return Betrayed(raft, StoreLies.TraitorsOf(given, raft.Nodes, Strategies(raft.Nodes)));
+            var bounded = raft with
+            {
+                Constraint = world => raft.Constraint?.Invoke(world) != false
+                    && world.All<RaftState>().Skip(given["candidates"]).All(server => server.State.Role == ServerRole.Follower),
+            };
+            return Betrayed(bounded, StoreLies.TraitorsOf(given, raft.Nodes, Strategies(raft.Nodes)));
         },
     };
 
@@ -54,7 +65,6 @@ internal static class LyingRaft
         forge: truth => truth is AppendEntries append
             ? append with { Entries = [.. append.Entries.Select(entry => new LogEntry(entry.Term, StoreLies.Forge(entry.Command)))] }
             : truth,
-        agree: truth => truth is RequestVoteReply vote ? vote with { VoteGranted = true } : truth,
         stale: truth => truth switch
         {
             AppendEntries append => append with { Term = append.Term - 1 },
@@ -62,7 +72,8 @@ internal static class LyingRaft
             RequestVote request => request with { Term = request.Term - 1 },
             RequestVoteReply vote => vote with { Term = vote.Term - 1 },
             _ => truth,
-        });
+        })
+        .Add(new("double-vote", (_, _, truth) => [truth is RequestVoteReply vote ? vote with { VoteGranted = true } : truth]));
 
     private static IEnumerable<(long, object)> AppliedSince(RaftState server, long after)
     {

@@ -17,7 +17,7 @@ internal static class StoreLies
         ScenarioParameter.Switch("clients", "a client on each node, for the simulator; off: one write and one election, for the checker");
 
     /// <summary>A network that stays finite although leaders repeat themselves.</summary>
-    public static CheckWorld Small { get; } = new() { OneCopy = true, NoOpsStay = true };
+    public static CheckWorld Small { get; } = new() { OneCopy = true, Fifo = true };
 
     public static Seq<ScenarioParameter> Parameters(Seq<TraitorStrategy> strategies) =>
     [
@@ -36,11 +36,10 @@ internal static class StoreLies
     /// <summary>The strategies for a protocol that signs nothing. It has no digests either, so <c>wrong-digest</c> alters the commands themselves.</summary>
     /// <param name="nodes">All nodes.</param>
     /// <param name="forge">A message with other commands in it.</param>
-    /// <param name="agree">A refusal, turned into consent.</param>
     /// <param name="stale">A message as if from the term before.</param>
-    public static Seq<TraitorStrategy> Unsigned(Set<NodeId> nodes, Func<object, object> forge, Func<object, object> agree, Func<object, object> stale) =>
+    public static Seq<TraitorStrategy> Unsigned(Set<NodeId> nodes, Func<object, object> forge, Func<object, object> stale) =>
     [
-        new(TwoFaced, (self, to, truth) => [agree(TraitorStrategy.Deceives(nodes, self, to) ? forge(truth) : truth)]),
+        new(TwoFaced, (self, to, truth) => [TraitorStrategy.Deceives(nodes, self, to) ? forge(truth) : truth]),
         TraitorStrategy.Silent,
         new(StaleView, (_, _, truth) => [stale(truth)]),
         new(WrongDigest, (_, _, truth) => [forge(truth)]),

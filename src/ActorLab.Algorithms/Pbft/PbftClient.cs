@@ -95,7 +95,7 @@ public class PbftClient : IRole<PbftClientState, ClientDisk, PbftMessage>, IServ
         }
         else
         {
-            turn.Doubt(open.Operation, $"{why} It may still take effect.");
+            turn.Doubt(open.Operation, why);
         }
     }
 }

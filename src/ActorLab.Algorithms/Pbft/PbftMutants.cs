@@ -7,20 +7,22 @@ namespace ActorLab.Algorithms.Pbft;
 /// <summary>Wrong variants, each of which a property must catch.</summary>
 public static class PbftMutants
 {
+    private const string UpToNewView = "views=1 finish=0 reduce=1";
+
     private static readonly Seq<string> LostCommit = [PbftProperties.CommitsSurvive, LoyalAgreement.Name];
 
     public static Seq<Mutant> All { get; } =
     [
         Of((group, keys) => new CountsAnyDigest(group, keys),
-            "Section 4.2: votes count only if they match the pre-prepare's digest.", [LoyalAgreement.Name], "traitors=1", ""),
+            "Section 4.2: votes count only if they match the pre-prepare's digest.", [LoyalAgreement.Name], "traitors=1", "reduce=1"),
         Of((group, keys) => new TrustsAnyRequest(group, keys),
             "Section 4.2: a backup checks the signatures of the requests in a pre-prepare.", [PbftProperties.Validity], "traitors=1 strategy=5", ""),
         Of((group, keys) => new SkipsTheCommitPhase(group, keys),
-            "Section 4.2: a replica executes only after 2f + 1 commits.", LostCommit, "traitors=0", "views=1 finish=0"),
+            "Section 4.2: a replica executes only after 2f + 1 commits.", LostCommit, "traitors=0", UpToNewView),
         Of((group, keys) => new ForgetsWhatPrepared(group, keys),
-            "Section 4.4: a view change carries a certificate for each batch that prepared.", LostCommit, "traitors=1", "views=1 finish=0"),
+            "Section 4.4: a view change carries a certificate for each batch that prepared.", LostCommit, "traitors=1", UpToNewView),
         Of((group, keys) => new TrustsTheNewPrimary(group, keys),
-            "Section 4.4: a backup verifies that the set O is correct.", LostCommit, "traitors=1 first=2", "views=1 finish=0"),
+            "Section 4.4: a backup verifies that the set O is correct.", LostCommit, "traitors=1 first=2", UpToNewView),
         Of((group, keys) => new NeverSuspects(group, keys),
             "Section 4.4: a backup whose timer expires starts a view change.", [PbftProperties.Progress], "traitors=1 strategy=1", "views=1"),
         Mutant.Of<BelievesOneReply>(
@@ -28,7 +30,7 @@ public static class PbftMutants
             given => PbftScenario.With(given, PbftRoles.Right with { Client = (group, keys) => new BelievesOneReply(group, keys) })) with
         {
             Check = null,
-            Simulate = new("traitors=1 strategy=4"),
+            Simulate = new("traitors=1 strategy=4", time: 0.5, quiet: 0.4),
         },
     ];
 

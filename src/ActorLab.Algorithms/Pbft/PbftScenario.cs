@@ -38,7 +38,7 @@ public static class PbftScenario
             new("requests", "requests in the workload", 1, 1, 100),
             new("views", "without clients: how many view changes may happen", 0, 0, 3),
             ScenarioParameter.Switch("finish", "the checker explores the phases of the last view too; off: only its start", isOn: true),
-            ScenarioParameter.Switch("reduce", "the checker delivers votes only when they count, to one replica at a time", isOn: true),
+            ScenarioParameter.Switch("reduce", "the checker delivers votes only when they count, to one replica at a time, and judges only safety"),
         ],
         given => With(given, PbftRoles.Right))
     {
@@ -114,7 +114,7 @@ public static class PbftScenario
         var (views, finishes, reduces) = (given["views"], given.IsOn("finish"), given.IsOn("reduce"));
         Property?[] more =
         [
-            finishes ? PbftProperties.AllExecute(group.F) : null,
+            finishes && !reduces ? PbftProperties.AllExecute(group.F) : null,
             PbftProperties.Executes,
             views > 0 ? PbftProperties.ViewChanges : null,
             given["requests"] >= group.Period * group.MaxBatch ? PbftProperties.Stabilizes : null,
@@ -127,15 +127,21 @@ public static class PbftScenario
             Constraint = finishes && !reduces ? null : world =>
             {
                 var replicas = world.Addresses.Select(at => (ReplicaState)TurncoatState.Unmask(world.StateAt(at))).ToList();
-                return (!reduces || IsReduced(replicas)) && (finishes || !replicas.Exists(one => one.Disk.Log.Keys.Any(one.IsPrepared) && one.View == views));
+                var tallies = replicas.Sum(one => one.Votes.Count) + (views == 1 ? replicas.Count(one => OnlyStoresViewChanges(one, group)) : 0);
+                return (!reduces || (tallies <= 1 && replicas.TrueForAll(HasNoEarlyVote)))
+                    && (finishes || !replicas.Exists(one => one.Disk.Log.Keys.Any(one.IsPrepared) && one.View == views));
             },
         };
     }
 
     /// <summary>A vote that is merely stored has no effect, so it may as well arrive just before the one that completes its quorum.</summary>
-    private static bool IsReduced(List<ReplicaState> replicas) => replicas.Sum(replica => replica.Votes.Count) <= 1 && replicas.TrueForAll(replica =>
+    private static bool HasNoEarlyVote(ReplicaState replica) =>
         replica.Votes.Values.SelectMany(votes => votes.Values).All(vote =>
-            vote.View == replica.View && replica.AcceptedAt(vote.Number) is not null && (vote is Prepare || replica.IsPrepared(vote.Number))));
+            vote.View == replica.View && replica.AcceptedAt(vote.Number) is not null && (vote is Prepare || replica.IsPrepared(vote.Number)));
+
+    /// <summary>The same goes for view changes that are too few to make a replica join, or to start the view.</summary>
+    private static bool OnlyStoresViewChanges(ReplicaState replica, PbftGroup group) =>
+        replica.ViewChanges.Count - (replica.IsActive ? 0 : 1) is > 0 and var ofOthers && ofOthers <= group.F && replica.ViewChanges.Count < group.Quorum;
 
     private static Highlight? HighlightOf(Happening turn) => turn is not { Before: ReplicaState before, After: ReplicaState after } ? null
         : after.Disk.NewView is { } next && next != before.Disk.NewView && next.From == turn.Where.Node ? Highlight.Election($"starts view {next.View}")

@@ -62,11 +62,11 @@ internal sealed class BenchLab : IAsyncDisposable
 
     /// <summary>The leader now.</summary>
     /// <exception cref="CommandFailed">There was none for 30 s.</exception>
-    public async Task<LeaderInTerm> Leader(CancellationToken stopped)
+    public async Task<LeaderInTerm> Leader(CancellationToken stopped, string scenario = "raft")
     {
         for (var deadline = DateTimeOffset.Now.AddSeconds(30); DateTimeOffset.Now < deadline;)
         {
-            if (await Lab.Leader("raft", stopped).ConfigureAwait(false) is { } leader)
+            if (await Lab.Leader(scenario, stopped).ConfigureAwait(false) is { } leader)
             {
                 return leader;
             }

@@ -11,6 +11,7 @@ internal static class BenchCommand
     {
         var command = new Command("bench", "Measure a lab of its own, in a temporary folder, the model checker, the simulator or the judge. Close what else uses the machine.");
         command.Subcommands.Add(Raft());
+        command.Subcommands.Add(Pbft());
         command.Subcommands.Add(Failover());
         command.Subcommands.Add(Endurance());
         command.Subcommands.Add(Idle());
@@ -35,6 +36,20 @@ internal static class BenchCommand
                 new ThroughputBench.Plan(
                     parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(clients), parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp),
                     parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(store), parsed.GetRequiredValue(against) == "etcd", parsed.GetRequiredValue(against) == "page"),
+                Renderer(), stopped));
+    }
+
+    private static Command Pbft()
+    {
+        var (nodes, store) = (Nodes(4), Store());
+        var clients = Switches.Numbers("--clients", "How many closed-loop clients, one run for each number", [1, 64], 1_000);
+        var seconds = Switches.Number("--seconds", "How long each run takes", 5, 1, 3600);
+        var warmUp = Switches.Number("--warm-up", "Seconds of load before the first run of each start", 20, 0, 3600);
+        return Build("pbft", "PBFT's writes a second beside Raft's, with and without signatures.", [nodes, clients, seconds, warmUp, store], (parsed, stopped) =>
+            ByzantineBench.Run(
+                new ByzantineBench.Plan(
+                    new LabShape(parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(store)), parsed.GetRequiredValue(clients),
+                    parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp)),
                 Renderer(), stopped));
     }
 

@@ -43,6 +43,7 @@ internal static class ExperimentCommand
         For(new SelfishMiningExperiment()),
         For(new FinalityExperiment()),
         For(new IsolationExperiment()),
+        For(new BenOrExperiment()),
     };
 
     private static Command For(IExperiment experiment)

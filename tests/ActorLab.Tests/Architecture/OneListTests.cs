@@ -14,6 +14,7 @@ public sealed partial class OneListTests
         "Classics.cs", // the list
         "Etcd/", // the API of etcd speaks of Raft's terms, members and indexes
         "Experiment/Chains/", // attacks on proof of work and proof of stake
+        "Experiment/BenOr", // an adversary that reads Ben-Or's messages
         "Games/", // the token game of Chandy and Lamport's paper, read from files of another program
     ];
 

@@ -1,0 +1,94 @@
+using System.Text.Json.Nodes;
+using ActorLab.Core;
+
+namespace ActorLab.Algorithms.BenOr;
+
+/// <summary>Ben-Or on the console and on the live page.</summary>
+internal static class BenOrOnCluster
+{
+    public static ClusterForm Form { get; } = new(
+        "ben-or", "Ben-Or: consensus by coin toss, among processes that crash or lie.", request => HostScenario.Of(request.Nodes.ToSet()))
+    {
+        FirstCommand = "ben-or decide --inputs 0,1,1",
+        Operations = [HostScenario.Operation],
+        Inspectors = Map.Of<string, Inspector>((Host.Role, state => LatestOf(state) is { } part ? FactsOf(part) : [])),
+        Answer = reply => OperationAnswer.Ok(Body((Tally)reply)),
+        Show = Show,
+        Live = new LiveForm
+        {
+            Legend = "Each box is a round of the last instance and shows the value that the process began it with.",
+            Rows = state => LatestOf(state) is { } part ? RowsOf(part) : [],
+            Caption = state => LatestOf(state) is { } part ? StandingOf(part) : null,
+            Describe = value => value switch
+            {
+                Decide plan => $"decide {string.Join(",", plan.Inputs)}",
+                Tally tally => $"decided {string.Join(" and ", ValuesOf(tally))}",
+                _ => null,
+            },
+            Rate = 1,
+            Load = (n, nodes) => $"decide {string.Join(",", nodes.Select((_, i) => (n + i) % 2))} --timeout 2s",
+            JudgesFrom = _ => true, // the disk holds nothing that the properties read
+        },
+    };
+
+    private static Part? LatestOf(object state) => state is HostState { Latest: { } convener } host ? host.Parts[convener] : null;
+
+    private static string StandingOf(Part part) =>
+        part.Strategy ?? (part.Decision is { } decision ? $"decided {decision.Value}" : part.IsWaiting ? "undecided" : "gave up");
+
+    private static Seq<Fact> FactsOf(Part part) =>
+    [
+        new("instance", $"{part.Instance.Convener}#{part.Instance.Number}"),
+        new("input", part.Process.Disk.Input),
+        new("round", part.Round),
+        new("outcome", StandingOf(part)),
+    ];
+
+    private static Seq<StateRow> RowsOf(Part part)
+    {
+        var values = part.Said.OfType<BenOrMessage.Report>().Select(report => new StateCell($"{report.Value}", report.Value)).ToList();
+        var rounds = StateRow.Tail("rounds", 1, part.Round, round => values[(int)round - 1]) with { Note = StandingOf(part) };
+        return part.Strategy is null ? [rounds] : [rounds, new StateRow("lied to", [.. part.Victims.Select(node => new StateCell(node.Name))])];
+    }
+
+    private static Set<int> ValuesOf(Tally tally) => tally.Decisions.Values.Select(decision => decision.Value).ToSet();
+
+    private static JsonObject Body(Tally tally) => new()
+    {
+        ["processes"] = new JsonArray([.. tally.Plan.Nodes.Select(node => new JsonObject
+        {
+            ["node"] = node.Name,
+            ["input"] = tally.Plan.InputOf(node),
+            ["traitor"] = tally.Plan.Traitors.Find(node),
+            ["decided"] = tally.Decisions.Find(node)?.Value,
+            ["round"] = tally.Decisions.Find(node)?.Round,
+        })]),
+        ["agreement"] = ValuesOf(tally).Count == 1,
+        ["validity"] = ValuesOf(tally).All(tally.Plan.IsLoyalInput),
+        ["promise"] = PromiseOf(tally.Plan),
+    };
+
+    private static string PromiseOf(Decide plan)
+    {
+        var (name, factor, liars) = plan.IsByzantine ? ("B", 5, plan.T) : ("A", 2, 0);
+        return $"Protocol {name} with n = {plan.Inputs.Count} and t = {plan.T} " + (
+            plan.Inputs.Count <= factor * plan.T ? $"promises nothing: it needs n > {factor}t."
+            : plan.Traitors.Count > liars ? $"promises nothing: it tolerates {Counted.Of(liars, "traitor")}."
+            : $"is within its bound, n > {factor}t.");
+    }
+
+    private static void Show(OutputWriter output, JsonObject body)
+    {
+        output.Table(["node", Column.Right("input"), "decided", Column.Right("round")], body["processes"]!.AsArray().Select(process => new Cell[]
+        {
+            Cell.Strong((string)process!["node"]!),
+            (int)process["input"]!,
+            process["decided"] is { } value ? (int)value : Cell.Warn(process["traitor"] is { } strategy ? $"traitor: {strategy}" : "no answer"),
+            process["round"] is { } round ? (int)round : "",
+        }));
+        output.Line(Verdict("agreement"), ", ", Verdict("validity"));
+        output.Line((string)body["promise"]!, Tone.Dim);
+
+        Cell Verdict(string property) => (bool)body[property]! ? Cell.Good($"{property} holds") : Cell.Bad($"{property} is broken");
+    }
+}

@@ -1,0 +1,67 @@
+using System.Globalization;
+using ActorLab.Core;
+
+namespace ActorLab.Algorithms.BenOr;
+
+/// <summary>A <see cref="Host"/> on each node, and the command that starts an instance.</summary>
+public static class HostScenario
+{
+    private static readonly Seq<string> Strategies = [.. BenOrLies.Strategies([]).Select(strategy => strategy.Name)];
+
+    public static OperationKind Operation { get; } = new(
+        "decide",
+        "Runs the protocol once, and shows who decided what in which round.",
+        [
+            new("inputs", "0 or 1 for n1, n2 and so on, separated by commas", 64, Example: "0,1,1"),
+            new("byzantine", "protocol B, for n > 5t processes that may lie; otherwise protocol A, for n > 2t that may crash", 5, Optional: true, Flag: true),
+            new("tolerate", "t, the number of faulty processes; by default as many as the protocol allows", 8, Optional: true) { Range = (0, 7) },
+            new("traitors", $"node:strategy, separated by commas; strategies: {string.Join(", ", Strategies)}", 256, Optional: true),
+        ],
+        Host.Role,
+        Parse)
+    {
+        Limit = Host.DefaultLimit,
+        WhenLate = _ => "See ben-or status for a later decision.",
+    };
+
+    public static Scenario Of(Set<NodeId> nodes) => new()
+    {
+        Name = "ben-or",
+        Placements = [.. nodes.Select(node => new Placement(new Address(node, Host.Role), RoleBinding.Of(new Host(nodes))))],
+        Operations = [Operation],
+        Network = new Network(Lossy: true, Duplicating: true),
+        Properties =
+        [
+            new Property.Always("Agreement", "No two loyal processes decide on different values.", world =>
+                Decided(world).GroupBy(part => part.Instance).All(same => same.DistinctBy(part => part.Decision!.Value).Count() == 1)),
+            new Property.Always("Validity", "What is decided is the input of a loyal process.", world =>
+                Decided(world).All(part => part.Instance.Plan.IsLoyalInput(part.Decision!.Value))),
+        ],
+    };
+
+    private static IEnumerable<Part> Decided(IWorld world) =>
+        world.All<HostState>().SelectMany(host => host.State.Parts.Values).Where(part => part.Decision is not null);
+
+    private static Decide Parse(Map<string, string> given)
+    {
+        var inputs = given.FindOr("inputs", "").Split(',', StringSplitOptions.TrimEntries);
+        if (inputs.Length is < 2 or > 9 || inputs.Any(input => input is not ("0" or "1")))
+        {
+            throw new FormatException("Give 2 to 9 inputs, each 0 or 1, such as 0,1,1.");
+        }
+
+        var (n, isByzantine) = (inputs.Length, given.Find("byzantine") == "true");
+        var t = (n - 1) / (isByzantine ? 5 : 2);
+        if (given.Find("tolerate") is { } text && (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out t) || t > n - 2))
+        {
+            throw new FormatException($"With {n} inputs, tolerate is 0 to {n - 2}: each process must wait for at least one other.");
+        }
+
+        var traitors = given.Find("traitors") is { } list ? Betray.Parse(list, Strategies).Strategies : default;
+        var plan = new Decide([.. inputs.Select(input => input[0] - '0')], t, isByzantine, traitors);
+        return traitors.Keys.Except(plan.Nodes).ToList() is [var stranger, ..]
+                ? throw new FormatException($"{stranger} cannot be a traitor: only n1 to n{n} have inputs.")
+            : plan.Loyal.IsEmpty ? throw new FormatException($"All {n} processes would be traitors: leave at least one loyal.")
+            : plan;
+    }
+}

@@ -1,0 +1,91 @@
+using System.Diagnostics;
+using System.Net;
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>lab bench pbft</c>: the same writes over HTTP against Raft, PBFT without signatures, and PBFT.</summary>
+internal static class ByzantineBench
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+
+    /// <summary>PBFT gets a long timeout, so that a saturated machine is not taken for a faulty primary.</summary>
+    private static readonly (string Name, string Scenario, string Parameters)[] Targets =
+    [
+        ("raft", "raft", ""),
+        ("pbft, no signatures", "pbft", "signatures=0 timeout=10000"),
+        ("pbft", "pbft", "timeout=10000"),
+    ];
+
+    public sealed record Plan(LabShape Shape, IReadOnlyList<int> Clients, int Seconds, int WarmUp);
+
+    private sealed record Result(int Clients, List<double> Millis, int Failures, TimeSpan Took, TimeSpan Processor);
+
+    public static async Task<int> Run(Plan plan, IRenderer renderer, CancellationToken stopped)
+    {
+        renderer.Show(new Output.Line([
+            $"{plan.Shape.Nodes} nodes, store {plan.Shape.Store}, {WriteLoad.ValueBytes}-byte values, closed-loop clients over HTTP to the leader; "
+            + $"{plan.WarmUp} s warm-up, then {plan.Seconds} s a load"]));
+        var results = new List<(string Target, Result Result)>();
+        foreach (var (name, scenario, parameters) in Targets)
+        {
+            renderer.Show(new Output.Progress($"measuring {name}"));
+            await using var bench = await BenchLab.Start(
+                new UpOptions { Shape = plan.Shape, Run = [] },
+                board => board.Start(scenario, ScenarioArguments.Read(parameters).ToDictionary(), fresh: false), stopped).ConfigureAwait(false);
+            await Load(bench, scenario, plan.Clients.Max(), plan.WarmUp, stopped).ConfigureAwait(false);
+            foreach (var clients in plan.Clients)
+            {
+                results.Add((name, await Load(bench, scenario, clients, plan.Seconds, stopped).ConfigureAwait(false)));
+            }
+        }
+
+        renderer.Show(new Output.Table(
+            ["target", .. Seq.Of("clients", "writes/s", "p50 ms", "CPU us/write", "failed").Select(Column.Right)],
+            [.. results.OrderBy(one => one.Result.Clients).Select(one => Row(one.Target, one.Result))]));
+        return results.TrueForAll(one => one.Result.Failures == 0) ? ExitCode.Success : ExitCode.Failed;
+    }
+
+    private static Cell[] Row(string target, Result result) =>
+    [
+        Cell.Strong(target),
+        result.Clients,
+        (long)(result.Millis.Count / result.Took.TotalSeconds),
+        result.Millis.Count == 0 ? "" : FormattableString.Invariant($"{result.Millis[result.Millis.Count / 2]:0.0}"),
+        result.Millis.Count == 0 ? "" : (long)(result.Processor.TotalMicroseconds / result.Millis.Count),
+        result.Failures,
+    ];
+
+    private static async Task<Result> Load(BenchLab bench, string scenario, int clients, int seconds, CancellationToken stopped)
+    {
+        var leader = await bench.Leader(stopped, scenario).ConfigureAwait(false);
+        var (before, watch, failures) = (Processor(), Stopwatch.StartNew(), 0);
+        var parts = await Task.WhenAll(Enumerable.Range(0, clients).Select(Write)).ConfigureAwait(false);
+        return new Result(clients, [.. parts.SelectMany(part => part).Order()], failures, watch.Elapsed, Processor() - before);
+
+        TimeSpan Processor() => TimeSpan.FromTicks(bench.Usage().Sum(node => node.Processor.Ticks));
+
+        async Task<List<double>> Write(int client)
+        {
+            var arguments = new Dictionary<string, string> { ["key"] = $"bench-{client}", ["value"] = new('x', WriteLoad.ValueBytes) };
+            var (call, millis) = (new OperationCall("put", arguments, Durations.Format(Limit)), new List<double>());
+            for (var began = watch.Elapsed; began.TotalSeconds < seconds; began = watch.Elapsed)
+            {
+                var (status, _) = await LabPalettes.Asked(
+                    bench.Lab.Nodes.Ask(leader.Node, HttpMethod.Post, $"scenarios/{scenario}/operations", call, 2 * Limit, stopped), true).ConfigureAwait(false);
+                if (status == HttpStatusCode.OK)
+                {
+                    millis.Add((watch.Elapsed - began).TotalMilliseconds);
+                }
+                else
+                {
+                    Interlocked.Increment(ref failures);
+                }
+            }
+
+            return millis;
+        }
+    }
+}

@@ -1,0 +1,44 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Simulation;
+using Xunit.Abstractions;
+
+namespace ActorLab.Tests.Liars;
+
+public sealed class SimulationTests(ITestOutputHelper output)
+{
+    [Theory]
+    [InlineData("strategy=0")]
+    [InlineData("strategy=1")]
+    [InlineData("strategy=2")]
+    [InlineData("strategy=3")]
+    [InlineData("strategy=4")]
+    [InlineData("strategy=5")]
+    [InlineData("strategy=6 first=2")]
+    public void Pbft_survives_a_traitor_on_top_of_every_other_fault(string values) => Survives("pbft", new(values, FaultOptions.All, time: 10, quiet: 6), 1);
+
+    [Fact]
+    public void Protocol_B_survives_one_traitor_among_six() => Survives("ben-or-byzantine", new("ones=-1", FaultMixes.Overtaking), 100);
+
+    [Theory]
+    [InlineData("lying-raft")]
+    [InlineData("lying-paxos")]
+    public void Silence_is_only_a_crash(string family) => Survives(family, new("clients=1 strategy=1", time: 2, quiet: 1), 2);
+
+    [Theory]
+    [InlineData("lying-raft", "clients=1 strategy=4", Mutant.Linearizability)]
+    [InlineData("lying-paxos", "clients=1 strategy=4", Mutant.Linearizability)]
+    [InlineData("pbft", "traitors=2 strategy=4", Mutant.Linearizability)]
+    [InlineData("ben-or-byzantine", "processes=5 strategy=2", "Validity")]
+    public void One_traitor_too_many_is_noticed(string family, string values, string property)
+    {
+        var (scenario, options) = MutantMatrix.RunsOf(Simulatable.Find(family).Family, new(values, time: 2, quiet: 1));
+        Assert.Contains(Enumerable.Range(1, 50), seed => Simulator.Run(scenario, options with { Seed = seed }).Violation?.Property == property);
+    }
+
+    private void Survives(string family, SimulatorSetting setting, int seeds)
+    {
+        var (scenario, options) = MutantMatrix.RunsOf(Simulatable.Find(family).Family, setting);
+        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(seeds)).RequireAllWell(Seeds.Reproduce("Liars.SimulationTests")));
+    }
+}
