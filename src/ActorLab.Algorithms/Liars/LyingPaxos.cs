@@ -29,7 +29,8 @@ internal static class LyingPaxos
     {
         var nodes = given["nodes"];
         var values = given.IsOn("clients") ? $"leaders={nodes}" : "leaders=1 clients=0 lossy=0 operations=1 ballots=1 beats=0";
-        var paxos = StoreLies.Small.ApplyTo(MultiPaxosScenario.Family.With(ScenarioArguments.Read($"acceptors={nodes} learners={nodes} {values}")));
+        var paxos = new CheckWorld { OneCopy = true, NoOpsStay = true }
+            .ApplyTo(MultiPaxosScenario.Family.With(ScenarioArguments.Read($"acceptors={nodes} learners={nodes} {values}")));
         var strategies = Strategies(paxos.Nodes);
         var traitors = StoreLies.TraitorsOf(given, paxos.Nodes, strategies);
         return Roles.Aggregate(paxos, (scenario, role) => scenario.WithTurncoats(role, strategies, traitors)) with

@@ -27,7 +27,7 @@ internal static class LyingRaft
         Build = given =>
         {
             var values = ScenarioArguments.Read(given.IsOn("clients") ? "" : "clients=0 prevote=0 lossy=0 operations=1 terms=1 rounds=1");
-            var raft = StoreLies.Small.ApplyTo(RaftScenario.Family.With(values.Set("servers", given["servers"])));
+            var raft = new CheckWorld { Fifo = !given.IsOn("clients") }.ApplyTo(RaftScenario.Family.With(values.Set("servers", given["servers"])));
             var bounded = raft with
             {
                 Constraint = world => raft.Constraint?.Invoke(world) != false

@@ -16,9 +16,6 @@ internal static class StoreLies
     public static ScenarioParameter Clients { get; } =
         ScenarioParameter.Switch("clients", "a client on each node, for the simulator; off: one write and one election, for the checker");
 
-    /// <summary>A network that stays finite although leaders repeat themselves.</summary>
-    public static CheckWorld Small { get; } = new() { OneCopy = true, Fifo = true };
-
     public static Seq<ScenarioParameter> Parameters(Seq<TraitorStrategy> strategies) =>
     [
         new("traitors", "how many nodes lie", 1, 0, 9),

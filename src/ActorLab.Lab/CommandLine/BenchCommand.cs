@@ -11,7 +11,6 @@ internal static class BenchCommand
     {
         var command = new Command("bench", "Measure a lab of its own, in a temporary folder, the model checker, the simulator or the judge. Close what else uses the machine.");
         command.Subcommands.Add(Raft());
-        command.Subcommands.Add(Pbft());
         command.Subcommands.Add(Failover());
         command.Subcommands.Add(Endurance());
         command.Subcommands.Add(Idle());
@@ -19,6 +18,7 @@ internal static class BenchCommand
         command.Subcommands.Add(Check());
         command.Subcommands.Add(Simulate());
         command.Subcommands.Add(Judge());
+        command.Subcommands.Add(Pbft());
         command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput($"lab bench wants to know what to measure: {string.Join(", ", command.Subcommands.Select(c => c.Name))}.")));
         return command;
     }

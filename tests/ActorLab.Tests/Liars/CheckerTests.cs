@@ -10,8 +10,8 @@ public sealed class CheckerTests
     [Theory]
     [InlineData("pbft-model", "", 3_876)]
     [InlineData("pbft-model", "strategy=6 reduce=1", 27_020)]
-    [InlineData("pbft-model", "strategy=1 views=1 reduce=1", 1)]
-    [InlineData("ben-or-byzantine", "strategy=2", 2)]
+    [InlineData("pbft-model", "strategy=1 views=1 reduce=1", 1_651)]
+    [InlineData("ben-or-byzantine", "strategy=2", 376)]
     public void Within_the_bound_every_property_holds(string family, string values, int distinct)
     {
         var result = Check(family, values);
@@ -23,7 +23,7 @@ public sealed class CheckerTests
     [InlineData("pbft-model", "replicas=3 f=1 quorum=2", "Agreement", 5)]
     [InlineData("pbft-model", "replicas=3 f=1 strategy=1 views=1", "Progress", 7)]
     [InlineData("lying-raft", "", "Agreement", 15)]
-    [InlineData("lying-paxos", "", "Agreement", 14)]
+    [InlineData("lying-paxos", "", "Agreement", 12)]
     public void Beyond_it_one_traitor_is_enough(string family, string values, string property, int steps)
     {
         var verdict = Check(family, values)[property];
