@@ -11,20 +11,23 @@ internal static class BenOrOnCluster
     {
         FirstCommand = "ben-or decide --inputs 0,1,1",
         Operations = [HostScenario.Operation],
-        Inspectors = Map.Of<string, Inspector>((Host.Role, state => LatestOf(state) is { } part ? FactsOf(part) : [])),
+        Inspectors = Map.Of<string, Inspector>((Host.Role, state => LatestOf(state) is { } part ? FactsOf(part) : [new Fact("instance", "none")])),
         Answer = reply => OperationAnswer.Ok(Body((Tally)reply)),
         Show = Show,
         Live = new LiveForm
         {
             Legend = "Each box is a round of the last instance and shows the value that the process began it with.",
             Rows = state => LatestOf(state) is { } part ? RowsOf(part) : [],
-            Caption = state => LatestOf(state) is { } part ? StandingOf(part) : null,
+            Caption = state => LatestOf(state) is { } part ? StandingOf(part) : "idle",
             Describe = value => value switch
             {
                 Decide plan => $"decide {string.Join(",", plan.Inputs)}",
                 Tally tally => $"decided {string.Join(" and ", ValuesOf(tally))}",
                 _ => null,
             },
+            Explain = (property, _) => property == "Validity"
+                ? "it had decided a value that no loyal process began with"
+                : "one loyal process had decided 0 and another 1",
             Rate = 1,
             Load = (n, nodes) => $"decide {string.Join(",", nodes.Select((_, i) => (n + i) % 2))} --timeout 2s",
             JudgesFrom = _ => true, // the disk holds nothing that the properties read

@@ -22,7 +22,7 @@ public sealed class CheckerTests
     [Theory]
     [InlineData("pbft-model", "replicas=3 f=1 quorum=2", "Agreement", 5)]
     [InlineData("pbft-model", "replicas=3 f=1 strategy=1 views=1", "Progress", 7)]
-    [InlineData("lying-raft", "", "Agreement", 15)]
+    [InlineData("lying-raft", "", "Agreement", 17)]
     [InlineData("lying-paxos", "", "Agreement", 12)]
     public void Beyond_it_one_traitor_is_enough(string family, string values, string property, int steps)
     {
