@@ -19,6 +19,9 @@ public static class PbftMutants
             "Section 4.2: a backup checks the signatures of the requests in a pre-prepare.", [PbftProperties.Validity], "traitors=1 strategy=5", ""),
         Of((group, keys) => new SkipsTheCommitPhase(group, keys),
             "Section 4.2: a replica executes only after 2f + 1 commits.", LostCommit, "traitors=0", UpToNewView),
+        Of((group, keys) => new CountsAnyCheckpoint(group, keys),
+            "Section 4.3: a checkpoint is stable once 2f + 1 replicas report the same digest.", [PbftProperties.CheckpointsAgree],
+            "strategy=3 first=4 period=1", "reduce=1"),
         Of((group, keys) => new ForgetsWhatPrepared(group, keys),
             "Section 4.4: a view change carries a certificate for each batch that prepared.", LostCommit, "traitors=1", UpToNewView),
         Of((group, keys) => new TrustsTheNewPrimary(group, keys),
@@ -55,6 +58,11 @@ public static class PbftMutants
     private sealed class SkipsTheCommitPhase(PbftGroup group, PbftKeys keys) : Replica(group, keys)
     {
         protected override int CommitsNeeded => 1;
+    }
+
+    private sealed class CountsAnyCheckpoint(PbftGroup group, PbftKeys keys) : Replica(group, keys)
+    {
+        protected override bool Confirms(Checkpoint one, Checkpoint other) => true;
     }
 
     private sealed class ForgetsWhatPrepared(PbftGroup group, PbftKeys keys) : Replica(group, keys)

@@ -9,6 +9,7 @@ public static class PbftProperties
 {
     public const string Validity = "Validity";
     public const string CommitsSurvive = "Commits Survive";
+    public const string CheckpointsAgree = "Checkpoints Agree";
     public const string Progress = "Progress";
 
     internal static LoyalAgreement Agreement { get; } = LoyalAgreement.Of<ReplicaState>(
@@ -36,6 +37,7 @@ public static class PbftProperties
                 Agreement.Property,
                 new Property.Always(Validity, "A loyal replica accepts only requests that a client signed.", world => world.Observed(genuine)),
                 new Property.Always(CommitsSurvive, "A batch that a loyal replica executed keeps its number in every later view.", Survive),
+                new Property.Always(CheckpointsAgree, "The checkpoints of loyal replicas have the same digest for the same number.", SameStates),
             ],
         };
     }
@@ -65,6 +67,18 @@ public static class PbftProperties
         var replicas = world.All<ReplicaState>().Select(one => one.State).ToList();
         return replicas.Select(replica => replica.Disk.NewView).OfType<NewView>().DistinctBy(next => next.Signature)
             .All(next => replicas.TrueForAll(replica => replica.Recent.All(done => done.View >= next.View || Keeps(next, done))));
+    }
+
+    private static bool SameStates(IWorld world)
+    {
+        var known = new List<(long Number, string Digest)>();
+        foreach (var (at, replica) in world.All<ReplicaState>())
+        {
+            known.Add((replica.Low, replica.Disk.Stable.Digest));
+            known.AddRange(replica.Tentative.Keys.Select(number => (number, replica.Checkpoints[number][at.Node].Digest)));
+        }
+
+        return known.TrueForAll(one => known.TrueForAll(other => one.Number != other.Number || one.Digest == other.Digest));
     }
 
     private static bool Keeps(NewView next, Execution done) => done.Number <= Proofs.LatestStable(next.ViewChanges).Number

@@ -6,6 +6,8 @@ namespace ActorLab.Algorithms.Pbft;
 /// <content>Section 4.3: checkpoints bound the log, and bring a replica up to date that has fallen behind it.</content>
 public partial class Replica
 {
+    protected virtual bool Confirms(Checkpoint one, Checkpoint other) => one.Digest == other.Digest;
+
     private ReplicaState TakeCheckpoint(ReplicaState state, Turn<PbftMessage> turn)
     {
         var snapshot = Snapshot.Of(state.Executed, state.Service, group.PageBytes);
@@ -21,7 +23,7 @@ public partial class Replica
     private ReplicaState OnCheckpoint(ReplicaState state, Checkpoint checkpoint)
     {
         var heard = state.Checkpoints.Find(checkpoint.Number).Set(checkpoint.From, checkpoint);
-        var proof = heard.Values.Where(one => one.Digest == checkpoint.Digest).ToSeq();
+        var proof = heard.Values.Where(one => Confirms(one, checkpoint)).ToSeq();
         return proof.Count >= group.Quorum && heard.ContainsKey(keys.Node)
             ? Stabilize(state, new StableCheckpoint(checkpoint.Number, checkpoint.Digest, proof))
             : state with { Checkpoints = state.Checkpoints.Set(checkpoint.Number, heard) };

@@ -11,6 +11,7 @@ public sealed class CheckerTests
     [InlineData("pbft-model", "", 3_876)]
     [InlineData("pbft-model", "strategy=6 reduce=1", 27_020)]
     [InlineData("pbft-model", "strategy=1 views=1 reduce=1", 1_651)]
+    [InlineData("pbft-model", "views=1 reduce=1 finish=0", 57_424)]
     [InlineData("ben-or-byzantine", "strategy=2", 376)]
     public void Within_the_bound_every_property_holds(string family, string values, int distinct)
     {
