@@ -238,8 +238,8 @@ public sealed class DiskTests
 
     /// <summary>Its events are found by the names of the other node's roles, so this one would start with an empty disk.</summary>
     [Theory]
-    [InlineData("lab1", "n2", "is that of node n2, and with it n1 would forget what it promised")]
-    [InlineData("lab2", "n1", "is that of another lab, and")]
+    [InlineData("lab1", "n2", "belongs to node n2, and with it n1 would forget what it promised")]
+    [InlineData("lab2", "n1", "belongs to another lab, and")]
     public void A_journal_of_another_node_is_refused(string lab, string node, string why)
     {
         using var folder = new TemporaryFolder();
@@ -288,7 +288,7 @@ public sealed class DiskTests
 
         var own = Path.Combine(folder.Path, "n1");
         var refusal = Assert.Throws<NodeRefusal>(() => SqliteStore.Check(own, new JournalOwner("lab1", "n2"), incarnation: 1));
-        Assert.Contains("is that of node n1, and with it n2", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("belongs to node n1, and with it n2", refusal.Message, StringComparison.Ordinal);
         SqliteStore.Check(own, Owner, incarnation: 1);
         Assert.Throws<NodeRefusal>(() => SqliteStore.Check(own, new JournalOwner("lab2", "n1"), incarnation: 1));
     }

@@ -34,9 +34,9 @@ public sealed class RecordingTests : IDisposable
 
         Finds(whole, "something between is missing", lines => lines.RemoveAt(lines.FindIndex(line => line.Line is RecordedLine.Turn { Number: 2 })));
         Finds(whole, "leads to state", lines => Change(lines, turn => turn.Input == TurnInput.Deliver, turn => turn with { State = new string('0', 32) }));
-        Finds(whole, "which no turn before it sent", lines => Change(
+        Finds(whole, "which no earlier turn sent", lines => Change(
             lines, turn => turn.Sender == "n2/keeper", turn => turn with { Envelope = turn.Envelope + 500 }));
-        Finds(whole, "which no turn before it sent", lines => Change(
+        Finds(whole, "which no earlier turn sent", lines => Change(
             lines, turn => turn.Sender == "n2/keeper", turn => turn with { Sender = "n2/nobody" }));
         Finds(whole, "timer tick expires but is not armed", lines => Change(
             lines, turn => turn.Number > 2, turn => turn with { Input = TurnInput.Expire, Timer = "tick" }));

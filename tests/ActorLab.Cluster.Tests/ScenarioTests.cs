@@ -99,7 +99,7 @@ public sealed class ScenarioTests
             _ = Task.Run(() => node.Toy().Operations.SubmitAsync(ToyRole.Name, _ => new ToyMessage.Hang(name), ToyCluster.Limit)); // Akka may run the turn at once, on this thread
             await begun.Task.WaitAsync(ToyCluster.Limit);
             var busy = await Assert.ThrowsAsync<NodeBusy>(() => node.RunOnlyAsync(1, [Named("toy", 1, 2, "n1")]));
-            Assert.Equal("toy did not stop on n1 within 0.1 s: a turn or a disk takes so long.", busy.Message);
+            Assert.Equal("toy did not stop on n1 within 0.1 s: a turn or a disk write is still running.", busy.Message);
             Assert.Equal((0, 1), (node.ScenariosVersion, node.Toy().Plan.Start));
         }
         finally

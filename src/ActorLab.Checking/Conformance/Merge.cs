@@ -104,7 +104,7 @@ internal sealed class Merge
                 ? null
                 : new ConformanceDifference(
                     turn.Name,
-                    $"it is delivered {Canonical.Text(message)} as message {cause.Number} of {cause.Sender}, which sent "
+                    $"it receives {Canonical.Text(message)} as message {cause.Number} of {cause.Sender}, which sent "
                     + $"{Canonical.Text(send.Message)} to {send.To}");
         }
 
@@ -116,7 +116,7 @@ internal sealed class Merge
 
         _requireWhole(turn.Name, cause.Sender, cause.Number);
         return new ConformanceDifference(
-            turn.Name, $"it is delivered message {cause.Number} of {cause.Sender}, {Canonical.Text(message)}, which no turn before it sent");
+            turn.Name, $"it receives message {cause.Number} of {cause.Sender}, {Canonical.Text(message)}, which no earlier turn sent");
     }
 
     private void Note(Address role, ReplayedItem item)

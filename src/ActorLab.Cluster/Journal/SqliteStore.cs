@@ -139,7 +139,7 @@ public static class SqliteStore
         + $"Restore the file. {advice}";
 
     private static string Foreign(string path, string node, string other, string advice) =>
-        $"The journal {path} is that of {other}, and with it {node} would forget what it promised. Put back the file of {node}. {advice}";
+        $"The journal {path} belongs to {other}, and with it {node} would forget what it promised. Put back the file of {node}. {advice}";
 
     private static string Damaged(string path, string advice, string what) =>
         $"The journal {path} is damaged ({what}). Restore a copy. {advice}";

@@ -121,7 +121,7 @@ public sealed class HostedScenario : IDisposable
         Operations.Stop($"{Name} on {_here}");
         if (_supervisor is not null && !await _supervisor.GracefulStop(_stopLimit).ConfigureAwait(false))
         {
-            throw new NodeBusy($"{Name} did not stop on {_here} within {_stopLimit.TotalSeconds:0.#} s: a turn or a disk takes so long.");
+            throw new NodeBusy($"{Name} did not stop on {_here} within {_stopLimit.TotalSeconds:0.#} s: a turn or a disk write is still running.");
         }
 
         if (_setup.Stopped is { } stopped && _system is not null)

@@ -51,7 +51,7 @@ public static class LabHocon
             }
             catch (Exception e)
             {
-                throw new NodeRefusal($"The setting {key} = {value} is no HOCON: {e.Message}", e);
+                throw new NodeRefusal($"The setting {key} = {value} is not valid HOCON: {e.Message}", e);
             }
         }
 
@@ -95,7 +95,7 @@ public static class LabHocon
             .SelectMany(WithSections).Distinct().ToLookup(key => Plain(VariableOf(key)), StringComparer.Ordinal);
         return names
             .Select(name => keys[Plain(name)].FirstOrDefault() is { } key
-                ? $"{SafeText.Shorten(name, 100)} sets nothing, for two underscores stand for a dot: {key} is set by {VariableOf(key)}."
+                ? $"{SafeText.Shorten(name, 100)} sets nothing, because two underscores stand for a dot: {key} is set by {VariableOf(key)}."
                 : null)
             .FirstOrDefault(sentence => sentence is not null);
 

@@ -72,7 +72,7 @@ internal sealed class CheckedDataSerializer(ExtendedActorSystem system) : Serial
 
         if (_depth == MostDepth)
         {
-            throw new SerializationException($"Replicated data lie within each other more than {MostDepth} times.");
+            throw new SerializationException($"Replicated data is nested more than {MostDepth} deep.");
         }
 
         _depth++;

@@ -109,7 +109,7 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
         var absent = scenario.Nodes.Except(request.Nodes).ToList();
         return absent.Count == 0
             ? scenario
-            : throw new FormatException($"{Name} wants {string.Join(", ", absent)} too; this lab has {string.Join(", ", request.Nodes)}.");
+            : throw new FormatException($"{Name} needs {string.Join(", ", absent)} too; this lab has {string.Join(", ", request.Nodes)}.");
     }
 
     /// <summary>What a builder cannot make, whatever it throws for that, is a sentence for whoever asked.</summary>

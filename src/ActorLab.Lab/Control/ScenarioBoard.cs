@@ -43,7 +43,7 @@ public sealed class ScenarioBoard
         if (!Runs(name))
         {
             RequireKnown(name);
-            throw new CommandFailed($"{name} does not run: scenario start {name} starts it.");
+            throw new CommandFailed($"{name} is not running: scenario start {name} starts it.");
         }
     }
 
@@ -61,14 +61,14 @@ public sealed class ScenarioBoard
         {
             if (Runs(name))
             {
-                throw new CommandFailed($"{name} runs already: scenario stop {name} stops it.");
+                throw new CommandFailed($"{name} is already running: scenario stop {name} stops it.");
             }
 
             var before = _folder.Run.Disks.FirstOrDefault(disk => disk.Name == name);
             if (before is not null && !fresh && !before.HasParameters(parameters))
             {
                 throw new BadInput(
-                    $"The disks of {name} were made with {Text(before.Parameters)}, and this would be with {Text(parameters)}: ask for the same, "
+                    $"The disks of {name} were created with {Text(before.Parameters)}, not {Text(parameters)}: use the same parameters, "
                     + "or add --fresh to begin with empty ones.");
             }
 
@@ -90,7 +90,7 @@ public sealed class ScenarioBoard
             if (!Runs(name))
             {
                 RequireKnown(name);
-                throw new CommandFailed($"{name} does not run.");
+                throw new CommandFailed($"{name} is not running.");
             }
 
             _plan.Current = new ScenarioPlans(Current.Version + 1, [.. Current.Scenarios.Where(plan => plan.Name != name)]);
@@ -130,7 +130,7 @@ public sealed class ScenarioBoard
         }
         catch (NodeRefusal e)
         {
-            throw new BadInput(Scenarios.HintFor(name) ?? e.Message);
+            throw new BadInput(e.Message);
         }
     }
 

@@ -24,7 +24,7 @@ internal static partial class LabFiles
         var folders = Folders(root).ToList();
         if (folders.Select(Strange).FirstOrDefault(path => path is not null) is { } strange)
         {
-            throw new BadInput($"--fresh deletes nothing: no lab made {strange}. Move it out of there, or name another folder with --data.");
+            throw new BadInput($"--fresh deleted nothing, because no lab created {strange}. Move it away, or name another folder with --data.");
         }
 
         folders.ForEach(folder => Directory.Delete(folder, recursive: true));

@@ -100,7 +100,7 @@ internal sealed class EtcdFront(LabNode node, NodeConfig config, string token)
         });
 
     private HostedScenario Running => node.Find(Raft)
-        ?? throw EtcdErrors.Unavailable($"{Raft} does not run: scenario start {Raft} starts it.", isWrite: true);
+        ?? throw EtcdErrors.Unavailable($"{Raft} is not running: scenario start {Raft} starts it.", isWrite: true);
 
     private RaftState Recovered => Server ?? throw EtcdErrors.Unavailable($"{node.Node} is reading its log.");
 

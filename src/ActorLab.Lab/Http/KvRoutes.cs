@@ -64,7 +64,7 @@ public static class KvRoutes
             answer = node.Find(entry.Name) is { } running
                 ? await Operation.Run(running, entry, RoleOf(entry), command, limit, context.RequestAborted).ConfigureAwait(false)
                 : OperationAnswer.Error(
-                    StatusCodes.Status503ServiceUnavailable, $"{entry.Name} does not run: scenario start {entry.Name} starts it.");
+                    StatusCodes.Status503ServiceUnavailable, $"{entry.Name} is not running: scenario start {entry.Name} starts it.");
         }
         catch (FormatException e)
         {

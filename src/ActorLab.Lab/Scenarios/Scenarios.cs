@@ -56,11 +56,6 @@ public static class Scenarios
     /// <summary>Whether nodes can run it, with a palette of its own or without.</summary>
     public static bool Exists(string name) => Find(name) is not null || OfFamily(name) is not null;
 
-    /// <summary>For a name that does not <see cref="Exists">exist</see>, though <c>lab check</c> knows it: how nodes know it; else null.</summary>
-    public static string? HintFor(string name) => OfFamily(AsChecked + name) is null
-        ? null
-        : $"{name} has no commands of its own: nodes run it as {AsChecked}{name}.";
-
     /// <summary>Null for one without a palette of its own.</summary>
     public static LabScenario? Find(string name) => Known.FirstOrDefault(scenario => scenario.Name == name);
 }

@@ -61,14 +61,14 @@ public sealed class ScenarioBoardTests : IDisposable
         var board = Board(folder, supervisor);
         Assert.Equal((1, 1), Run(board.Start("check:paxos", Defaults, fresh: false)));
         Assert.Equal(
-            "check:paxos runs already: scenario stop check:paxos stops it.",
+            "check:paxos is already running: scenario stop check:paxos stops it.",
             Assert.Throws<CommandFailed>(() => board.Start("check:paxos", Defaults, fresh: false)).Message);
         board.Stop("check:paxos");
         Assert.Equal((1, 2), Run(board.Start("check:paxos", Defaults, fresh: false)));
         board.Stop("check:paxos");
         var two = new Dictionary<string, int> { ["proposers"] = 2 };
         Assert.StartsWith(
-            "The disks of check:paxos were made with default parameters, and this would be with proposers=2",
+            "The disks of check:paxos were created with default parameters, not proposers=2",
             Assert.Throws<BadInput>(() => board.Start("check:paxos", two, fresh: false)).Message, StringComparison.Ordinal);
         Assert.Equal((2, 3), Run(board.Start("check:paxos", two, fresh: true)));
         Assert.Equal(2, folder.Run.Disks.Single().Run);
@@ -84,8 +84,8 @@ public sealed class ScenarioBoardTests : IDisposable
         var board = Board(folder, supervisor);
         Assert.StartsWith("There is no scenario 'xyz'.", Assert.Throws<BadInput>(() => board.Stop("xyz")).Message, StringComparison.Ordinal);
         Assert.StartsWith("There is no scenario 'xyz'.", Assert.Throws<BadInput>(() => board.RequireRunning("xyz")).Message, StringComparison.Ordinal);
-        Assert.Equal("raft does not run.", Assert.Throws<CommandFailed>(() => board.Stop("raft")).Message);
-        Assert.Equal("raft does not run: scenario start raft starts it.", Assert.Throws<CommandFailed>(() => board.RequireRunning("raft")).Message);
+        Assert.Equal("raft is not running.", Assert.Throws<CommandFailed>(() => board.Stop("raft")).Message);
+        Assert.Equal("raft is not running: scenario start raft starts it.", Assert.Throws<CommandFailed>(() => board.RequireRunning("raft")).Message);
     }
 
     [Theory]
