@@ -5,7 +5,7 @@ namespace ActorLab.Algorithms.BenOr;
 /// <summary>Consensus by throwing coins.</summary>
 public static class BenOrAlgorithm
 {
-    public static Algorithm Value { get; } = new("ben-or", "Consensus by throwing coins.")
+    public static Algorithm Value { get; } = new("ben-or", "Consensus by flipping coins.")
     {
         Families = [BenOrScenario.Family, ByzantineScenario.Family],
         Mutants = BenOrMutants.All,

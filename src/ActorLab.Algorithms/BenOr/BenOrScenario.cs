@@ -25,14 +25,14 @@ public static class BenOrScenario
 {
     public static readonly ScenarioFamily Family = new(
         "ben-or",
-        "Ben-Or's randomized consensus: no schedule can hold off a decision for ever, but a schedule and an unlucky coin can.",
+        "Ben-Or's randomized consensus: no schedule can hold off a decision forever, but a schedule and an unlucky coin can.",
         [
             new ScenarioParameter("processes", "how many processes", 3, 1, 9),
             new ScenarioParameter("t", "how many may die; the protocol is for processes > 2t", 1, 0, 4),
             new ScenarioParameter("coin", "0 or 1 for a coin that always shows that, 2 for a fair one", 2, 0, 2),
             new ScenarioParameter("drift", "how many steps, two to a round, processes may be apart in an exploration", 2, 1, 8),
             new ScenarioParameter("crashes", "how many may crash in an exploration", 0, 0, 2),
-            new ScenarioParameter("rounds", "claim that so many rounds are enough on average, which lab simulate --runs judges; 0 for no claim", 0, 0, BenOrRounds.Max - 1),
+            new ScenarioParameter("rounds", "claim that this many rounds are enough on average, which lab simulate --runs judges; 0 for no claim", 0, 0, BenOrRounds.Max - 1),
             new ScenarioParameter("liars", "how many of the last processes lie, which the protocol is not made for", 0, 0, 2),
             new ScenarioParameter("betrayal", "what liars say: 0 anything, 1 nothing, 2 the truth to every second one, 3 what they heard, 4 only lies", 0, 0, 4),
         ],
@@ -52,12 +52,12 @@ public static class BenOrScenario
         if (options.T > Math.Max(0, options.Processes - 2))
         {
             throw new ArgumentException(
-                $"With t={options.T} of {options.Processes} processes nobody would wait for anybody else: give t={Math.Max(0, options.Processes - 2)} at most.");
+                $"With t={options.T} of {options.Processes} processes nobody would wait for anybody else: use at most t={Math.Max(0, options.Processes - 2)}.");
         }
 
         if (options.Liars >= options.Processes)
         {
-            throw new ArgumentException($"liars={options.Liars} leaves none of {options.Processes} processes to agree: take fewer.");
+            throw new ArgumentException($"liars={options.Liars} leaves none of {options.Processes} processes to agree: use fewer.");
         }
 
         var processes = NodeId.Range(options.Processes).Select(node => new Address(node, "process")).ToSeq();

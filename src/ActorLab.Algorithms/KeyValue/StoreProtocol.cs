@@ -12,7 +12,7 @@ public sealed class StoreProtocol(Func<NodeId, Address> serverOn) : IClientProto
     public bool ReadsHere { get; init; }
 
     /// <summary>What a client says whose server is none of those that serve.</summary>
-    public Func<NodeId, string> Outside { get; init; } = node => $"{node} is none of the servers: ask another node.";
+    public Func<NodeId, string> Outside { get; init; } = node => $"{node} is not one of the servers: ask another node.";
 
     /// <summary>An answer counts when so many servers gave the same: f + 1 where f of them may lie.</summary>
     public int EqualAnswers { get; init; } = 1;

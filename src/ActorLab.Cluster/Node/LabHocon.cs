@@ -131,7 +131,7 @@ public static class LabHocon
         }
 
         var inside = known.Where(one => one.StartsWith($"{key}.", StringComparison.Ordinal)).Order(StringComparer.Ordinal).ToList();
-        return inside.Count > 0 ? $"{key} is a section of settings, and no setting: it has {string.Join(", ", inside)}."
+        return inside.Count > 0 ? $"{key} is a section, not a setting: it has {string.Join(", ", inside)}."
             : Suggest.Nearest(key, known.Order(StringComparer.Ordinal)) is { } near ? $"{shown} Did you mean {near}?"
             : $"{shown} The lab's own begin with: {string.Join(", ", known.Select(one => string.Join('.', one.Split('.').Take(2))).Distinct().Order(StringComparer.Ordinal))}.";
     }

@@ -37,7 +37,7 @@ public interface IClientProtocol<TCommand, TReply, TMessage>
     string WhySilent(NodeId node, NodeId leader) => $"The leader {leader} did not answer {node} in time.";
 
     /// <summary>What a client says whose server is none of those that serve, as a sentence with what to do.</summary>
-    string WhyOutside(NodeId node) => $"{node} is none of the servers: ask another node.";
+    string WhyOutside(NodeId node) => $"{node} is not one of the servers: ask another node.";
 
     /// <summary>What a message means to a client; null for a message that is not for clients.</summary>
     ClientInput<TCommand, TReply>? Understand(TMessage message);

@@ -9,7 +9,7 @@ internal static class BenchCommand
 {
     public static Command Build()
     {
-        var command = new Command("bench", "Measure a lab of its own, in a temporary folder, the model checker, the simulator or the judge. Close what else uses the machine.");
+        var command = new Command("bench", "Benchmark a temporary lab, the model checker, the simulator or the judge. Close other programs first.");
         command.Subcommands.Add(Raft());
         command.Subcommands.Add(Failover());
         command.Subcommands.Add(Endurance());
@@ -19,7 +19,7 @@ internal static class BenchCommand
         command.Subcommands.Add(Simulate());
         command.Subcommands.Add(Judge());
         command.Subcommands.Add(Pbft());
-        command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput($"lab bench wants to know what to measure: {string.Join(", ", command.Subcommands.Select(c => c.Name))}.")));
+        command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput($"lab bench needs a benchmark: {string.Join(", ", command.Subcommands.Select(c => c.Name))}.")));
         return command;
     }
 
@@ -29,8 +29,8 @@ internal static class BenchCommand
         var clients = Switches.Numbers("--clients", "How many closed-loop clients, one run for each number", [1, 16, 64, 256], 10_000);
         var seconds = Switches.Number("--seconds", "How long each run takes", 5, 1, 3600);
         var warmUp = Switches.Number("--warm-up", "Seconds of load before the first run of each start", 20, 0, 3600);
-        var rounds = Switches.Number("--rounds", "How many starts, the middle of which is told", 3, 1, 100);
-        var against = Switches.Choice("--against", "What else is measured in the same way; page is the lab with its live page open", "nothing", "etcd", "nothing", "page");
+        var rounds = Switches.Number("--rounds", "How many starts; the median is reported", 3, 1, 100);
+        var against = Switches.Choice("--against", "What to compare with; page is the lab with its live page open", "nothing", "etcd", "nothing", "page");
         return Build("raft", "Writes a second, latency, syncs and processor time under load.", [nodes, clients, seconds, warmUp, rounds, store, against], (parsed, stopped) =>
             ThroughputBench.Run(
                 new ThroughputBench.Plan(
@@ -57,7 +57,7 @@ internal static class BenchCommand
     {
         var (nodes, store) = (Nodes(3), Store());
         var trials = Switches.Number("--trials", "How many leaders to kill", 30, 1, 1000);
-        var seed = Switches.Number("--seed", "The seed of the moments of the kills", 1, 0, int.MaxValue);
+        var seed = Switches.Number("--seed", "The seed for the timing of the kills", 1, 0, int.MaxValue);
         var against = Against();
         return Build("failover", "From kill -9 of the leader to the next acknowledged write.", [nodes, trials, store, seed, against], (parsed, stopped) =>
             FailoverBench.Run(
@@ -69,7 +69,7 @@ internal static class BenchCommand
     {
         var (nodes, store, against) = (Nodes(3), Store(), Against());
         var writes = Switches.Number("--writes", "How many writes", 1_000_000, 1_000, 100_000_000);
-        var keys = Switches.Number("--keys", "How many keys these write", 10_000, 1, 1_000_000);
+        var keys = Switches.Number("--keys", "How many keys to write to", 10_000, 1, 1_000_000);
         var missed = Switches.Number("--missed", "How many writes a follower misses", 100_000, 1, 10_000_000);
         return Build("endurance", "Memory, disk and recovery after many writes.", [nodes, writes, keys, missed, store, against], (parsed, stopped) =>
             EnduranceBench.Run(
@@ -167,7 +167,7 @@ internal static class BenchCommand
 
     private static Option<string> Store() => Switches.Choice("--store", "Where nodes keep their disks", "sqlite", "sqlite", "memory");
 
-    private static Option<string> Against() => Switches.Choice("--against", "What else is measured in the same way", "nothing", "etcd", "nothing");
+    private static Option<string> Against() => Switches.Choice("--against", "What to compare with", "nothing", "etcd", "nothing");
 
     private static IRenderer Renderer() => Renderers.For(PbmIo.OfProcess(), json: false);
 }

@@ -67,7 +67,7 @@ internal static class OperationCommands
 
         if (answers.Any(answer => answer.Sentence is not null))
         {
-            throw new CommandFailed("Not all nodes took it.");
+            throw new CommandFailed("Not all nodes accepted it.");
         }
 
         c.Line($"{string.Join(", ", hosts)}: {said(arguments.ToMap(pair => pair.Key, pair => pair.Value))}");

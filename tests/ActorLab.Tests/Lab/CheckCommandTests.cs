@@ -25,7 +25,7 @@ public sealed class CheckCommandTests
     [InlineData("check raft --valency", "Consensus scenarios are: ben-or, first-come, paxos, rotating-coordinator, wait-for-all.")]
     [InlineData("check twophase --valency", "does not define what a state has decided")]
     [InlineData("check wait-for-all --valency --symmetry", "without symmetry")]
-    [InlineData("check ben-or --set processes=3 --set t=2", "give t=1 at most")]
+    [InlineData("check ben-or --set processes=3 --set t=2", "use at most t=1")]
     [InlineData("check ewd840 --symmetry", "no interchangeable nodes")]
     [InlineData("check increment --symmetry", "without symmetry")]
     [InlineData("check ewd426 --set nodes=7 --set values=2", "the ring needs values >= nodes - 1")]

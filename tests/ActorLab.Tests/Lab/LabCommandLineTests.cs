@@ -50,11 +50,11 @@ public sealed class LabCommandLineTests
     [InlineData("up --settings=actorlab.raft.hearbeat-interval=50ms", "--settings: Unknown setting \"actorlab.raft.hearbeat-interval\". Did you mean actorlab.raft.heartbeat-interval?")]
     [InlineData("up --settings actorlab.raft.keep-entries=1 actorlab.trace.evnts=1 actorlab.gates=on", "--settings: Unknown setting \"actorlab.trace.evnts\". Did you mean actorlab.trace.events?")]
     [InlineData("up --settings=actorlab.raft={heartbeat-intervals=1s}", "--settings: Unknown setting \"actorlab.raft.heartbeat-intervals\". Did you mean actorlab.raft.heartbeat-interval?")]
-    [InlineData("up --settings=actorlab.operations=7", "--settings: actorlab.operations is a section of settings, and no setting: it has actorlab.operations.waiting.")]
+    [InlineData("up --settings=actorlab.operations=7", "--settings: actorlab.operations is a section, not a setting: it has actorlab.operations.waiting.")]
     [InlineData("up --settings=actorlb.gates=on", "--settings: Unknown setting \"actorlb.gates\". Did you mean actorlab.gates?")]
     [InlineData("up now", "lab up cannot use \"now\": see lab up --help.")]
     [InlineData("down --data=x --port=9110", "--data and --port both name a lab: give one of them.")]
-    [InlineData("bench", "lab bench wants to know what to measure: raft, failover, endurance, idle, start, check, simulate, judge, pbft.")]
+    [InlineData("bench", "lab bench needs a benchmark: raft, failover, endurance, idle, start, check, simulate, judge, pbft.")]
     [InlineData("bench raft --clients=1,x", "--clients needs numbers from 1 to 10000 separated by commas")]
     public async Task Bad_input_is_one_sentence_and_exit_code_2(string line, string sentence)
     {
