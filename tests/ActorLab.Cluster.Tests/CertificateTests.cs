@@ -2,12 +2,12 @@ using System.Security.Cryptography.X509Certificates;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
-using Akka.Remote;
+using Akka.Event;
 using Akka.Remote.Transport.DotNetty;
 
 namespace ActorLab.Cluster.Tests;
 
-/// <summary>Remoting with TLS: who has the lab's certificate gets in, and nobody else.</summary>
+/// <summary>Remoting with TLS: who has the lab's certificate gets in, and nobody else. The callers use Akka's own transport.</summary>
 public sealed class CertificateTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actorlab-test-").FullName;
@@ -20,7 +20,7 @@ public sealed class CertificateTests : IDisposable
     [InlineData("no TLS")]
     public async Task A_process_without_the_labs_certificate_does_not_get_in(string stranger)
     {
-        using var node = Start(LabCertificate.Setup(Made("lab")));
+        using var node = Start(LabCertificate.Setup(Made("lab")), transport: typeof(SocketTransport));
         var heard = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         node.ActorOf(Props.Create(() => new Ear(heard)), "ear");
         var tls = stranger switch
@@ -30,10 +30,9 @@ public sealed class CertificateTests : IDisposable
             _ => null,
         };
 
-        // A stranger may learn of the refusal only from its own timeouts, which must end well within the test's limit.
-        using var other = Start(tls, timeout: "4s");
+        using var other = Start(tls);
         var refused = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        other.EventStream.Subscribe(other.ActorOf(Props.Create(() => new Watcher(refused))), typeof(RemotingLifecycleEvent));
+        node.EventStream.Subscribe(node.ActorOf(Props.Create(() => new Watcher(refused))), typeof(Warning));
         Tell(other, node, "from a stranger");
         await refused.Task.WaitAsync(ToyCluster.Limit);
 
@@ -73,16 +72,17 @@ public sealed class CertificateTests : IDisposable
         from.ActorSelection($"{address.WithProtocol(protocol)}/user/ear").Tell(text, ActorRefs.NoSender);
     }
 
-    private static ActorSystem Start(DotNettySslSetup? tls, string timeout = "15s")
+    private static ActorSystem Start(DotNettySslSetup? tls, Type? transport = null)
     {
         var config = ConfigurationFactory.ParseString($$"""
             akka {
-              loglevel = OFF
+              loglevel = WARNING
+              loggers = []
               stdout-loglevel = OFF
               actor.provider = remote
-              remote.handshake-timeout = {{timeout}}
+              remote { flush-wait-on-shutdown = 100ms, shutdown-timeout = 1s }
               remote.dot-netty.tcp {
-                connection-timeout = {{timeout}}
+                {{(transport is null ? "" : $"transport-class = \"{transport.AssemblyQualifiedName}\"")}}
                 hostname = "127.0.0.1"
                 port = 0
                 enable-ssl = {{(tls is null ? "off" : "on")}}
@@ -108,13 +108,12 @@ public sealed class CertificateTests : IDisposable
         public Ear(TaskCompletionSource<string> heard) => Receive<string>(text => heard.TrySetResult(text));
     }
 
-    /// <summary>Notices that the connection came to nothing, at whichever end.</summary>
+    /// <summary>Notices that the node turned a caller away.</summary>
     private sealed class Watcher : ReceiveActor
     {
         public Watcher(TaskCompletionSource refused)
         {
-            Receive<AssociationErrorEvent>(_ => refused.TrySetResult());
-            Receive<DisassociatedEvent>(_ => refused.TrySetResult());
+            Receive<Warning>(warning => $"{warning.Message}".StartsWith("Refused a connection", StringComparison.Ordinal), _ => { refused.TrySetResult(); });
             ReceiveAny(_ => { });
         }
     }
