@@ -41,6 +41,7 @@ internal sealed class Desk : IAsyncDisposable
             RedirectStandardOutput = true,
         };
         start.Environment["DOTNET_ROOT"] = OwnProgram.StartInfo().Environment["DOTNET_ROOT"];
+        start.Environment.Remove("DOTNET_TC_CallCountingDelayMs"); // see clusters.runsettings
         start.Environment["XDG_RUNTIME_DIR"] = _home;
         start.Environment["TMPDIR"] = _drawer;
         start.Environment["PATH"] = $"{(hasPrograms ? $"{AppContext.BaseDirectory}:" : "")}{Environment.GetEnvironmentVariable("PATH")}";
