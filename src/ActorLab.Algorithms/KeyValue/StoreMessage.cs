@@ -76,7 +76,10 @@ public abstract partial record StoreMessage : ISharedMessage
 
     /// <summary>The leader does not take a request.</summary>
     [MemoryPackable]
-    public sealed partial record Refused(Access Access, long Number, string Reason) : StoreMessage;
+    public sealed partial record Refused(Access Access, long Number, string Reason) : StoreMessage, IWorded
+    {
+        public object WithoutWording() => this with { Reason = "" };
+    }
 
     /// <summary>From a client: who leads?</summary>
     [MemoryPackable]

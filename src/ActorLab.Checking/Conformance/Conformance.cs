@@ -32,7 +32,10 @@ public static class Conformance
             replays.Select(pair => (pair.Address, pair.Replay.Items)),
             sender => !recordings.Any(recording => recording.Node == sender.Node && !recording.IsFull)
                 || (byName.TryGetValue(sender.ToString(), out var replay) && (replay.HasEnded || replay.MayBeLate)),
-            (receipt, sender, number) => RequireWhole(recordings, byName.GetValueOrDefault(sender.ToString()), receipt, sender, number));
+            (receipt, sender, number) => RequireWhole(recordings, byName.GetValueOrDefault(sender.ToString()), receipt, sender, number))
+        {
+            IgnoresWording = !comparesStates,
+        };
         var result = new ConformanceRun(scenario, draws).Of(merge, stopped);
         return result with
         {

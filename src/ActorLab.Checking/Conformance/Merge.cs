@@ -35,6 +35,9 @@ internal sealed class Merge
         }
     }
 
+    /// <summary>For recordings of another version: see <see cref="IWorded"/>.</summary>
+    public bool IgnoresWording { get; init; }
+
     /// <summary>Deliveries whose sending turn is in no recording.</summary>
     public long FromNowhere { get; private set; }
 
@@ -100,7 +103,7 @@ internal sealed class Merge
         var message = ((Input.Deliver)turn.Input!).Message;
         if (_sent.TryGetValue(cause, out var send))
         {
-            return EntityKind.Reaches(send.To, turn.Name.Where) && send.Message.Equals(message)
+            return EntityKind.Reaches(send.To, turn.Name.Where) && Compared(send.Message).Equals(Compared(message))
                 ? null
                 : new ConformanceDifference(
                     turn.Name,
@@ -130,4 +133,6 @@ internal sealed class Merge
     /// <summary>What left: of a turn that no disk kept, only what need not wait for the disk.</summary>
     private static IEnumerable<(long Number, Effect.Send Send)> SentBy(ReplayedTurn turn) =>
         (turn.Recorded.Sent ?? []).Zip(turn.Effects.OfType<Effect.Send>()).Where(sent => turn.Counts || sent.Second.Early);
+
+    private object Compared(object message) => IgnoresWording && message is IWorded worded ? worded.WithoutWording() : message;
 }

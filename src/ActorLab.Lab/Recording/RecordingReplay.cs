@@ -143,7 +143,7 @@ internal static class RecordingReplay
             var lenient = Conformance.Replay(scenario, recordings, draws, comparesStates: false, stopped);
             return lenient.Difference is not null ? result : lenient with
             {
-                Remarks = lenient.Remarks.Add("States have another form in this version: the turns are compared by what they sent and kept."),
+                Remarks = lenient.Remarks.Add("States or sentences have another form in this version: the turns are compared by what they sent and kept."),
             };
         }
         catch (BadRecording bad)

@@ -30,6 +30,14 @@ public sealed class ReleasedFilesTests : IDisposable
         bool Has(string line) => said.Contains(Said.Blanks().Replace(line, " "), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_recording_replays_although_a_refusal_in_it_was_reworded()
+    {
+        var (exit, _, said) = await Said.By(["replay", .. Directory.GetFiles(Path.Combine(Said.Folder, "refusal"))]);
+
+        Assert.True(exit == 0, said);
+    }
+
     private static List<ReleasedFile> All() => JsonSerializer.Deserialize<List<ReleasedFile>>(
         File.ReadAllText(Path.Combine(Files, "files.json")), JsonSerializerOptions.Web)!;
 

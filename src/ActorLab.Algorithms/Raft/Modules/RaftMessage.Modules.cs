@@ -57,7 +57,10 @@ public abstract partial record RaftMessage
     /// <param name="Outcome">How it ended.</param>
     /// <param name="Says">The text for the user.</param>
     [MemoryPackable]
-    public sealed partial record Managed(long Operation, ChangeOutcome Outcome, string Says) : RaftMessage;
+    public sealed partial record Managed(long Operation, ChangeOutcome Outcome, string Says) : RaftMessage, IWorded
+    {
+        public object WithoutWording() => this with { Says = "" };
+    }
 
     /// <summary>From a follower to its leader: which index must I have applied to answer reads (thesis 6.4)?</summary>
     /// <param name="Term">The follower's term.</param>
