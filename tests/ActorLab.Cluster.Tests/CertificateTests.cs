@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Actor;
 using Akka.Actor.Setup;
@@ -40,6 +42,25 @@ public sealed class CertificateTests : IDisposable
         Tell(friend, node, "from a friend");
 
         Assert.Equal("from a friend", await heard.Task.WaitAsync(ToyCluster.Limit));
+    }
+
+    [Fact]
+    public async Task A_node_outlives_a_peer_that_dies_during_the_handshake()
+    {
+        using var node = Start(LabCertificate.Setup(Made("lab")), transport: typeof(SocketTransport));
+        using var dying = new TcpListener(IPAddress.Loopback, 0);
+        dying.Start();
+        var address = NodeSystem.AddressOf("127.0.0.1", ((IPEndPoint)dying.LocalEndpoint).Port, tls: true);
+        node.ActorSelection($"{address}/user/ear").Tell("lost", ActorRefs.NoSender);
+        (await dying.AcceptSocketAsync().WaitAsync(ToyCluster.Limit)).Dispose();
+
+        using var friend = Start(LabCertificate.Setup(Path.Combine(_folder, "lab")));
+        var heard = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        friend.ActorOf(Props.Create(() => new Ear(heard)), "ear");
+        Tell(node, friend, "still here");
+
+        Assert.Equal("still here", await heard.Task.WaitAsync(ToyCluster.Limit));
+        Assert.Null(CoordinatedShutdown.Get(node).ShutdownReason);
     }
 
     [Fact]
