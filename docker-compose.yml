@@ -2,9 +2,9 @@
 #
 #   mkdir -p .secrets && chmod 700 .secrets
 #   head -c 32 /dev/urandom | base64 | tr -dc 'A-Za-z0-9' > .secrets/postgres
-#   echo "*:5432:lab:lab:$(cat .secrets/postgres)" > .secrets/pgpass && chmod 600 .secrets/*
+#   echo "postgres:5432:lab:lab:$(cat .secrets/postgres)" > .secrets/pgpass && chmod 600 .secrets/*
 #   docker compose up --build --detach
-#   docker compose exec console pbm raft status
+#   docker compose exec lab pbm raft status
 #
 # No port is published. Addresses are fixed because a node must come back where its peers know it.
 x-lab: &lab
@@ -16,7 +16,7 @@ x-lab: &lab
   stop_grace_period: 40s
 
 services:
-  console:
+  lab: # the console
     <<: *lab
     command:
       - up
@@ -27,7 +27,7 @@ services:
       - --console-only
       - --codes=/codes
       - --data=/data
-      - --store=postgres=Host=172.29.110.20;Database=lab;Username=lab;Passfile=/run/secrets/pgpass
+      - --store=postgres=Host=postgres;Database=lab;Username=lab;Passfile=/run/secrets/pgpass
     # The console starts last and stops first, so it can stop the nodes in order.
     depends_on:
       postgres: { condition: service_healthy }

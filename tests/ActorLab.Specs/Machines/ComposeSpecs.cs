@@ -17,11 +17,11 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
     [Fact]
     public void Each_node_has_its_own_container_and_no_port_is_published()
     {
-        Assert.Equal(["console", "n1", "n2", "n3", "n4", "n5", "postgres"], _services.Keys);
+        Assert.Equal(["lab", "n1", "n2", "n3", "n4", "n5", "postgres"], _services.Keys);
         Assert.Distinct(_services.Values.Select(service => service.Address));
         Assert.Distinct(_services.Values.Select(service => service.Volumes[0]));
         Assert.All(_services.Values, service => Assert.Empty(service.Ports));
-        Assert.All(_services.Where(one => one.Key[0] == 'n'), node => Assert.Equal(["join", _services["console"].Address, $"--name={node.Key}"], node.Value.Command[..3]));
+        Assert.All(_services.Where(one => one.Key[0] == 'n'), node => Assert.Equal(["join", _services["lab"].Address, $"--name={node.Key}"], node.Value.Command[..3]));
     }
 
     [ComposeFact]
@@ -36,7 +36,7 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
         }
 
         await database.Serve(hosts["postgres"], Path.Combine(network.Folder, "pgpass"));
-        var console = hosts["console"];
+        var console = hosts["lab"];
         var lab = _services.Keys.Where(name => name != "postgres").Reverse().Select(Start).ToList()[^1];
         await lab.Prints("ready after");
         await console.PbmUntil("raft put before kill --node n3");
@@ -50,7 +50,8 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
         output.WriteLine($"{lab.Text}\nDocker itself was not run.");
 
         HostProcess Start(string name) => hosts[name].Lab(_services[name].Volumes.Select(volume => volume.Split(':')).Aggregate(
-            string.Join(' ', _services[name].Command).Replace("=/run/secrets", $"={network.Folder}"),
+            string.Join(' ', _services[name].Command)
+                .Replace("Host=postgres", $"Host={_services["postgres"].Address}").Replace("=/run/secrets", $"={network.Folder}"),
             (command, mount) => command.Replace($"={mount[1]}", $"={Directory.CreateDirectory(Path.Combine(network.Folder, "volumes", mount[0])).FullName}")));
     }
 
