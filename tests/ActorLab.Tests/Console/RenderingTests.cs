@@ -115,7 +115,7 @@ public class RenderingTests
 
     [Fact]
     public void A_sentence_that_is_longer_than_the_terminal_is_broken_between_words() => Assert.Equal(
-        "!n5 has no leader:\nthis took no\neffect.\n",
+        "!n5 has no leader:\nthis had no effect.\n",
         Show((o, e) => new TerminalRenderer(o, e, colour: false, width: 19), new Output.Error("n5 has no leader: this had no effect.")));
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class CheckCommandTests
     [InlineData("check agreement --set zeros=9", "zeros=9 is too many for n=3")]
     [InlineData("check twophase --max-depth -1", "--max-depth needs a whole number")]
     [InlineData("check twophase --property Nothing", "Unknown property of twophase \"Nothing\".")]
-    [InlineData("check raft --valency", "Consensus scenarios are: ben-or, first-come, paxos, rotating-coordinator, wait-for-all.")]
+    [InlineData("check raft --valency", "Consensus scenarios are: ben-or, ben-or-byzantine, first-come, paxos, rotating-coordinator, wait-for-all.")]
     [InlineData("check twophase --valency", "does not define what a state has decided")]
     [InlineData("check wait-for-all --valency --symmetry", "without symmetry")]
     [InlineData("check ben-or --set processes=3 --set t=2", "use at most t=1")]
