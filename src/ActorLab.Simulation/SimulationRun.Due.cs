@@ -92,7 +92,7 @@ public sealed partial class SimulationRun
         var role = _places.RoleAt(operation.Target);
         if (role.Node is { IsUp: true, IsPaused: false })
         {
-            TakeOperation(role, role.Binding.ReadMessage(operation.Message));
+            TakeOperation(role, role.Binding.ReadStoredMessage(operation.Message));
         }
     }
 }

@@ -1,44 +1,7 @@
 using ActorLab.Core;
-using MemoryPack;
 using static ActorLab.Algorithms.ChandyLamport.BankMessage;
 
 namespace ActorLab.Algorithms.ChandyLamport;
-
-/// <summary>
-/// The account is on its disk, with all that is recorded: a process that crashes and restarts is a slow one, and the paper
-/// has no word for another.
-/// </summary>
-/// <param name="Balance">Never below 0.</param>
-/// <param name="Rate">Transfers a second that it makes by itself.</param>
-/// <param name="Next">Which of the outgoing channels such a transfer takes next.</param>
-/// <param name="Taken">How many snapshots were begun here.</param>
-/// <param name="Parts">What was recorded here: what is open, and what is complete and not with its initiator.</param>
-/// <param name="Collected">Of the snapshots that were begun here, the parts that are in.</param>
-/// <param name="Ledger">What Lai and Yang must know of the past; null for Chandy and Lamport.</param>
-/// <param name="Watch">Of a computation of work: how its end is watched for; null where nobody does.</param>
-[MemoryPackable]
-public sealed partial record AccountDisk(
-    long Balance, int Rate, int Next, int Taken, Map<SnapshotId, LocalSnapshot> Parts,
-    Map<SnapshotId, GlobalSnapshot> Collected, Ledger? Ledger, Watch? Watch = null);
-
-/// <summary>What is counted where channels do not keep order (Lai and Yang 1987).</summary>
-/// <param name="Colour">How many snapshots of each initiator were recorded here.</param>
-/// <param name="Sent">Transfers, by receiver.</param>
-/// <param name="Received">Transfers, by sender.</param>
-[MemoryPackable]
-public sealed partial record Ledger(Map<NodeId, int> Colour, Map<NodeId, long> Sent, Map<NodeId, long> Received)
-{
-    public static readonly Ledger Empty = new(default, default, default);
-}
-
-/// <param name="Disk">All but who waits for an answer.</param>
-/// <param name="Asked">The user's number of the operation that began a snapshot, while it is being collected.</param>
-/// <param name="Watchers">
-/// By the users' numbers of the operations that wait for the end of the work: which snapshot of this account is the first
-/// that was begun after they asked.
-/// </param>
-public sealed record AccountState(AccountDisk Disk, Map<SnapshotId, long> Asked, Map<long, int> Watchers = default)
-    : IOnDisk<AccountDisk>;
 
 /// <summary>How accounts are linked, and what happens to what they record.</summary>
 /// <param name="Balance">What the account starts with.</param>
@@ -51,24 +14,20 @@ public sealed record AccountState(AccountDisk Disk, Map<SnapshotId, long> Asked,
 public sealed record AccountOptions(
     long Balance, Set<NodeId> Outgoing, Set<NodeId> Incoming, Set<NodeId> Members, int Rate = 0);
 
-/// <summary>
-/// The underlying computation, a bank that sends money round, and what all ways to record it have in common: beginning,
-/// completing and collecting.
-/// </summary>
-public abstract class Account(AccountOptions options) : IRole<AccountState, AccountDisk, BankMessage>
+/// <summary>The underlying computation (section 2): a bank that sends money round. A snapshot algorithm is superimposed on it.</summary>
+public class Account(AccountOptions options) : IRole<AccountState, AccountDisk, BankMessage>
 {
     public const string RoleName = "account";
 
     public const int MostRate = 1_000;
 
-    /// <summary>Complete snapshots that an initiator keeps.</summary>
-    private const int MostKept = 8;
-
     private const string LoadTimer = "load";
 
     private const string Records = "records ";
 
-    public virtual AccountDisk EmptyDisk { get; } = new(options.Balance, options.Rate, 0, 0, default, default, null);
+    public AccountDisk EmptyDisk { get; } = new(options.Balance, options.Rate, 0, 0, default, default);
+
+    public Collector Collector { get; } = new(options.Members);
 
     protected AccountOptions Options => options;
 
@@ -80,7 +39,7 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
     /// <summary>Whether a note says so.</summary>
     internal static bool IsRecording(string note) => note.StartsWith(Records, StringComparison.Ordinal);
 
-    public virtual AccountState Boot(AccountDisk disk, Turn<BankMessage> turn)
+    public AccountState Boot(AccountDisk disk, Turn<BankMessage> turn)
     {
         StartLoad(disk.Rate, turn);
         return new AccountState(disk, default);
@@ -91,14 +50,10 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
         switch (message)
         {
             case Transfer transfer when options.Incoming.Contains(sender.Node):
-                return Arrive(state, sender.Node, transfer, turn);
-            case Marker marker when options.Incoming.Contains(sender.Node):
-                return Arrive(state, sender.Node, marker, turn);
+                return state.Credit(transfer.Amount);
             case Recorded(var snapshot, var part)
                 when snapshot.Initiator == turn.Self.Node && options.Members.Contains(sender.Node):
-                return Collect(state, snapshot, sender.Node, part, turn);
-            case Take(var operation) when sender == Address.Outside:
-                return Begin(state, operation, turn);
+                return Collector.Collect(state, snapshot, sender.Node, part, turn);
             case Send(var operation, var to, var amount) when sender == Address.Outside:
                 return SendAsAsked(state, operation, to, amount, turn);
             case Spend(var operation, var amount) when sender == Address.Outside:
@@ -106,9 +61,9 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
             case Load(var operation, var rate) when sender == Address.Outside:
                 return SetRate(state, operation, rate, turn);
             case Show(var operation) when sender == Address.Outside:
-                Answer(turn, operation, message, new AccountStatement(state.Disk.Balance, CompleteOnes(state.Disk)));
+                Answer(turn, operation, message, new AccountStatement(state.Disk.Balance, [.. Collector.Complete(state.Disk)]));
                 return state;
-            default: // Nobody of this bank says such a thing on a channel that leads here, and no account for a user.
+            default: // It came on no channel that leads here, or from an account that poses as a user.
                 return state;
         }
     }
@@ -126,113 +81,13 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
         return sent with { Disk = sent.Disk with { Next = (state.Disk.Next + 1) % options.Outgoing.Count } };
     }
 
-    /// <summary>A message of the computation arrives.</summary>
-    protected abstract AccountState Arrive(AccountState state, NodeId channel, Transfer transfer, Turn<BankMessage> turn);
-
-    protected abstract AccountState Arrive(AccountState state, NodeId channel, Marker marker, Turn<BankMessage> turn);
-
-    /// <summary>Records this process's own state and does what must be done before it sends anything more.</summary>
-    protected abstract AccountState Record(
-        AccountState state, SnapshotId snapshot, NodeId? markerCameOn, Turn<BankMessage> turn);
-
-    /// <summary>The transfer as it goes out, and what is to be remembered of it.</summary>
-    protected virtual (Transfer Transfer, AccountDisk Disk) Dress(AccountDisk disk, NodeId to, long amount) =>
-        (new Transfer(amount, default), disk);
-
-    protected static AccountState Credit(AccountState state, long amount) =>
-        state with { Disk = state.Disk with { Balance = state.Disk.Balance + amount } };
-
-    protected static AccountState WithPart(AccountState state, SnapshotId snapshot, LocalSnapshot part) =>
-        state with { Disk = state.Disk with { Parts = state.Disk.Parts.Set(snapshot, part) } };
-
-    /// <summary>
-    /// A part that is complete goes to the initiator, and is forgotten here: no marker or message of it can come any more,
-    /// for each channel had its own.
-    /// </summary>
-    protected AccountState HandIn(AccountState state, SnapshotId snapshot, Turn<BankMessage> turn)
-    {
-        if (options.Members.IsEmpty || state.Disk.Parts.Find(snapshot) is not { IsComplete: true } part)
-        {
-            return state;
-        }
-
-        var forgotten = state with { Disk = state.Disk with { Parts = state.Disk.Parts.Remove(snapshot) } };
-        if (snapshot.Initiator == turn.Self.Node)
-        {
-            return Collect(forgotten, snapshot, turn.Self.Node, part, turn);
-        }
-
-        turn.Tell(At(snapshot.Initiator), new Recorded(snapshot, part));
-        return forgotten;
-    }
-
-    /// <summary>Records a global state that nobody waits for.</summary>
-    protected AccountState Begin(AccountState state, Turn<BankMessage> turn)
-    {
-        var snapshot = new SnapshotId(turn.Self.Node, state.Disk.Taken + 1);
-        return Record(state with { Disk = state.Disk with { Taken = snapshot.Number } }, snapshot, null, turn);
-    }
-
-    /// <summary>A snapshot that was begun here is complete.</summary>
-    protected virtual AccountState Complete(AccountState state, GlobalSnapshot snapshot, Turn<BankMessage> turn) => state;
-
-    /// <summary>The state right after the money left: what a process sends it has not.</summary>
-    protected AccountState Pay(AccountState state, NodeId to, long amount, Turn<BankMessage> turn)
+    /// <summary>Sends money, which leaves the balance at once.</summary>
+    internal static AccountState Pay(AccountState state, NodeId to, long amount, Turn<BankMessage> turn)
     {
         Invariant.Require(amount > 0 && amount <= state.Disk.Balance, "an account sends what it has");
-        var (transfer, disk) = Dress(state.Disk, to, amount);
-        turn.Tell(At(to), transfer);
-        return state with { Disk = disk with { Balance = disk.Balance - amount } };
+        turn.Tell(At(to), new Transfer(amount));
+        return state.Credit(-amount);
     }
-
-    private AccountState Begin(AccountState state, long operation, Turn<BankMessage> turn)
-    {
-        var snapshot = new SnapshotId(turn.Self.Node, state.Disk.Taken + 1);
-        turn.Take(operation, new Take(operation));
-        var begun = state with { Disk = state.Disk with { Taken = snapshot.Number } };
-        if (options.Members.IsEmpty)
-        {
-            turn.Answer(operation, null);
-        }
-        else
-        {
-            begun = begun with { Asked = begun.Asked.Set(snapshot, operation) };
-        }
-
-        return Record(begun, snapshot, null, turn);
-    }
-
-    private AccountState Collect(
-        AccountState state, SnapshotId snapshot, NodeId from, LocalSnapshot part, Turn<BankMessage> turn)
-    {
-        var known = state.Disk.Collected.FindOr(snapshot, new GlobalSnapshot(snapshot, default));
-        var global = known with { Parts = known.Parts.Set(from, part) };
-        var collected = state with { Disk = state.Disk with { Collected = state.Disk.Collected.Set(snapshot, global) } };
-        if (global.Parts.Count < options.Members.Count)
-        {
-            return collected;
-        }
-
-        turn.Note($"has {snapshot}: {global.InAccounts} in accounts, {global.InFlight} in flight");
-        if (state.Asked.TryGetValue(snapshot, out var operation))
-        {
-            turn.Answer(operation, global);
-        }
-
-        var kept = collected with
-        {
-            Asked = collected.Asked.Remove(snapshot),
-            Disk = collected.Disk with
-            {
-                Collected = collected.Disk.Collected.RemoveAll(
-                    CompleteOnes(collected.Disk).SkipLast(MostKept).Select(one => one.Id)),
-            },
-        };
-        return Complete(kept, global, turn);
-    }
-
-    private Seq<GlobalSnapshot> CompleteOnes(AccountDisk disk) =>
-        disk.Collected.Values.Where(one => one.Parts.Count == options.Members.Count).ToSeq();
 
     private AccountState SendAsAsked(AccountState state, long operation, NodeId to, long amount, Turn<BankMessage> turn)
     {
@@ -262,7 +117,7 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
         }
 
         Answer(turn, operation, command, null);
-        return Credit(state, -amount);
+        return state.Credit(-amount);
     }
 
     private static AccountState SetRate(AccountState state, long operation, int rate, Turn<BankMessage> turn)
@@ -280,7 +135,7 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
 
         if (rate != state.Disk.Rate)
         {
-            StartLoad(rate, turn); // Who asks for the same again and again must not put the next transfer off.
+            StartLoad(rate, turn); // Asking for the same rate again must not postpone the next transfer.
         }
 
         Answer(turn, operation, command, null);
@@ -296,7 +151,7 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
         }
     }
 
-    protected static AccountState Refuse(
+    private static AccountState Refuse(
         AccountState state, long operation, BankMessage command, string reason, Turn<BankMessage> turn)
     {
         turn.Take(operation, command);
@@ -304,7 +159,7 @@ public abstract class Account(AccountOptions options) : IRole<AccountState, Acco
         return state;
     }
 
-    protected static void Answer(Turn<BankMessage> turn, long operation, BankMessage command, object? reply)
+    private static void Answer(Turn<BankMessage> turn, long operation, BankMessage command, object? reply)
     {
         turn.Take(operation, command);
         turn.Answer(operation, reply);

@@ -3,7 +3,7 @@ using MemoryPack;
 
 namespace ActorLab.Algorithms.ChandyLamport;
 
-/// <summary>Several snapshots may be under way: each is known by who began it, and as his how-many-th.</summary>
+/// <summary>Several snapshots may be under way: each is known by its initiator and a number.</summary>
 [MemoryPackable]
 public readonly partial record struct SnapshotId(NodeId Initiator, int Number) : IComparable<SnapshotId>
 {
@@ -23,28 +23,22 @@ public readonly partial record struct SnapshotId(NodeId Initiator, int Number) :
 [MemoryPackUnion(5, typeof(Take))]
 [MemoryPackUnion(6, typeof(Load))]
 [MemoryPackUnion(7, typeof(Show))]
-[MemoryPackUnion(8, typeof(Work))]
-[MemoryPackUnion(9, typeof(Detect))]
 public abstract partial record BankMessage
 {
     /// <summary>A message of the underlying computation: money on its way.</summary>
     /// <param name="Amount">More than 0.</param>
-    /// <param name="Colour">
-    /// Of Lai and Yang: how many snapshots of each initiator the sender had recorded. Else empty.
-    /// </param>
     [MemoryPackable]
-    public sealed partial record Transfer(long Amount, Map<NodeId, int> Colour) : BankMessage
+    public sealed partial record Transfer(long Amount) : BankMessage
     {
-        public override string ToString() => Colour.IsEmpty ? $"{Amount}" : $"{Amount} {Colour}";
+        public override string ToString() => $"{Amount}";
     }
 
     /// <summary>Divides what was sent before the sender's recording from what was sent after it.</summary>
     /// <param name="Snapshot">Which recording.</param>
-    /// <param name="Sent">Of Lai and Yang, where order does not divide: how many transfers went before. Else 0.</param>
     [MemoryPackable]
-    public sealed partial record Marker(SnapshotId Snapshot, long Sent) : BankMessage
+    public sealed partial record Marker(SnapshotId Snapshot) : BankMessage
     {
-        public override string ToString() => Sent == 0 ? $"marker {Snapshot}" : $"marker {Snapshot} after {Sent}";
+        public override string ToString() => $"marker {Snapshot}";
     }
 
     /// <summary>An account's part of a snapshot, for the initiator who collects them (section 3.3).</summary>
@@ -72,12 +66,4 @@ public abstract partial record BankMessage
     /// <summary>From a user: the balance, and the snapshots that were begun here.</summary>
     [MemoryPackable]
     public sealed partial record Show(long Operation) : BankMessage;
-
-    /// <summary>From a user, of a computation of work: here is some.</summary>
-    [MemoryPackable]
-    public sealed partial record Work(long Operation, long Tasks) : BankMessage;
-
-    /// <summary>From a user, of a computation of work: tell me when it is over.</summary>
-    [MemoryPackable]
-    public sealed partial record Detect(long Operation) : BankMessage;
 }

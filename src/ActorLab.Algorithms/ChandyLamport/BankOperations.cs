@@ -55,8 +55,6 @@ public static class BankOperations
         Load load => load with { Operation = operation },
         Send send => send with { Operation = operation },
         Spend spend => spend with { Operation = operation },
-        Work work => work with { Operation = operation },
-        Detect detect => detect with { Operation = operation },
         _ => throw new ArgumentException($"{wish.GetType().Name} is not a user command."),
     };
 

@@ -7,25 +7,17 @@ namespace ActorLab.Algorithms.ChandyLamport;
 /// <param name="State">The balance.</param>
 /// <param name="Channels">The messages on their way, in order, by sender; a channel without any is not in the map.</param>
 /// <param name="Open">The channels whose state is still being recorded.</param>
-/// <param name="Before">
-/// Of Lai and Yang: on each open channel, how many messages came before the own state was recorded.
-/// </param>
-/// <param name="Sent">
-/// Of Lai and Yang: on each open channel whose marker came, how many messages it says were sent before.
-/// </param>
 [MemoryPackable]
-public sealed partial record LocalSnapshot(
-    long State, Map<NodeId, Seq<long>> Channels, Set<NodeId> Open, Map<NodeId, long> Before, Map<NodeId, long> Sent)
+public sealed partial record LocalSnapshot(long State, Map<NodeId, Seq<long>> Channels, Set<NodeId> Open)
 {
-    public static LocalSnapshot Begin(long state, Set<NodeId> open) => new(state, default, open, default, default);
+    public static LocalSnapshot Begin(long state, Set<NodeId> open) => new(state, default, open);
 
     public bool IsComplete => Open.IsEmpty;
 
     public long InFlight => Channels.Values.Sum(channel => channel.Sum());
 
     /// <summary>The state of a channel is known.</summary>
-    public LocalSnapshot Close(NodeId channel) =>
-        this with { Open = Open.Remove(channel), Before = Before.Remove(channel), Sent = Sent.Remove(channel) };
+    public LocalSnapshot Close(NodeId channel) => this with { Open = Open.Remove(channel) };
 
     public LocalSnapshot Record(NodeId channel, long amount) =>
         this with { Channels = Channels.Set(channel, Channels.FindOr(channel, []).Add(amount)) };
@@ -49,9 +41,3 @@ public sealed partial record GlobalSnapshot(SnapshotId Id, Map<NodeId, LocalSnap
 /// <param name="Balance">Now.</param>
 /// <param name="Snapshots">The complete ones that were begun here, as far as they are kept.</param>
 public sealed record AccountStatement(long Balance, Seq<GlobalSnapshot> Snapshots);
-
-/// <summary>How a process watches for the end of a computation of work.</summary>
-/// <param name="From">The number of the first snapshot that it took for that.</param>
-/// <param name="Found">The snapshot that found no work; null while none did.</param>
-[MemoryPackable]
-public sealed partial record Watch(int From, SnapshotId? Found);

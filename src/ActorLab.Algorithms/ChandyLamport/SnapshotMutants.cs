@@ -36,7 +36,7 @@ public static class SnapshotMutants
         where T : Account =>
         Mutant.Of<T>(
             SnapshotScenario.Family.WithDefault("spends", spends), givesUp, [breaks],
-            given => SnapshotScenario.Of(SnapshotScenario.OptionsOf(given), process)) with
+            given => SnapshotScenario.Of(SnapshotScenario.OptionsOf(given), account => RoleBinding.Of(process(account)))) with
         {
             Check = new("nodes=2 snapshots=1 collect=0"),
             Simulate = new("money=100 rate=200 snapshots=20"),
@@ -88,7 +88,7 @@ public static class SnapshotMutants
 
             var snapshot = IdIn(timer.Name);
             var part = state.Disk.Parts[snapshot].Close(turn.Self.Node) with { State = state.Disk.Balance };
-            return HandIn(WithPart(state, snapshot, part), snapshot, turn);
+            return Collector.Update(state, snapshot, part, turn);
         }
 
         /// <summary>The part stays open, as if by a channel from the process to itself, until the state is in it.</summary>
@@ -98,7 +98,7 @@ public static class SnapshotMutants
             SendMarkers(snapshot, turn);
             turn.Start(Timer.Fixed($"{Later} {snapshot}", TimeSpan.FromMilliseconds(20)));
             var open = markerCameOn is { } channel ? Options.Incoming.Remove(channel) : Options.Incoming;
-            return WithPart(state, snapshot, LocalSnapshot.Begin(state.Disk.Balance, open.Add(turn.Self.Node)));
+            return state.WithPart(snapshot, LocalSnapshot.Begin(state.Disk.Balance, open.Add(turn.Self.Node)));
         }
 
         /// <summary>What comes before the state is recorded is in the state; it is right in this.</summary>

@@ -57,7 +57,7 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
             world => Complete(world).Any(one => one.InFlight > 0)),
         new Property.Sometimes(
             SnapshotsOverlap, "A process records two snapshots at once.",
-            world => world.All<AccountState>().Any(account => account.State.Disk.Parts.Values.Count(part => !part.IsComplete) > 1)),
+            world => world.All<IHasAccount>().Any(account => account.State.Account.Parts.Values.Count(part => !part.IsComplete) > 1)),
         new Property.Sometimes(
             TerminationDetected, "A snapshot finds that the work is done.",
             world => Complete(world).Any(one => one.Total == 0)),
@@ -67,14 +67,14 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
     public IEnumerable<GlobalSnapshot> Complete(IWorld world)
     {
         var known = Map<SnapshotId, GlobalSnapshot>.Empty;
-        foreach (var (address, state) in world.All<AccountState>())
+        foreach (var (address, state) in world.All<IHasAccount>())
         {
-            foreach (var (id, global) in state.Disk.Collected)
+            foreach (var (id, global) in state.Account.Collected)
             {
                 known = known.Set(id, With(known, id, global.Parts));
             }
 
-            foreach (var (id, part) in state.Disk.Parts)
+            foreach (var (id, part) in state.Account.Parts)
             {
                 if (part.IsComplete)
                 {
@@ -90,24 +90,24 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
         Map<SnapshotId, GlobalSnapshot> known, SnapshotId id, Map<NodeId, LocalSnapshot> parts) =>
         new(id, known.Find(id)?.Parts.SetAll(parts) ?? parts);
 
-    private static bool IsIdle(IWorld world) => world.All<AccountState>().All(account => account.State.Disk.Balance == 0);
+    private static bool IsIdle(IWorld world) => world.All<IHasAccount>().All(account => account.State.Account.Balance == 0);
 
     /// <summary>
     /// Where initiators collect, all is collected; else no channel is still being recorded, and all took part.
     /// </summary>
     private bool IsQuiet(IWorld world)
     {
-        var states = world.All<AccountState>().ToList();
-        var begun = states.Where(account => account.State.Disk.Taken > 0).ToList();
-        return states.All(account => account.State.Disk.Parts.Values.All(part => part.IsComplete))
-            && begun.All(account => Enumerable.Range(1, account.State.Disk.Taken).All(number =>
+        var states = world.All<IHasAccount>().ToList();
+        var begun = states.Where(account => account.State.Account.Taken > 0).ToList();
+        return states.All(account => account.State.Account.Parts.Values.All(part => part.IsComplete))
+            && begun.All(account => Enumerable.Range(1, account.State.Account.Taken).All(number =>
                 IsWhole(states, new SnapshotId(account.Address.Node, number), account.State)));
     }
 
-    private bool IsWhole(List<(Address Address, AccountState State)> states, SnapshotId id, AccountState initiator) =>
-        initiator.Disk.Collected.TryGetValue(id, out var collected)
+    private bool IsWhole(List<(Address Address, IHasAccount State)> states, SnapshotId id, IHasAccount initiator) =>
+        initiator.Account.Collected.TryGetValue(id, out var collected)
             ? collected.Parts.Count == Members.Count
-            : states.All(account => account.State.Disk.Parts.ContainsKey(id))
-                || (!initiator.Disk.Collected.IsEmpty // kept no longer
-                    && id.Number < initiator.Disk.Collected.Keys.First().Number);
+            : states.All(account => account.State.Account.Parts.ContainsKey(id))
+                || (!initiator.Account.Collected.IsEmpty // kept no longer
+                    && id.Number < initiator.Account.Collected.Keys.First().Number);
 }

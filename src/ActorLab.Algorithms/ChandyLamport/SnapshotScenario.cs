@@ -78,10 +78,10 @@ public static class SnapshotScenario
         IsLossy = true,
     });
 
-    public static Scenario Of(SnapshotOptions options) => Of(options, account => new ChandyLamportProcess(account));
+    public static Scenario Of(SnapshotOptions options) => Of(options, account => RoleBinding.Of(new ChandyLamportProcess(account)));
 
     /// <summary>With accounts of another make.</summary>
-    internal static Scenario Of(SnapshotOptions options, Func<AccountOptions, Account> process)
+    internal static Scenario Of(SnapshotOptions options, Func<AccountOptions, RoleBinding> process)
     {
         var nodes = options.Nodes;
         var properties = new SnapshotProperties(nodes, options.Money, options.Spends > 0)
@@ -93,8 +93,8 @@ public static class SnapshotScenario
         var scenario = new Scenario
         {
             Name = Name,
-            Placements = nodes.Select((node, i) => new Placement(Account.At(node), RoleBinding.Of(process(new AccountOptions(
-                options.Balances[i], nodes.Remove(node), nodes.Remove(node), options.Collects ? nodes : [], options.Rate))))).ToSeq(),
+            Placements = nodes.Select((node, i) => new Placement(Account.At(node), process(new AccountOptions(
+                options.Balances[i], nodes.Remove(node), nodes.Remove(node), options.Collects ? nodes : [], options.Rate)))).ToSeq(),
             Operations = BankOperations.Of(options.Spends > 0),
             Workload = WorkloadOf(options, nodes),
             Properties = properties,
@@ -140,14 +140,14 @@ public static class SnapshotScenario
 
     private static Highlight? HighlightOf(int members, Happening turn)
     {
-        if (turn is not { Before: AccountState before, After: AccountState after })
+        if (turn is not { Before: IHasAccount before, After: IHasAccount after })
         {
             return null;
         }
 
-        foreach (var (id, global) in after.Disk.Collected)
+        foreach (var (id, global) in after.Account.Collected)
         {
-            var parts = before.Disk.Collected.Find(id)?.Parts.Count ?? 0;
+            var parts = before.Account.Collected.Find(id)?.Parts.Count ?? 0;
             if (parts == members - 1 && global.Parts.Count == members)
             {
                 return Highlight.Decision($"has {id}: {global.Total}");

@@ -13,7 +13,4 @@ public sealed record SnapshotWords(
     string Process, string Amount, string AllOfThem, Func<long, string> Total, string AtProcesses, string OnItsWay)
 {
     public static readonly SnapshotWords OfMoney = new("account", "balance", "inAccounts", total => $"total {total}", "in accounts", "on its way");
-
-    public static readonly SnapshotWords OfTasks = new(
-        "worker", "tasks", "withWorkers", total => $"{Counted.Of(total, "task")} in all", "with workers", "on their way");
 }

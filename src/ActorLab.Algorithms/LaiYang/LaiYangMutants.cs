@@ -31,12 +31,11 @@ public static class LaiYangMutants
     {
         protected override Map<NodeId, int> ColourOf(Ledger ledger) => default;
 
-        protected override bool IsSettled(LocalSnapshot part, NodeId channel) => part.Sent.TryGetValue(channel, out var sent)
-            && part.Before.FindOr(channel, 0) + part.Channels.FindOr(channel, []).Count >= sent;
+        protected override bool IsSettled(long sent, long arrived) => arrived >= sent;
     }
 
     private sealed class DoesNotCount(AccountOptions options) : LaiYangProcess(options)
     {
-        protected override bool IsSettled(LocalSnapshot part, NodeId channel) => part.Sent.ContainsKey(channel);
+        protected override bool IsSettled(long sent, long arrived) => true;
     }
 }

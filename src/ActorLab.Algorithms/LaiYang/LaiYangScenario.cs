@@ -19,6 +19,6 @@ public static class LaiYangScenario
 
     public static Scenario Of(SnapshotOptions options) => Of(options, account => new LaiYangProcess(account));
 
-    internal static Scenario Of(SnapshotOptions options, Func<AccountOptions, Account> process) =>
-        SnapshotScenario.Of(options with { IsFifo = false }, process) with { Name = Name };
+    internal static Scenario Of(SnapshotOptions options, Func<AccountOptions, LaiYangProcess> process) =>
+        SnapshotScenario.Of(options with { IsFifo = false, IsLossy = false }, account => RoleBinding.Of(process(account))) with { Name = Name };
 }

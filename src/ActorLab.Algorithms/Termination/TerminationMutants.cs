@@ -41,6 +41,6 @@ public static class TerminationMutants
 
     private sealed class AnswersWhoAskedLater(AccountOptions options) : Worker(options)
     {
-        protected override int FirstFor(AccountState state) => 0;
+        protected override int FirstFor(WorkerState state) => 0;
     }
 }

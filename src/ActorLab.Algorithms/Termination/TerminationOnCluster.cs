@@ -7,6 +7,9 @@ namespace ActorLab.Algorithms.Termination;
 /// <summary>Work that spreads over the nodes of the cluster, and somebody who finds out that it is done.</summary>
 internal static class TerminationOnCluster
 {
+    private static readonly SnapshotWords Words = new(
+        "worker", "tasks", "withWorkers", total => $"{Counted.Of(total, "task")} in all", "with workers", "on their way");
+
     public static ClusterForm Form { get; } = new(
         TerminationScenario.Name,
         "Nodes do tasks and pass them on; snapshots detect when all work is done.",
@@ -18,17 +21,19 @@ internal static class TerminationOnCluster
         FirstCommand = "termination work 200",
         Operations = TerminationScenario.Operations,
         Inspectors = Map.Of<string, Inspector>((Account.RoleName, Inspect)),
-        Invoke = request => BankOperations.Numbered((BankMessage)request.Command, request.Number),
-        Reads = command => command is not BankMessage.Work,
+        Invoke = request => request.Command is WorkCommand command
+            ? command with { Operation = request.Number }
+            : BankOperations.Numbered((BankMessage)request.Command, request.Number),
+        Reads = command => command is not WorkCommand.Work,
         Answer = reply => OperationAnswer.Ok(Body(reply)),
         Show = Show,
     };
 
-    private static Seq<Fact> Inspect(object state) => state is AccountState worker
+    private static Seq<Fact> Inspect(object state) => state is WorkerState worker
         ?
         [
-            new("tasks", worker.Disk.Balance),
-            new("snapshots", worker.Disk.Taken),
+            new("tasks", worker.Disk.Account.Balance),
+            new("snapshots", worker.Disk.Account.Taken),
             new("watch", worker.Disk.Watch is not { } watch ? "nobody" : watch.Found is { } found ? $"done, says {found}" : "looks"),
         ]
         : [];
@@ -42,15 +47,15 @@ internal static class TerminationOnCluster
         }
         else if (body["snapshots"] is JsonArray { Count: 0 })
         {
-            c.Line($"{SnapshotWords.OfTasks.Amount}: {body[SnapshotWords.OfTasks.Amount]}");
+            c.Line($"{Words.Amount}: {body[Words.Amount]}");
         }
         else
         {
-            SnapshotShow.Show(c, body, SnapshotWords.OfTasks);
+            SnapshotShow.Show(c, body, Words);
         }
     }
 
     private static JsonObject Body(object reply) => reply is WorkDone done
         ? new JsonObject { ["doneBy"] = done.By.ToString(), ["looks"] = done.Looks }
-        : SnapshotOnCluster.Body(reply, SnapshotWords.OfTasks);
+        : SnapshotOnCluster.Body(reply, Words);
 }

@@ -1,4 +1,3 @@
-using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Core;
 
 namespace ActorLab.Algorithms.Termination;
@@ -16,20 +15,20 @@ public static class TerminationProperties
             NoFalseDetection,
             "Once termination is detected or reported, no process has work unless a user adds some.",
             world => !world.Observed(WorkRecord.Observer).Claimed
-                || world.All<AccountState>().All(worker => worker.State.Disk.Balance == 0)),
+                || world.All<WorkerState>().All(worker => worker.State.Disk.Account.Balance == 0)),
         new Property.Temporal(
             EndIsDetected, "Termination is eventually detected on request, unless a node stays down.",
             Formula.AlwaysEventually(new Formula.Now(
                 "nobody watches, or a node is down",
                 world => world.Addresses.Any(address => !world.IsUp(address))
-                    || world.All<AccountState>().All(worker =>
+                    || world.All<WorkerState>().All(worker =>
                         worker.State is { Watchers.IsEmpty: true, Disk.Watch: not { Found: null } })))),
         new Property.Sometimes(
             "Work Is Found On Its Way", "A snapshot finds all processes passive, and work in a channel.",
-            world => world.All<AccountState>().Any(worker => worker.State.Disk.Collected.Values.Any(one =>
+            world => world.All<WorkerState>().Any(worker => worker.State.Disk.Account.Collected.Values.Any(one =>
                 one.Parts.Count == world.Addresses.Count && one is { InAccounts: 0, InFlight: > 0 }))),
         new Property.Sometimes(
             "The End Is Found", "Somebody finds that the work is done.",
-            world => world.All<AccountState>().Any(worker => worker.State.Disk.Watch is { Found: not null })),
+            world => world.All<WorkerState>().Any(worker => worker.State.Disk.Watch is { Found: not null })),
     ];
 }

@@ -1,6 +1,6 @@
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Core;
-using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.Termination.WorkCommand;
 
 namespace ActorLab.Algorithms.Termination;
 
@@ -27,7 +27,7 @@ public static class TerminationScenario
         Load = LoadOf,
     };
 
-    /// <summary>What users may ask of a worker. Commands get their number by <see cref="BankOperations.Numbered"/>.</summary>
+    /// <summary>What users may ask of a worker.</summary>
     internal static readonly Seq<OperationKind> Operations =
     [
         new(
@@ -50,10 +50,10 @@ public static class TerminationScenario
     /// <summary>For a cluster: workers with reliable links, to whom users bring their work.</summary>
     public static Scenario OnNodes(int nodes) => Of(nodes, 0, worker => new Worker(worker)).OverReliableLinks();
 
-    internal static Scenario With(ScenarioArguments given, Func<AccountOptions, Account> process)
+    internal static Scenario With(ScenarioArguments given, Func<AccountOptions, Worker> process)
     {
         var scenario = Of(given["nodes"], given["tasks"], process);
-        Seq<BankMessage> wishes = given["more"] == 0 ? [new Detect(1)]
+        Seq<WorkCommand> wishes = given["more"] == 0 ? [new Detect(1)]
             : [new Detect(1), new Work(2, given["more"]), new Detect(3)];
         scenario = scenario with
         {
@@ -61,12 +61,12 @@ public static class TerminationScenario
             Workload = [.. wishes.Select(wish => new PlannedOperation(Account.At(scenario.Nodes[1]), wish))],
             Network = new Network(FifoPerLink: given["fifo"] == 1),
             Constraint = given["looks"] == 0 ? null : world =>
-                world.All<AccountState>().All(worker => worker.State.Disk.Taken <= given["looks"]),
+                world.All<WorkerState>().All(worker => worker.State.Disk.Account.Taken <= given["looks"]),
         };
         return given["lossy"] == 1 ? scenario.OverReliableLinks() : scenario;
     }
 
-    private static Scenario Of(int count, long tasks, Func<AccountOptions, Account> process)
+    private static Scenario Of(int count, long tasks, Func<AccountOptions, Worker> process)
     {
         var nodes = NodeId.Range(count);
         return new Scenario
@@ -98,7 +98,7 @@ public static class TerminationScenario
 
     private static Highlight? HighlightOf(Happening turn)
     {
-        if (turn is not { Before: AccountState { Disk: var before }, After: AccountState { Disk: var after } })
+        if (turn is not { Before: WorkerState { Disk: var before }, After: WorkerState { Disk: var after } })
         {
             return null;
         }

@@ -1,6 +1,6 @@
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Core;
-using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.Termination.WorkCommand;
 
 namespace ActorLab.Algorithms.Termination;
 
@@ -20,19 +20,19 @@ public sealed record WorkRecord(
 
     private static WorkRecord Fold(WorkRecord record, Happening happening)
     {
-        if (happening.After is not AccountState { Disk: var after })
+        if (happening.After is not WorkerState { Disk: var after })
         {
             return record;
         }
 
-        if (happening.Before is not AccountState { Disk: var before })
+        if (happening.Before is not WorkerState { Disk: var before })
         {
             return record with { Asked = record.Asked.Remove(happening.Where) }; // It booted: who asked is forgotten.
         }
 
         record = Hear(record, happening);
-        var snapshot = new SnapshotId(happening.Where.Node, after.Taken);
-        record = before.Taken == after.Taken || record.Brought == 0 ? record
+        var snapshot = new SnapshotId(happening.Where.Node, after.Account.Taken);
+        record = before.Account.Taken == after.Account.Taken || record.Brought == 0 ? record
             : record with { Begun = record.Begun.Set(snapshot, record.Brought) };
         record = after.Watch?.Found is { } found && found != before.Watch?.Found
             ? record with { Claimed = record.Claimed || record.Begun.FindOr(found, 0) == record.Brought }

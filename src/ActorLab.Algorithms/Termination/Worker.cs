@@ -1,6 +1,6 @@
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Core;
-using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.Termination.WorkCommand;
 
 namespace ActorLab.Algorithms.Termination;
 
@@ -10,7 +10,7 @@ namespace ActorLab.Algorithms.Termination;
 /// is asked detects the end: it takes snapshots until one has no task, in no process and no channel. That is stable, so what
 /// was true of the recorded state is true now (Chandy and Lamport 1985, section 5).
 /// </summary>
-public class Worker(AccountOptions options) : ChandyLamportProcess(options)
+public class Worker(AccountOptions options) : IRole<WorkerState, WorkerDisk, BankMessage>, IHears<WorkerState, WorkCommand, BankMessage>
 {
     public const long MostTasks = 1_000_000;
 
@@ -24,9 +24,13 @@ public class Worker(AccountOptions options) : ChandyLamportProcess(options)
     /// <summary>From a snapshot that found work to the next.</summary>
     private static readonly Timer Look = Timer.Fixed(LookTimer, TimeSpan.FromMilliseconds(100));
 
-    public override AccountState Boot(AccountDisk disk, Turn<BankMessage> turn)
+    private readonly ChandyLamportProcess _process = new(options);
+
+    public WorkerDisk EmptyDisk => new(_process.EmptyDisk, null);
+
+    public WorkerState Boot(WorkerDisk disk, Turn<BankMessage> turn)
     {
-        if (disk.Balance > 0)
+        if (disk.Account.Balance > 0)
         {
             turn.Start(Task);
         }
@@ -36,59 +40,50 @@ public class Worker(AccountOptions options) : ChandyLamportProcess(options)
             turn.Start(Look); // the snapshot that was under way may be complete, with nobody told
         }
 
-        return new AccountState(disk, default);
+        return new WorkerState(disk, default, default);
     }
 
-    public override AccountState Receive(AccountState state, Address sender, BankMessage message, Turn<BankMessage> turn)
+    public WorkerState Receive(WorkerState state, Address sender, BankMessage message, Turn<BankMessage> turn) =>
+        Adopt(state, _process.Receive(state.ToAccount(), sender, message, turn), turn);
+
+    public WorkerState Hear(WorkerState state, Address sender, WorkCommand message, Turn<BankMessage> turn)
     {
-        switch (message)
+        if (sender != Address.Outside)
         {
-            case Work or Detect when sender != Address.Outside:
-                return state; // What users may ask, no worker asks.
-
-            case Work work when work.Tasks < 1 || work.Tasks > MostTasks - state.Disk.Balance:
-                return Refuse(
-                    state, work.Operation, work,
-                    $"{turn.Self.Node} has {state.Disk.Balance} tasks and holds 0 to {MostTasks}: "
-                    + $"it cannot take {work.Tasks} more.",
-                    turn);
-
-            case Work work:
-                Answer(turn, work.Operation, work, new AccountStatement(state.Disk.Balance + work.Tasks, default));
-                return Bring(state, work.Tasks, turn);
-
-            case Detect detect:
-                turn.Take(detect.Operation, detect);
-                return WatchFor(state with { Watchers = state.Watchers.Set(detect.Operation, FirstFor(state)) }, turn);
-
-            default:
-                return base.Receive(state, sender, message, turn);
+            return state; // Only users give commands.
         }
+
+        turn.Take(message.Operation, message);
+        return message is Work work
+            ? Accept(state, work, turn)
+            : WatchFor(state with { Watchers = state.Watchers.Set(message.Operation, FirstFor(state)) }, turn);
     }
 
-    public override AccountState Expire(AccountState state, Timer timer, Turn<BankMessage> turn) => timer.Name switch
+    public WorkerState Expire(WorkerState state, Timer timer, Turn<BankMessage> turn) => timer.Name switch
     {
-        TaskTimer => DoOne(state, turn),
-        LookTimer => Begin(state, turn),
-        _ => base.Expire(state, timer, turn),
+        TaskTimer => state.With(DoOne(state.ToAccount(), turn)),
+        LookTimer => TakeSnapshot(state, turn),
+        _ => state.With(_process.Expire(state.ToAccount(), timer, turn)),
     };
 
-    protected override AccountState Arrive(AccountState state, NodeId channel, Transfer transfer, Turn<BankMessage> turn)
+    /// <summary>Reacts to a change of the account: tasks make a passive worker active, and a newly complete snapshot may show the end.</summary>
+    private WorkerState Adopt(WorkerState state, AccountState account, Turn<BankMessage> turn)
     {
-        var arrived = base.Arrive(state, channel, transfer, turn);
-        if (state.Disk.Balance == 0)
+        var before = state.Disk.Account;
+        if (before.Balance == 0 && account.Disk.Balance > 0)
         {
             turn.Start(Task);
         }
 
-        return arrived;
+        var completed = _process.Collector.Complete(account.Disk).FirstOrDefault(one => one != before.Collected.Find(one.Id));
+        return completed is null ? state.With(account) : Examine(state.With(account), completed, turn);
     }
 
     /// <summary>
     /// A snapshot that was begun before somebody asked tells nothing of the work that came since: it answers only those who
     /// had asked by then, and for the others the watch goes on.
     /// </summary>
-    protected override AccountState Complete(AccountState state, GlobalSnapshot snapshot, Turn<BankMessage> turn)
+    private WorkerState Examine(WorkerState state, GlobalSnapshot snapshot, Turn<BankMessage> turn)
     {
         if (state.Disk.Watch is not { Found: null } watch || snapshot.Id.Number < watch.From)
         {
@@ -120,37 +115,41 @@ public class Worker(AccountOptions options) : ChandyLamportProcess(options)
     }
 
     /// <summary>The number of the first snapshot that can tell somebody who asks now.</summary>
-    protected virtual int FirstFor(AccountState state) => state.Disk.Taken + 1;
+    protected virtual int FirstFor(WorkerState state) => state.Disk.Account.Taken + 1;
 
     /// <summary>All processes are passive, and all channels empty.</summary>
     protected virtual bool IsOver(GlobalSnapshot snapshot) => snapshot.Total == 0;
 
     protected virtual void LookAgain(Turn<BankMessage> turn) => turn.Start(Look);
 
-    /// <summary>One that is active already has its timer: who brings work again and again must not put the first task off.</summary>
-    private static AccountState Bring(AccountState state, long tasks, Turn<BankMessage> turn)
+    private WorkerState Accept(WorkerState state, Work work, Turn<BankMessage> turn)
     {
-        if (state.Disk.Balance == 0)
+        var tasks = state.Disk.Account.Balance;
+        if (work.Tasks < 1 || work.Tasks > MostTasks - tasks)
         {
-            turn.Start(Task);
+            turn.Refuse(work.Operation, $"{turn.Self.Node} has {tasks} tasks and holds 0 to {MostTasks}: it cannot take {work.Tasks} more.");
+            return state;
         }
 
-        return Credit(state, tasks);
+        turn.Answer(work.Operation, new AccountStatement(tasks + work.Tasks, default));
+        return Adopt(state, state.ToAccount().Credit(work.Tasks), turn);
     }
 
-    /// <summary>The first who asks begins a watch, and later ones join it.</summary>
-    private AccountState WatchFor(AccountState state, Turn<BankMessage> turn) => state.Disk.Watch is { Found: null }
+    /// <summary>The first request starts a watch, and later ones join it.</summary>
+    private WorkerState WatchFor(WorkerState state, Turn<BankMessage> turn) => state.Disk.Watch is { Found: null }
         ? state
-        : Begin(state with { Disk = state.Disk with { Watch = new Watch(state.Disk.Taken + 1, null) } }, turn);
+        : TakeSnapshot(state with { Disk = state.Disk with { Watch = new Watch(state.Disk.Account.Taken + 1, null) } }, turn);
+
+    private WorkerState TakeSnapshot(WorkerState state, Turn<BankMessage> turn) => Adopt(state, _process.Initiate(state.ToAccount(), null, turn), turn);
 
     private AccountState DoOne(AccountState state, Turn<BankMessage> turn)
     {
         Invariant.Require(state.Disk.Balance > 0, "a process works only while it is active");
-        var done = Credit(state, -1);
-        var (left, others) = (done.Disk.Balance, Options.Outgoing);
+        var done = state.Credit(-1);
+        var (left, others) = (done.Disk.Balance, options.Outgoing);
         if (left > 0 && !others.IsEmpty)
         {
-            done = Pay(done, turn.Choose(others.ToList()), (left + 1) / 2, turn);
+            done = Account.Pay(done, turn.Choose(others.ToList()), (left + 1) / 2, turn);
         }
 
         if (done.Disk.Balance > 0)
@@ -161,8 +160,3 @@ public class Worker(AccountOptions options) : ChandyLamportProcess(options)
         return done;
     }
 }
-
-/// <summary>A computation was found to be over.</summary>
-/// <param name="By">The snapshot that says so.</param>
-/// <param name="Looks">How many snapshots it took, of those that were begun since the user asked.</param>
-public sealed record WorkDone(SnapshotId By, int Looks);

@@ -164,7 +164,7 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
         object disk;
         try
         {
-            disk = placement.Role.ReadDisk(turn.Payload);
+            disk = placement.Role.ReadStoredDisk(turn.Payload);
         }
         catch (Exception e)
         {
@@ -220,11 +220,11 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
             switch (turn.Input)
             {
                 case TurnInput.Deliver:
-                    return new Input.Deliver(Address.Parse(turn.Sender ?? ""), placement.Role.ReadMessage(turn.Payload));
+                    return new Input.Deliver(Address.Parse(turn.Sender ?? ""), placement.Role.ReadStoredMessage(turn.Payload));
                 case TurnInput.Operation:
-                    return new Input.Deliver(Address.Outside, placement.Role.ReadMessage(turn.Payload));
+                    return new Input.Deliver(Address.Outside, placement.Role.ReadStoredMessage(turn.Payload));
                 case TurnInput.Finish:
-                    var done = (IWork)placement.Role.ReadMessage(turn.Payload);
+                    var done = (IWork)placement.Role.ReadStoredMessage(turn.Payload);
                     whyNot = _works.Remove(done.Name) ? "" : $"{done.Name} finishes but is not running; running: {string.Join(", ", _works)}";
                     return whyNot == "" ? new Input.Deliver(Self, done) : null;
                 default:

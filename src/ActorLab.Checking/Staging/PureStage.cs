@@ -172,7 +172,7 @@ public sealed class PureStage
         var role = RoleAt(operate.Where);
         try
         {
-            return role.ReadMessage((byte[])[.. operate.Payload]);
+            return role.ReadStoredMessage((byte[])[.. operate.Payload]);
         }
         catch (Exception e)
         {
@@ -202,7 +202,8 @@ public sealed class PureStage
 
     private int Find(Address from, Address to, string text)
     {
-        var at = _held.FindIndex(held => held.From == from && held.To == to && held.Text.StartsWith(text, StringComparison.Ordinal));
+        var at = _held.FindIndex(held => held.From == from && held.To == to
+            && held.Text.StartsWith(_scenario.RoleAt(to).ReadStoredText(text), StringComparison.Ordinal));
         return at >= 0
             ? at
             : throw new StagingFailed($"no such message is in flight; for {to} there are: {string.Join("; ", HeldAt(to))}.");

@@ -154,7 +154,7 @@ internal sealed class GateApi(LabNode node)
     {
         try
         {
-            return binding.ReadMessage(payload ?? []);
+            return binding.ReadStoredMessage(payload ?? []);
         }
         catch (Exception e)
         {

@@ -56,9 +56,7 @@ internal sealed class RecordForm
     private static (RecordForm Disk, RecordForm Change) Of(Type disk) => Known.GetOrAdd(disk, static disk =>
     {
         var change = disk.GetInterfaces().SingleOrDefault(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IDeltaDisk<,>));
-        var earlier = disk.IsAssignableTo(typeof(IMigratedDisk))
-            ? (IReadOnlyList<EarlierForm>)disk.GetProperty(nameof(IMigratedDisk.EarlierForms))!.GetValue(null)!
-            : [];
+        var earlier = EarlierForm.DeclaredBy(disk);
         return (Form(disk), Form(change?.GetGenericArguments()[1] ?? disk));
 
         RecordForm Form(Type type) => new(type, ReleasedForms.Of(type), earlier);

@@ -38,9 +38,11 @@ internal sealed record StoryReplay(CheckTarget Target, Story Story)
         }
 
         var steps = replayed.Story.Steps.Select(step => step.Text).ToList();
+        var roles = (target.Scenario?.Placements ?? []).Select(placement => placement.Role).DistinctBy(role => role.DiskType).ToList();
+        var stored = Array.ConvertAll(file.Steps, step => roles.Aggregate(step ?? "", (text, role) => role.ReadStoredText(text)));
         for (var i = 0; i < Math.Max(steps.Count, file.Steps.Length); i++)
         {
-            if (steps.ElementAtOrDefault(i) != file.Steps.ElementAtOrDefault(i))
+            if (steps.ElementAtOrDefault(i) != stored.ElementAtOrDefault(i))
             {
                 throw new TakesOtherSteps(
                     $"step {i + 1} was \"{SafeText.Shorten(file.Steps.ElementAtOrDefault(i) ?? "nothing", 200)}\" "

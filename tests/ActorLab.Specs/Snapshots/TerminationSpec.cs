@@ -17,33 +17,33 @@ public sealed class TerminationSpec(ITestOutputHelper output)
     {
         await using var spec = await LabSpec.Start(
             output, new SpecOptions { Scenario = names => TerminationScenario.OnNodes(names.Count), Store = StoreKind.Sqlite });
-        await Ask(spec[n1], new BankMessage.Work(0, 40));
+        await Ask(spec[n1], new WorkCommand.Work(0, 40));
         await spec.Isolate(n3);
-        var end = Ask(spec[n2], new BankMessage.Detect(0));
-        await Patience.AwaitAssert(() => Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Balance)));
+        var end = Ask(spec[n2], new WorkCommand.Detect(0));
+        await Patience.AwaitAssert(() => Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Account.Balance)));
         Assert.False(end.IsCompleted, "n3 is behind a cut: nobody can know whether it works");
 
         await spec.Heal();
         var done = Assert.IsType<WorkDone>((await end).Reply);
         spec.Say($"{done.By} found the end, after {done.Looks} snapshots");
-        Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Balance));
+        Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Account.Balance));
 
-        await Ask(spec[n3], new BankMessage.Work(0, 30));
-        var lost = spec[n2].Submit(Account.RoleName, number => new BankMessage.Detect(number), Limit);
+        await Ask(spec[n3], new WorkCommand.Work(0, 30));
+        var lost = spec[n2].Submit(Account.RoleName, number => new WorkCommand.Detect(number), Limit);
         await Patience.AwaitAssert(() => Assert.Equal(new Watch(done.By.Number + 1, null), StateOf(spec[n2]).Watch));
         await spec.Crash(n2);
         await spec.Restart(n2);
         Assert.NotEqual(Outcome.Ok, (await lost).Outcome);
         await Patience.AwaitAssert(() => Assert.NotNull(StateOf(spec[n2]).Watch?.Found)); // It watches on, for nobody.
-        Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Balance));
+        Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Account.Balance));
     }
 
-    private static AccountDisk StateOf(SpecNode node) =>
-        ReliableLinks.RoleState<AccountState>(node.Hosted.Role(Account.RoleName)?.DurableState)?.Disk ?? throw new SpecFailure($"{node} boots.");
+    private static WorkerDisk StateOf(SpecNode node) =>
+        ReliableLinks.RoleState<WorkerState>(node.Hosted.Role(Account.RoleName)?.DurableState)?.Disk ?? throw new SpecFailure($"{node} boots.");
 
-    private static async Task<OperationResult> Ask(SpecNode node, BankMessage wish)
+    private static async Task<OperationResult> Ask(SpecNode node, WorkCommand wish)
     {
-        var result = await node.Submit(Account.RoleName, number => BankOperations.Numbered(wish, number), Limit);
+        var result = await node.Submit(Account.RoleName, number => wish with { Operation = number }, Limit);
         Assert.True(result.Outcome == Outcome.Ok, result.Reason);
         return result;
     }

@@ -1,4 +1,5 @@
 using ActorLab.Algorithms.ChandyLamport;
+using ActorLab.Algorithms.LaiYang;
 using ActorLab.Core;
 using static ActorLab.Algorithms.ChandyLamport.BankMessage;
 
@@ -27,14 +28,14 @@ internal sealed class BankRun
         (Turns, IsFifo) = (turns, isFifo);
         (_clocks, _ordinal) = (new VectorClock[turns.Count], new int[turns.Count]);
         var known = new SortedDictionary<NodeId, VectorClock>();
-        var sent = new Channels<(BankMessage Message, int Turn)>();
+        var sent = new Channels<(object Message, int Turn)>();
         for (var i = 0; i < turns.Count; i++)
         {
             var (self, turn) = (turns[i].Where.Node, turns[i]);
             var clock = known.GetValueOrDefault(self).Tick(self.Name);
-            if (turn.Input is Input.Deliver(var sender, BankMessage message) && sender != Address.Outside && Counts(message))
+            if (turn.Input is Input.Deliver(var sender, var message) && sender != Address.Outside && Counts(message))
             {
-                var sending = sent.Take(sender.Node, self, one => one.Message == message, isFifo)
+                var sending = sent.Take(sender.Node, self, one => one.Message.Equals(message), isFifo)
                     ?? throw new ArgumentException($"{self} gets {message} of {sender.Node}, who did not send it.");
                 clock = clock.Merge(_clocks[sending.Turn]);
             }
@@ -42,7 +43,7 @@ internal sealed class BankRun
             (known[self], _clocks[i], _ordinal[i]) = (clock, clock, (int)clock[self.Name]);
             foreach (var send in turn.Effects.OfType<Effect.Send>())
             {
-                sent.Put(self, send.To.Node, ((BankMessage)send.Message, i));
+                sent.Put(self, send.To.Node, (send.Message, i));
             }
         }
     }
@@ -107,7 +108,7 @@ internal sealed class BankRun
     public int Misplaced(Cut cut) =>
         Enumerable.Range(0, Turns.Count).SkipWhile(i => IsBefore(cut, i)).Count(i => IsBefore(cut, i));
 
-    private bool Counts(BankMessage message) => IsFifo || message is Transfer;
+    private bool Counts(object message) => IsFifo || message is ColouredMessage.Transfer;
 
     private bool IsBefore(Cut cut, int turn) => _ordinal[turn] <= cut.Turns[Turns[turn].Where.Node];
 }
@@ -218,13 +219,13 @@ internal sealed class Computation(Scenario scenario, bool isFifo)
         Step step;
         switch (turn.Input)
         {
-            case Input.Deliver(var sender, Transfer { Amount: var amount }):
+            case Input.Deliver(var sender, var message) when ((message as Transfer)?.Amount ?? (message as ColouredMessage.Transfer)?.Amount) is { } amount:
                 if (channels.Take(sender.Node, self.Node, one => one == amount, isFifo) is null)
                 {
                     throw new ArgumentException($"{self} gets {amount} of {sender}, which is not there to come.");
                 }
 
-                step = role.Receive(accounts[self], sender, new Transfer(amount, default), Context(self));
+                step = role.Receive(accounts[self], sender, new Transfer(amount), Context(self));
                 break;
             case Input.Deliver(var sender, Send or Spend or Load) operation:
                 step = role.Receive(accounts[self], sender, operation.Message, Context(self));

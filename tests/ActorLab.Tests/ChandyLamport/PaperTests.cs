@@ -62,9 +62,9 @@ public sealed class PaperTests
     {
         var p = new OneProcess(P, 5, [Q, R], [Q, R]);
         var effects = p.Hear(Address.Outside, new Take(1)).Concat(p.Hear(Address.Outside, new Send(2, Q, 2))).OfType<Effect.Send>().ToList();
-        var marker = new Marker(new SnapshotId(P, 1), 0);
+        var marker = new Marker(new SnapshotId(P, 1));
         Assert.Equal(
-            [(Q, (BankMessage)marker), (R, marker), (Q, new Transfer(2, default))],
+            [(Q, (BankMessage)marker), (R, marker), (Q, new Transfer(2))],
             effects.Select(send => (send.To.Node, (BankMessage)send.Message)));
         Assert.Equal(5, p.Part(marker.Snapshot).State);
     }
@@ -73,8 +73,8 @@ public sealed class PaperTests
     public void Section_3_2_the_first_marker_makes_a_process_record_itself_and_its_channel_as_empty()
     {
         var q = new OneProcess(Q, 3, [P, R], [P, R]);
-        q.Hear(Account.At(P), new Transfer(4, default));
-        q.Hear(Account.At(P), new Marker(new SnapshotId(P, 1), 0));
+        q.Hear(Account.At(P), new Transfer(4));
+        q.Hear(Account.At(P), new Marker(new SnapshotId(P, 1)));
         var part = q.Part(new SnapshotId(P, 1));
         Assert.Equal((7, false), (part.State, part.IsComplete));
         Assert.Equal([R], part.Open);
@@ -85,12 +85,12 @@ public sealed class PaperTests
     public void Section_3_2_the_state_of_another_channel_is_what_came_before_its_marker()
     {
         var (q, snapshot) = (new OneProcess(Q, 3, [P, R], [P, R]), new SnapshotId(P, 1));
-        q.Hear(Account.At(P), new Marker(snapshot, 0));
-        q.Hear(Account.At(R), new Transfer(1, default));
-        q.Hear(Account.At(P), new Transfer(9, default)); // sent after the marker: not of this state
-        q.Hear(Account.At(R), new Transfer(2, default));
-        q.Hear(Account.At(R), new Marker(snapshot, 0));
-        q.Hear(Account.At(R), new Transfer(8, default));
+        q.Hear(Account.At(P), new Marker(snapshot));
+        q.Hear(Account.At(R), new Transfer(1));
+        q.Hear(Account.At(P), new Transfer(9)); // sent after the marker: not of this state
+        q.Hear(Account.At(R), new Transfer(2));
+        q.Hear(Account.At(R), new Marker(snapshot));
+        q.Hear(Account.At(R), new Transfer(8));
         var part = q.Part(snapshot);
         Assert.True(part.IsComplete);
         Assert.Equal(3, part.State);
@@ -104,7 +104,7 @@ public sealed class PaperTests
         var p = new OneRole<AccountState, AccountDisk, BankMessage>(
             "n1/account", new ChandyLamportProcess(new AccountOptions(5, [Q], [Q], [P, Q])));
         var snapshot = new SnapshotId(P, 1);
-        p.Ask(new Take(1)).Hear("n2/account", new Marker(snapshot, 0)).Forget();
+        p.Ask(new Take(1)).Hear("n2/account", new Marker(snapshot)).Forget();
         p.Hear("n9/account", new Recorded(snapshot, LocalSnapshot.Begin(7, [])));
         Assert.Empty(p.Effects);
         p.Hear("n2/account", new Recorded(snapshot, LocalSnapshot.Begin(3, [])));
@@ -168,7 +168,7 @@ public sealed class PaperTests
             Assert.EndsWith(".", answer.Reason, StringComparison.Ordinal);
         }
 
-        p.Hear(Account.At(R), new Transfer(1, default)); // there is no channel from it
+        p.Hear(Account.At(R), new Transfer(1)); // there is no channel from it
         foreach (var wish in new BankMessage[] { new Take(8), new Send(9, Q, 1), new Spend(10, 1), new Load(11, 1), new Show(12) })
         {
             Assert.Empty(p.Hear(Account.At(Q), wish)); // which is for users to wish

@@ -1,5 +1,4 @@
 using ActorLab.Algorithms.ChandyLamport;
-using ActorLab.Algorithms.LaiYang;
 using ActorLab.Core;
 using ActorLab.Simulation;
 using Xunit.Abstractions;
@@ -65,7 +64,7 @@ public sealed class PermutationTests(ITestOutputHelper output)
         for (var seed = 1; seed <= (bank.IsLossy ? 3 : 10); seed++)
         {
             var (run, snapshots) = Runs.Of(bank, options with { Seed = seed }, laiYang);
-            var computation = new Computation(laiYang ? LaiYangScenario.Of(plain) : SnapshotScenario.Of(plain), run.IsFifo);
+            var computation = new Computation(SnapshotScenario.Of(plain), run.IsFifo);
             var states = computation.StatesOf(run);
             foreach (var snapshot in snapshots)
             {

@@ -78,9 +78,18 @@ public sealed class ReleasedJournalTests
                 disk = new DiskBatch((byte[])row[0]).ApplyTo(disk, role);
             }
 
-            var text = Canonical.Text(disk);
+            var text = parts[2] == "account" ? AsTheReleaseWroteIt(Canonical.Text(disk)) : Canonical.Text(disk);
             yield return $"{id} {XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(text)):x16} {text[..Math.Min(text.Length, 200)].ReplaceLineEndings(" ")}";
         }
+    }
+
+    /// <summary>The release had one record for accounts and workers, with members for Lai-Yang that both left empty.</summary>
+    private static string AsTheReleaseWroteIt(string account)
+    {
+        var shared = account.Contains("WorkerDisk", StringComparison.Ordinal)
+            ? account.Replace("WorkerDisk { Account = ", "", StringComparison.Ordinal).Replace(" }, Watch =", ", Ledger = null, Watch =", StringComparison.Ordinal)
+            : account.Replace(" }, Sent =", ", Ledger = null, Watch = null }, Sent =", StringComparison.Ordinal);
+        return shared.Replace("Open = {}", "Open = {}, Before = {}, Sent = {}", StringComparison.Ordinal);
     }
 
     private static IEnumerable<object[]> Rows(SqliteConnection connection, string sql, string id)

@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Algorithms.LaiYang;
 using ActorLab.Core;
-using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.LaiYang.ColouredMessage;
 
 namespace ActorLab.Tests.LaiYang;
 
@@ -21,7 +21,7 @@ public sealed class LaiYangTests
         var role = RoleBinding.Of(new LaiYangProcess(new AccountOptions(5, [Other], [Other], [Self, Other])));
         var context = new TurnContext(Account.At(Self), new NoChoices(), () => default);
         var booted = role.Boot(role.EmptyDisk, context);
-        BankMessage[] messages =
+        ColouredMessage[] messages =
         [
             new Transfer(3, Map.Of((new NodeId(initiator), number))), new Marker(new SnapshotId(new NodeId(initiator), number), 0),
         ];

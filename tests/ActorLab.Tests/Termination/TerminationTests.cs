@@ -6,6 +6,7 @@ using ActorLab.Lab;
 using ActorLab.Simulation;
 using Xunit.Abstractions;
 using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.Termination.WorkCommand;
 
 namespace ActorLab.Tests.Termination;
 
@@ -87,11 +88,11 @@ public sealed class TerminationTests(ITestOutputHelper output)
     public void A_worker_does_a_task_and_hands_on_half_of_what_is_left()
     {
         var worker = AWorker().Ask(new Work(1, 4)).Expire("task");
-        Assert.Equal(1, worker.State.Disk.Balance);
-        Assert.Equal([new Transfer(2, default)], worker.Sent<Transfer>("n2/account"));
+        Assert.Equal(1, worker.State.Disk.Account.Balance);
+        Assert.Equal([new Transfer(2)], worker.Sent<Transfer>("n2/account"));
         worker.Expire("task");
-        Assert.Equal(0, worker.State.Disk.Balance);
-        Assert.Equal("task", Assert.Single(worker.Forget().Hear("n3/account", new Transfer(1, default)).Effects.OfType<Effect.StartTimer>()).Timer.Name);
+        Assert.Equal(0, worker.State.Disk.Account.Balance);
+        Assert.Equal("task", Assert.Single(worker.Forget().Hear("n3/account", new Transfer(1)).Effects.OfType<Effect.StartTimer>()).Timer.Name);
     }
 
     [Fact]
@@ -99,8 +100,8 @@ public sealed class TerminationTests(ITestOutputHelper output)
     {
         var worker = AWorker().Ask(new Work(1, 4));
         Assert.Single(worker.Effects.OfType<Effect.StartTimer>());
-        worker.Forget().Ask(new Work(2, 4)).Hear("n3/account", new Transfer(1, default));
-        Assert.Equal(9, worker.State.Disk.Balance);
+        worker.Forget().Ask(new Work(2, 4)).Hear("n3/account", new Transfer(1));
+        Assert.Equal(9, worker.State.Disk.Account.Balance);
         Assert.Empty(worker.Effects.OfType<Effect.StartTimer>());
     }
 
@@ -109,7 +110,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
     {
         var worker = AWorker().Ask(new Detect(1));
         Assert.Equal(new Watch(1, null), worker.State.Disk.Watch);
-        Assert.Equal([new Marker(Snapshot(1), 0)], worker.Sent<Marker>("n2/account"));
+        Assert.Equal([new Marker(Snapshot(1))], worker.Sent<Marker>("n2/account"));
         worker.Restart().Ask(new Detect(1)).Forget().Expire("look");
         Completes(worker, 1, left: 3);
         Completes(worker, 2, left: 0);
@@ -130,7 +131,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
         Completes(worker, 2, left: 0);
         Assert.Empty(Told(worker));
         worker.Expire("task").Expire("task"); // and what it hands on is in no channel any more
-        Assert.Equal(0, worker.State.Disk.Balance);
+        Assert.Equal(0, worker.State.Disk.Account.Balance);
         worker.Forget().Expire("look");
         Completes(worker, 3, left: 0);
         Assert.Equal([(3, new WorkDone(Snapshot(3), 2))], Told(worker));
@@ -153,25 +154,25 @@ public sealed class TerminationTests(ITestOutputHelper output)
     {
         var worker = AWorker().Forget().Hear("n2/account", new Work(1, 4)).Hear("n2/account", new Detect(2));
         Assert.Empty(worker.Effects);
-        Assert.Equal((0, null), (worker.State.Disk.Balance, worker.State.Disk.Watch));
+        Assert.Equal((0, null), (worker.State.Disk.Account.Balance, worker.State.Disk.Watch));
     }
 
-    private static OneRole<AccountState, AccountDisk, BankMessage> AWorker() =>
+    private static OneRole<WorkerState, WorkerDisk, BankMessage> AWorker() =>
         new("n1/account", new Worker(new AccountOptions(0, Others, Others, Others.Add(new NodeId("n1")))), new First());
 
     private static SnapshotId Snapshot(int number) => new(new NodeId("n1"), number);
 
     /// <summary>All others have recorded, one of them with tasks left.</summary>
-    private static void Completes(OneRole<AccountState, AccountDisk, BankMessage> worker, int number, long left)
+    private static void Completes(OneRole<WorkerState, WorkerDisk, BankMessage> worker, int number, long left)
     {
         foreach (var other in Others)
         {
-            worker.Hear($"{other}/account", new Marker(Snapshot(number), 0))
+            worker.Hear($"{other}/account", new Marker(Snapshot(number)))
                 .Hear($"{other}/account", new Recorded(Snapshot(number), LocalSnapshot.Begin(other == Others[0] ? left : 0, [])));
         }
     }
 
-    private static IEnumerable<(long, WorkDone)> Told(OneRole<AccountState, AccountDisk, BankMessage> worker) =>
+    private static IEnumerable<(long, WorkDone)> Told(OneRole<WorkerState, WorkerDisk, BankMessage> worker) =>
         worker.Effects.OfType<Effect.Report>().Select(report => report.Event).OfType<HistoryEvent.Completed>()
             .Where(completed => completed.Reply is WorkDone).Select(completed => (completed.Operation, (WorkDone)completed.Reply!));
 
