@@ -4,8 +4,8 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.KeyValue;
 
 /// <summary>
-/// The limits of the key-value store, in bytes of UTF-8. Checked wherever a command enters (from the console, HTTP, gRPC, a
-/// test or a peer), so that no message outgrows a frame, and again where it is applied, because an append grows what is there.
+/// The limits of the key-value store, in bytes of UTF-8. Checked once where a command enters a node (as an operation, over
+/// <c>/kv</c>, over gRPC or from a peer), so that no message outgrows a frame, and again where it is applied.
 /// </summary>
 public static class KvLimits
 {

@@ -9,8 +9,8 @@ public static class KvOnCluster
     public static bool Reads(object command) => KvStore.Instance.AccessOf((KvCommand)command) != Access.Write;
 
     /// <summary>Why a command is not even tried; null when it is.</summary>
-    public static OperationAnswer? Refusal(object command) => KvLimits.Refusal((KvCommand)command) is { } sentence
-        ? OperationAnswer.Error(IsTooLarge((KvCommand)command) ? 413 : 400, sentence)
+    public static OperationAnswer? Refusal(KvCommand command) => KvLimits.Refusal(command) is { } sentence
+        ? OperationAnswer.Error(IsTooLarge(command) ? 413 : 400, sentence)
         : null;
 
     public static OperationAnswer Answer(object reply) => (KvReply)reply switch

@@ -40,12 +40,6 @@ public abstract partial record StoreMessage : ISharedMessage
     [MemoryPackable]
     public sealed partial record Request(long Session, long Number, long FirstOutstanding, KvCommand Command) : StoreMessage
     {
-        /// <summary>Why no leader takes it, as a sentence; null when one does.</summary>
-        [MemoryPackIgnore]
-        public string? Fault => KvStore.Instance.AccessOf(Command) != Access.Write
-            ? "This command only reads: ask for it as a read."
-            : KvStore.Instance.Refusal(Command);
-
         /// <summary>What the log says of it.</summary>
         public LogCommand.Operation From(Address client) => new(client, Session, Number, FirstOutstanding, Command);
     }
@@ -55,13 +49,7 @@ public abstract partial record StoreMessage : ISharedMessage
 
     /// <summary>From a client: answer a command that changes nothing.</summary>
     [MemoryPackable]
-    public sealed partial record Read(long Number, KvCommand Command) : StoreMessage
-    {
-        /// <summary>Why no server answers it, as a sentence; null when one does.</summary>
-        [MemoryPackIgnore]
-        public string? Fault => KvStore.Instance.Refusal(Command)
-            ?? (KvStore.Instance.AccessOf(Command) == Access.Write ? "This command writes: it needs a session." : null);
-    }
+    public sealed partial record Read(long Number, KvCommand Command) : StoreMessage;
 
     [MemoryPackable]
     public sealed partial record ReadReply(long Number, KvReply Result) : StoreMessage;

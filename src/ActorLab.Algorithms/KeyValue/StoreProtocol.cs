@@ -30,8 +30,6 @@ public sealed class StoreProtocol(Func<NodeId, Address> serverOn) : IClientProto
 
     public Access AccessOf(KvCommand command) => OrdersReads ? Access.Write : KvStore.Instance.AccessOf(command);
 
-    public string? Refusal(KvCommand command) => KvStore.Instance.Refusal(command);
-
     public int SizeOf(KvCommand command) => KvStore.Instance.SizeOf(command);
 
     public StoreMessage OpenSession(long nonce) => new StoreMessage.OpenSession(nonce);

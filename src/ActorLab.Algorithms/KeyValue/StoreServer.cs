@@ -34,7 +34,8 @@ public static class StoreServer
             case StoreMessage.Request request when !server.Leads(state):
                 return server.SendAway(state, client, Access.Write, request.Number, turn);
 
-            case StoreMessage.Request request when (server.WhyBusy(state) ?? request.Fault) is { } reason:
+            case StoreMessage.Request request
+                when (server.WhyBusy(state) ?? Refusal(request.Command, asWrite: true, client.Node != turn.Self.Node)) is { } reason:
                 turn.Tell(client, new StoreMessage.Refused(Access.Write, request.Number, reason));
                 return state;
 
@@ -47,8 +48,8 @@ public static class StoreServer
             case StoreMessage.OpenSession open when server.WhyBusy(state) is null: // else the client asks again
                 return server.TakeCommand(state, new LogCommand.OpenSession(client, open.Nonce), turn);
 
-            case StoreMessage.Read { Fault: { } fault } read:
-                turn.Tell(client, new StoreMessage.Refused(Access.Read, read.Number, fault));
+            case StoreMessage.Read read when Refusal(read.Command, asWrite: false, client.Node != turn.Self.Node) is { } reason:
+                turn.Tell(client, new StoreMessage.Refused(Access.Read, read.Number, reason));
                 return state;
 
             case StoreMessage.Read read:
@@ -73,4 +74,13 @@ public static class StoreServer
         turn.Tell(client, new StoreMessage.NotLeader(access, number, term, leader));
         return state;
     }
+
+    /// <summary>A command from another node enters this one here. Those of its own client were checked when they entered.</summary>
+    private static string? Refusal(KvCommand command, bool asWrite, bool isFromPeer) =>
+        (isFromPeer ? KvLimits.Refusal(command) : null) ?? (asWrite, KvStore.Instance.AccessOf(command)) switch
+        {
+            (true, not Access.Write) => "This command only reads: ask for it as a read.",
+            (false, Access.Write) => "This command writes: it needs a session.",
+            _ => null,
+        };
 }

@@ -25,7 +25,6 @@ internal static class MultiPaxosOnCluster
         Leading = new Leading(MultiPaxosPlaces.LeaderRole, "phase", "leading", "round") { NewsIn = NewsIn },
         Status = MultiPaxosStatus.Form,
         Reads = KvOnCluster.Reads,
-        Refuse = KvOnCluster.Refusal,
         Show = KvShow.Show,
         StorePaths = ["/paxos"],
         Places = Kinds,

@@ -19,7 +19,6 @@ internal static class PbftOnCluster
         Leading = new Leading(PbftGroup.ReplicaRole, "role", "primary", "view"),
         Status = new StatusForm("Each replica's view, progress and last batch, and who lied to whom.", PbftGroup.ReplicaRole, ShowStatus),
         Reads = KvOnCluster.Reads,
-        Refuse = KvOnCluster.Refusal,
         Answer = KvOnCluster.Answer,
         Show = KvShow.Show,
         StorePaths = ["/pbft"],

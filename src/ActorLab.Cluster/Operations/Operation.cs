@@ -14,11 +14,6 @@ public static class Operation
     public static async Task<OperationAnswer> Run(
         HostedScenario running, ScenarioEntry entry, string role, object command, TimeSpan limit, CancellationToken stopped)
     {
-        if (entry.Refuse?.Invoke(command) is { } refusal)
-        {
-            return refusal;
-        }
-
         var began = Stopwatch.GetTimestamp();
         var before = running.Role(role)?.DurableState;
         var result = await running.Operations.SubmitAsync(

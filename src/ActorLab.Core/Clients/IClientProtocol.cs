@@ -11,8 +11,8 @@ public interface IClientProtocol<TCommand, TReply, TMessage>
 
     Access AccessOf(TCommand command);
 
-    /// <summary>Why no server would take the command, as a sentence; null when one would.</summary>
-    string? Refusal(TCommand command);
+    /// <summary>Why no server would take the command, as a sentence; null when one would, or when commands are checked on entry.</summary>
+    string? Refusal(TCommand command) => null;
 
     /// <summary>About how many bytes the command takes in a message: a client bounds by it what waits.</summary>
     int SizeOf(TCommand command);

@@ -51,9 +51,6 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
     /// <summary>Whether a command only reads, so that one without an answer leaves no doubt; null where all may write.</summary>
     public Func<object, bool>? Reads { get; init; }
 
-    /// <summary>Why a command is not even tried; null when it is.</summary>
-    public Func<object, OperationAnswer?>? Refuse { get; init; }
-
     /// <summary>How a reply is told; null where its canonical text will do.</summary>
     public Func<object, OperationAnswer>? Answer { get; init; }
 

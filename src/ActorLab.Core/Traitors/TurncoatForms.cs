@@ -21,7 +21,6 @@ public static class TurncoatForms
         Inspectors = form.Inspectors.Set(role, state => [.. form.Inspectors.Find(role)?.Invoke(TurncoatState.Unmask(state)) ?? [], .. FactsOf(state)]),
         Excerpts = [.. form.Excerpts.Select(one => one with { Read = (state, from, count) => one.Read(TurncoatState.Unmask(state), from, count) })],
         Reads = command => command is not Betray && form.Reads?.Invoke(command) == true,
-        Refuse = command => command is Betray ? null : form.Refuse?.Invoke(command),
         Answer = form.Answer is not { } answer ? null : reply => reply is Betray ? OperationAnswer.Ok(new JsonObject { ["done"] = true }) : answer(reply),
         FinalAnswerTo = command => form.FinalAnswerTo(command) is { } final
             ? (before, now) => final(TurncoatState.Unmask(before), TurncoatState.Unmask(now))

@@ -151,11 +151,11 @@ public sealed class ClientTests
     }
 
     [Fact]
-    public void What_is_out_of_bounds_or_too_much_fails_at_once()
+    public void What_is_too_much_fails_at_once()
     {
-        var client = new OneClient(ClientOptions.Default with { MostOpen = 1 }).Ask(1, new KvCommand.Put("", "1"));
-        client.Put(2).Put(3);
-        Assert.Equal([1L, 3], client.Completed.Select(done => done.Operation));
+        var client = new OneClient(ClientOptions.Default with { MostOpen = 1 });
+        client.Put(1).Put(2).Put(3);
+        Assert.Equal([2L, 3], client.Completed.Select(done => done.Operation));
         Assert.All(client.Completed, done => Assert.Equal(Outcome.Failed, done.Outcome));
     }
 

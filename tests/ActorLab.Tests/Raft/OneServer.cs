@@ -137,7 +137,7 @@ internal sealed class OneServer
     /// <summary>How many messages of a kind it sent, to anybody.</summary>
     public int Count<T>() => Effects.OfType<Effect.Send>().Count(send => send.Message is T);
 
-    private T[] Sent<T>(Address to) => Effects.OfType<Effect.Send>()
+    public T[] Sent<T>(Address to) => Effects.OfType<Effect.Send>()
         .Where(send => send.To == to).Select(send => send.Message).OfType<T>().ToArray();
 
     private void Take(Func<TurnContext, Step> turn)

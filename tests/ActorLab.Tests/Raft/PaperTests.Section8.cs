@@ -168,10 +168,13 @@ public sealed class PaperTestsSection8
     {
         var server = OneServer.LeaderWithSession(3);
         server.HearClient(new StoreMessage.Request(2, 1, 1, GetA));
-        server.HearPut(2, "", "no key").HearPut(3, "k", new string('x', KvLimits.MostValueBytes + 1));
+        var peer = Client with { Node = new NodeId("n2") };
+        server.Hear(peer, new StoreMessage.Request(2, 2, 1, new KvCommand.Put("", "no key")));
+        server.Hear(peer, new StoreMessage.Request(2, 3, 1, new KvCommand.Put("k", new string('x', KvLimits.MostValueBytes + 1))));
         server.HearClient(new StoreMessage.Read(4, new KvCommand.Put("a", "1")));
-        server.HearClient(new StoreMessage.Read(5, new KvCommand.Scan("", 0)));
-        Assert.Equal([1, 2, 3, 4, 5], server.SentToClient<StoreMessage.Refused>().Select(refused => refused.Number));
+        server.Hear(peer, new StoreMessage.Read(5, new KvCommand.Scan("", 0)));
+        Assert.Equal([1, 4], server.SentToClient<StoreMessage.Refused>().Select(refused => refused.Number));
+        Assert.Equal([2, 3, 5], server.Sent<StoreMessage.Refused>(peer).Select(refused => refused.Number));
         Assert.Equal(2, server.State.Log.LastIndex);
     }
 

@@ -37,7 +37,6 @@ internal static class RaftOnCluster
         Show = KvShow.Show,
         StorePaths = ["", "/raft"],
         Reads = command => command is KvCommand && KvOnCluster.Reads(command),
-        Refuse = command => command is KvCommand ? KvOnCluster.Refusal(command) : null,
         Answer = reply => reply is ChangeReply change ? Answer(change) : KvOnCluster.Answer(reply),
         FinalAnswerTo = command => command is RaftChange.Transfer transfer
             ? (before, now) => TookOver(transfer.To, (RaftState)before, (RaftState)now)
