@@ -32,7 +32,7 @@ public static class Lab
 
         _given = algorithms;
         var program = Assembly.GetEntryAssembly();
-        if ((MistakeIn(program) ?? AlgorithmNames.WhyNot(algorithms, Checkable.Models)) is { } mistake)
+        if ((MistakeIn(program) ?? AlgorithmNames.WhyNot(algorithms, AlgorithmIndex.Reserved)) is { } mistake)
         {
             System.Console.Error.WriteLine(SafeText.Escape(mistake));
             Environment.ExitCode = ExitCode.BadInput; // for a program that drops the result

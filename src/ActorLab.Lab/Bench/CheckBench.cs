@@ -20,7 +20,7 @@ internal static class CheckBench
         var rows = new List<Cell[]>();
         foreach (var (name, values, world) in Cases(managers))
         {
-            var target = Checkable.Find(name).With(values, world);
+            var target = CheckFamily.Find(name).With(values, world);
             var title = $"{name} {string.Join(" ", values.Select(pair => $"{pair.Key}={pair.Value}"))}{(world.Lossy ? " lossy" : "")}";
             Explore(title, target, threads, stopped);
             var (alone, together) = (new List<CheckResult>(), new List<CheckResult>());
@@ -51,7 +51,7 @@ internal static class CheckBench
     {
         const long Worlds = 100_000_000;
         const long Memory = 8L << 30;
-        var target = Checkable.Find("paxos").With(
+        var target = CheckFamily.Find("paxos").With(
             new Dictionary<string, int> { ["ballots"] = 2 }, new CheckWorld { Lossy = true });
         renderer.Show(new Output.Line([$"paxos ballots=2 lossy up to {Worlds:N0} worlds in {Memory >> 30} GiB, {threads} threads"]));
         var result = target.Check(new CheckOptions

@@ -70,8 +70,8 @@ internal static class CheckCommand
         }
 
         var name = parsed.GetValue(Name) ?? throw new BadInput(
-            $"lab check needs the name of a model. Known: {string.Join(", ", Checkable.All.Select(known => known.Name))}.");
-        var request = new CheckRequest(name, Values(name, Checkable.Find(name).Parameters, parsed.GetRequiredValue(Set)), new CheckWorld
+            $"lab check needs the name of a model. Known: {string.Join(", ", AlgorithmIndex.CheckNames)}.");
+        var request = new CheckRequest(name, Values(name, CheckFamily.Find(name).Parameters, parsed.GetRequiredValue(Set)), new CheckWorld
         {
             Lossy = parsed.GetRequiredValue(Lossy),
             Duplicating = parsed.GetRequiredValue(Duplicating),
@@ -83,7 +83,7 @@ internal static class CheckCommand
             Drops = parsed.GetValue(Drops),
             Duplicates = parsed.GetValue(Duplicates),
         });
-        var target = Checkable.Find(name).With(request.Values, request.World);
+        var target = CheckFamily.Find(name).With(request.Values, request.World);
         using var signals = new StopSignals();
         var view = new CheckView(renderer, parsed.GetRequiredValue(Json));
         var options = OptionsOf(parsed, target, name) with { Progress = view.Progress, Cancellation = signals.Token };
@@ -132,7 +132,7 @@ internal static class CheckCommand
     {
         if (target.Valency is null)
         {
-            var known = Checkable.All.Where(one => one.With(new Dictionary<string, int>(), new CheckWorld()).Valency is not null);
+            var known = AlgorithmIndex.CheckNames.Select(CheckFamily.Find).Where(one => one.With(new Dictionary<string, int>(), new CheckWorld()).Valency is not null);
             throw new BadInput(
                 $"{request.Name} does not define what a state has decided, so it has no valency. "
                 + $"Consensus scenarios are: {string.Join(", ", known.Select(one => one.Name))}.");

@@ -18,23 +18,23 @@ internal sealed class CheckView(IRenderer renderer, bool json)
     /// <param name="json">A line of JSON for each.</param>
     public static void ShowList(IRenderer renderer, bool json)
     {
-        foreach (var checkable in Checkable.All)
+        foreach (var family in AlgorithmIndex.CheckNames.Select(CheckFamily.Find))
         {
             if (json)
             {
-                ListAsJson(checkable);
+                ListAsJson(family);
                 continue;
             }
 
-            renderer.Show(new Output.Line([Cell.Strong(checkable.Name), $"  {checkable.Summary}"]));
-            renderer.Show(new Output.Line([$"    source: {checkable.Source}"]));
-            foreach (var parameter in checkable.Parameters)
+            renderer.Show(new Output.Line([Cell.Strong(family.Name), $"  {family.Summary}"]));
+            renderer.Show(new Output.Line([$"    source: {family.Source}"]));
+            foreach (var parameter in family.Parameters)
             {
                 renderer.Show(new Output.Line(
                     [$"    --set {parameter.Name}={parameter.Write(parameter.Default)}  {parameter.Summary}, {parameter.Wanted}"]));
             }
 
-            foreach (var property in OwnPropertiesOf(checkable))
+            foreach (var property in OwnPropertiesOf(family))
             {
                 renderer.Show(new Output.Line([$"    {KindOf(property)} {property.Name}: {property.Claim}"]));
             }
@@ -48,17 +48,17 @@ internal sealed class CheckView(IRenderer renderer, bool json)
         }
     }
 
-    private static IEnumerable<Property> OwnPropertiesOf(Checkable checkable) =>
-        checkable.With(new Dictionary<string, int>(), new CheckWorld()).Properties.Where(property => property != ModelChecker.DeadlockFreedom);
+    private static IEnumerable<Property> OwnPropertiesOf(CheckFamily family) =>
+        family.With(new Dictionary<string, int>(), new CheckWorld()).Properties.Where(property => property != ModelChecker.DeadlockFreedom);
 
-    private static void ListAsJson(Checkable checkable) => System.Console.Out.WriteLine(JsonSerializer.Serialize(
+    private static void ListAsJson(CheckFamily family) => System.Console.Out.WriteLine(JsonSerializer.Serialize(
         new
         {
-            checkable.Name,
-            checkable.Summary,
-            checkable.Source,
-            Parameters = checkable.Parameters.ToArray(),
-            Properties = OwnPropertiesOf(checkable)
+            family.Name,
+            family.Summary,
+            family.Source,
+            Parameters = family.Parameters.ToArray(),
+            Properties = OwnPropertiesOf(family)
                 .Select(property => new { property.Name, Kind = KindOf(property), property.Claim }).ToArray(),
         },
         OutputJson.Options));

@@ -41,7 +41,7 @@ public sealed record ReplayFile(
     /// <exception cref="CommandFailed">It cannot be written.</exception>
     public static string Save(string path, CheckRequest request, Story story, string? property, int exit)
     {
-        var target = Checkable.Find(request.Name).With(request.Values, request.World);
+        var target = CheckFamily.Find(request.Name).With(request.Values, request.World);
         var file = new ReplayFile(
             1, ThisBuild, request.Name, new Dictionary<string, int>(request.Values), request.World, property,
             exit, [.. story.Ordinals], story.LoopsTo, [.. story.Steps.Select(step => step.Text)]);

@@ -26,7 +26,7 @@ internal sealed record StoryReplay(CheckTarget Target, Story Story)
     /// <exception cref="TakesOtherSteps">It is another story now, or one that breaks nothing.</exception>
     public static StoryReplay Take(ReplayFile file)
     {
-        var target = Checkable.Find(file.Name).With(file.Values, file.World);
+        var target = CheckFamily.Find(file.Name).With(file.Values, file.World);
         Replayed replayed;
         try
         {

@@ -23,7 +23,7 @@ internal static class NodeCommand
         Posix.KeepPrivate();
         try
         {
-            return await NodeProgram.Run(NodeConfig.Read(path), Scenarios.Catalogue, CancellationToken.None).ConfigureAwait(false);
+            return await NodeProgram.Run(NodeConfig.Read(path), AlgorithmIndex.Catalogue, CancellationToken.None).ConfigureAwait(false);
         }
         catch (NodeRefusal e)
         {

@@ -11,7 +11,7 @@ internal static class UpCommand
 {
     private static readonly Option<int> Nodes = Switches.Number("--nodes", "How many nodes", 5, 1, 9);
     private static readonly Option<string> Run = Switches.Text(
-        "--run", $"Scenarios to start, separated by commas, or none: {string.Join(", ", Scenarios.Names)}, or one from lab check --list (as {Scenarios.AsChecked}NAME if the name is taken)", "NAMES", "raft");
+        "--run", $"Scenarios to start, separated by commas, or none: {string.Join(", ", AlgorithmIndex.FormNames)}, or one from lab check --list (as {AlgorithmIndex.AsChecked}NAME if the name is taken)", "NAMES", "raft");
     private static readonly Option<string> Store = new("--store")
     {
         Description = "Where they keep their disks: sqlite, postgres=CONNECTION (both synced on every commit) or memory. "
@@ -227,9 +227,9 @@ internal static class UpCommand
         string[] names = text == UpOptions.Nothing ? [] : [.. text.Split(',').Select(Aliases.Scenario)];
         foreach (var name in names)
         {
-            if (!Scenarios.Exists(name))
+            if (!AlgorithmIndex.RunsOnNodes(name))
             {
-                throw new BadInput(Suggest.Unknown("scenario", name, Scenarios.Names));
+                throw new BadInput(Suggest.Unknown("scenario", name, AlgorithmIndex.FormNames));
             }
         }
 

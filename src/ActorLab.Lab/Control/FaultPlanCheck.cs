@@ -15,7 +15,7 @@ internal sealed class FaultPlanCheck(
     /// <summary>For a lab: its nodes, and all that it can run.</summary>
     public static FaultPlanCheck Of(LabContext lab) => new(lab.Ids, "the lab", lab.Board.Build, () =>
     [
-        .. lab.Board.Current.Scenarios.Select(plan => plan.Name).Union(Scenarios.Names).Select(name => lab.Board.BuildOrNull(name)).OfType<Scenario>(),
+        .. lab.Board.Current.Scenarios.Select(plan => plan.Name).Union(AlgorithmIndex.FormNames).Select(name => lab.Board.BuildOrNull(name)).OfType<Scenario>(),
     ]);
 
     /// <exception cref="BadInput">The plan names a node, a scenario or a type of messages that there is not: says where.</exception>

@@ -179,7 +179,7 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>The node that leads the algorithm, as far as the running nodes know; null while there is none.</summary>
     public async Task<LeaderInTerm?> Leader(string scenario, CancellationToken stopped)
     {
-        if (Scenarios.Find(scenario)?.Leading is not { } leading)
+        if (AlgorithmIndex.FindForm(scenario)?.Leading is not { } leading)
         {
             return null;
         }
@@ -199,7 +199,7 @@ public sealed class LabContext : IAsyncDisposable
 
     /// <summary>Who leads which of the scenarios that run and have leaders.</summary>
     public async Task<IReadOnlyList<(string Scenario, LeaderInTerm? Leader)>> Leaders(CancellationToken stopped) =>
-        await Task.WhenAll(Board.Current.Scenarios.Where(plan => Scenarios.Find(plan.Name)?.Leading is not null)
+        await Task.WhenAll(Board.Current.Scenarios.Where(plan => AlgorithmIndex.FindForm(plan.Name)?.Leading is not null)
             .Select(async plan => (plan.Name, await Leader(plan.Name, stopped).ConfigureAwait(false)))).ConfigureAwait(false);
 
     private static (Config Config, NodeLimits Limits) HoconOf(UpOptions options)

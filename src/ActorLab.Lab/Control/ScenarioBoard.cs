@@ -48,7 +48,7 @@ public sealed class ScenarioBoard
     }
 
     /// <summary>Plans a scenario; nodes that run get it with the next <see cref="Fan"/>.</summary>
-    /// <param name="name">One of <see cref="Scenarios"/>, or a variant that <c>lab check</c> knows.</param>
+    /// <param name="name">One of <see cref="AlgorithmIndex.Catalogue"/>, or a variant that <c>lab check</c> knows.</param>
     /// <param name="parameters">Those that are missing have their defaults.</param>
     /// <param name="fresh">Begin with empty disks.</param>
     /// <exception cref="BadInput">There is no such scenario, its parameters do not fit, or its disks are of another shape.</exception>
@@ -122,11 +122,12 @@ public sealed class ScenarioBoard
         ? "default parameters"
         : string.Join(",", parameters.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => $"{pair.Key}={pair.Value}"));
 
-    private static void RequireKnown(string name)
+    /// <exception cref="BadInput">There is no such scenario.</exception>
+    internal static ScenarioEntry RequireKnown(string name)
     {
         try
         {
-            Scenarios.Catalogue.Find(name);
+            return AlgorithmIndex.Catalogue.Find(name);
         }
         catch (NodeRefusal e)
         {
@@ -160,7 +161,7 @@ public sealed class ScenarioBoard
     {
         try
         {
-            var scenario = Scenarios.Catalogue.Find(name).For(new ScenarioRequest(_nodes, parameters, new HoconSettings(_hocon)));
+            var scenario = AlgorithmIndex.Catalogue.Find(name).For(new ScenarioRequest(_nodes, parameters, new HoconSettings(_hocon)));
             return DerivedCodec.WhyNot(scenario) is { } sentence ? throw new BadInput(sentence) : scenario;
         }
         catch (Exception e) when (e is FormatException or NodeRefusal)

@@ -36,5 +36,5 @@ internal static class ShardedLab
         }
     }
 
-    private static bool IsSharded(string name) => Scenarios.Find(name)?.IsSharded == true;
+    private static bool IsSharded(string name) => AlgorithmIndex.FindForm(name)?.IsSharded == true;
 }

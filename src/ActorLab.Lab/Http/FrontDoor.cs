@@ -16,7 +16,7 @@ internal sealed class FrontDoor(LabContext lab)
     /// <summary><c>GET /{scenario}/{operation}</c>, with the arguments in the query.</summary>
     public void Map(IEndpointRouteBuilder routes)
     {
-        foreach (var scenario in Scenarios.Known)
+        foreach (var scenario in AlgorithmIndex.Forms)
         {
             foreach (var kind in scenario.Operations.Where(kind => kind.IsBalanced))
             {

@@ -126,7 +126,7 @@ public sealed class LaunchSequence(LabContext lab)
     /// </summary>
     private bool MajorityServes(LaunchProgress progress) =>
         progress.Answering == progress.Wanted && 2 * progress.Running > progress.Wanted && progress.Leader is not null
-        && lab.Board.Current.Scenarios is { Count: > 0 } plans && plans.All(plan => Scenarios.Find(plan.Name)?.Leading is not null);
+        && lab.Board.Current.Scenarios is { Count: > 0 } plans && plans.All(plan => AlgorithmIndex.FindForm(plan.Name)?.Leading is not null);
 
     private async Task<bool> AnyListens() =>
         (await Task.WhenAll(_wanted.Select(node => Ports.IsOpen(lab.Setup.Ports[node].ControlPort))).ConfigureAwait(false)).Contains(true);

@@ -188,7 +188,7 @@ public static class Launcher
     }
 
     /// <summary>What to begin with, the status last.</summary>
-    internal static IReadOnlyList<string> FirstCommands(IEnumerable<string> run) => run.Select(Scenarios.Find).OfType<LabScenario>().FirstOrDefault() is { } first
+    internal static IReadOnlyList<string> FirstCommands(IEnumerable<string> run) => run.Select(AlgorithmIndex.FindForm).OfType<LabScenario>().FirstOrDefault() is { } first
         ? [first.FirstCommand, $"{first.Name} status"]
         : ["scenario list"];
 

@@ -35,7 +35,7 @@ internal sealed class FrameMaker(LabContext lab)
 
     private ScenarioFrame Of(ScenarioPlan plan, long now)
     {
-        var form = Scenarios.Catalogue.Find(plan.Name);
+        var form = AlgorithmIndex.Catalogue.Find(plan.Name);
         var parts = new List<PartFrame>();
         foreach (var node in _nodes)
         {

@@ -18,7 +18,7 @@ internal static class LiveMutants
 
     public static IReadOnlyList<(string Name, LiveMutant Recipe, LabScenario Scenario)> All { get; } =
     [
-        .. from right in Scenarios.Known
+        .. from right in AlgorithmIndex.Forms
            from recipe in right.Live.Mutants
            let name = $"{right.Name}:{recipe.Mutant.Name}"
            select (name, recipe, right with

@@ -47,7 +47,7 @@ internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
 
     private static Task Offers(HttpContext context) => context.Response.WriteAsJsonAsync(new
     {
-        scenarios = Scenarios.Known.Select(scenario => new { scenario.Name, scenario.Summary, scenario.FirstCommand }),
+        scenarios = AlgorithmIndex.Forms.Select(scenario => new { scenario.Name, scenario.Summary, scenario.FirstCommand }),
         mutants = LiveMutants.All.Select(one => new { one.Name, scenario = one.Scenario.Name, one.Recipe.Mutant.GivesUp }),
         maxRate = SteadyLoads.MaxRate,
     });

@@ -23,7 +23,7 @@ internal sealed class RunWatch : IDisposable
 
     public RunWatch(LabContext lab, ScenarioPlan plan)
     {
-        var form = Scenarios.Catalogue.Find(plan.Name);
+        var form = AlgorithmIndex.Catalogue.Find(plan.Name);
         (_lab, Plan, Scenario) = (lab, plan, lab.Board.Build(plan));
         _reader = new FeedReader(lab.Folder.Feeds, plan);
         _histories = [.. Scenario.Properties.OfType<Property.OfHistory>().Select(property => new HistoryWatch(property, _ => null))];

@@ -25,7 +25,7 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
     /// <exception cref="CommandFailed">The scenario describes no load.</exception>
     public void Set(ScenarioPlan plan, int rate)
     {
-        if (Scenarios.Catalogue.Find(plan.Name) is not LabScenario { Live.Load: not null } scenario)
+        if (AlgorithmIndex.Catalogue.Find(plan.Name) is not LabScenario { Live.Load: not null } scenario)
         {
             throw new CommandFailed($"{plan.Name} describes no load: its ClusterForm has no Live.Load.");
         }

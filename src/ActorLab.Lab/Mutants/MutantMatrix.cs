@@ -143,10 +143,9 @@ public static class MutantMatrix
     /// <summary>A family in the runs of a setting, with its promises and its users.</summary>
     public static (Scenario Scenario, SimulationOptions Options) RunsOf(ScenarioFamily family, SimulatorSetting setting)
     {
-        var target = Simulatable.Of(family);
         var arguments = new ScenarioArguments(family.Name, family.Parameters, setting.Values);
         var scenario = family.Build(arguments);
-        return (scenario, target.OptionsFor(scenario, arguments, setting.Faults, setting.Time, setting.Quiet, setting.Users));
+        return (scenario, family.OptionsFor(scenario, arguments, setting.Faults, setting.Time, setting.Quiet, setting.Users));
     }
 
     /// <summary>

@@ -85,13 +85,13 @@ internal static class MutantsCommand
     {
         if (name is null)
         {
-            return MutantList.All;
+            return AlgorithmIndex.Mutants;
         }
 
-        var asked = MutantList.All.Where(mutant => mutant.Family.Name == name || MutantList.AlgorithmOf(mutant) == Aliases.Family(name)).ToList();
+        var asked = AlgorithmIndex.Mutants.Where(mutant => mutant.Family.Name == name || AlgorithmIndex.OriginalOf(mutant) == Aliases.Family(name)).ToList();
         return asked.Count > 0 ? asked : throw new BadInput(Suggest.Unknown(
             "algorithm with mutants", name,
-            MutantList.All.Select(MutantList.AlgorithmOf).Distinct().Concat(name.Contains(':') ? MutantList.All.Select(mutant => mutant.Family.Name) : [])));
+            AlgorithmIndex.Mutants.Select(AlgorithmIndex.OriginalOf).Distinct().Concat(name.Contains(':') ? AlgorithmIndex.Mutants.Select(mutant => mutant.Family.Name) : [])));
     }
 
     private static Instrument[] Instruments(string[] names)

@@ -10,7 +10,7 @@ internal sealed class HeartbeatFilter
     /// <summary>Must see every line, in order.</summary>
     public bool Hides(TraceLine line)
     {
-        if (line.Scenario is null || Scenarios.Find(line.Scenario)?.Leading?.NewsIn(line.Text) is not { } news)
+        if (line.Scenario is null || AlgorithmIndex.FindForm(line.Scenario)?.Leading?.NewsIn(line.Text) is not { } news)
         {
             return false;
         }

@@ -14,7 +14,7 @@ public static class LabPalettes
         LinkPalette.For(lab),
         FaultPalette.For(lab),
         ScenarioPalette.For(lab),
-        .. Scenarios.Known.Select(scenario => ScenarioPalette.Of(lab, scenario)),
+        .. AlgorithmIndex.Forms.Select(scenario => ScenarioPalette.Of(lab, scenario)),
         TracePalette.For(lab),
         LogPalette.For(lab),
         ClocksPalette.For(lab),

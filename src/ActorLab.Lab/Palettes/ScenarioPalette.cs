@@ -72,7 +72,7 @@ internal static class ScenarioPalette
     private static async Task List(LabContext lab, CommandContext c, CancellationToken stopped)
     {
         var leaders = await lab.Leaders(stopped).ConfigureAwait(false);
-        var names = Scenarios.Names.Concat(lab.Board.Current.Scenarios.Select(plan => plan.Name)).Distinct();
+        var names = AlgorithmIndex.FormNames.Concat(lab.Board.Current.Scenarios.Select(plan => plan.Name)).Distinct();
         c.Table(
             ["scenario", "state", "parameters", Column.Right("run"), "leader"],
             names.Select(name => lab.Board.Current.Scenarios.FirstOrDefault(plan => plan.Name == name) is { } plan
@@ -132,7 +132,7 @@ internal static class ScenarioPalette
         lab.Board.Stop(name);
         lab.Log.Information("Scenario {Name} stops", name);
         var stops = await Told(lab, c, stopped).ConfigureAwait(false) ? "is stopped" : "is stopped on the other nodes";
-        c.Line($"{name} {stops}; {(Scenarios.Find(name)?.IsDurable == false ? "its data is gone" : "its disks stay")}");
+        c.Line($"{name} {stops}; {(AlgorithmIndex.FindForm(name)?.IsDurable == false ? "its data is gone" : "its disks stay")}");
     }
 
     /// <returns>Whether all nodes that run have taken it.</returns>
@@ -204,7 +204,7 @@ internal static class ScenarioPalette
         }
 
         // One without parameters says so itself, and what has them.
-        return Scenarios.ParametersOf(scenario) is { IsEmpty: false } known
+        return ScenarioBoard.RequireKnown(scenario).Parameters is { IsEmpty: false } known
             ? CheckCommand.Values(scenario, known, given)
             : given.ToDictionary(pair => pair.Key, _ => 0);
     }

@@ -12,7 +12,7 @@ internal static class RecordedScenario
     {
         try
         {
-            return Scenarios.Catalogue.Find(start.Scenario)
+            return AlgorithmIndex.Catalogue.Find(start.Scenario)
                 .Build(new ScenarioRequest(start.Nodes, start.Parameters, new HoconSettings(LabHocon.FromPairs(start.Settings))));
         }
         catch (Exception e) when (e is NodeRefusal or FormatException)

@@ -7,12 +7,12 @@ internal static class Aliases
 {
     /// <summary>The name that the checker and the simulator use; any other name is returned unchanged.</summary>
     public static string Family(string name) =>
-        Find(name) is { Families: [var first, ..] } && Checkable.All.All(known => known.Name != name) ? first.Name : name;
+        Find(name) is { Families: [var first, ..] } && !AlgorithmIndex.CheckNames.Contains(name) ? first.Name : name;
 
     /// <summary>The name that nodes use; any other name is returned unchanged.</summary>
     public static string Scenario(string name) =>
-        new[] { name, Scenarios.AsChecked + name, Find(name)?.OnCluster.FirstOrDefault()?.Name, Scenarios.AsChecked + Family(name) }
-            .OfType<string>().FirstOrDefault(Scenarios.Exists, name);
+        new[] { name, AlgorithmIndex.AsChecked + name, Find(name)?.OnCluster.FirstOrDefault()?.Name, AlgorithmIndex.AsChecked + Family(name) }
+            .OfType<string>().FirstOrDefault(AlgorithmIndex.RunsOnNodes, name);
 
     public static IReadOnlyList<string> Of(string scenario) =>
         [.. Lab.Known.Where(one => one.OnCluster is [var first, ..] && first.Name == scenario).SelectMany(one => one.Aliases)];

@@ -21,7 +21,7 @@ internal static class LongRuns
     public static IReadOnlyDictionary<string, int> With(
         string scenario, IReadOnlyDictionary<string, int> given, TimeSpan time) =>
         time > Beyond && !given.ContainsKey(Compaction)
-        && Simulatable.Find(scenario).Family.Parameters.Any(parameter => parameter.Name == Compaction)
+        && AlgorithmIndex.Family(scenario).Parameters.Any(parameter => parameter.Name == Compaction)
             ? new Dictionary<string, int>(given) { [Compaction] = Entries }
             : given;
 }

@@ -80,7 +80,7 @@ internal static class SimulateCommand
     private static SimulationRequest RequestOf(ParseResult parsed)
     {
         var name = parsed.GetValue(Name) ?? throw new BadInput(
-            $"lab simulate needs the name of a scenario. Known: {string.Join(", ", Simulatable.All.Select(known => known.Family.Name))}.");
+            $"lab simulate needs the name of a scenario. Known: {string.Join(", ", AlgorithmIndex.Families.Select(known => known.Name))}.");
         var seed = long.TryParse(parsed.GetRequiredValue(Seed), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
@@ -94,7 +94,7 @@ internal static class SimulateCommand
         }
 
         var plan = parsed.GetRequiredValue(Plan) is not "none" and var path ? PlanIn(path) : null;
-        var values = CheckCommand.Values(name, Simulatable.Find(name).Family.Parameters, parsed.GetRequiredValue(Set));
+        var values = CheckCommand.Values(name, AlgorithmIndex.Family(name).Parameters, parsed.GetRequiredValue(Set));
         return new SimulationRequest(
             name, LongRuns.With(name, values, time), seed, time, quiet, parsed.GetRequiredValue(Faults), plan);
     }

@@ -20,7 +20,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
 
     public static void ShowList(IRenderer renderer)
     {
-        foreach (var (family, _, _) in Simulatable.All)
+        foreach (var family in AlgorithmIndex.Families)
         {
             renderer.Show(new Output.Line([Cell.Strong(family.Name), $"  {family.Summary}"]));
             foreach (var parameter in family.Parameters)

@@ -19,12 +19,12 @@ public sealed record SimulationRequest(
     /// <exception cref="BadInput">It makes no sense.</exception>
     public (Scenario Scenario, SimulationOptions Options) Build()
     {
-        var target = Simulatable.Find(Name);
-        var arguments = Checkable.ArgumentsOf(Name, target.Family.Parameters, Values);
+        var family = AlgorithmIndex.Family(Name);
+        var arguments = CheckFamily.ArgumentsOf(Name, family.Parameters, Values);
         try
         {
-            var scenario = target.Family.Build(arguments);
-            return DerivedCodec.WhyNot(scenario) is { } sentence ? throw new BadInput(sentence) : (scenario, OptionsFor(target, scenario, arguments));
+            var scenario = family.Build(arguments);
+            return DerivedCodec.WhyNot(scenario) is { } sentence ? throw new BadInput(sentence) : (scenario, OptionsFor(family, scenario, arguments));
         }
         catch (Exception error) when (error is FormatException or ArgumentException)
         {
@@ -32,7 +32,7 @@ public sealed record SimulationRequest(
         }
     }
 
-    private SimulationOptions OptionsFor(Simulatable target, Scenario scenario, ScenarioArguments arguments)
+    private SimulationOptions OptionsFor(ScenarioFamily family, Scenario scenario, ScenarioArguments arguments)
     {
         var faults = FaultList.Parse(Faults, scenario.Network.FifoPerLink);
         if (faults.Messages.Reorder > 0 && scenario.Network.FifoPerLink)
@@ -40,7 +40,7 @@ public sealed record SimulationRequest(
             throw new BadInput($"{Name} needs links that keep order: leave reorder out.");
         }
 
-        var options = target.OptionsFor(scenario, arguments, faults, Time, Quiet) with { Seed = Seed };
+        var options = family.OptionsFor(scenario, arguments, faults, Time, Quiet) with { Seed = Seed };
         return Plan is null ? options : options with { Script = ScriptOf(Plan, scenario, faults) };
     }
 
@@ -97,7 +97,7 @@ public sealed record SimulationRequest(
             return scenario;
         }
 
-        var family = Simulatable.Find(name).Family;
-        return family.Build(Checkable.ArgumentsOf(name, family.Parameters, new Dictionary<string, int>()));
+        var family = AlgorithmIndex.Family(name);
+        return family.Build(CheckFamily.ArgumentsOf(name, family.Parameters, new Dictionary<string, int>()));
     }
 }

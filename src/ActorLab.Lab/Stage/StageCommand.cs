@@ -149,14 +149,14 @@ internal static class StageCommand
         }
     }
 
-    private static ScenarioFamily FamilyOf(string name) => Checkable.Find(name).Family
+    private static ScenarioFamily FamilyOf(string name) => CheckFamily.Find(name).Family
         ?? throw new BadInput($"{name} is a model over shared variables: it has no nodes, so nothing of it can be staged.");
 
     private static Scenario Build(ScenarioFamily family, IReadOnlyDictionary<string, int> parameters)
     {
         try
         {
-            return Scenarios.Of(family, parameters);
+            return HistoryJudge.ForChecker(family, new ScenarioArguments(family.Name, family.Parameters, Map<string, int>.Empty.SetAll(parameters)));
         }
         catch (Exception e) when (e is FormatException or ArgumentException)
         {

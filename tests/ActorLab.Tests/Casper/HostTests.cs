@@ -24,7 +24,7 @@ public sealed class HostTests
     [Fact]
     public void With_half_as_a_quorum_finality_conflicts_and_nobody_is_to_blame()
     {
-        var scenario = MutantList.All.Single(mutant => mutant.Family.Name == "stake:half-is-enough").Family.With();
+        var scenario = AlgorithmIndex.Mutants.Single(mutant => mutant.Family.Name == "stake:half-is-enough").Family.With();
         var run = new SimulationRun(scenario, new() { Properties = scenario.Properties.Where(one => one.Name == StakeProperties.AccountableSafety).ToSeq() });
         run.Strike(new FaultAction.Cut(Partition.Isolate(scenario.Nodes, scenario.Nodes[0])));
         run.RunFor(TimeSpan.FromSeconds(5));

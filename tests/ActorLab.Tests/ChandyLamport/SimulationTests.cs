@@ -44,7 +44,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         VirtualTime = TimeSpan.FromSeconds(6),
         Quiet = TimeSpan.FromSeconds(4),
         Faults = faults,
-        Clients = Simulatable.Find(family).Load(scenario)! with { Until = TimeSpan.FromSeconds(3) },
+        Clients = AlgorithmIndex.Family(family).Load(scenario)! with { Until = TimeSpan.FromSeconds(3) },
     };
 
     private void Run(Scenario scenario, string family, int seeds, FaultOptions faults)

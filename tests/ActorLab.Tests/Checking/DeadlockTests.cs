@@ -104,7 +104,7 @@ public sealed class DeadlockTests
 
     [Fact]
     public void Every_scenario_of_the_lab_says_where_it_may_end() => Assert.DoesNotContain(
-        Checkable.All, known => known.With(new Dictionary<string, int>(), new CheckWorld()).Scenario is { ValidEnd: null });
+        AlgorithmIndex.CheckNames.Select(CheckFamily.Find), known => known.With(new Dictionary<string, int>(), new CheckWorld()).Scenario is { ValidEnd: null });
 
     private static Model Opposite(Action<ModelBuilder>? more = null)
     {

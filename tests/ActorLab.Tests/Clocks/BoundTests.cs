@@ -60,11 +60,11 @@ public sealed class BoundTests
         Assert.Contains("unknown field", Assert.Throws<FormatException>(() => FaultJson.Read("""{"cuts": ["n1>n2"], "clocks": {}}""")).Message, StringComparison.Ordinal);
     }
 
-    private static CheckResult Check(string family, string values) => ModelChecker.Check(Simulatable.Find(family).Family.With(ScenarioArguments.Read(values)));
+    private static CheckResult Check(string family, string values) => ModelChecker.Check(AlgorithmIndex.Family(family).With(ScenarioArguments.Read(values)));
 
     private static SimulationSummary Simulate(string family, SimulatorSetting setting, IEnumerable<long> seeds)
     {
-        var (scenario, options) = MutantMatrix.RunsOf(Simulatable.Find(family).Family, setting);
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), setting);
         return Simulator.RunMany(scenario, options, seeds);
     }
 }

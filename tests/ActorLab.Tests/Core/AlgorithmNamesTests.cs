@@ -13,7 +13,7 @@ public sealed class AlgorithmNamesTests
     private static readonly ScenarioFamily Family = new("tennis", "Another game.", [], _ => PingPongScenario.Of(5, new Network()));
 
     [Fact]
-    public void Those_that_ship_have_names_of_their_own() => Assert.Null(AlgorithmNames.WhyNot(Classics.All, Checkable.Models));
+    public void Those_that_ship_have_names_of_their_own() => Assert.Null(AlgorithmNames.WhyNot(Classics.All, AlgorithmIndex.Reserved));
 
     [Fact]
     public void Two_algorithms_with_one_name_are_refused_with_both_types() => Assert.Equal(
@@ -26,7 +26,7 @@ public sealed class AlgorithmNamesTests
     public void So_are_two_scenarios(string name, string theirs)
     {
         var sentence = AlgorithmNames.WhyNot(
-            [PingPongAlgorithm.Value, new Algorithm("tennis", "") { Families = [Family with { Name = name }] }], Checkable.Models)!;
+            [PingPongAlgorithm.Value, new Algorithm("tennis", "") { Families = [Family with { Name = name }] }], AlgorithmIndex.Reserved)!;
         Assert.StartsWith($"Two scenarios are called \"{name}\": ", sentence, StringComparison.Ordinal);
         Assert.Contains(theirs, sentence, StringComparison.Ordinal);
         Assert.Contains(Mine, sentence, StringComparison.Ordinal);

@@ -20,7 +20,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
                 VirtualTime = TimeSpan.FromSeconds(4),
                 Quiet = TimeSpan.FromSeconds(2),
                 Faults = FaultOptions.All,
-                Clients = Simulatable.Find("crdt").Load(scenario)! with { Until = TimeSpan.FromSeconds(3) },
+                Clients = AlgorithmIndex.Family("crdt").Load(scenario)! with { Until = TimeSpan.FromSeconds(3) },
             },
             Seeds.Of(300));
         output.WriteLine(summary.RequireAllWell(Seeds.Reproduce($"Crdt.{nameof(SimulationTests)}")));

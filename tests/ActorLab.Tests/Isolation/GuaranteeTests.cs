@@ -16,7 +16,7 @@ public sealed class GuaranteeTests
     [InlineData("serializable=1 reads=1", true)]
     public void Checker_and_simulator_judge_the_level_that_is_claimed(string values, bool holds)
     {
-        var explored = Checkable.Of(ToyDatabase.Family).With(ScenarioArguments.Read(values).ToDictionary(), new CheckWorld()).Check(new CheckOptions());
+        var explored = CheckFamily.Of(ToyDatabase.Family).With(ScenarioArguments.Read(values).ToDictionary(), new CheckWorld()).Check(new CheckOptions());
         Assert.Equal(holds ? VerdictKind.Holds : VerdictKind.Violated, explored.Verdicts.Single(verdict => verdict.Property.Name == Mutant.Isolation).Kind);
 
         var (scenario, options) = MutantMatrix.RunsOf(ToyDatabase.Family, new SimulatorSetting(values));
@@ -31,7 +31,7 @@ public sealed class GuaranteeTests
         Assert.Equal(VerdictKind.Violated, Verdict(IsolationLevel.StrongSnapshotIsolation, reads: 0));
         Assert.Equal(VerdictKind.Holds, Verdict(IsolationLevel.StrictSerializable, reads: 1));
 
-        static VerdictKind Verdict(IsolationLevel level, int reads) => Checkable.Of(ToyDatabase.Family with { Guarantee = _ => new HistoryGuarantee.Isolated(level) })
+        static VerdictKind Verdict(IsolationLevel level, int reads) => CheckFamily.Of(ToyDatabase.Family with { Guarantee = _ => new HistoryGuarantee.Isolated(level) })
             .With(new Dictionary<string, int> { ["reads"] = reads }, new CheckWorld()).Check(new CheckOptions()).Verdicts[0].Kind;
     }
 

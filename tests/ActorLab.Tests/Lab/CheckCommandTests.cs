@@ -173,7 +173,7 @@ public sealed class CheckCommandTests
     }
 
     [Fact]
-    public void Every_model_builds_with_its_defaults() => Assert.All(Checkable.All, checkable =>
+    public void Every_model_builds_with_its_defaults() => Assert.All(AlgorithmIndex.CheckNames.Select(CheckFamily.Find), checkable =>
         Assert.NotEqual(Seq<Property>.Empty, checkable.With(new Dictionary<string, int>(), new CheckWorld()).Properties));
 
     private sealed class Lines : ActorLab.Console.IRenderer

@@ -14,7 +14,7 @@ public sealed class DecreeWordsTests
     public void Every_value_can_be_chosen_also_the_empty_one_and_is_told(string value, string line)
     {
         var scenario = PaxosScenario.OnNodes(3);
-        var ask = (Wish)Scenarios.Find("decree")!.Operations.First(kind => kind.Name == "propose").Build(Map.Of(("value", value)));
+        var ask = (Wish)AlgorithmIndex.FindForm("decree")!.Operations.First(kind => kind.Name == "propose").Build(Map.Of(("value", value)));
         var result = Simulator.Run(
             scenario with { Workload = [new PlannedOperation(new Address(new NodeId("n1"), Client.RoleName), new Invoke(1, ask))] },
             new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(5) });
@@ -29,7 +29,7 @@ public sealed class DecreeWordsTests
     private static List<string> Shown(object reply)
     {
         var lines = new List<string>();
-        var lab = Scenarios.Find("decree")!;
+        var lab = AlgorithmIndex.FindForm("decree")!;
         lab.Show!(
             new OutputWriter(output => lines.Add(Assert.IsType<Output.Line>(output).Text)),
             lab.Answer!(reply).Body);

@@ -7,7 +7,7 @@ namespace ActorLab.Tests.Lab;
 
 public sealed class FormCommandTests
 {
-    private static readonly LabScenario Raft = Scenarios.Find("raft")!;
+    private static readonly LabScenario Raft = AlgorithmIndex.FindForm("raft")!;
 
     private static NodeStatus StatusWith(params RoleStatus[] roles) =>
         new("n1", 3, 1, 1, "lab", "", "Up", [], null, [], roles, 0, null!);
@@ -57,7 +57,7 @@ public sealed class FormCommandTests
     {
         var request = new ScenarioRequest(
             ["n1", "n2", "n3"], new Dictionary<string, int> { [parameter] = digits }, new HoconSettings(LabHocon.Defaults()));
-        var refusal = Assert.Throws<FormatException>(() => Scenarios.Find(scenario)!.Build(request));
+        var refusal = Assert.Throws<FormatException>(() => AlgorithmIndex.FindForm(scenario)!.Build(request));
         Assert.StartsWith(sentence, refusal.Message, StringComparison.Ordinal);
     }
 }

@@ -9,7 +9,7 @@ public sealed class HelpExampleTests
     public void Every_operation_accepts_the_example_in_its_help()
     {
         var refused =
-            from scenario in Scenarios.Known
+            from scenario in AlgorithmIndex.Forms
             from kind in scenario.Operations
             let error = Record.Exception(() => kind.Build(ExampleArguments(kind)))
             where error is not null

@@ -19,5 +19,5 @@ public sealed class InstallationTests
 
     /// <summary>A user's program checks this at every start. The lab's own program relies on this test instead.</summary>
     [Fact]
-    public void The_names_of_what_ships_are_unique() => Assert.Null(AlgorithmNames.WhyNot(Classics.All, Checkable.Models));
+    public void The_names_of_what_ships_are_unique() => Assert.Null(AlgorithmNames.WhyNot(Classics.All, AlgorithmIndex.Reserved));
 }

@@ -8,7 +8,7 @@ namespace ActorLab.Tests.Lab;
 
 public sealed class KvAnswerTests
 {
-    private static readonly LabScenario Raft = Scenarios.Find("raft")!;
+    private static readonly LabScenario Raft = AlgorithmIndex.FindForm("raft")!;
 
     public static TheoryData<KvReply, int, string> Replies => new()
     {

@@ -26,8 +26,8 @@ public sealed class LongRunsTests
     [InlineData("multi-paxos")]
     public void Clients_go_on_to_new_keys_later_than_two_minutes(string name)
     {
-        var family = Simulatable.Find(name).Family;
-        var load = family.Load(family.Build(Checkable.ArgumentsOf(name, family.Parameters, Nothing)))!;
+        var family = AlgorithmIndex.Family(name);
+        var load = family.Load(family.Build(CheckFamily.ArgumentsOf(name, family.Parameters, Nothing)))!;
         var pause = TimeSpan.FromMicroseconds((load.Think.Least + load.Think.Most) / 2.0);
         var operations = (long)(LongRuns.Beyond / pause);
         Assert.Equal(KeysFrom(1), KeysFrom(operations));

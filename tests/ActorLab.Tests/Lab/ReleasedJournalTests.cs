@@ -21,8 +21,8 @@ public sealed class ReleasedJournalTests
     [Fact]
     public void Every_form_of_the_release_is_read()
     {
-        var known = Scenarios.Known.SelectMany(scenario => Built(scenario).Placements)
-            .Concat(Checkable.All.Where(one => one.Family is not null).SelectMany(one => one.Family!.With().Placements))
+        var known = AlgorithmIndex.Forms.SelectMany(scenario => Built(scenario).Placements)
+            .Concat(AlgorithmIndex.Families.SelectMany(family => family.With().Placements))
             .Select(placement => placement.Role.DiskType).Distinct()
             .SelectMany(disk => new[] { RecordForm.OfDisk(disk), RecordForm.OfChange(disk) })
             .DistinctBy(form => form.Type).ToDictionary(form => form.Type.ToString());
@@ -65,7 +65,7 @@ public sealed class ReleasedJournalTests
         {
             // SCENARIO/NODE/ROLE; a scenario that was started anew has ~RUN behind its name.
             var parts = id.Split('/');
-            var role = Built(Scenarios.Find(parts[0].Split('~')[0])!).Placements.First(placement => placement.Address.Role == parts[2]).Role;
+            var role = Built(AlgorithmIndex.FindForm(parts[0].Split('~')[0])!).Placements.First(placement => placement.Address.Role == parts[2]).Role;
             var (disk, through) = (role.EmptyDisk, 0L);
             foreach (var row in Rows(connection, "SELECT snapshot, sequence_number FROM snapshot WHERE persistence_id = $id ORDER BY 2 DESC LIMIT 1", id))
             {

@@ -50,19 +50,19 @@ public sealed class SnapshotWordsTests
     [Fact]
     public void So_do_their_commands()
     {
-        var commands = string.Join(" ", Scenarios.Find(TerminationScenario.Name)!.Operations.SelectMany(
+        var commands = string.Join(" ", AlgorithmIndex.FindForm(TerminationScenario.Name)!.Operations.SelectMany(
             kind => kind.Parameters.Select(parameter => parameter.Summary).Prepend(kind.Summary)));
         Assert.DoesNotMatch("account|balance|money|amount", commands);
         Assert.Contains("tasks", commands, StringComparison.Ordinal);
     }
 
-    private static string Json(string scenario, object reply) => Scenarios.Find(scenario)!.Answer!(reply).Body.ToJsonString();
+    private static string Json(string scenario, object reply) => AlgorithmIndex.FindForm(scenario)!.Answer!(reply).Body.ToJsonString();
 
     /// <summary>What the console of a scenario shows of a reply, line by line.</summary>
     private static List<string> Shown(string scenario, object reply)
     {
         var lines = new List<string>();
-        var lab = Scenarios.Find(scenario)!;
+        var lab = AlgorithmIndex.FindForm(scenario)!;
         lab.Show!(new OutputWriter(Keep), lab.Answer!(reply).Body);
         return lines;
 

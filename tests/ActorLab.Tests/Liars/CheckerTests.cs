@@ -32,5 +32,5 @@ public sealed class CheckerTests
     }
 
     private static CheckResult Check(string family, string values) =>
-        ModelChecker.Check(Checkable.Find(family).Family!.With(ScenarioArguments.Read(values)), new CheckOptions { MaxStates = 300_000 });
+        ModelChecker.Check(CheckFamily.Find(family).Family!.With(ScenarioArguments.Read(values)), new CheckOptions { MaxStates = 300_000 });
 }

@@ -32,13 +32,13 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData("ben-or-byzantine", "processes=5 strategy=2", "Validity")]
     public void One_traitor_too_many_is_noticed(string family, string values, string property)
     {
-        var (scenario, options) = MutantMatrix.RunsOf(Simulatable.Find(family).Family, new(values, time: 2, quiet: 1));
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new(values, time: 2, quiet: 1));
         Assert.Contains(Enumerable.Range(1, 50), seed => Simulator.Run(scenario, options with { Seed = seed }).Violation?.Property == property);
     }
 
     private void Survives(string family, SimulatorSetting setting, int seeds)
     {
-        var (scenario, options) = MutantMatrix.RunsOf(Simulatable.Find(family).Family, setting);
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), setting);
         output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(seeds)).RequireAllWell(Seeds.Reproduce("Liars.SimulationTests")));
     }
 }

@@ -15,7 +15,7 @@ public sealed class LiveVerdictTests
     [InlineData(true)]
     public void A_stale_read_is_found_although_the_writes_were_judged_earlier(bool isScan)
     {
-        var watch = new HistoryWatch(Simulatable.Linearizability, KvStoreModel.Instance.ObjectOf);
+        var watch = new HistoryWatch(LinearizabilityJudge.OfStore.Property, KvStoreModel.Instance.ObjectOf);
         Operate(watch, 1, new KvCommand.Put("k", "old"), new KvReply.Done());
         Operate(watch, 2, new KvCommand.Put("k", "new"), new KvReply.Done());
         Operate(watch, 3, new KvCommand.Get("k"), new KvReply.Found("new"));

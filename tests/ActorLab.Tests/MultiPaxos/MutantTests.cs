@@ -27,13 +27,13 @@ public sealed class MutantTests
     [InlineData("applies-retries-again", Mutant.Linearizability)]
     public void The_property_alone_catches_the_mutant_and_passes_the_right_one(string name, string property)
     {
-        var mutant = MutantList.All.Single(mutant => mutant.Family.Name == $"multi-paxos:{name}");
+        var mutant = AlgorithmIndex.Mutants.Single(mutant => mutant.Family.Name == $"multi-paxos:{name}");
         var setting = mutant.Simulate;
         var caught = Enumerable.Range(1, Seeds).Select(seed => Run(mutant.Family, setting, property, seed))
             .FirstOrDefault(result => result.Violation is not null);
         Assert.NotNull(caught);
         Assert.Equal(property, caught.Violation!.Property);
-        Assert.Null(Run(Simulatable.Find("multi-paxos").Family, setting, property, caught.Seed).Violation);
+        Assert.Null(Run(AlgorithmIndex.Family("multi-paxos"), setting, property, caught.Seed).Violation);
     }
 
     private static SimulationResult Run(ScenarioFamily family, SimulatorSetting setting, string property, long seed)

@@ -14,17 +14,17 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData("apart=1 leaders=2 learners=2", 100)]
     public void Seeds_of_every_fault_break_no_property(string values, int seeds)
     {
-        var simulatable = Simulatable.Find(MultiPaxosScenario.Name);
+        var family = AlgorithmIndex.Family(MultiPaxosScenario.Name);
         var arguments = new ScenarioArguments(
-            simulatable.Family.Name, simulatable.Family.Parameters, ScenarioArguments.Read(values));
-        var scenario = simulatable.Family.Build(arguments);
+            family.Name, family.Parameters, ScenarioArguments.Read(values));
+        var scenario = family.Build(arguments);
         var options = new SimulationOptions
         {
             VirtualTime = TimeSpan.FromSeconds(8),
             Quiet = TimeSpan.FromSeconds(4),
             Faults = FaultOptions.All,
-            Clients = simulatable.Load(scenario)! with { Think = Wait.Millis(50, 400) },
-            Properties = [.. scenario.Properties, .. simulatable.Promises(arguments)],
+            Clients = family.Load(scenario)! with { Think = Wait.Millis(50, 400) },
+            Properties = [.. scenario.Properties, .. family.Promises(arguments), LinearizabilityJudge.OfStore.Property],
         };
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(seeds));
         output.WriteLine(summary.RequireAllWell(Seeds.Reproduce("MultiPaxos.SimulationTests")));

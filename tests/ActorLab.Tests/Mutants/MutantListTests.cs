@@ -18,17 +18,17 @@ public sealed class MutantListTests
     ];
 
     public static TheoryData<string> Quick() =>
-        [.. MutantList.All.Where(mutant => mutant.Check is not null).Select(mutant => mutant.Family.Name).Except(Slow)];
+        [.. AlgorithmIndex.Mutants.Where(mutant => mutant.Check is not null).Select(mutant => mutant.Family.Name).Except(Slow)];
 
     [Theory]
     [MemberData(nameof(Quick))]
     public void The_checker_catches_it_and_the_right_one_passes_as_deep(string name)
     {
-        var mutant = MutantList.All.Single(mutant => mutant.Family.Name == name);
+        var mutant = AlgorithmIndex.Mutants.Single(mutant => mutant.Family.Name == name);
         var caught = MutantMatrix.ByChecker(mutant, CancellationToken.None)!;
         Assert.Contains(caught.Property, mutant.Breaks);
         Assert.True(caught.Steps > 0);
-        var right = MutantMatrix.RightOne(Checkable.Find(MutantList.AlgorithmOf(mutant)).Family!, mutant, caught.Steps);
+        var right = MutantMatrix.RightOne(CheckFamily.Find(AlgorithmIndex.OriginalOf(mutant)).Family!, mutant, caught.Steps);
         Assert.Null(right.Failure);
         Assert.DoesNotContain(right.Verdicts, verdict => verdict.Kind == VerdictKind.Violated);
     }
@@ -36,15 +36,15 @@ public sealed class MutantListTests
     [Fact]
     public void Each_has_a_name_of_its_own_and_says_what_it_gives_up_and_where()
     {
-        Assert.Equal(MutantList.All.Count, MutantList.All.Select(mutant => mutant.Family.Name).Distinct().Count());
-        Assert.All(MutantList.All, mutant =>
+        Assert.Equal(AlgorithmIndex.Mutants.Count, AlgorithmIndex.Mutants.Select(mutant => mutant.Family.Name).Distinct().Count());
+        Assert.All(AlgorithmIndex.Mutants, mutant =>
         {
             Assert.EndsWith($":{mutant.Name}", mutant.Family.Name, StringComparison.Ordinal);
             Assert.EndsWith(".", mutant.GivesUp.TrimEnd(')'), StringComparison.Ordinal);
             Assert.Matches(@"^[A-Z]\w+\.\w+(\.\w+)?( and [\w.]+)*$", mutant.Where);
             Assert.NotEmpty(mutant.Breaks);
-            var arguments = Checkable.ArgumentsOf(mutant.Family.Name, mutant.Family.Parameters, new Dictionary<string, int>());
-            var properties = mutant.Family.With().Properties.AddRange(Simulatable.Find(mutant.Family.Name).Promises(arguments))
+            var arguments = CheckFamily.ArgumentsOf(mutant.Family.Name, mutant.Family.Parameters, new Dictionary<string, int>());
+            var properties = mutant.Family.With().Properties.AddRange(AlgorithmIndex.Family(mutant.Family.Name).Promises(arguments))
                 .Select(property => property.Name).Append(Mutant.Linearizability).Append(Mutant.Isolation);
             Assert.All(mutant.Breaks, broken => Assert.Contains(broken, properties));
         });
@@ -71,13 +71,13 @@ public sealed class MutantListTests
     [InlineData("termination", "answers-who-asked-later looks-at-processes-only looks-once")]
     [InlineData("wait-for-all", "adds-up tells-one waits-for-all-but-one")]
     public void Released_names_stay(string family, string names) => Assert.Empty(
-        names.Split(' ').Except(MutantList.All.Where(mutant => MutantList.AlgorithmOf(mutant) == family).Select(mutant => mutant.Name)));
+        names.Split(' ').Except(AlgorithmIndex.Mutants.Where(mutant => AlgorithmIndex.OriginalOf(mutant) == family).Select(mutant => mutant.Name)));
 
     [Fact]
     public void A_survivor_is_told_with_its_type_and_what_it_overrides()
     {
         var text = new StringWriter();
-        var mutant = MutantList.All.Single(mutant => mutant.Family.Name == "raft:forgets-its-vote");
+        var mutant = AlgorithmIndex.Mutants.Single(mutant => mutant.Family.Name == "raft:forgets-its-vote");
         new MutantsView(new PlainRenderer(text, text), json: false).Show([new MatrixRow(mutant, new Dictionary<Instrument, Catch>())], []);
         Assert.Contains(
             "raft:forgets-its-vote survives: Raft.RaftMutants.ForgetsItsVote overrides Raft.RaftServer.RecordVote.", text.ToString(), StringComparison.Ordinal);
@@ -96,7 +96,7 @@ public sealed class MutantListTests
     [Fact]
     public void A_mutant_that_might_have_been_caught_is_undecided()
     {
-        var mutant = MutantList.All[0];
+        var mutant = AlgorithmIndex.Mutants[0];
         var (caught, survives, undecided) = (Row(mutant.Breaks.First(), null), Row(null, null), Row(null, "It took too long."));
         Assert.Equal(0, MutantsCommand.ExitOf([caught]));
         Assert.Equal(1, MutantsCommand.ExitOf([survives, caught]));

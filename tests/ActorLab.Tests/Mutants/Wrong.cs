@@ -13,5 +13,5 @@ internal static class Wrong
         ? check.World.ApplyTo(mutant.Family.With(check.Values))
         : throw new ArgumentException($"The checker does not look for {name}.");
 
-    private static Mutant Mutant(string name) => MutantList.All.Single(mutant => mutant.Family.Name == name);
+    private static Mutant Mutant(string name) => AlgorithmIndex.Mutants.Single(mutant => mutant.Family.Name == name);
 }

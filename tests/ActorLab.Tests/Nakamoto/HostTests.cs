@@ -25,7 +25,7 @@ public sealed class HostTests
 
     internal static void Check(string family, string values, int crashes, int distinct)
     {
-        var scenario = Checkable.Find(family).Family!.With(ScenarioArguments.Read(values)) with { Faults = new FaultBudget(crashes) };
+        var scenario = CheckFamily.Find(family).Family!.With(ScenarioArguments.Read(values)) with { Faults = new FaultBudget(crashes) };
         var result = ModelChecker.Check(scenario, new CheckOptions { MaxStates = 300_000 });
         Assert.True(result.Passed, string.Join(", ", result.Verdicts.Select(verdict => $"{verdict.Property.Name}: {verdict.Kind}")));
         Assert.Equal(distinct, result.Distinct);

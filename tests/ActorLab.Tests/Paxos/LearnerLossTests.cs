@@ -106,9 +106,9 @@ public sealed class LearnerLossTests(ITestOutputHelper output)
     [Fact]
     public void Seeds_of_loss_and_crashes_leave_no_learner_without_the_value()
     {
-        var family = Simulatable.Find(PaxosScenario.Name);
-        var arguments = new ScenarioArguments(family.Family.Name, family.Family.Parameters, ScenarioArguments.Read("proposers=2 clients=2 learners=3 alone=100 ballots=100"));
-        var scenario = family.Family.Build(arguments);
+        var family = AlgorithmIndex.Family(PaxosScenario.Name);
+        var arguments = new ScenarioArguments(family.Name, family.Parameters, ScenarioArguments.Read("proposers=2 clients=2 learners=3 alone=100 ballots=100"));
+        var scenario = family.Build(arguments);
         var options = family.OptionsFor(scenario, arguments, FaultMixes.Brutal, TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(3));
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(300));
         output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(LearnerLossTests))));

@@ -15,7 +15,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
     [Fact]
     public void The_right_one_passes_where_its_mutants_are_caught() => Assert.All(
-        QuorumMutants.All.Select(mutant => (Family: MutantList.AlgorithmOf(mutant), mutant.Simulate)).Distinct(), one => Run(one.Family, one.Simulate));
+        QuorumMutants.All.Select(mutant => (Family: AlgorithmIndex.OriginalOf(mutant), mutant.Simulate)).Distinct(), one => Run(one.Family, one.Simulate));
 
     [Theory]
     [InlineData("read=1", false)]
@@ -34,7 +34,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
     private void Run(string family, SimulatorSetting setting)
     {
-        var (scenario, options) = MutantMatrix.RunsOf(Simulatable.Find(family).Family, setting);
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), setting);
         output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(5)).RequireAllWell(Seeds.Reproduce("Quorum.SimulationTests")));
     }
 }

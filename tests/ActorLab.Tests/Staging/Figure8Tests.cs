@@ -3,7 +3,6 @@ using ActorLab.Algorithms.Raft;
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
-using Scenarios = ActorLab.Lab.Scenarios;
 
 namespace ActorLab.Tests.Staging;
 
@@ -68,7 +67,7 @@ public sealed class Figure8Tests
     private static (PureStage Stage, Dictionary<string, Snapshot> Snapshots) Run(string name)
     {
         var file = ScriptFile.Load(Path.Combine(AppContext.BaseDirectory, "scripts", "raft-figure8.json"))!;
-        var stage = new PureStage(Scenarios.Of(Checkable.Find(name).Family!, file.Parameters!));
+        var stage = new PureStage(CheckFamily.Find(name).With(file.Parameters!, new CheckWorld()).Scenario!);
         var snapshots = new Dictionary<string, Snapshot>();
         var moment = "";
         foreach (var step in file.Steps)

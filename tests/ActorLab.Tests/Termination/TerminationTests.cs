@@ -69,9 +69,9 @@ public sealed class TerminationTests(ITestOutputHelper output)
     [InlineData("nodes=3 tasks=20 looks=0 lossy=1", 300)]
     public void Seeds_make_no_false_detection_and_leave_no_end_unfound(string values, int seeds)
     {
-        var known = Simulatable.Find(TerminationScenario.Name);
-        var arguments = new ScenarioArguments(known.Family.Name, known.Family.Parameters, ScenarioArguments.Read(values));
-        var scenario = known.Family.Build(arguments);
+        var known = AlgorithmIndex.Family(TerminationScenario.Name);
+        var arguments = new ScenarioArguments(known.Name, known.Parameters, ScenarioArguments.Read(values));
+        var scenario = known.Build(arguments);
         var faults = arguments["lossy"] == 1 ? FaultOptions.All : FaultOptions.None;
         var options = known.OptionsFor(scenario, arguments, faults, TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(6));
         var summary = Simulator.RunMany(

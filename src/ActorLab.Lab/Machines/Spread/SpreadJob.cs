@@ -48,6 +48,6 @@ internal sealed record SeedRange(SimulationRequest Request, string? Plan, int Co
 internal sealed record MutantTrial(string Name, IReadOnlyList<Instrument> Instruments, int Seeds, bool Any)
 {
     public IReadOnlyDictionary<Instrument, Catch> Run(CancellationToken stopped) => MutantMatrix.Row(
-        MutantList.All.FirstOrDefault(mutant => mutant.Family.Name == Name) ?? throw new BadInput($"There is no mutant {SafeText.Shorten(Name, 100)}."),
+        AlgorithmIndex.Mutants.FirstOrDefault(mutant => mutant.Family.Name == Name) ?? throw new BadInput($"There is no mutant {SafeText.Shorten(Name, 100)}."),
         Instruments, Seeds, Any, stopped).Catches;
 }

@@ -22,40 +22,26 @@ public sealed record CheckTarget(
     public Scenario? Scenario { get; init; }
 }
 
-/// <summary>A kind of scenarios or models.</summary>
+/// <summary>A family of scenarios or of models over shared variables, as the checker takes it.</summary>
 /// <param name="Name">As <c>lab check</c> takes it.</param>
 /// <param name="Summary">One sentence.</param>
 /// <param name="Source">Where it comes from.</param>
 /// <param name="Parameters">What <c>--set</c> takes.</param>
 /// <param name="HasRoles">Whether it has a network and nodes.</param>
 /// <param name="Build">Fills in.</param>
-public sealed record Checkable(
+public sealed record CheckFamily(
     string Name, string Summary, string Source, Seq<ScenarioParameter> Parameters, bool HasRoles,
     Func<ScenarioArguments, CheckWorld, CheckTarget> Build)
 {
     /// <summary>The scenarios that it is made of; null for a model over shared variables.</summary>
     public ScenarioFamily? Family { get; init; }
 
-    /// <summary>What is no algorithm of the lab, with what builds it.</summary>
-    internal static Seq<(string Name, Delegate Build)> Models =>
-        [.. RegisterModels.All.Select(family => (family.Name, (Delegate)family.Build)), .. ModelList.All.Select(family => (family.Name, (Delegate)family.Build))];
-
-    /// <summary>All there are, by name.</summary>
-    public static IReadOnlyList<Checkable> All { get; } =
-    [
-        .. Lab.Known.SelectMany(algorithm => algorithm.Families).Concat(RegisterModels.All).Select(Of)
-            .Concat(ModelList.All.Select(Of)).OrderBy(checkable => checkable.Name, StringComparer.Ordinal),
-    ];
-
-    /// <summary>The wrong variants, such as <c>raft:forgets-its-vote</c>.</summary>
-    public static IReadOnlyList<Checkable> Mutants { get; } =
-        [.. MutantList.All.Select(mutant => Of(mutant.Family))];
-
-    /// <exception cref="BadInput">There is none of this name; the sentence lists the known ones.</exception>
-    public static Checkable Find(string name) =>
-        All.Concat(Mutants).FirstOrDefault(known => known.Name == Aliases.Family(name))
-        ?? throw new BadInput(Suggest.Unknown(
-            "model", name, MutantList.NamesLike(name, All.Select(known => known.Name))));
+    /// <summary>The scenarios or the textbook model of this name.</summary>
+    /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>
+    public static CheckFamily Find(string name) =>
+        AlgorithmIndex.FindFamily(Aliases.Family(name)) is { } family ? Of(family)
+        : ModelList.All.FirstOrDefault(known => known.Name == name) is { } model ? Of(model)
+        : throw new BadInput(Suggest.Unknown("model", name, AlgorithmIndex.NamesLike(name, AlgorithmIndex.CheckNames)));
 
     /// <exception cref="BadInput">Values that do not fit.</exception>
     public CheckTarget With(IReadOnlyDictionary<string, int> values, CheckWorld world)
@@ -96,7 +82,7 @@ public sealed record Checkable(
         }
     }
 
-    internal static Checkable Of(ScenarioFamily family) => new(
+    internal static CheckFamily Of(ScenarioFamily family) => new(
         family.Name, family.Summary, family.Paper, family.Parameters, HasRoles: true, (arguments, world) =>
         {
             var scenario = world.ApplyTo(HistoryJudge.ForChecker(family, arguments));
@@ -113,7 +99,7 @@ public sealed record Checkable(
         Family = family,
     };
 
-    private static Checkable Of(ModelFamily family) => new(
+    private static CheckFamily Of(ModelFamily family) => new(
         family.Name, family.Summary, family.Source, family.Parameters, HasRoles: false, (arguments, _) =>
         {
             var model = family.Build(arguments);
