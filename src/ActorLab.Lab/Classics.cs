@@ -25,6 +25,7 @@ using ActorLab.Algorithms.Transactions;
 using ActorLab.Algorithms.TrueTime;
 using ActorLab.Algorithms.WaitForAll;
 using ActorLab.Algorithms.Web;
+using ActorLab.Cluster.Crdt;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -46,7 +47,7 @@ public static class Classics
         TerminationAlgorithm.Value,
         MutexAlgorithm.Value,
         LeaseAlgorithm.Value,
-        CrdtInLab.Value,
+        CrdtAlgorithm.Value,
         QuorumAlgorithm.Value,
         TicketsAlgorithm.Value,
         HybridAlgorithm.Value,

@@ -1,3 +1,4 @@
+using ActorLab.Console;
 using Akka.Actor;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
@@ -29,6 +30,9 @@ public record ScenarioEntry : ClusterForm
 
     /// <summary>Adds the scenario's own HTTP routes to the control port, behind its token check.</summary>
     public Action<IEndpointRouteBuilder, LabNode>? MapRoutes { get; init; }
+
+    /// <summary>Replaces the console commands derived from the form, for a scenario without roles to take operations.</summary>
+    public Func<ILabNodes, IReadOnlyList<Command>>? Commands { get; init; }
 }
 
 /// <summary>A protocol of another system, which a node serves on a port of its own where it was asked to, over HTTP/2.</summary>

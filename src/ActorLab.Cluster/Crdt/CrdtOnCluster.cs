@@ -20,5 +20,6 @@ internal static class CrdtOnCluster
         Stopped = (system, limit) => CrdtReplicator.Of(system).Stop(limit),
         ReadRows = CrdtLive.Rows,
         MapRoutes = CrdtApi.Map,
+        Commands = CrdtCommands.Commands,
     };
 }

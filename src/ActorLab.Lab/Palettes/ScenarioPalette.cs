@@ -46,7 +46,7 @@ internal static class ScenarioPalette
     /// <summary>The palette of one scenario.</summary>
     public static Palette Of(LabContext lab, LabScenario scenario)
     {
-        var commands = scenario.Commands?.Invoke(lab) ?? FormCommands.Of(lab, scenario);
+        var commands = scenario.Commands?.Invoke(new LabNodes(lab)) ?? FormCommands.Of(lab, scenario);
         return new Palette(scenario.Name, scenario.Summary, [.. FormCommands.SetUp(lab, scenario), .. commands.Select(command => command with
         {
             Handler = LabPalettes.OrFailed((c, stopped) =>

@@ -1,5 +1,4 @@
 using ActorLab.Cluster;
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -17,10 +16,4 @@ public sealed record LabScenario : ScenarioEntry
             FormRoutes.Map(routes, node, this);
         };
     }
-
-    /// <summary>
-    /// Commands in the place of those that <see cref="FormCommands"/> makes: of a scenario without roles, which its operations
-    /// could ask.
-    /// </summary>
-    public Func<LabContext, IReadOnlyList<Command>>? Commands { get; init; }
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster.Crdt;
 
 /// <summary>
 /// How long replicas took to agree. While links are cut they cannot, so time counts from the heal where one was seen; else from

@@ -1,11 +1,8 @@
 using System.Diagnostics;
-using System.Net;
 using System.Text.Json.Nodes;
-using ActorLab.Cluster.Crdt;
 using ActorLab.Console;
-using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster.Crdt;
 
 /// <summary>The commands of the distributed data: they ask replicas of Akka, which are no roles.</summary>
 internal static class CrdtCommands
@@ -14,7 +11,7 @@ internal static class CrdtCommands
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(50);
 
-    public static IReadOnlyList<Command> Commands(LabContext lab) =>
+    public static IReadOnlyList<Command> Commands(ILabNodes lab) =>
     [
         Status(lab),
         Shared(lab, "counter", "A PNCounter; add a negative number to subtract.", "add likes 1", [Number()], ("add", 1)),
@@ -33,14 +30,14 @@ internal static class CrdtCommands
 
     private static Parameter Value(string name) => Parameter.Text(name, "any text", SharedType.MostBytes).OrEmpty().Optional();
 
-    private static Command Status(LabContext lab) => new("status", "Which nodes have a replica.")
+    private static Command Status(ILabNodes lab) => new("status", "Which nodes have a replica.")
     {
         Example = "crdt status",
         Handler = async (c, stopped) => c.Table(
             ["node", "state", "replica"],
-            (await lab.Statuses(stopped).ConfigureAwait(false)).Select(one => new Cell[]
+            (await lab.ReadAll<NodeStatus>("status", stopped).ConfigureAwait(false)).Select(one => new Cell[]
             {
-                Cell.Strong(one.Node.Name), LabPalettes.LifeOf(one.Node),
+                Cell.Strong(one.Node), one.Life,
                 one.Answer?.Scenarios.Any(known => known.Name == CrdtScenario.Name) == true ? Cell.Good("runs") : Cell.Dim("does not run"),
             })),
     };
@@ -53,7 +50,7 @@ internal static class CrdtCommands
     /// <param name="own">What updates take behind the name.</param>
     /// <param name="updates">Which there are, and how many of these each takes.</param>
     private static Command Shared(
-        LabContext lab, string type, string summary, string example, Parameter[] own, params (string Name, int Takes)[] updates) => new(type, summary)
+        ILabNodes lab, string type, string summary, string example, Parameter[] own, params (string Name, int Takes)[] updates) => new(type, summary)
         {
             Parameters =
             [
@@ -99,7 +96,7 @@ internal static class CrdtCommands
     }
 
     private static async Task Update(
-        LabContext lab, string type, string verb, Parameter[] own, CommandContext c, CancellationToken stopped)
+        ILabNodes lab, string type, string verb, Parameter[] own, CommandContext c, CancellationToken stopped)
     {
         var consistency = Checked(lab, c, "write");
         var call = new CrdtCall(
@@ -111,14 +108,14 @@ internal static class CrdtCommands
             : c.Text(name);
     }
 
-    private static async Task Read(LabContext lab, string type, CommandContext c, CancellationToken stopped)
+    private static async Task Read(ILabNodes lab, string type, CommandContext c, CancellationToken stopped)
     {
         var consistency = Checked(lab, c, "read");
         var path = $"{PathOf(type, c.Text("name"))}?read={consistency.Text}&timeout={Durations.Format(consistency.Timeout)}";
         await Ask(lab, c, HttpMethod.Get, path, null, consistency.Timeout, stopped).ConfigureAwait(false);
     }
 
-    private static Command Watch(LabContext lab) => new("watch", "Shows what every replica holds as it changes, and how long they took to agree.")
+    private static Command Watch(ILabNodes lab) => new("watch", "Shows what every replica holds as it changes, and how long they took to agree.")
     {
         Parameters =
         [
@@ -131,11 +128,11 @@ internal static class CrdtCommands
     };
 
     /// <exception cref="BadInput">There is no such consistency, or there are fewer replicas.</exception>
-    private static Consistency Checked(LabContext lab, CommandContext c, string name)
+    private static Consistency Checked(ILabNodes lab, CommandContext c, string name)
     {
         try
         {
-            return Consistency.Parse(c.TextOrNull(name), Durations.Format(c.Duration("timeout")), lab.Supervisor.Names.Count());
+            return Consistency.Parse(c.TextOrNull(name), Durations.Format(c.Duration("timeout")), lab.Count);
         }
         catch (FormatException e)
         {
@@ -147,18 +144,9 @@ internal static class CrdtCommands
 
     /// <summary>Shows what the replica holds then.</summary>
     private static async Task Ask(
-        LabContext lab, CommandContext c, HttpMethod method, string path, object? body, TimeSpan limit, CancellationToken stopped)
+        ILabNodes lab, CommandContext c, HttpMethod method, string path, object? body, TimeSpan limit, CancellationToken stopped)
     {
-        var node = lab.Asked(c.NodeOrNull("node"));
-        var (status, answer) = await LabPalettes.Asked(
-            lab.Nodes.Ask(node, method, path, body, limit + Slack, stopped), writes: method != HttpMethod.Get).ConfigureAwait(false);
-        if (status != HttpStatusCode.OK)
-        {
-            throw status == HttpStatusCode.BadRequest
-                ? new BadInput(NodeClient.SentenceOf(answer) ?? "The node did not understand it.")
-                : new CommandFailed(NodeClient.SentenceOf(answer) ?? $"{node} answered {(int)status}.");
-        }
-
+        var answer = await lab.Ask(c.NodeOrNull("node"), method, path, body, limit + Slack, stopped).ConfigureAwait(false);
         c.Line(Text(answer?["value"]));
         if ((string?)answer?["remark"] is { } remark)
         {
@@ -169,25 +157,24 @@ internal static class CrdtCommands
     private static string Text(JsonNode? value) => value is null ? "(nothing)" : value.ToJsonString();
 
     /// <summary>Looks until it is stopped; when replicas that differed agree, says how long that took.</summary>
-    private static async Task Follow(LabContext lab, CommandContext c, CancellationToken stopped)
+    private static async Task Follow(ILabNodes lab, CommandContext c, CancellationToken stopped)
     {
         var (path, began) = (PathOf(c.Text("type"), c.Text("name")), Stopwatch.GetTimestamp());
         var (last, convergence) = ("", new Convergence());
         while (c.DurationOrNull("for") is not { } limit || Stopwatch.GetElapsedTime(began) < limit)
         {
-            var answers = await lab.AskAll((node, token) => lab.Nodes.Read<JsonObject>(node, path, token), stopped).ConfigureAwait(false);
+            var answers = await lab.ReadAll<JsonObject>(path, stopped).ConfigureAwait(false);
             var shown = answers.Select(one => one.Answer is null ? "-" : Text(one.Answer["value"])).ToList();
             var differ = shown.Where(text => text != "-").Distinct().Count() > 1;
             if (string.Join("\n", shown) is var now && now != last)
             {
                 last = now;
                 c.Line($"{Stopwatch.GetElapsedTime(began).TotalSeconds,7:0.00} s  ", Cell.Strong(""), [.. answers.Zip(shown, (one, text) =>
-                    new Cell($"{one.Node.Name} {SafeText.Shorten(text, 60)}   ", one.Answer is null ? Tone.Dim : differ ? Tone.Warn : Tone.Good))]);
+                    new Cell($"{one.Node} {SafeText.Shorten(text, 60)}   ", one.Answer is null ? Tone.Dim : differ ? Tone.Warn : Tone.Good))]);
             }
 
-            var isCut = !lab.Faults.Current.Cuts.IsEmpty;
             var isSilent = answers.Any(one => one.Answer is null);
-            if (convergence.See(DateTimeOffset.Now, isSilent && !differ ? null : differ, isCut, lab.Faults.Edits.LastOrDefault()?.At) is { } phrase)
+            if (convergence.See(DateTimeOffset.Now, isSilent && !differ ? null : differ, lab.AnyLinkIsCut, lab.FaultsChangedAt) is { } phrase)
             {
                 c.Say(Cell.Good($"          {phrase}"));
             }

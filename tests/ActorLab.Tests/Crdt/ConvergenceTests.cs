@@ -1,6 +1,6 @@
-using ActorLab.Lab;
+using ActorLab.Cluster.Crdt;
 
-namespace ActorLab.Tests.Lab;
+namespace ActorLab.Tests.Crdt;
 
 /// <summary>From which moment on the time to convergence is counted.</summary>
 public sealed class ConvergenceTests
