@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using ActorLab.Console;
 using Microsoft.AspNetCore.Http;
 
@@ -35,7 +36,9 @@ internal sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
         }
     }
 
-    private static IResult Say(OperationAnswer answer) => Results.Json(answer.Body, OutputJson.Options, statusCode: answer.Status);
+    /// <summary>With its length, so that it leaves in one packet.</summary>
+    private static IResult Say(OperationAnswer answer) =>
+        Results.Text(JsonSerializer.SerializeToUtf8Bytes(answer.Body, OutputJson.Options), "application/json; charset=utf-8", answer.Status);
 
     private static TimeSpan Limit(string? text) =>
         text is null ? DefaultLimit

@@ -12,7 +12,7 @@ namespace ActorLab.Console;
 
 /// <summary>Talks to the console of one lab. Whatever goes wrong is a <see cref="CommandFailed"/> with a sentence.</summary>
 /// <param name="address">Where the lab's console listens.</param>
-/// <param name="readToken">Gives the token; asked for each request, so that a prompt outlives a restart of its lab.</param>
+/// <param name="readToken">Gives the token; asked at most once a second, so that a prompt outlives a restart of its lab.</param>
 public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDisposable
 {
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(15);
@@ -32,6 +32,8 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     };
 
     private (PaletteSet Palettes, EntityTagHeaderValue Version)? _known;
+    private string _token = "";
+    private long _tokenExpires;
 
     public PbmAddress Address => address;
 
@@ -67,7 +69,7 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "pbm/execute")
         {
-            Content = JsonContent.Create(call, options: OutputJson.RequestOptions),
+            Content = JsonBody.Of(call, OutputJson.RequestOptions),
         };
         using var response = await Send(request, stopped).ConfigureAwait(false);
         await using var stream = await response.Content.ReadAsStreamAsync(stopped).ConfigureAwait(false);
@@ -158,7 +160,13 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     {
         try
         {
-            return readToken();
+            if (Environment.TickCount64 >= _tokenExpires)
+            {
+                _token = readToken();
+                _tokenExpires = Environment.TickCount64 + 1_000;
+            }
+
+            return _token;
         }
         catch (CommandFailed)
         {

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Security.Cryptography;
 using System.Text.Json;
 using ActorLab.Core;
@@ -21,6 +22,8 @@ public static class ConsoleEndpoint
     /// <summary>Commands that may run at one time.</summary>
     public const int MaxRunning = 32;
 
+    private const int MaxUnflushedBytes = 32 * 1024;
+
     private static readonly TimeSpan ReadLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>
@@ -30,6 +33,7 @@ public static class ConsoleEndpoint
     public static IEndpointRouteBuilder MapConsole(this IEndpointRouteBuilder routes, ConsoleHost host)
     {
         var running = new SemaphoreSlim(MaxRunning);
+        var closing = routes.ServiceProvider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default;
         var pbm = routes.MapGroup("/pbm");
         var definitions = JsonSerializer.SerializeToUtf8Bytes(new Definitions(host.Palettes.Palettes), OutputJson.Options);
         var version = $"\"{Convert.ToHexStringLower(SHA256.HashData(definitions))[..16]}\"";
@@ -43,11 +47,11 @@ public static class ConsoleEndpoint
         pbm.MapGet("/completions", (string? kind) => kind == "node"
             ? Results.Json(new Completions(host.Nodes), OutputJson.Options)
             : Results.Json(new { error = "There are completions of one kind: node." }, statusCode: StatusCodes.Status400BadRequest));
-        pbm.MapPost("/execute", (HttpContext context) => Execute(context, host, running));
+        pbm.MapPost("/execute", (HttpContext context) => Execute(context, host, running, closing));
         return routes;
     }
 
-    private static async Task Execute(HttpContext context, ConsoleHost host, SemaphoreSlim running)
+    private static async Task Execute(HttpContext context, ConsoleHost host, SemaphoreSlim running, CancellationToken closing)
     {
         if (!await running.WaitAsync(0).ConfigureAwait(false))
         {
@@ -64,12 +68,13 @@ public static class ConsoleEndpoint
 
             context.Response.ContentType = "application/x-ndjson";
             context.Response.Headers.CacheControl = "no-store";
-            var closing = context.RequestServices.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default;
+            await context.Response.StartAsync(context.RequestAborted).ConfigureAwait(false);
             await host.Execute(
                 call,
                 (output, stopped) => Send(context.Response, output, stopped),
                 context.RequestAborted,
-                closing).ConfigureAwait(false);
+                closing,
+                context.Response.Body.FlushAsync).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
@@ -137,8 +142,11 @@ public static class ConsoleEndpoint
             line = JsonSerializer.SerializeToUtf8Bytes(OutputJson.Write(refusal), OutputJson.Options);
         }
 
-        await response.Body.WriteAsync(line, stopped).ConfigureAwait(false);
-        await response.Body.WriteAsync("\n"u8.ToArray(), stopped).ConfigureAwait(false);
-        await response.Body.FlushAsync(stopped).ConfigureAwait(false);
+        response.BodyWriter.Write(line);
+        response.BodyWriter.Write("\n"u8);
+        if (response.BodyWriter.UnflushedBytes > MaxUnflushedBytes)
+        {
+            await response.BodyWriter.FlushAsync(stopped).ConfigureAwait(false);
+        }
     }
 }

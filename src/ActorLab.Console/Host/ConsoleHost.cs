@@ -31,6 +31,9 @@ public sealed class ConsoleHost(
     /// <summary>How long a handler may take to end after it was told to.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
+    /// <summary>A command that ends sooner is answered in one piece, on the thread that ran it.</summary>
+    private static readonly TimeSpan StreamAfter = TimeSpan.FromMilliseconds(25);
+
     public PaletteSet Palettes { get; } = palettes;
 
     public IReadOnlyList<string> Nodes => nodes?.Invoke() ?? [];
@@ -43,28 +46,42 @@ public sealed class ConsoleHost(
     /// <param name="send">Takes the events; while it waits, they queue up.</param>
     /// <param name="gone">The client went away.</param>
     /// <param name="closing">The host shuts down: the command is stopped and its client told.</param>
+    /// <param name="flush">Called when no event is waiting and the command is still running.</param>
     public async Task<int> Execute(
         Call call,
         Func<Output, CancellationToken, ValueTask> send,
         CancellationToken gone,
-        CancellationToken closing = default)
+        CancellationToken closing = default,
+        Func<CancellationToken, Task>? flush = null)
     {
         var events = Channel.CreateUnbounded<Output>();
+        var ended = new TaskCompletionSource();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(gone, closing);
-        var running = Task.Run(() => RunToExit(call, events, stop, closing), CancellationToken.None);
-        try
+        var sending = SendAll();
+        var exit = await RunToExit(call, events, stop, closing).ConfigureAwait(false);
+        ended.SetResult();
+        await sending.ConfigureAwait(false);
+        return exit;
+
+        async Task SendAll()
         {
-            await foreach (var output in events.Reader.ReadAllAsync(gone).ConfigureAwait(false))
+            try
             {
-                await send(output, gone).ConfigureAwait(false);
+                await ended.Task.WaitAsync(StreamAfter, gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await foreach (var output in events.Reader.ReadAllAsync(gone).ConfigureAwait(false))
+                {
+                    await send(output, gone).ConfigureAwait(false);
+                    if (flush is not null && output is not Output.Exit && events.Reader.Count == 0)
+                    {
+                        await flush(gone).ConfigureAwait(false);
+                    }
+                }
+            }
+            finally
+            {
+                stop.Cancel();
             }
         }
-        finally
-        {
-            await stop.CancelAsync().ConfigureAwait(false);
-            await running.ConfigureAwait(false);
-        }
-        return await running.ConfigureAwait(false);
     }
 
     /// <summary>

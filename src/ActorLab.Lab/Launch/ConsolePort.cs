@@ -53,7 +53,11 @@ public sealed class ConsolePort : IAsyncDisposable
             kestrel.AddServerHeader = false;
             kestrel.Listen(IPAddress.Loopback, Port);
         });
-        builder.Services.Configure<SocketTransportOptions>(options => options.CreateBoundListenSocket = _ => _socket);
+        builder.Services.Configure<SocketTransportOptions>(options =>
+        {
+            options.CreateBoundListenSocket = _ => _socket;
+            options.UnsafePreferInlineScheduling = true; // saves a thread wake-up for each request and each answer
+        });
         builder.Services.AddSingleton<IHostLifetime, NoLifetime>();
         var application = builder.Build();
         application.UseLabSecurity(token, allowedHosts: null, lab.Live.Access);
