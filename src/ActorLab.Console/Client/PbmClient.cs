@@ -42,7 +42,7 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     /// <summary>The palettes that the lab has now; those of the last call where it has the same.</summary>
     public async Task<PaletteSet> FetchDefinitions(CancellationToken stopped)
     {
-        var (definitions, version) = await Get<Definitions>("pbm/definitions", _known?.Version, stopped).ConfigureAwait(false);
+        var (definitions, version) = await Get("pbm/definitions", ClientJson.ReadDefinitions, _known?.Version, stopped).ConfigureAwait(false);
         if (definitions is null)
         {
             return _known?.Palettes ?? throw NotALab();
@@ -62,14 +62,14 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
 
     /// <summary>The names of the lab's nodes now.</summary>
     public async Task<IReadOnlyList<string>> FetchNodes(CancellationToken stopped) =>
-        (await Get<Completions>("pbm/completions?kind=node", null, stopped).ConfigureAwait(false)).Answer?.Values ?? throw NotALab();
+        (await Get("pbm/completions?kind=node", ClientJson.ReadCompletions, null, stopped).ConfigureAwait(false)).Answer?.Values ?? throw NotALab();
 
     /// <summary>Runs a command and gives its output as it comes; the last event is <see cref="Output.Exit"/>.</summary>
     public async IAsyncEnumerable<Output> Execute(Call call, [EnumeratorCancellation] CancellationToken stopped)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "pbm/execute")
         {
-            Content = JsonBody.Of(call, OutputJson.RequestOptions),
+            Content = JsonBody.Of(ClientJson.Write(call)),
         };
         using var response = await Send(request, stopped).ConfigureAwait(false);
         await using var stream = await response.Content.ReadAsStreamAsync(stopped).ConfigureAwait(false);
@@ -86,7 +86,8 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     }
 
     /// <returns>The answer with its version; null where it still is the known version.</returns>
-    private async Task<(T? Answer, EntityTagHeaderValue? Version)> Get<T>(string path, EntityTagHeaderValue? known, CancellationToken stopped)
+    private async Task<(T? Answer, EntityTagHeaderValue? Version)> Get<T>(
+        string path, Func<byte[], T> read, EntityTagHeaderValue? known, CancellationToken stopped)
         where T : class
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
@@ -105,9 +106,7 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
                 return (null, known);
             }
 
-            await response.Content.LoadIntoBufferAsync(limit.Token).ConfigureAwait(false);
-            return (await response.Content.ReadFromJsonAsync<T>(OutputJson.Options, limit.Token).ConfigureAwait(false) ?? throw NotALab(),
-                response.Headers.ETag);
+            return (read(await response.Content.ReadAsByteArrayAsync(limit.Token).ConfigureAwait(false)), response.Headers.ETag);
         }
         catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
         {

@@ -51,7 +51,7 @@ public static class OutputJson
         {
             return Read(json);
         }
-        catch (Exception e) when (e is InvalidOperationException or FormatException or NullReferenceException)
+        catch (Exception e) when (e is InvalidOperationException or FormatException or ArgumentException or OverflowException or NullReferenceException)
         {
             throw new JsonException("An output event has a field of the wrong kind.", e);
         }
@@ -146,7 +146,7 @@ public static class OutputJson
     }
 
     private static Cell ReadCell(JsonNode json) => json is JsonObject cell
-        ? new Cell(cell["text"]!.GetValue<string>(), cell["tone"].Deserialize<Tone?>(Options) ?? Tone.Plain)
+        ? new Cell(cell["text"]!.GetValue<string>(), cell["tone"] is { } tone ? Enum.Parse<Tone>(tone.GetValue<string>(), ignoreCase: true) : Tone.Plain)
         {
             Value = cell["value"]?.DeepClone() as JsonValue,
         }

@@ -179,7 +179,7 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
         var request = new HttpRequestMessage(method, $"http://127.0.0.1:{controlPort(node)}/{path}");
         if (body is not null)
         {
-            request.Content = JsonBody.Of(body, NodeJson.RequestOptions);
+            request.Content = JsonBody.Of(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), NodeJson.RequestOptions));
         }
 
         return request;
