@@ -52,13 +52,6 @@ public sealed class OneRole<TState, TDisk, TMessage>
         return this;
     }
 
-    /// <summary>A user asks in a shared protocol.</summary>
-    public OneRole<TState, TDisk, TMessage> Ask(ISharedMessage message)
-    {
-        Take(context => _role.Receive(State, Address.Outside, message, context));
-        return this;
-    }
-
     public OneRole<TState, TDisk, TMessage> Expire(string timer)
     {
         Take(context => _role.Expire(State, ActorLab.Core.Timer.Fixed(timer, TimeSpan.Zero), context));

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using static ActorLab.Algorithms.ChandyLamport.BankCommand;
 using static ActorLab.Algorithms.ChandyLamport.BankMessage;
 
 namespace ActorLab.Algorithms.ChandyLamport;
@@ -15,7 +16,7 @@ public sealed record AccountOptions(
     long Balance, Set<NodeId> Outgoing, Set<NodeId> Incoming, Set<NodeId> Members, int Rate = 0);
 
 /// <summary>The underlying computation (section 2): a bank that sends money round. A snapshot algorithm is superimposed on it.</summary>
-public class Account(AccountOptions options) : IRole<AccountState, AccountDisk, BankMessage>
+public class Account(AccountOptions options) : IRole<AccountState, AccountDisk, BankMessage>, IServes<AccountState, BankCommand, BankMessage>
 {
     public const string RoleName = "account";
 
@@ -45,27 +46,30 @@ public class Account(AccountOptions options) : IRole<AccountState, AccountDisk, 
         return new AccountState(disk, default);
     }
 
-    public virtual AccountState Receive(AccountState state, Address sender, BankMessage message, Turn<BankMessage> turn)
+    public virtual AccountState Receive(AccountState state, Address sender, BankMessage message, Turn<BankMessage> turn) => message switch
     {
-        switch (message)
+        Transfer transfer when options.Incoming.Contains(sender.Node) => state.Credit(transfer.Amount),
+        Recorded(var snapshot, var part) when snapshot.Initiator == turn.Self.Node && options.Members.Contains(sender.Node) =>
+            Collector.Collect(state, snapshot, sender.Node, part, turn),
+        _ => state, // It came on no channel that leads here.
+    };
+
+    public virtual AccountState Serve(AccountState state, Invoke invoke, BankCommand command, Turn<BankMessage> turn)
+    {
+        if (Refusal(command, turn.Self.Node, state.Disk.Balance) is { } reason)
         {
-            case Transfer transfer when options.Incoming.Contains(sender.Node):
-                return state.Credit(transfer.Amount);
-            case Recorded(var snapshot, var part)
-                when snapshot.Initiator == turn.Self.Node && options.Members.Contains(sender.Node):
-                return Collector.Collect(state, snapshot, sender.Node, part, turn);
-            case Send(var operation, var to, var amount) when sender == Address.Outside:
-                return SendAsAsked(state, operation, to, amount, turn);
-            case Spend(var operation, var amount) when sender == Address.Outside:
-                return SpendAsAsked(state, operation, amount, turn);
-            case Load(var operation, var rate) when sender == Address.Outside:
-                return SetRate(state, operation, rate, turn);
-            case Show(var operation) when sender == Address.Outside:
-                Answer(turn, operation, message, new AccountStatement(state.Disk.Balance, [.. Collector.Complete(state.Disk)]));
-                return state;
-            default: // It came on no channel that leads here, or from an account that poses as a user.
-                return state;
+            turn.Refuse(invoke.Operation, reason);
+            return state;
         }
+
+        turn.Answer(invoke.Operation, command is Show ? new AccountStatement(state.Disk.Balance, [.. Collector.Complete(state.Disk)]) : null);
+        return command switch
+        {
+            Send(var to, var amount) => Pay(state, to, amount, turn),
+            Spend(var amount) => state.Credit(-amount),
+            Load(var rate) => SetRate(state, rate, turn),
+            _ => state,
+        };
     }
 
     public virtual AccountState Expire(AccountState state, Timer timer, Turn<BankMessage> turn)
@@ -89,45 +93,18 @@ public class Account(AccountOptions options) : IRole<AccountState, AccountDisk, 
         return state.Credit(-amount);
     }
 
-    private AccountState SendAsAsked(AccountState state, long operation, NodeId to, long amount, Turn<BankMessage> turn)
+    private string? Refusal(BankCommand command, NodeId self, long balance) => command switch
     {
-        var command = new Send(operation, to, amount);
-        if (!options.Outgoing.Contains(to))
-        {
-            return Refuse(state, operation, command, $"{turn.Self.Node} has no channel to {to}.", turn);
-        }
+        Send(var to, _) when !options.Outgoing.Contains(to) => $"{self} has no channel to {to}.",
+        Send(_, var amount) when amount < 1 || amount > balance => $"{self} has {balance} and cannot send {amount}.",
+        Spend(var amount) when amount < 1 || amount > balance => $"{self} has {balance} and cannot spend {amount}.",
+        Load(var rate) when rate is < 0 or > MostRate => $"A load must be 0 to {MostRate} transfers a second, not {rate}.",
+        Take => $"{self} runs no snapshot algorithm.",
+        _ => null,
+    };
 
-        if (amount < 1 || amount > state.Disk.Balance)
-        {
-            return Refuse(
-                state, operation, command, $"{turn.Self.Node} has {state.Disk.Balance} and cannot send {amount}.", turn);
-        }
-
-        Answer(turn, operation, command, null);
-        return Pay(state, to, amount, turn);
-    }
-
-    private static AccountState SpendAsAsked(AccountState state, long operation, long amount, Turn<BankMessage> turn)
+    private static AccountState SetRate(AccountState state, int rate, Turn<BankMessage> turn)
     {
-        var command = new Spend(operation, amount);
-        if (amount < 1 || amount > state.Disk.Balance)
-        {
-            return Refuse(
-                state, operation, command, $"{turn.Self.Node} has {state.Disk.Balance} and cannot spend {amount}.", turn);
-        }
-
-        Answer(turn, operation, command, null);
-        return state.Credit(-amount);
-    }
-
-    private static AccountState SetRate(AccountState state, long operation, int rate, Turn<BankMessage> turn)
-    {
-        var command = new Load(operation, rate);
-        if (rate is < 0 or > MostRate)
-        {
-            return Refuse(state, operation, command, $"A load must be 0 to {MostRate} transfers a second, not {rate}.", turn);
-        }
-
         if (rate == 0)
         {
             turn.Cancel(Timer.Fixed(LoadTimer, TimeSpan.Zero));
@@ -138,7 +115,6 @@ public class Account(AccountOptions options) : IRole<AccountState, AccountDisk, 
             StartLoad(rate, turn); // Asking for the same rate again must not postpone the next transfer.
         }
 
-        Answer(turn, operation, command, null);
         return state with { Disk = state.Disk with { Rate = rate } };
     }
 
@@ -149,19 +125,5 @@ public class Account(AccountOptions options) : IRole<AccountState, AccountDisk, 
             var mean = TimeSpan.FromSeconds(1) / rate;
             turn.Start(Timer.Between(LoadTimer, mean / 2, mean * 1.5));
         }
-    }
-
-    private static AccountState Refuse(
-        AccountState state, long operation, BankMessage command, string reason, Turn<BankMessage> turn)
-    {
-        turn.Take(operation, command);
-        turn.Refuse(operation, reason);
-        return state;
-    }
-
-    private static void Answer(Turn<BankMessage> turn, long operation, BankMessage command, object? reply)
-    {
-        turn.Take(operation, command);
-        turn.Answer(operation, reply);
     }
 }

@@ -15,12 +15,12 @@ internal static class BankLoad
             (random, account, number) =>
             {
                 var others = nodes.Remove(account.Node);
-                return random.Next(10) switch
+                return new Invoke(number, random.Next(10) switch
                 {
-                    < 2 => new BankMessage.Take(number),
-                    < 4 when spends => new BankMessage.Spend(number, 1),
-                    _ => new BankMessage.Send(number, others[random.Next(others.Count)], 1 + random.Next(2)),
-                };
+                    < 2 => new BankCommand.Take(),
+                    < 4 when spends => new BankCommand.Spend(1),
+                    _ => new BankCommand.Send(others[random.Next(others.Count)], 1 + random.Next(2)),
+                });
             })
         {
             FirstNumber = scenario.Workload.Count + 1,

@@ -13,16 +13,11 @@ public readonly partial record struct SnapshotId(NodeId Initiator, int Number) :
     public override string ToString() => $"{Initiator}#{Number}";
 }
 
-/// <summary>What accounts say to each other, and hear from their users.</summary>
+/// <summary>What accounts say to each other.</summary>
 [MemoryPackable]
 [MemoryPackUnion(0, typeof(Transfer))]
 [MemoryPackUnion(1, typeof(Marker))]
 [MemoryPackUnion(2, typeof(Recorded))]
-[MemoryPackUnion(3, typeof(Send))]
-[MemoryPackUnion(4, typeof(Spend))]
-[MemoryPackUnion(5, typeof(Take))]
-[MemoryPackUnion(6, typeof(Load))]
-[MemoryPackUnion(7, typeof(Show))]
 public abstract partial record BankMessage
 {
     /// <summary>A message of the underlying computation: money on its way.</summary>
@@ -44,26 +39,4 @@ public abstract partial record BankMessage
     /// <summary>An account's part of a snapshot, for the initiator who collects them (section 3.3).</summary>
     [MemoryPackable]
     public sealed partial record Recorded(SnapshotId Snapshot, LocalSnapshot Part) : BankMessage;
-
-    /// <summary>From a user: send money along a channel.</summary>
-    [MemoryPackable]
-    public sealed partial record Send(long Operation, NodeId To, long Amount) : BankMessage;
-
-    /// <summary>From a user: use money up. Where money stands for work, that is work done.</summary>
-    [MemoryPackable]
-    public sealed partial record Spend(long Operation, long Amount) : BankMessage;
-
-    /// <summary>From a user: record a global state.</summary>
-    [MemoryPackable]
-    public sealed partial record Take(long Operation) : BankMessage;
-
-    /// <summary>From a user: send money round by itself.</summary>
-    /// <param name="Operation">The user's number for it.</param>
-    /// <param name="Rate">So many transfers a second; 0 stops it.</param>
-    [MemoryPackable]
-    public sealed partial record Load(long Operation, int Rate) : BankMessage;
-
-    /// <summary>From a user: the balance, and the snapshots that were begun here.</summary>
-    [MemoryPackable]
-    public sealed partial record Show(long Operation) : BankMessage;
 }

@@ -1,29 +1,29 @@
 using System.Globalization;
 using ActorLab.Core;
-using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.ChandyLamport.BankCommand;
 
 namespace ActorLab.Algorithms.ChandyLamport;
 
 /// <summary>What users may ask of an account, once for console, HTTP and workloads.</summary>
 public static class BankOperations
 {
-    /// <summary>They build a <see cref="BankMessage"/> of operation 0, for a host to number with <see cref="Numbered"/>.</summary>
+    /// <summary>They build a <see cref="BankCommand"/>.</summary>
     public static Seq<OperationKind> All { get; } =
     [
         new(
             "take", "Starts a snapshot at this account and waits until it is complete.", [], Account.RoleName,
-            _ => new Take(0))
+            _ => new Take())
         {
             WhenLate = node => $"The snapshot continues: snapshot show --node {node} lists it once it is complete.",
         },
         new(
             "show", "Shows the balance and the completed snapshots that this node started.", [], Account.RoleName,
-            _ => new Show(0)),
+            _ => new Show()),
         new(
             "load", "Makes every account send money continuously.",
             [new OperationParameter("rate", "transfers per second from each account; 0 stops the load", 8, Example: "20") { Range = (0, Account.MostRate) }],
             Account.RoleName,
-            given => new Load(0, (int)NumberOf("rate", given["rate"], 0, Account.MostRate)))
+            given => new Load((int)NumberOf("rate", given["rate"], 0, Account.MostRate)))
         {
             AskedOfAll = given => $"{given["rate"]} transfers a second each",
         },
@@ -34,11 +34,11 @@ public static class BankOperations
                 new OperationParameter("amount", "how much, more than 0", 20, Example: "10"),
             ],
             Account.RoleName,
-            given => new Send(0, new NodeId(given["to"]), NumberOf("amount", given["amount"], 1, long.MaxValue))),
+            given => new Send(new NodeId(given["to"]), NumberOf("amount", given["amount"], 1, long.MaxValue))),
         new(
             "spend", "Spends money; if money stands for work, this is work done.",
             [new OperationParameter("amount", "how much, more than 0", 20, Example: "10")], Account.RoleName,
-            given => new Spend(0, NumberOf("amount", given["amount"], 1, long.MaxValue))),
+            given => new Spend(NumberOf("amount", given["amount"], 1, long.MaxValue))),
     ];
 
     /// <summary>Those of a bank.</summary>
@@ -46,17 +46,6 @@ public static class BankOperations
     public static Seq<OperationKind> Of(bool spends) => [.. All.Where(kind => spends || kind.Name != "spend")];
 
     internal static OperationKind Named(string name) => All.First(kind => kind.Name == name);
-
-    /// <summary>The same wish with the number under which the account shall report.</summary>
-    public static BankMessage Numbered(BankMessage wish, long operation) => wish switch
-    {
-        Take take => take with { Operation = operation },
-        Show show => show with { Operation = operation },
-        Load load => load with { Operation = operation },
-        Send send => send with { Operation = operation },
-        Spend spend => spend with { Operation = operation },
-        _ => throw new ArgumentException($"{wish.GetType().Name} is not a user command."),
-    };
 
     internal static long NumberOf(string name, string text, long least, long most) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)

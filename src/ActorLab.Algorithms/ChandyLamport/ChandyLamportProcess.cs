@@ -11,14 +11,16 @@ public class ChandyLamportProcess(AccountOptions options) : Account(options)
 {
     public override AccountState Receive(AccountState state, Address sender, BankMessage message, Turn<BankMessage> turn) => message switch
     {
-        Take take when sender == Address.Outside => Initiate(state, take, turn),
         Marker marker when Options.Incoming.Contains(sender.Node) => Arrive(state, sender.Node, marker, turn),
         Transfer transfer when Options.Incoming.Contains(sender.Node) => Arrive(state, sender.Node, transfer),
         _ => base.Receive(state, sender, message, turn),
     };
 
+    public override AccountState Serve(AccountState state, Invoke invoke, BankCommand command, Turn<BankMessage> turn) =>
+        command is BankCommand.Take ? Initiate(state, invoke, turn) : base.Serve(state, invoke, command, turn);
+
     /// <summary>A process starts a snapshot by recording its state without having received a marker (section 3.3).</summary>
-    public AccountState Initiate(AccountState state, Take? request, Turn<BankMessage> turn)
+    public AccountState Initiate(AccountState state, Invoke? request, Turn<BankMessage> turn)
     {
         var (opened, snapshot) = Collector.Open(state, request, turn);
         return Record(opened, snapshot, null, turn);

@@ -14,7 +14,7 @@ public sealed class Collector(Set<NodeId> members)
     /// <param name="state">The initiator's.</param>
     /// <param name="request">The user's request; null if no user waits for the snapshot.</param>
     /// <param name="turn">The initiator's.</param>
-    public (AccountState State, SnapshotId Snapshot) Open(AccountState state, Take? request, Turn<BankMessage> turn)
+    public (AccountState State, SnapshotId Snapshot) Open(AccountState state, Invoke? request, Turn<BankMessage> turn)
     {
         var snapshot = new SnapshotId(turn.Self.Node, state.Disk.Taken + 1);
         state = state with { Disk = state.Disk with { Taken = snapshot.Number } };
@@ -23,7 +23,6 @@ public sealed class Collector(Set<NodeId> members)
             return (state, snapshot);
         }
 
-        turn.Take(request.Operation, request);
         if (members.IsEmpty)
         {
             turn.Answer(request.Operation, null);

@@ -14,8 +14,8 @@ internal static class SnapshotLive
         Caption = state => state is AccountState account && account.Disk.Parts.Values.Any(part => !part.IsComplete) ? "recording" : null,
         Describe = value => value switch
         {
-            BankMessage.Take => "take",
-            BankMessage.Send(_, var to, var amount) => $"send {to} {amount}",
+            BankCommand.Take => "take",
+            BankCommand.Send(var to, var amount) => $"send {to} {amount}",
             GlobalSnapshot snapshot => $"{snapshot.Id}: total {snapshot.Total}",
             _ => null,
         },

@@ -21,7 +21,6 @@ internal static class SnapshotOnCluster
         FirstCommand = "snapshot take",
         Operations = BankOperations.Of(spends: false),
         Inspectors = Map.Of<string, Inspector>((Account.RoleName, Inspect)),
-        Invoke = request => BankOperations.Numbered((BankMessage)request.Command, request.Number),
         Answer = reply => OperationAnswer.Ok(Body(reply, SnapshotWords.OfMoney)),
         Show = (c, body) => SnapshotShow.Show(c, body, SnapshotWords.OfMoney),
     };

@@ -1,5 +1,5 @@
 using ActorLab.Core;
-using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.ChandyLamport.BankCommand;
 
 namespace ActorLab.Algorithms.ChandyLamport;
 
@@ -68,10 +68,7 @@ public static class SnapshotScenario
         Load = BankLoad.Of,
     };
 
-    /// <summary>
-    /// For a cluster: accounts with reliable links, which nothing but their users sets going. Commands of its operations get
-    /// their number by <see cref="BankOperations.Numbered"/>.
-    /// </summary>
+    /// <summary>For a cluster: accounts with reliable links, idle until their users ask for something.</summary>
     public static Scenario OnNodes(int nodes, long money) => Of(new SnapshotOptions
     {
         Balances = Seq.ToSeq(Enumerable.Repeat(money, nodes)),
@@ -126,14 +123,14 @@ public static class SnapshotScenario
         return
         [
             .. Enumerable.Range(0, early).Select(Transfer),
-            .. Enumerable.Range(0, options.Snapshots).Select(i => Plan(i, new Take(++number))),
+            .. Enumerable.Range(0, options.Snapshots).Select(i => Plan(i, new Take())),
             .. Enumerable.Range(early, options.Transfers - early).Select(Transfer),
-            .. Enumerable.Range(0, options.Spends).Select(i => Plan(i, new Spend(++number, 1))),
+            .. Enumerable.Range(0, options.Spends).Select(i => Plan(i, new Spend(1))),
         ];
 
-        PlannedOperation Transfer(int i) => Plan(i, new Send(++number, At(i + 1), 1));
+        PlannedOperation Transfer(int i) => Plan(i, new Send(At(i + 1), 1));
 
-        PlannedOperation Plan(int i, BankMessage message) => new(Account.At(At(i)), message);
+        PlannedOperation Plan(int i, BankCommand command) => new(Account.At(At(i)), new Invoke(++number, command));
 
         NodeId At(int i) => nodes[i % nodes.Count];
     }

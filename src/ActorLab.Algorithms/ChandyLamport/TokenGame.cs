@@ -1,6 +1,6 @@
 using System.Globalization;
 using ActorLab.Core;
-using static ActorLab.Algorithms.ChandyLamport.BankMessage;
+using static ActorLab.Algorithms.ChandyLamport.BankCommand;
 
 namespace ActorLab.Algorithms.ChandyLamport;
 
@@ -94,12 +94,12 @@ public sealed class TokenGame
                 Refuse(
                     !long.TryParse(amount, NumberStyles.None, CultureInfo.InvariantCulture, out var count) || count == 0,
                     $"'{text}' must send a whole number of tokens, at least 1.");
-                return () => Ask(new NodeId(from), new Send(0, new NodeId(to), count));
+                return () => Ask(new NodeId(from), new Send(new NodeId(to), count));
             case ["snapshot", var node]:
                 Refuse(!_servers.ContainsKey(new NodeId(node)), $"'{text}' names an unknown server: there is no {node}.");
                 return () =>
                 {
-                    Ask(new NodeId(node), new Take(0));
+                    Ask(new NodeId(node), new Take());
                     _taken.Add(new SnapshotId(new NodeId(node), _taken.Count(one => one.Initiator.Name == node) + 1));
                 };
             case ["tick"]:
@@ -161,9 +161,9 @@ public sealed class TokenGame
         }
     }
 
-    private void Ask(NodeId node, BankMessage message) => Do(node, Address.Outside, message);
+    private void Ask(NodeId node, BankCommand command) => Do(node, Address.Outside, new Invoke(0, command));
 
-    private void Do(NodeId node, Address sender, BankMessage message)
+    private void Do(NodeId node, Address sender, object message)
     {
         var (role, before) = _servers[node];
         var step = role.Receive(before, sender, message, Context(node));

@@ -11,7 +11,8 @@ namespace ActorLab.Algorithms.LaiYang;
 /// may itself come at any time. Of several snapshots each has its own colour.
 /// </summary>
 public class LaiYangProcess(AccountOptions options)
-    : IRole<LaiYangState, LaiYangDisk, BankMessage>, IHears<LaiYangState, ColouredMessage, BankMessage>
+    : IRole<LaiYangState, LaiYangDisk, BankMessage>, IHears<LaiYangState, ColouredMessage, BankMessage>,
+        IServes<LaiYangState, BankCommand, BankMessage>
 {
     /// <summary>How many snapshots of one initiator a process can have missed. A colour further ahead is ignored.</summary>
     public const int MostAhead = 1_000;
@@ -22,19 +23,20 @@ public class LaiYangProcess(AccountOptions options)
 
     public LaiYangState Boot(LaiYangDisk disk, Turn<BankMessage> turn) => new(disk, _account.Boot(disk.Account, turn).Asked);
 
-    public LaiYangState Receive(LaiYangState state, Address sender, BankMessage message, Turn<BankMessage> turn)
+    public LaiYangState Serve(LaiYangState state, Invoke invoke, BankCommand command, Turn<BankMessage> turn)
     {
-        switch (message)
+        if (command is not BankCommand.Take)
         {
-            case BankMessage.Take take when sender == Address.Outside:
-                var (opened, snapshot) = _account.Collector.Open(state.ToAccount(), take, turn);
-                return Record(state.With(opened), snapshot, turn);
-            case BankMessage.Transfer: // No process sends money without a colour.
-                return state;
-            default:
-                return Compute(state, turn, within => _account.Receive(state.ToAccount(), sender, message, within));
+            return Compute(state, turn, within => _account.Serve(state.ToAccount(), invoke, command, within));
         }
+
+        var (opened, snapshot) = _account.Collector.Open(state.ToAccount(), invoke, turn);
+        return Record(state.With(opened), snapshot, turn);
     }
+
+    /// <summary>Only recorded parts travel without a colour.</summary>
+    public LaiYangState Receive(LaiYangState state, Address sender, BankMessage message, Turn<BankMessage> turn) =>
+        message is BankMessage.Recorded ? state.With(_account.Receive(state.ToAccount(), sender, message, turn)) : state;
 
     public LaiYangState Hear(LaiYangState state, Address sender, ColouredMessage message, Turn<BankMessage> turn) => message switch
     {

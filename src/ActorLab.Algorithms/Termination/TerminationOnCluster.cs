@@ -21,9 +21,6 @@ internal static class TerminationOnCluster
         FirstCommand = "termination work 200",
         Operations = TerminationScenario.Operations,
         Inspectors = Map.Of<string, Inspector>((Account.RoleName, Inspect)),
-        Invoke = request => request.Command is WorkCommand command
-            ? command with { Operation = request.Number }
-            : BankOperations.Numbered((BankMessage)request.Command, request.Number),
         Reads = command => command is not WorkCommand.Work,
         Answer = reply => OperationAnswer.Ok(Body(reply)),
         Show = Show,

@@ -33,10 +33,10 @@ public static class TerminationScenario
         new(
             "work", "Gives a worker tasks to do or pass on.",
             [new OperationParameter("tasks", $"how many, 1 to {Worker.MostTasks}", 8, Example: "200")], Account.RoleName,
-            given => new Work(0, BankOperations.NumberOf("tasks", given["tasks"], 1, Worker.MostTasks))),
+            given => new Work(BankOperations.NumberOf("tasks", given["tasks"], 1, Worker.MostTasks))),
         new(
             "detect", "Takes snapshots until one shows that the work is done.", [], Account.RoleName,
-            _ => new Detect(0)),
+            _ => new Detect()),
         BankOperations.Named("take") with
         {
             Summary = "Starts a snapshot at this worker and waits until it is complete.",
@@ -53,12 +53,12 @@ public static class TerminationScenario
     internal static Scenario With(ScenarioArguments given, Func<AccountOptions, Worker> process)
     {
         var scenario = Of(given["nodes"], given["tasks"], process);
-        Seq<WorkCommand> wishes = given["more"] == 0 ? [new Detect(1)]
-            : [new Detect(1), new Work(2, given["more"]), new Detect(3)];
+        Seq<WorkCommand> wishes = given["more"] == 0 ? [new Detect()]
+            : [new Detect(), new Work(given["more"]), new Detect()];
         scenario = scenario with
         {
             // By another than the one that has the work.
-            Workload = [.. wishes.Select(wish => new PlannedOperation(Account.At(scenario.Nodes[1]), wish))],
+            Workload = [.. wishes.Select((wish, i) => new PlannedOperation(Account.At(scenario.Nodes[1]), new Invoke(i + 1, wish)))],
             Network = new Network(FifoPerLink: given["fifo"] == 1),
             Constraint = given["looks"] == 0 ? null : world =>
                 world.All<WorkerState>().All(worker => worker.State.Disk.Account.Taken <= given["looks"]),
@@ -86,11 +86,11 @@ public static class TerminationScenario
     /// <summary>Users who bring work, and users who want to know when it is done.</summary>
     private static ClientLoad LoadOf(Scenario scenario) => new(
         [.. scenario.Nodes.Select(Account.At)],
-        (random, _, number) => random.Next(10) switch
+        (random, _, number) => new Invoke(number, random.Next(10) switch
         {
-            < 4 => new Detect(number),
-            _ => new Work(number, 1 + random.Next(8)),
-        })
+            < 4 => new Detect(),
+            _ => new Work(1 + random.Next(8)),
+        }))
     {
         FirstNumber = scenario.Workload.Count + 1,
         Think = Wait.Millis(50, 600),

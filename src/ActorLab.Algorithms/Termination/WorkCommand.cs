@@ -1,23 +1,21 @@
 using ActorLab.Algorithms.ChandyLamport;
-using ActorLab.Core;
 using MemoryPack;
 
 namespace ActorLab.Algorithms.Termination;
 
 /// <summary>What users can ask of a worker, in addition to what they can ask of an account.</summary>
-/// <param name="Operation">The number under which the worker reports.</param>
 [MemoryPackable]
-[MemoryPackUnion(8, typeof(Work))]
-[MemoryPackUnion(9, typeof(Detect))]
-public abstract partial record WorkCommand(long Operation) : ISharedMessage
+[MemoryPackUnion(0, typeof(Work))]
+[MemoryPackUnion(1, typeof(Detect))]
+public abstract partial record WorkCommand
 {
     /// <summary>Take on more tasks.</summary>
     [MemoryPackable]
-    public sealed partial record Work(long Operation, long Tasks) : WorkCommand(Operation);
+    public sealed partial record Work(long Tasks) : WorkCommand;
 
     /// <summary>Answer when all work is done.</summary>
     [MemoryPackable]
-    public sealed partial record Detect(long Operation) : WorkCommand(Operation);
+    public sealed partial record Detect : WorkCommand;
 }
 
 /// <summary>The answer to <see cref="WorkCommand.Detect"/>.</summary>

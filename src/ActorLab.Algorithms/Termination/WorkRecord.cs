@@ -45,8 +45,8 @@ public sealed record WorkRecord(
     private static WorkRecord Hear(WorkRecord record, Happening happening) =>
         (happening.Input as Input.Deliver)?.Message switch
         {
-            Work => record with { Brought = record.Brought + 1, Claimed = false },
-            Detect detect => record with
+            Invoke { Command: Work } => record with { Brought = record.Brought + 1, Claimed = false },
+            Invoke { Command: Detect } detect => record with
             {
                 Asked = record.Asked.Set(
                     happening.Where, record.Asked.FindOr(happening.Where, default).Set(detect.Operation, record.Brought)),

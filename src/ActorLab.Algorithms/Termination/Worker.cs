@@ -10,7 +10,8 @@ namespace ActorLab.Algorithms.Termination;
 /// is asked detects the end: it takes snapshots until one has no task, in no process and no channel. That is stable, so what
 /// was true of the recorded state is true now (Chandy and Lamport 1985, section 5).
 /// </summary>
-public class Worker(AccountOptions options) : IRole<WorkerState, WorkerDisk, BankMessage>, IHears<WorkerState, WorkCommand, BankMessage>
+public class Worker(AccountOptions options)
+    : IRole<WorkerState, WorkerDisk, BankMessage>, IServes<WorkerState, BankCommand, BankMessage>, IServes<WorkerState, WorkCommand, BankMessage>
 {
     public const long MostTasks = 1_000_000;
 
@@ -27,6 +28,9 @@ public class Worker(AccountOptions options) : IRole<WorkerState, WorkerDisk, Ban
     private readonly ChandyLamportProcess _process = new(options);
 
     public WorkerDisk EmptyDisk => new(_process.EmptyDisk, null);
+
+    /// <summary>The account's commands have the default tag.</summary>
+    byte IServes<WorkerState, WorkCommand, BankMessage>.OperationTag => 8;
 
     public WorkerState Boot(WorkerDisk disk, Turn<BankMessage> turn)
     {
@@ -46,18 +50,12 @@ public class Worker(AccountOptions options) : IRole<WorkerState, WorkerDisk, Ban
     public WorkerState Receive(WorkerState state, Address sender, BankMessage message, Turn<BankMessage> turn) =>
         Adopt(state, _process.Receive(state.ToAccount(), sender, message, turn), turn);
 
-    public WorkerState Hear(WorkerState state, Address sender, WorkCommand message, Turn<BankMessage> turn)
-    {
-        if (sender != Address.Outside)
-        {
-            return state; // Only users give commands.
-        }
+    public WorkerState Serve(WorkerState state, Invoke invoke, BankCommand command, Turn<BankMessage> turn) =>
+        Adopt(state, _process.Serve(state.ToAccount(), invoke, command, turn), turn);
 
-        turn.Take(message.Operation, message);
-        return message is Work work
-            ? Accept(state, work, turn)
-            : WatchFor(state with { Watchers = state.Watchers.Set(message.Operation, FirstFor(state)) }, turn);
-    }
+    public WorkerState Serve(WorkerState state, Invoke invoke, WorkCommand command, Turn<BankMessage> turn) => command is Work work
+        ? Accept(state, invoke.Operation, work, turn)
+        : WatchFor(state with { Watchers = state.Watchers.Set(invoke.Operation, FirstFor(state)) }, turn);
 
     public WorkerState Expire(WorkerState state, Timer timer, Turn<BankMessage> turn) => timer.Name switch
     {
@@ -122,16 +120,16 @@ public class Worker(AccountOptions options) : IRole<WorkerState, WorkerDisk, Ban
 
     protected virtual void LookAgain(Turn<BankMessage> turn) => turn.Start(Look);
 
-    private WorkerState Accept(WorkerState state, Work work, Turn<BankMessage> turn)
+    private WorkerState Accept(WorkerState state, long operation, Work work, Turn<BankMessage> turn)
     {
         var tasks = state.Disk.Account.Balance;
         if (work.Tasks < 1 || work.Tasks > MostTasks - tasks)
         {
-            turn.Refuse(work.Operation, $"{turn.Self.Node} has {tasks} tasks and holds 0 to {MostTasks}: it cannot take {work.Tasks} more.");
+            turn.Refuse(operation, $"{turn.Self.Node} has {tasks} tasks and holds 0 to {MostTasks}: it cannot take {work.Tasks} more.");
             return state;
         }
 
-        turn.Answer(work.Operation, new AccountStatement(tasks + work.Tasks, default));
+        turn.Answer(operation, new AccountStatement(tasks + work.Tasks, default));
         return Adopt(state, state.ToAccount().Credit(work.Tasks), turn);
     }
 

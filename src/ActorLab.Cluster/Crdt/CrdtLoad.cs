@@ -5,7 +5,7 @@ internal static class CrdtLoad
 {
     public static ClientLoad Of(Scenario scenario) => new(
         [.. scenario.Nodes.Select(Gossiper.At)],
-        (random, replica, number) => new GossipMessage.Update(number, UpdateOf(random, $"{replica.Node}-{number}")))
+        (random, replica, number) => new Invoke(number, UpdateOf(random, $"{replica.Node}-{number}")))
     {
         FirstNumber = scenario.Workload.Count + 1,
         Think = Wait.Millis(100, 400),

@@ -13,10 +13,10 @@ public static class CrdtObserver
     public static readonly Observer<Map<UpdateId, UpdateEvent>> Updates = new("updates", default, Fold);
 
     private static Map<UpdateId, UpdateEvent> Fold(Map<UpdateId, UpdateEvent> updates, Happening happening) =>
-        happening.Input is Input.Deliver { Message: GossipMessage.Update update }
+        happening.Input is Input.Deliver { Message: Invoke { Command: CrdtUpdate update } }
         && happening is { Before: GossiperState before, After: GossiperState after }
             ? updates.Set(
                 new UpdateId(happening.Where.Node, after.Disk.Taken),
-                new UpdateEvent(update.What, before.Known, after.Replica.Register?.Timestamp ?? 0))
+                new UpdateEvent(update, before.Known, after.Replica.Register?.Timestamp ?? 0))
             : updates;
 }

@@ -22,7 +22,7 @@ public static class CrdtProperties
     /// <summary>What holds of replicas, and what an exploration of this workload must have seen.</summary>
     public static Seq<Property> Of(Seq<PlannedOperation> workload)
     {
-        var updates = workload.Select(one => ((GossipMessage.Update)one.Message).What).ToList();
+        var updates = workload.Select(one => (CrdtUpdate)((Invoke)one.Message).Command).ToList();
         return [Consistency(updates), .. All, .. Witnesses(updates)];
     }
 

@@ -53,7 +53,7 @@ public static class CrdtScenario
         Seq<PlannedOperation> workload =
         [
             .. Enumerable.Range(0, given["updates"]).Select(i => new PlannedOperation(
-                Gossiper.At(nodes[i % nodes.Count]), new GossipMessage.Update(i + 1, Planned((CrdtType)given["type"], i)))),
+                Gossiper.At(nodes[i % nodes.Count]), new Invoke(i + 1, Planned((CrdtType)given["type"], i)))),
         ];
         var most = Math.Max(1, given["updates"]);
         return new Scenario

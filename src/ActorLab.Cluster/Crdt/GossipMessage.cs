@@ -12,10 +12,9 @@ public readonly partial record struct UpdateId(NodeId Node, long Number) : IComp
     public override string ToString() => $"{Node}#{Number}";
 }
 
-/// <summary>What replicas say to each other, and users to them.</summary>
+/// <summary>What replicas say to each other.</summary>
 [MemoryPackable]
 [MemoryPackUnion(0, typeof(Gossip))]
-[MemoryPackUnion(1, typeof(Update))]
 public abstract partial record GossipMessage
 {
     /// <summary>All that a replica holds.</summary>
@@ -23,10 +22,4 @@ public abstract partial record GossipMessage
     /// <param name="Known">The updates in it, for the properties' sake: no update depends on it.</param>
     [MemoryPackable]
     public sealed partial record Gossip(ReplicaProjection Replica, Set<UpdateId> Known) : GossipMessage;
-
-    /// <summary>From a user.</summary>
-    /// <param name="Operation">The user's number for it.</param>
-    /// <param name="What">What changes.</param>
-    [MemoryPackable]
-    public sealed partial record Update(long Operation, CrdtUpdate What) : GossipMessage;
 }

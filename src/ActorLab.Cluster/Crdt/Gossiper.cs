@@ -11,9 +11,19 @@ namespace ActorLab.Cluster.Crdt;
 /// <param name="Taken">How many updates of users this node has taken.</param>
 [MemoryPackable]
 public sealed partial record GossiperDisk(
-    ReplicaProjection Replica, long Versions, long Latest, Set<UpdateId> Known, long Taken)
+    ReplicaProjection Replica, long Versions, long Latest, Set<UpdateId> Known, long Taken) : IMigratedDisk
 {
     public static readonly GossiperDisk Empty = new(ReplicaProjection.Empty, 0, 0, default, 0);
+
+    /// <summary>Counterexamples of the first release quote updates in other words.</summary>
+    public static IReadOnlyList<EarlierForm> EarlierForms { get; } =
+    [
+        EarlierForm.OfMessages<GossipMessage, GossipMessage>(message => message) with
+        {
+            Reword = text => text.Replace("Update { Operation", "Invoke { Operation", StringComparison.Ordinal)
+                .Replace(", What = ", ", Command = ", StringComparison.Ordinal),
+        },
+    ];
 }
 
 /// <inheritdoc cref="GossiperDisk"/>
@@ -31,7 +41,8 @@ public sealed record GossiperState(GossiperDisk Disk) : IOnDisk<GossiperDisk>
 /// </summary>
 /// <param name="members">All replicas.</param>
 /// <param name="interval">Between two rounds of gossip.</param>
-public class Gossiper(Set<NodeId> members, TimeSpan interval) : IRole<GossiperState, GossiperDisk, GossipMessage>
+public class Gossiper(Set<NodeId> members, TimeSpan interval)
+    : IRole<GossiperState, GossiperDisk, GossipMessage>, IServes<GossiperState, CrdtUpdate, GossipMessage>
 {
     public const string RoleName = "replica";
 
@@ -45,24 +56,33 @@ public class Gossiper(Set<NodeId> members, TimeSpan interval) : IRole<GossiperSt
 
     public GossiperDisk EmptyDisk => GossiperDisk.Empty;
 
+    /// <summary>The tag under which the first release stored updates.</summary>
+    public byte OperationTag => 1;
+
     public virtual GossiperState Boot(GossiperDisk disk, Turn<GossipMessage> turn)
     {
         turn.Start(_round);
         return new GossiperState(disk);
     }
 
-    public GossiperState Receive(GossiperState state, Address sender, GossipMessage message, Turn<GossipMessage> turn)
+    public GossiperState Serve(GossiperState state, Invoke invoke, CrdtUpdate command, Turn<GossipMessage> turn)
     {
-        switch (message)
+        var self = turn.Self.Node;
+        var (replica, versions) = new Projector(_writers, self, state.Disk.Versions)
+            .Of(command.At(Mine(state), _writers[self], state.Disk.Latest));
+        var id = new UpdateId(self, state.Disk.Taken + 1);
+        var after = state with
         {
-            case Update update when sender == Address.Outside:
-                return Take(state, update, turn);
-            case Gossip gossip when Read(gossip.Replica).Replica is { } theirs:
-                return Take(state, gossip, theirs, turn.Self.Node);
-            default: // A state of strangers: it names writers that nobody here knows.
-                return state;
-        }
+            Disk = new GossiperDisk(Keep(replica), versions, Later(state, replica), state.Known.Add(id), id.Number),
+        };
+        turn.Answer(invoke.Operation, after.Replica.Value);
+        return after;
     }
+
+    public GossiperState Receive(GossiperState state, Address sender, GossipMessage message, Turn<GossipMessage> turn) =>
+        message is Gossip gossip && Read(gossip.Replica).Replica is { } theirs
+            ? Take(state, gossip, theirs, turn.Self.Node)
+            : state; // A state of strangers: it names writers that nobody here knows.
 
     public virtual GossiperState Expire(GossiperState state, Timer timer, Turn<GossipMessage> turn)
     {
@@ -80,21 +100,6 @@ public class Gossiper(Set<NodeId> members, TimeSpan interval) : IRole<GossiperSt
 
     /// <summary>Before an updated or merged replica becomes the state.</summary>
     protected virtual ReplicaProjection Keep(ReplicaProjection replica) => replica;
-
-    private GossiperState Take(GossiperState state, Update update, Turn<GossipMessage> turn)
-    {
-        var self = turn.Self.Node;
-        turn.Take(update.Operation, update.What);
-        var (replica, versions) = new Projector(_writers, self, state.Disk.Versions)
-            .Of(update.What.At(Mine(state), _writers[self], state.Disk.Latest));
-        var id = new UpdateId(self, state.Disk.Taken + 1);
-        var after = state with
-        {
-            Disk = new GossiperDisk(Keep(replica), versions, Later(state, replica), state.Known.Add(id), id.Number),
-        };
-        turn.Answer(update.Operation, after.Replica.Value);
-        return after;
-    }
 
     private GossiperState Take(GossiperState state, Gossip gossip, Replica theirs, NodeId self)
     {

@@ -17,12 +17,19 @@ public interface IMigratedDisk
 /// <param name="Convert">From the bytes of then to those of today.</param>
 public sealed record EarlierForm(Type Now, string? Form, Type? Earlier, Func<byte[], byte[]> Convert)
 {
+    /// <summary>Set by <see cref="OfMessages"/>, in place of <see cref="Convert"/>.</summary>
+    internal Func<byte[], object>? ReadMessage { get; init; }
+
     /// <summary>Updates the text of a message, which schedules and counterexamples quote. It must leave today's texts unchanged.</summary>
     public Func<string, string> Reword { get; init; } = text => text;
 
     /// <summary>A record whose members were moved, removed or given another meaning: keep a copy of the old one.</summary>
     public static EarlierForm Of<TEarlier, TNow>(Func<TEarlier, TNow> convert) =>
         new(typeof(TNow), null, typeof(TEarlier), bytes => Packed<TNow>.Write(convert(Packed<TEarlier>.Read(bytes))));
+
+    /// <summary>The messages of a role. Each may become anything that the role hears, such as an <see cref="Invoke"/>.</summary>
+    public static EarlierForm OfMessages<TEarlier, TNow>(Func<TEarlier, object> convert) =>
+        new(typeof(TNow), null, typeof(TEarlier), bytes => bytes) { ReadMessage = bytes => convert(Packed<TEarlier>.Read(bytes)) };
 
     /// <summary>One that only grew: cases of a union with new tags, names of an enum, members at the end whose default says what was so before.</summary>
     /// <param name="form">As the refusal names it.</param>

@@ -32,7 +32,7 @@ public static class StoredForms
             {
                 try
                 {
-                    return read(role, form.Convert(bytes.ToArray()));
+                    return form.ReadMessage?.Invoke(bytes.ToArray()) ?? read(role, form.Convert(bytes.ToArray()));
                 }
                 catch (MemoryPackSerializationException)
                 {

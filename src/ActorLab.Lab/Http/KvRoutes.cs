@@ -62,7 +62,8 @@ public static class KvRoutes
             var limit = KvRequest.Limit(context.Request);
             var command = await read(context).ConfigureAwait(false);
             answer = node.Find(entry.Name) is { } running
-                ? KvOnCluster.Refusal(command) ?? await Operation.Run(running, entry, RoleOf(entry), command, limit, context.RequestAborted).ConfigureAwait(false)
+                ? KvOnCluster.Refusal(command)
+                    ?? await Operation.Run(running, entry, RoleOf(entry), command, limit, context.RequestAborted).ConfigureAwait(false)
                 : OperationAnswer.Error(
                     StatusCodes.Status503ServiceUnavailable, $"{entry.Name} is not running: scenario start {entry.Name} starts it.");
         }

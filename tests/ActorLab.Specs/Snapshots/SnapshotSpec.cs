@@ -16,7 +16,7 @@ public sealed class SnapshotSpec(ITestOutputHelper output)
     public async Task The_recorded_total_is_the_true_total_under_load_and_across_a_cut()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Scenario = names => SnapshotScenario.OnNodes(names.Count, Money) });
-        await Task.WhenAll(spec.Nodes.Select(node => Ask(node, new BankMessage.Load(0, 100))));
+        await Task.WhenAll(spec.Nodes.Select(node => Ask(node, new BankCommand.Load(100))));
         var before = await Task.WhenAll(spec.Nodes.Select(Take));
 
         await spec.Isolate(n3);
@@ -35,12 +35,12 @@ public sealed class SnapshotSpec(ITestOutputHelper output)
         ReliableLinks.RoleState<AccountState>(node.Hosted.Role(Account.RoleName)?.DurableState)?.Disk ?? throw new SpecFailure($"{node} boots.");
 
     private static async Task<GlobalSnapshot> Take(SpecNode node) =>
-        Assert.IsType<GlobalSnapshot>((await Ask(node, new BankMessage.Take(0))).Reply);
+        Assert.IsType<GlobalSnapshot>((await Ask(node, new BankCommand.Take())).Reply);
 
-    private static async Task<OperationResult> Ask(SpecNode node, BankMessage wish)
+    private static async Task<OperationResult> Ask(SpecNode node, BankCommand wish)
     {
         var result = await node.Submit(
-            Account.RoleName, number => BankOperations.Numbered(wish, number), Limit);
+            Account.RoleName, number => new Invoke(number, wish), Limit);
         Assert.True(result.Outcome == Outcome.Ok, result.Reason);
         return result;
     }

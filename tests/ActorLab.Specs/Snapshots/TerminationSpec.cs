@@ -17,9 +17,9 @@ public sealed class TerminationSpec(ITestOutputHelper output)
     {
         await using var spec = await LabSpec.Start(
             output, new SpecOptions { Scenario = names => TerminationScenario.OnNodes(names.Count), Store = StoreKind.Sqlite });
-        await Ask(spec[n1], new WorkCommand.Work(0, 40));
+        await Ask(spec[n1], new WorkCommand.Work(40));
         await spec.Isolate(n3);
-        var end = Ask(spec[n2], new WorkCommand.Detect(0));
+        var end = Ask(spec[n2], new WorkCommand.Detect());
         await Patience.AwaitAssert(() => Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Account.Balance)));
         Assert.False(end.IsCompleted, "n3 is behind a cut: nobody can know whether it works");
 
@@ -28,8 +28,8 @@ public sealed class TerminationSpec(ITestOutputHelper output)
         spec.Say($"{done.By} found the end, after {done.Looks} snapshots");
         Assert.All(spec.Nodes, node => Assert.Equal(0, StateOf(node).Account.Balance));
 
-        await Ask(spec[n3], new WorkCommand.Work(0, 30));
-        var lost = spec[n2].Submit(Account.RoleName, number => new WorkCommand.Detect(number), Limit);
+        await Ask(spec[n3], new WorkCommand.Work(30));
+        var lost = spec[n2].Submit(Account.RoleName, number => new Invoke(number, new WorkCommand.Detect()), Limit);
         await Patience.AwaitAssert(() => Assert.Equal(new Watch(done.By.Number + 1, null), StateOf(spec[n2]).Watch));
         await spec.Crash(n2);
         await spec.Restart(n2);
@@ -43,7 +43,7 @@ public sealed class TerminationSpec(ITestOutputHelper output)
 
     private static async Task<OperationResult> Ask(SpecNode node, WorkCommand wish)
     {
-        var result = await node.Submit(Account.RoleName, number => wish with { Operation = number }, Limit);
+        var result = await node.Submit(Account.RoleName, number => new Invoke(number, wish), Limit);
         Assert.True(result.Outcome == Outcome.Ok, result.Reason);
         return result;
     }

@@ -227,7 +227,7 @@ internal sealed class Computation(Scenario scenario, bool isFifo)
 
                 step = role.Receive(accounts[self], sender, new Transfer(amount), Context(self));
                 break;
-            case Input.Deliver(var sender, Send or Spend or Load) operation:
+            case Input.Deliver(var sender, Invoke { Command: not BankCommand.Take }) operation:
                 step = role.Receive(accounts[self], sender, operation.Message, Context(self));
                 break;
             case Input.Expire(var timer):

@@ -2,6 +2,7 @@ using System.Text.Json;
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Checking;
 using ActorLab.Core;
+using static ActorLab.Algorithms.ChandyLamport.BankCommand;
 using static ActorLab.Algorithms.ChandyLamport.BankMessage;
 
 namespace ActorLab.Tests.ChandyLamport;
@@ -61,7 +62,7 @@ public sealed class PaperTests
     public void Section_3_2_a_process_sends_one_marker_along_each_channel_after_it_recorded_and_before_anything_else()
     {
         var p = new OneProcess(P, 5, [Q, R], [Q, R]);
-        var effects = p.Hear(Address.Outside, new Take(1)).Concat(p.Hear(Address.Outside, new Send(2, Q, 2))).OfType<Effect.Send>().ToList();
+        var effects = p.Hear(Address.Outside, new Invoke(1, new Take())).Concat(p.Hear(Address.Outside, new Invoke(2, new Send(Q, 2)))).OfType<Effect.Send>().ToList();
         var marker = new Marker(new SnapshotId(P, 1));
         Assert.Equal(
             [(Q, (BankMessage)marker), (R, marker), (Q, new Transfer(2))],
@@ -104,7 +105,7 @@ public sealed class PaperTests
         var p = new OneRole<AccountState, AccountDisk, BankMessage>(
             "n1/account", new ChandyLamportProcess(new AccountOptions(5, [Q], [Q], [P, Q])));
         var snapshot = new SnapshotId(P, 1);
-        p.Ask(new Take(1)).Hear("n2/account", new Marker(snapshot)).Forget();
+        p.Ask(1, new Take()).Hear("n2/account", new Marker(snapshot)).Forget();
         p.Hear("n9/account", new Recorded(snapshot, LocalSnapshot.Begin(7, [])));
         Assert.Empty(p.Effects);
         p.Hear("n2/account", new Recorded(snapshot, LocalSnapshot.Begin(3, [])));
@@ -116,9 +117,9 @@ public sealed class PaperTests
     public void Who_asks_for_the_same_load_again_does_not_put_the_next_transfer_off()
     {
         var p = new OneProcess(P, 5, [Q], [Q]);
-        Assert.Single(p.Hear(Address.Outside, new Load(1, 10)).OfType<Effect.StartTimer>());
-        Assert.Empty(p.Hear(Address.Outside, new Load(2, 10)).OfType<Effect.StartTimer>());
-        Assert.Single(p.Hear(Address.Outside, new Load(3, 20)).OfType<Effect.StartTimer>());
+        Assert.Single(p.Hear(Address.Outside, new Invoke(1, new Load(10))).OfType<Effect.StartTimer>());
+        Assert.Empty(p.Hear(Address.Outside, new Invoke(2, new Load(10))).OfType<Effect.StartTimer>());
+        Assert.Single(p.Hear(Address.Outside, new Invoke(3, new Load(20))).OfType<Effect.StartTimer>());
     }
 
     /// <summary>Section 3.3: every process records, if markers of one that did reach it along a path.</summary>
@@ -158,20 +159,20 @@ public sealed class PaperTests
     {
         var p = new OneProcess(P, 5, [Q], [Q]);
         var before = p.State;
-        foreach (var wish in new BankMessage[]
+        foreach (var wish in new BankCommand[]
         {
-            new Send(1, Q, 6), new Send(2, Q, 0), new Send(3, R, 1), new Spend(4, 6), new Spend(5, -1), new Load(6, 1_001), new Load(7, -1),
+            new Send(Q, 6), new Send(Q, 0), new Send(R, 1), new Spend(6), new Spend(-1), new Load(1_001), new Load(-1),
         })
         {
-            var answer = p.Hear(Address.Outside, wish).OfType<Effect.Report>().Select(report => report.Event).OfType<HistoryEvent.Completed>().Single();
+            var answer = p.Hear(Address.Outside, new Invoke(1, wish)).OfType<Effect.Report>().Select(report => report.Event).OfType<HistoryEvent.Completed>().Single();
             Assert.Equal(Outcome.Failed, answer.Outcome);
             Assert.EndsWith(".", answer.Reason, StringComparison.Ordinal);
         }
 
         p.Hear(Account.At(R), new Transfer(1)); // there is no channel from it
-        foreach (var wish in new BankMessage[] { new Take(8), new Send(9, Q, 1), new Spend(10, 1), new Load(11, 1), new Show(12) })
+        foreach (var wish in new BankCommand[] { new Take(), new Send(Q, 1), new Spend(1), new Load(1), new Show() })
         {
-            Assert.Empty(p.Hear(Account.At(Q), wish)); // which is for users to wish
+            Assert.Empty(p.Hear(Account.At(Q), new Invoke(1, wish))); // which is for users to wish
         }
 
         Assert.Equal(before, p.State);
@@ -236,7 +237,7 @@ public sealed class PaperTests
 
         public LocalSnapshot Part(SnapshotId snapshot) => State.Disk.Parts[snapshot];
 
-        public IReadOnlyList<Effect> Hear(Address sender, BankMessage message)
+        public IReadOnlyList<Effect> Hear(Address sender, object message)
         {
             var step = _role.Receive(State, sender, message, Context);
             State = (AccountState)step.State;

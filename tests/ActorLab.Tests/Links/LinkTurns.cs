@@ -47,7 +47,7 @@ internal static class LinkTurns
     {
         switch (outer)
         {
-            case Input.Deliver(_, TMessage): // from a user, as to a role without a link
+            case Input.Deliver(_, TMessage or Invoke): // from a user, as to a role without a link
                 yield return outer;
                 break;
 

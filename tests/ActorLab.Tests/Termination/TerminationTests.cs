@@ -87,7 +87,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
     [Fact]
     public void A_worker_does_a_task_and_hands_on_half_of_what_is_left()
     {
-        var worker = AWorker().Ask(new Work(1, 4)).Expire("task");
+        var worker = AWorker().Ask(1, new Work(4)).Expire("task");
         Assert.Equal(1, worker.State.Disk.Account.Balance);
         Assert.Equal([new Transfer(2)], worker.Sent<Transfer>("n2/account"));
         worker.Expire("task");
@@ -98,9 +98,9 @@ public sealed class TerminationTests(ITestOutputHelper output)
     [Fact]
     public void Work_that_comes_in_steadily_puts_the_first_task_off_no_further()
     {
-        var worker = AWorker().Ask(new Work(1, 4));
+        var worker = AWorker().Ask(1, new Work(4));
         Assert.Single(worker.Effects.OfType<Effect.StartTimer>());
-        worker.Forget().Ask(new Work(2, 4)).Hear("n3/account", new Transfer(1));
+        worker.Forget().Ask(2, new Work(4)).Hear("n3/account", new Transfer(1));
         Assert.Equal(9, worker.State.Disk.Account.Balance);
         Assert.Empty(worker.Effects.OfType<Effect.StartTimer>());
     }
@@ -108,10 +108,10 @@ public sealed class TerminationTests(ITestOutputHelper output)
     [Fact]
     public void Who_watches_goes_on_after_a_crash_and_tells_whoever_asks()
     {
-        var worker = AWorker().Ask(new Detect(1));
+        var worker = AWorker().Ask(1, new Detect());
         Assert.Equal(new Watch(1, null), worker.State.Disk.Watch);
         Assert.Equal([new Marker(Snapshot(1))], worker.Sent<Marker>("n2/account"));
-        worker.Restart().Ask(new Detect(1)).Forget().Expire("look");
+        worker.Restart().Ask(1, new Detect()).Forget().Expire("look");
         Completes(worker, 1, left: 3);
         Completes(worker, 2, left: 0);
         Assert.Equal([(1, new WorkDone(Snapshot(2), 1))], Told(worker));
@@ -122,7 +122,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
     [Fact]
     public void Who_asks_while_a_snapshot_is_under_way_is_told_by_a_later_one()
     {
-        var worker = AWorker().Ask(new Detect(1)).Ask(new Work(2, 4)).Ask(new Detect(3));
+        var worker = AWorker().Ask(1, new Detect()).Ask(2, new Work(4)).Ask(3, new Detect());
         worker.Forget();
         Completes(worker, 1, left: 0);
         Assert.Equal([(1, new WorkDone(Snapshot(1), 1))], Told(worker));
@@ -143,18 +143,10 @@ public sealed class TerminationTests(ITestOutputHelper output)
     [InlineData(Worker.MostTasks + 1)]
     public void Work_that_is_none_or_too_much_is_refused_in_a_sentence(long tasks)
     {
-        var refused = AWorker().Ask(new Work(1, tasks)).Effects.OfType<Effect.Report>()
+        var refused = AWorker().Ask(1, new Work(tasks)).Effects.OfType<Effect.Report>()
             .Select(report => report.Event).OfType<HistoryEvent.Completed>().Single();
         Assert.Equal(Outcome.Failed, refused.Outcome);
         Assert.Contains("cannot take", refused.Reason, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void What_users_may_ask_no_worker_asks()
-    {
-        var worker = AWorker().Forget().Hear("n2/account", new Work(1, 4)).Hear("n2/account", new Detect(2));
-        Assert.Empty(worker.Effects);
-        Assert.Equal((0, null), (worker.State.Disk.Account.Balance, worker.State.Disk.Watch));
     }
 
     private static OneRole<WorkerState, WorkerDisk, BankMessage> AWorker() =>
