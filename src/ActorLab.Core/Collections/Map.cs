@@ -5,74 +5,56 @@ using MemoryPack;
 namespace ActorLab.Core;
 
 /// <summary>
-/// An immutable map sorted by key, with value equality over keys and values. Steps cost O(log n); a map of a few items lies
-/// in arrays, so that its steps cost one small copy.
+/// An immutable map sorted by key, with value equality over keys and values. Steps cost O(log n).
 /// </summary>
 [MemoryPackable(GenerateType.NoGenerate)]
 public readonly partial struct Map<TKey, TValue>
     : IReadOnlyCollection<KeyValuePair<TKey, TValue>>, IEquatable<Map<TKey, TValue>>, IMemoryPackFormatterRegister
     where TKey : notnull
 {
-    private readonly MapItems<TKey, TValue>? _items;
+    private readonly MapNode<TKey, TValue>? _root;
 
-    private Map(MapItems<TKey, TValue> items) => _items = items;
+    private Map(MapNode<TKey, TValue>? root) => _root = root;
 
     public static Map<TKey, TValue> Empty => default;
 
-    public int Count => _items?.Count ?? 0;
+    public int Count => _root?.Count ?? 0;
 
-    public bool IsEmpty => Count == 0;
+    public bool IsEmpty => _root is null;
 
-    public IEnumerable<TKey> Keys => Items.Keys;
+    public IEnumerable<TKey> Keys => _root is null ? [] : _root.IsLeaf ? _root.Keys : _root.Leaves().SelectMany(leaf => leaf.Keys);
 
-    public IEnumerable<TValue> Values => Items.Values;
-
-    private MapItems<TKey, TValue> Items => _items ?? FewItems<TKey, TValue>.None;
+    public IEnumerable<TValue> Values => _root is null ? [] : _root.IsLeaf ? _root.Values : _root.Leaves().SelectMany(leaf => leaf.Values);
 
     /// <exception cref="KeyNotFoundException">The map has no such key.</exception>
-    public TValue this[TKey key] => Items.TryGet(key, out _, out var value) ? value
-        : throw new KeyNotFoundException($"The map has no key {key}.");
+    public TValue this[TKey key] => _root?.Find(key, out var place) is { } leaf ? leaf.Values[place] : throw Missing(key);
 
-    public bool ContainsKey(TKey key) => Items.TryGet(key, out _, out _);
+    public bool ContainsKey(TKey key) => _root?.Find(key, out _) is not null;
 
-    public bool TryGetValue(TKey key, [MaybeNullWhen(false)] out TValue value) => Items.TryGet(key, out _, out value);
-
-    public TValue? Find(TKey key) => Items.TryGet(key, out _, out var value) ? value : default;
-
-    public TValue FindOr(TKey key, TValue otherwise) => Items.TryGet(key, out _, out var value) ? value : otherwise;
-
-    public Map<TKey, TValue> Set(TKey key, TValue value) => new(Items.Set(key, value));
-
-    public Map<TKey, TValue> SetAll(IEnumerable<KeyValuePair<TKey, TValue>> pairs)
+    public bool TryGetValue(TKey key, [MaybeNullWhen(false)] out TValue value)
     {
-        var items = Items;
-        foreach (var (key, value) in pairs)
-        {
-            items = items.Set(key, value);
-        }
-
-        return new(items);
+        (var found, value) = _root?.Find(key, out var place) is { } leaf ? (true, leaf.Values[place]) : (false, default);
+        return found;
     }
 
-    public Map<TKey, TValue> Remove(TKey key) => new(Items.Remove(key));
+    public TValue? Find(TKey key) => FindOr(key, default!);
 
-    public Map<TKey, TValue> RemoveAll(IEnumerable<TKey> keys)
-    {
-        var items = Items;
-        foreach (var key in keys)
-        {
-            items = items.Remove(key);
-        }
+    public TValue FindOr(TKey key, TValue otherwise) => _root?.Find(key, out var place) is { } leaf ? leaf.Values[place] : otherwise;
 
-        return new(items);
-    }
+    public Map<TKey, TValue> Set(TKey key, TValue value) => new(_root?.Set(key, value) ?? new([key], [value]));
 
-    public bool Equals(Map<TKey, TValue> other) =>
-        ReferenceEquals(_items, other._items) || (Count == other.Count && SameItems(other));
+    public Map<TKey, TValue> SetAll(IEnumerable<KeyValuePair<TKey, TValue>> pairs) => pairs.Aggregate(this, (map, pair) => map.Set(pair.Key, pair.Value));
+
+    public Map<TKey, TValue> Remove(TKey key) => new(_root?.Remove(key));
+
+    public Map<TKey, TValue> RemoveAll(IEnumerable<TKey> keys) => keys.Aggregate(this, (map, key) => map.Remove(key));
+
+    public bool Equals(Map<TKey, TValue> other) => _root == other._root || (Count == other.Count && SameItems(other));
 
     /// <summary>Whether an equal key is in the map: an order may put keys at one place that are not equal.</summary>
-    internal bool Holds(TKey key) =>
-        Items.TryGet(key, out var actual, out _) && EqualityComparer<TKey>.Default.Equals(actual, key);
+    internal bool Holds(TKey key) => _root?.Find(key, out var place) is { } leaf && Order.AreEqual(leaf.Keys[place], key);
+
+    private static KeyNotFoundException Missing(TKey key) => new($"The map has no key {key}.");
 
     /// <summary>Pair by pair: the pairs themselves compare by reflection, which is slow.</summary>
     private bool SameItems(Map<TKey, TValue> other)
@@ -81,8 +63,8 @@ public readonly partial struct Map<TKey, TValue>
         foreach (var (key, value) in this)
         {
             if (!theirs.MoveNext()
-                || !EqualityComparer<TKey>.Default.Equals(key, theirs.Current.Key)
-                || !EqualityComparer<TValue>.Default.Equals(value, theirs.Current.Value))
+                || !Order.AreEqual(key, theirs.Current.Key)
+                || !Order.AreEqual(value, theirs.Current.Value))
             {
                 return false;
             }
@@ -106,7 +88,7 @@ public readonly partial struct Map<TKey, TValue>
 
     public override string ToString() => $"{{{string.Join(", ", this.Select(pair => $"{pair.Key}: {pair.Value}"))}}}";
 
-    public MapEnumerator<TKey, TValue> GetEnumerator() => Items.GetEnumerator();
+    public MapEnumerator<TKey, TValue> GetEnumerator() => new(_root);
 
     IEnumerator<KeyValuePair<TKey, TValue>> IEnumerable<KeyValuePair<TKey, TValue>>.GetEnumerator() => GetEnumerator();
 

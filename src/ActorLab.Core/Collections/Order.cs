@@ -20,9 +20,38 @@ internal static class Order<T>
 
     /// <summary>The same order, where the compiler at run time can see through to what compares.</summary>
     public static int Compare(T left, T right) =>
-        typeof(T) == typeof(string) ? string.CompareOrdinal((string)(object)left!, (string)(object)right!)
-        : IsNatural ? Comparer<T>.Default.Compare(left, right)
-        : Ordinal.Compare(left, right);
+        IsNatural ? Comparer<T>.Default.Compare(left, right) : Ordinal.Compare(left, right);
+}
+
+/// <summary>
+/// The comparisons in the inner loops of collections. All reference types share one compiled copy of generic code, in which fetching a
+/// comparer costs more than using it, so these avoid comparers where they can.
+/// </summary>
+internal static class Order
+{
+    public static bool AreEqual<T>(T left, T right) =>
+        typeof(T).IsValueType ? EqualityComparer<T>.Default.Equals(left, right) : Equals(left, right);
+
+    /// <summary>The place of an item; if it is missing, the complement of the place that it would have.</summary>
+    public static int Search<T>(T[] sorted, T item)
+    {
+        var (low, high) = (0, sorted.Length);
+        while (low < high)
+        {
+            var middle = (low + high) >>> 1;
+            var order = typeof(T) == typeof(string)
+                ? string.CompareOrdinal(sorted[middle] as string, item as string)
+                : Order<T>.Compare(sorted[middle], item);
+            if (order == 0)
+            {
+                return middle;
+            }
+
+            (low, high) = order < 0 ? (middle + 1, high) : (low, middle);
+        }
+
+        return ~low;
+    }
 }
 
 /// <summary>Tuples by their items. Their own order follows the culture of the process where an item is a string.</summary>

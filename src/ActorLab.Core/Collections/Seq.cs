@@ -13,16 +13,16 @@ namespace ActorLab.Core;
 [CollectionBuilder(typeof(Seq), nameof(Seq.Of))]
 public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IMemoryPackFormatterRegister
 {
-    private readonly Buffer? _buffer;
+    private readonly object? _buffer; // a T[] that is full, or a SeqBuffer around one with room to grow
     private readonly int _start;
 
     /// <summary>Takes over the array: the caller may not change it later.</summary>
     internal Seq(T[] items)
-        : this(new Buffer(items, items.Length), 0, items.Length)
+        : this(items, 0, items.Length)
     {
     }
 
-    private Seq(Buffer? buffer, int start, int count)
+    private Seq(object? buffer, int start, int count)
     {
         _buffer = count == 0 ? null : buffer;
         _start = count == 0 ? 0 : start;
@@ -37,12 +37,12 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
 
     public T Last => this[^1];
 
-    public T this[int index] => (uint)index < (uint)Count
-        ? _buffer!.Items[_start + index]
-        : throw new ArgumentOutOfRangeException(nameof(index), index, $"The sequence has {Count} items.");
+    public T this[int index] => (uint)index < (uint)Count ? Items[_start + index] : throw Seq.OutOfRange(index, Count);
 
     /// <summary>The items as they lie in memory, without a copy.</summary>
-    public ReadOnlySpan<T> Span => _buffer is null ? [] : _buffer.Items.AsSpan(_start, Count);
+    public ReadOnlySpan<T> Span => _buffer is null ? [] : new ReadOnlySpan<T>(Items, _start, Count);
+
+    private T[] Items => Unsafe.As<T[]>(_buffer is SeqBuffer growing ? growing.Items : _buffer)!;
 
     /// <summary>The items from <paramref name="start"/> on, <paramref name="count"/> of them; no copy.</summary>
     public Seq<T> Slice(int start, int count)
@@ -57,7 +57,7 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
 
     public Seq<T> Skip(int count) => Slice(Math.Min(count, Count), Count - Math.Min(count, Count));
 
-    public Seq<T> Add(T item) => AddRange(new ReadOnlySpan<T>(in item));
+    public Seq<T> Add(T item) => IsEmpty ? new Seq<T>([item]) : AddRange(new ReadOnlySpan<T>(in item));
 
     public Seq<T> AddRange(Seq<T> items) => IsEmpty ? items : AddRange(items.Span);
 
@@ -70,16 +70,21 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
         }
 
         var end = _start + Count;
-        if (_buffer is not null && _buffer.Claim(end, items.Length))
+        if (_buffer is SeqBuffer growing && growing.Claim(end, items.Length))
         {
-            items.CopyTo(_buffer.Items.AsSpan(end));
+            items.CopyTo(Items.AsSpan(end));
+            return new Seq<T>(_buffer, _start, Count + items.Length);
+        }
+
+        if (IsFollowedBy(items))
+        {
             return new Seq<T>(_buffer, _start, Count + items.Length);
         }
 
         var copy = new T[Math.Max(4, Count + items.Length + (Count / 2))];
         Span.CopyTo(copy);
         items.CopyTo(copy.AsSpan(Count));
-        return new Seq<T>(new Buffer(copy, Count + items.Length), 0, Count + items.Length);
+        return new Seq<T>(new SeqBuffer(copy, Count + items.Length), 0, Count + items.Length);
     }
 
     /// <summary>The sequence with one item replaced; copies the whole.</summary>
@@ -109,9 +114,11 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
             return true;
         }
 
-        for (var i = 0; i < Count; i++)
+        var mine = Span;
+        var theirs = other.Span;
+        for (var i = 0; i < mine.Length; i++)
         {
-            if (!EqualityComparer<T>.Default.Equals(this[i], other[i]))
+            if (!Order.AreEqual(mine[i], theirs[i]))
             {
                 return false;
             }
@@ -149,6 +156,22 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
     static void IMemoryPackFormatterRegister.RegisterFormatter() =>
         MemoryPackFormatterProvider.Register(new SeqFormatter<T>());
 
+    /// <summary>
+    /// Whether another version has already appended these very objects, as when a host repeats a turn. A slot is written only
+    /// once, but a null in it may just mean "not yet".
+    /// </summary>
+    private bool IsFollowedBy(ReadOnlySpan<T> items)
+    {
+        var end = _start + Count;
+        var same = !typeof(T).IsValueType && _buffer is not null && Items.Length - end >= items.Length;
+        for (var i = 0; same && i < items.Length; i++)
+        {
+            same = items[i] is not null && ReferenceEquals(Items[end + i], items[i]);
+        }
+
+        return same;
+    }
+
     /// <summary>Walks through a sequence.</summary>
     public struct Enumerator : IEnumerator<T>
     {
@@ -170,17 +193,18 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
             // It holds nothing.
         }
     }
+}
 
-    private sealed class Buffer(T[] items, int used)
-    {
-        private int _used = used;
+/// <summary>An array that versions of a sequence share, and how much of it they have used.</summary>
+internal sealed class SeqBuffer(Array items, int used)
+{
+    private int _used = used;
 
-        public T[] Items { get; } = items;
+    public Array Items => items;
 
-        /// <summary>Reserves room behind <paramref name="end"/>, unless another version has, or there is none.</summary>
-        public bool Claim(int end, int count) =>
-            Items.Length - end >= count && Interlocked.CompareExchange(ref _used, end + count, end) == end;
-    }
+    /// <summary>Reserves room after <paramref name="end"/>, unless another version has, or there is none.</summary>
+    public bool Claim(int end, int count) =>
+        items.Length - end >= count && Interlocked.CompareExchange(ref _used, end + count, end) == end;
 }
 
 /// <summary>Builders of sequences.</summary>
@@ -189,6 +213,8 @@ public static class Seq
     public static Seq<T> Of<T>(params ReadOnlySpan<T> items) => new(items.ToArray());
 
     public static Seq<T> ToSeq<T>(this IEnumerable<T> items) => items is Seq<T> seq ? seq : new Seq<T>(items.ToArray());
+
+    internal static ArgumentOutOfRangeException OutOfRange(int index, int count) => new(nameof(index), index, $"The sequence has {count} items.");
 }
 
 internal sealed class SeqFormatter<T> : MemoryPackFormatter<Seq<T>>

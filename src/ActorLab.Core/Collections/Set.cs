@@ -17,9 +17,9 @@ public readonly partial struct Set<T> : IReadOnlyCollection<T>, IEquatable<Set<T
 
     public static Set<T> Empty => default;
 
-    public int Count => Items.Count;
+    public int Count => _items?.Count ?? 0;
 
-    public bool IsEmpty => Items.IsEmpty;
+    public bool IsEmpty => Count == 0;
 
     private ImmutableSortedSet<T> Items => _items ?? None;
 
@@ -44,7 +44,21 @@ public readonly partial struct Set<T> : IReadOnlyCollection<T>, IEquatable<Set<T
     public bool IsSubsetOf(Set<T> other) => Items.IsSubsetOf(other.Items);
 
     public bool Equals(Set<T> other) =>
-        ReferenceEquals(_items, other._items) || (Count == other.Count && Items.SequenceEqual(other.Items));
+        ReferenceEquals(_items, other._items) || (Count == other.Count && SameItems(other));
+
+    /// <summary>By index, because the tree's enumerator is slow to start and most sets are small.</summary>
+    private bool SameItems(Set<T> other)
+    {
+        for (var i = 0; i < Count; i++)
+        {
+            if (!Order.AreEqual(this[i], other[i]))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     /// <summary>Whether an equal item is in the set: an order may put items at one place that are not equal.</summary>
     internal bool Holds(T item) =>
@@ -52,7 +66,16 @@ public readonly partial struct Set<T> : IReadOnlyCollection<T>, IEquatable<Set<T
 
     public override bool Equals(object? obj) => obj is Set<T> other && Equals(other);
 
-    public override int GetHashCode() => Items.Aggregate(Count, HashCode.Combine);
+    public override int GetHashCode()
+    {
+        var hash = Count;
+        for (var i = 0; i < Count; i++)
+        {
+            hash = HashCode.Combine(hash, this[i]);
+        }
+
+        return hash;
+    }
 
     public override string ToString() => $"{{{string.Join(", ", Items)}}}";
 

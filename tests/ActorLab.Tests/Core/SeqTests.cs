@@ -28,6 +28,25 @@ public sealed class SeqTests
     }
 
     [Fact]
+    public void A_repeated_append_shares_the_buffer()
+    {
+        var prefix = Seq.Of("a").Add("b");
+        var first = prefix.Add("c");
+        Assert.True(prefix.Add("c").Extends(first));
+        Assert.Equal(["a", "b", "d"], prefix.Add("d"));
+    }
+
+    [Fact]
+    public void An_appended_null_is_not_mistaken_for_a_free_slot()
+    {
+        var prefix = Seq.Of<string?>("a").Add("b");
+        var first = prefix.Add("c");
+        var second = prefix.AddRange(["c", null]);
+        Assert.Equal("d", first.Add("d").Last);
+        Assert.Null(second.Last);
+    }
+
+    [Fact]
     public void Appending_takes_no_copy_of_what_is_there()
     {
         var log = Seq<long>.Empty;

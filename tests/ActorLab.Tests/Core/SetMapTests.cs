@@ -53,6 +53,28 @@ public sealed class SetMapTests
         }, iter: 200);
 
     [Fact]
+    public void A_map_of_several_levels_grows_and_shrinks_to_nothing() =>
+        Gen.Int.Sample(seed =>
+        {
+            var random = new Random(seed);
+            var (map, expected) = (Map<string, int>.Empty, new SortedDictionary<string, int>(StringComparer.Ordinal));
+            foreach (var kept in new[] { 0.9, 0.02, 0.5, 0.002, 1, 0 })
+            {
+                var (before, copy) = (map, expected.ToList());
+                foreach (var key in Enumerable.Range(0, 4_000).OrderBy(_ => random.Next()).Select(number => $"{number}"))
+                {
+                    Assert.True(expected.GetValueOrDefault(key, -1) == map.FindOr(key, -1), key);
+                    expected.Remove(key);
+                    map = random.NextDouble() < kept ? map.Set(key, expected[key] = random.Next(3)) : map.Remove(key);
+                }
+
+                Assert.Equal((expected.Count, expected.Count == 0), (map.Count, map.IsEmpty));
+                Assert.True(expected.SequenceEqual(map) && expected.Keys.SequenceEqual(map.Keys) && expected.Values.SequenceEqual(map.Values));
+                Assert.True(copy.SequenceEqual(before));
+            }
+        }, iter: 2);
+
+    [Fact]
     public void Maps_with_other_keys_or_values_differ()
     {
         var map = Map.Of(("a", 1), ("b", 2));
