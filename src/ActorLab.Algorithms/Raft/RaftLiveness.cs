@@ -2,6 +2,8 @@ using ActorLab.Core;
 
 namespace ActorLab.Algorithms.Raft;
 
+using Server = (Address Address, RaftState State);
+
 /// <summary>
 /// What Raft promises once the network is quiet (section 5.6: a steady leader, as long as messages take much less than an
 /// election timeout, and servers fail much more rarely). Not among <see cref="RaftProperties.All"/>: in the asynchronous
@@ -25,33 +27,25 @@ public static class RaftLiveness
 
     private static bool OneLeads(IWorld world)
     {
-        if (!MostMembersRun(world))
-        {
-            return true;
-        }
-
-        var leaders = world.Running<RaftState>().Where(server => server.State.Role == ServerRole.Leader).Take(2).ToList();
-        return leaders.Count == 1
-            && Members(world, leaders[0].State).All(server => server.LeaderId == leaders[0].Address.Node);
+        var running = world.Running<RaftState>().ToArray();
+        return (running.Where(Leads).ToArray() is [var leader] && AllMembers(running, leader.State, server => server.LeaderId == leader.Address.Node))
+            || !MostMembersRun(running);
     }
 
     private static bool AllIsCommitted(IWorld world)
     {
-        if (!MostMembersRun(world))
-        {
-            return true;
-        }
-
-        var leader = world.Running<RaftState>().Where(server => server.State.Role == ServerRole.Leader)
-            .Select(server => server.State).MaxBy(server => server.CurrentTerm);
-        return leader is not null && Members(world, leader).All(server => server.CommitIndex == leader.Log.LastIndex);
+        var running = world.Running<RaftState>().ToArray();
+        var leader = running.Where(Leads).Select(server => server.State).MaxBy(server => server.CurrentTerm);
+        return (leader is not null && AllMembers(running, leader, server => server.CommitIndex == leader.Log.LastIndex))
+            || !MostMembersRun(running);
     }
 
+    private static bool Leads(Server server) => server.State.Role == ServerRole.Leader;
+
     /// <summary>By the members that the most up-to-date log of a server that runs has (section 5.4.1).</summary>
-    private static bool MostMembersRun(IWorld world)
+    private static bool MostMembersRun(Server[] running)
     {
-        var running = world.Running<RaftState>().ToList();
-        if (running.Count == 0)
+        if (running.Length == 0)
         {
             return false;
         }
@@ -60,8 +54,7 @@ public static class RaftLiveness
         return running.Count(server => voters.Contains(server.Address.Node)) > voters.Count / 2;
     }
 
-    /// <summary>Voters and learners that run. Whoever was removed, or never was a member, hears of no leader, and need not.</summary>
-    private static IEnumerable<RaftState> Members(IWorld world, RaftState leader) => world.Running<RaftState>()
-        .Where(server => leader.Configuration.Voters.Contains(server.Address.Node) || leader.Configuration.Learners.Contains(server.Address.Node))
-        .Select(server => server.State);
+    /// <summary>Only voters and learners count. A server that was removed, or never added, need not hear of a leader.</summary>
+    private static bool AllMembers(Server[] running, RaftState leader, Func<RaftState, bool> holds) =>
+        running.All(server => holds(server.State) || !Configurations.Includes(leader, server.Address.Node));
 }

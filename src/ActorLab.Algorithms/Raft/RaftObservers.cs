@@ -83,7 +83,7 @@ public sealed record Written(Seq<WrittenEntry?> ByIndex, bool Match)
 
         var log = after.Log;
         var start = before is null ? log.SnapshotIndex : log.CommonPrefix(before.Log);
-        var (written, match) = (value.ByIndex, value.Match);
+        var (written, match, isNew) = (value.ByIndex, value.Match, false);
         for (var index = start + 1; index <= log.LastIndex; index++)
         {
             var (entry, prevTerm) = (log[index], log.TermAt(index - 1));
@@ -94,11 +94,12 @@ public sealed record Written(Seq<WrittenEntry?> ByIndex, bool Match)
                 continue;
             }
 
+            isNew = true;
             var added = WrittenEntry.Insert(newest, entry, prevTerm);
             written = index <= written.Count ? written.SetItem((int)index - 1, added) : Extend(written, index, added);
         }
 
-        return new Written(written, match);
+        return isNew || match != value.Match ? new Written(written, match) : value;
     }
 
     private static Seq<WrittenEntry?> Extend(Seq<WrittenEntry?> written, long index, WrittenEntry added)

@@ -121,21 +121,19 @@ public sealed partial class Client<TCommand, TReply, TMessage>
     private ClientState<TCommand> SendWrite(
         ClientState<TCommand> state, long number, OpenOperation<TCommand> operation, Turn<TMessage> turn)
     {
-        var kept = With(state, Access.Write, number, operation);
         if (state.Leader is not { } leader)
         {
-            return kept;
+            return With(state, Access.Write, number, operation);
         }
 
         if (state.Session == 0)
         {
-            return OpenSession(kept, leader, turn);
+            return OpenSession(With(state, Access.Write, number, operation), leader, turn);
         }
 
-        turn.Tell(
-            protocol.ServerOn(leader),
-            protocol.Request(state.Session, number, kept.FirstOutstanding, operation.Command));
-        return With(kept, Access.Write, number, operation with { TicksSinceSent = 0, EverSent = true });
+        state = With(state, Access.Write, number, operation with { TicksSinceSent = 0, EverSent = true });
+        turn.Tell(protocol.ServerOn(leader), protocol.Request(state.Session, number, state.FirstOutstanding, operation.Command));
+        return state;
     }
 
     private ClientState<TCommand> OpenSession(ClientState<TCommand> state, NodeId leader, Turn<TMessage> turn)

@@ -62,23 +62,15 @@ public sealed partial class Client<TCommand, TReply, TMessage>(
 
         var ticks = (int)Math.Clamp((invoke.Limit ?? options.Limit) / options.Tick, 1, int.MaxValue);
         var operation = new OpenOperation<TCommand>(invoke.Operation, command, ticks);
-        state = state with { OpenBytes = state.OpenBytes + protocol.SizeOf(command) };
         if (!state.Ticking)
         {
             turn.Start(_tick);
-            state = state with { Ticking = true };
         }
 
-        if (access == Access.Write)
-        {
-            var number = state.NextWrite;
-            return SendWrite(state with { NextWrite = number + 1 }, number, operation, turn);
-        }
-        else
-        {
-            var number = state.NextRead;
-            return SendRead(state with { NextRead = number + 1 }, number, operation, turn);
-        }
+        var bytes = state.OpenBytes + protocol.SizeOf(command);
+        return access == Access.Write
+            ? SendWrite(state with { OpenBytes = bytes, Ticking = true, NextWrite = state.NextWrite + 1 }, state.NextWrite, operation, turn)
+            : SendRead(state with { OpenBytes = bytes, Ticking = true, NextRead = state.NextRead + 1 }, state.NextRead, operation, turn);
     }
 
 #pragma warning disable CS0618
@@ -119,10 +111,10 @@ public sealed partial class Client<TCommand, TReply, TMessage>(
         }
 
         turn.End(operation.Operation, outcome, reply, reason);
-        state = state with { OpenBytes = state.OpenBytes - protocol.SizeOf(operation.Command) };
+        var bytes = state.OpenBytes - protocol.SizeOf(operation.Command);
         return access == Access.Write
-            ? state with { Writes = state.Writes.Remove(number) }
-            : state with { Reads = state.Reads.Remove(number) };
+            ? state with { Writes = state.Writes.Remove(number), OpenBytes = bytes }
+            : state with { Reads = state.Reads.Remove(number), OpenBytes = bytes };
     }
 
     private static Map<long, OpenOperation<TCommand>> OpenOf(ClientState<TCommand> state, Access access) =>

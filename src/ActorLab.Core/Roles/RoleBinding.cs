@@ -120,8 +120,8 @@ internal class RoleBinding<TState, TDisk, TMessage>(IRole<TState, TDisk, TMessag
     {
         var turn = new Turn<TMessage>(context);
         var before = (TState)state;
-        var after = EarFor(message) is { } ear
-            ? ear.Hear(before, sender, message, turn)
+        var after = message is TMessage own ? role.Receive(before, sender, own, turn)
+            : EarFor(message) is { } ear ? ear.Hear(before, sender, message, turn)
             : role.Receive(before, sender, (TMessage)message, turn);
         return Finish(before.Disk, after, turn);
     }

@@ -53,11 +53,8 @@ public sealed record TurnContext(Address Self, IChoices Choices, Func<ClockInter
 public sealed class Turn<TMessage>
     where TMessage : class
 {
-    /// <summary>In the place of the effects of a turn that is over.</summary>
-    private static readonly List<Effect> Over = [];
-
     private readonly TurnContext _context;
-    private List<Effect>? _effects; // none until the first: many turns ask for nothing
+    private EffectList? _effects; // null until the first effect, and None once the turn is over
     private ClockInterval? _clock;
 
     internal Turn(TurnContext context) => _context = context;
@@ -80,7 +77,7 @@ public sealed class Turn<TMessage>
     /// <summary>The last work that the role started itself.</summary>
     internal IWork? Begun { get; private set; }
 
-    private List<Effect> Alive
+    private EffectList Alive
     {
         get
         {
@@ -213,7 +210,7 @@ public sealed class Turn<TMessage>
     internal Turn<TInner> Within<TInner>(Address? self = null)
         where TInner : class
     {
-        _ = Alive;
+        RequireAlive();
         return new Turn<TInner>(_context with { Self = self ?? Self, Clock = () => Clock });
     }
 
@@ -234,17 +231,18 @@ public sealed class Turn<TMessage>
     internal IReadOnlyList<Effect> End()
     {
         RequireAlive();
-        IReadOnlyList<Effect>? effects = _effects;
-        _effects = Over;
-        return effects ?? [];
+        var effects = _effects ?? EffectList.None;
+        _effects = EffectList.None;
+        return effects;
     }
 
     private void RequireAlive()
     {
-        if (ReferenceEquals(_effects, Over))
+        if (ReferenceEquals(_effects, EffectList.None))
         {
-            throw new InvalidOperationException(
-                $"The turn of {Self} is over: a handler may use its turn only before it returns.");
+            throw Over();
         }
     }
+
+    private InvalidOperationException Over() => new($"The turn of {Self} is over: a handler may use its turn only before it returns.");
 }

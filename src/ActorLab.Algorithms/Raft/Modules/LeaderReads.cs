@@ -31,6 +31,11 @@ internal sealed class LeaderReads(RaftServer server, RaftOptions options)
     public RaftState Confirm(RaftState leader, Turn<RaftMessage> turn)
     {
         var leadership = leader.Leadership!;
+        if (leadership.ConfirmedRound == leadership.Round)
+        {
+            return leader;
+        }
+
         var confirmed = Progress.OfMajority(leader, own: leadership.Round, follower => follower.Round);
         if (confirmed <= leadership.ConfirmedRound)
         {

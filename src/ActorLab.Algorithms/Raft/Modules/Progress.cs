@@ -33,10 +33,10 @@ public sealed record Progress(long NextIndex, long MatchIndex, long Round, bool 
     public static long OfMajority(RaftState leader, long own, Func<Progress, long> position)
     {
         Span<long> all = stackalloc long[leader.Voters.Count];
-        var next = 0;
-        foreach (var voter in leader.Voters)
+        for (var i = 0; i < all.Length; i++)
         {
-            all[next++] = voter == leader.LeaderId ? own : position(leader.Leadership!.Followers[voter]);
+            var voter = leader.Voters[i];
+            all[i] = voter == leader.LeaderId ? own : position(leader.Leadership!.Followers[voter]);
         }
 
         return Quorums.Reached(all, Quorums.Majority(all.Length));
@@ -68,8 +68,10 @@ public sealed record Progress(long NextIndex, long MatchIndex, long Round, bool 
         }
 
         var lost = !inFlight.IsEmpty && inFlight[0].Round < reply.Round;
-        return Heard(reply.Round) with
+        return this with
         {
+            Active = true,
+            Round = Math.Max(Round, reply.Round),
             MatchIndex = match,
             NextIndex = Math.Max(match + 1, lost ? inFlight[0].First : NextIndex),
             InFlight = lost ? default : inFlight,
