@@ -5,7 +5,7 @@ namespace ActorLab.Simulation;
 /// <content>Disks: what waits for a sync, and what happens after it.</content>
 public sealed partial class SimulationRun
 {
-    private void Queue(RoleSlot role, PendingTurn turn)
+    private void Queue(RoleSlot role, in PendingTurn turn)
     {
         if (turn.Disk is null && role.Disk.IsIdle)
         {
@@ -50,7 +50,7 @@ public sealed partial class SimulationRun
     }
 
     /// <summary>The disk is safe: the turn has happened, and what it asked for leaves.</summary>
-    private void Release(RoleSlot role, PendingTurn turn)
+    private void Release(RoleSlot role, in PendingTurn turn)
     {
         if (!turn.IsShown)
         {
@@ -81,7 +81,7 @@ public sealed partial class SimulationRun
     }
 
     /// <summary>Lets observers and properties see a turn.</summary>
-    private void Show(RoleSlot role, PendingTurn turn, IReadOnlyList<Effect> effects)
+    private void Show(RoleSlot role, in PendingTurn turn, IReadOnlyList<Effect> effects)
     {
         var before = role.Shown;
         role.Shown = turn.State;

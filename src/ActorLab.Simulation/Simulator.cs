@@ -30,7 +30,8 @@ public static class Simulator
             new ParallelOptions { MaxDegreeOfParallelism = batch.Threads },
             (seed, loop) =>
             {
-                if (Run(scenario, options with { Seed = seed }, batch.Cancellation) is not { } result)
+                // A summary has no trace hashes, so only a caller who sees each result could read one.
+                if (Run(scenario, options with { Seed = seed, IsTrial = verify is null }, batch.Cancellation) is not { } result)
                 {
                     summary.AddStopped();
                     loop.Stop();

@@ -38,6 +38,16 @@ public static class Canonical
     /// <exception cref="NotSupportedException">A type has no canonical form; the sentence names the path to it.</exception>
     public static UInt128 Fingerprint(object? value) => XxHash128.HashToUInt128(Write(value).Span);
 
+    /// <summary>Checks that a value has a canonical form. It reads the value only if the declaration of its type leaves that open.</summary>
+    /// <exception cref="NotSupportedException">A type has no canonical form; the sentence names the path to it.</exception>
+    public static void Require(object? value)
+    {
+        if (value is not null && !Root.IsFullyDeclared(value))
+        {
+            Write(value);
+        }
+    }
+
     /// <summary>The same fingerprint, with the help of what is known of values before.</summary>
     internal static UInt128 Fingerprint(object? value, CanonicalMemory memory)
     {

@@ -7,7 +7,10 @@ namespace ActorLab.Core;
 internal sealed class DynamicShape<T> : Shape<T?>
     where T : class
 {
+    private const int Recent = 251;
+
     private readonly ConditionalWeakTable<Type, Case> _cases = [];
+    private readonly Case?[] _recent = new Case?[Recent]; // a cache in front of the table, which is slow to search
 
     public override void Write(CanonicalWriter writer, T? value)
     {
@@ -70,17 +73,29 @@ internal sealed class DynamicShape<T> : Shape<T?>
         }
     }
 
-    private Case CaseOf(T value) => _cases.GetValue(value.GetType(), static type => Case.Of(type, typeof(T)));
+    /// <inheritdoc cref="ShapeRules.IsFullyDeclared"/>
+    public bool IsFullyDeclared(T value) => CaseOf(value).IsFullyDeclared;
+
+    private Case CaseOf(T value)
+    {
+        var type = value.GetType();
+        ref var recent = ref _recent[(type.TypeHandle.Value >>> 3) % Recent];
+        return recent is { } known && ReferenceEquals(known.Type, type) ? known : recent = _cases.GetValue(type, static type => Case.Of(type, typeof(T)));
+    }
 
     /// <summary>The shape of one type that may turn up here, and the name it is written under.</summary>
-    private sealed class Case(string tag, Shape shape)
+    private sealed class Case(Type type, string tag, Shape shape)
     {
+        public Type Type { get; } = type;
+
         public string Tag { get; } = tag;
+
+        public bool IsFullyDeclared { get; } = ShapeRules.IsFullyDeclared(type);
 
         public static Case Of(Type type, Type declared)
         {
             ShapeRules.Check(type);
-            return new Case(ShapeNames.Tag(type, declared), ShapeRules.Concrete(type));
+            return new Case(type, ShapeNames.Tag(type, declared), ShapeRules.Concrete(type));
         }
 
         public void WriteBoxed(CanonicalWriter writer, object value) => shape.WriteBoxed(writer, value);

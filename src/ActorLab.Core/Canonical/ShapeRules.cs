@@ -41,6 +41,14 @@ internal static class ShapeRules
         return mentions;
     }
 
+    /// <summary>Whether <see cref="Check"/> sees all types within a value: each is sealed, or a union with its cases nested in it.</summary>
+    public static bool IsFullyDeclared(Type type)
+    {
+        var declared = true;
+        Walk(type, "", [], (found, _) => declared &= !IsOpen(found) || (found.IsAbstract && CasesOf(found).Any()));
+        return declared;
+    }
+
     public static Shape Build(Type type)
     {
         var (shape, arguments) = type switch

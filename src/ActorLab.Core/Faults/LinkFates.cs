@@ -107,10 +107,17 @@ public sealed class LinkFates(NodeId from, NodeId to)
             }
         }
 
-        fate = fate.LostTo is null && NeedsBytes ? Pass(fate, scenario, message, bytes, now) : fate;
+        if (fate.LostTo is null && NeedsBytes)
+        {
+            fate = Pass(fate, scenario, message, bytes, now);
+        }
+
         foreach (var trouble in fate is { LostTo: null, DamagedBy: null } ? _troubles : [])
         {
-            fate = _dice!.Strikes(trouble) ? Add(fate, trouble, _dice) : fate;
+            if (_dice!.Strikes(trouble))
+            {
+                fate = Add(fate, trouble, _dice);
+            }
         }
 
         return fate;

@@ -16,7 +16,7 @@ internal sealed class Places
         _byNode = Nodes.ToDictionary(node => node.Id);
         Roles = [.. scenario.Placements.OrderBy(placement => placement.Address)
             .Select((placement, index) => new RoleSlot(index, placement, _byNode[placement.Address.Node], options, draws, now))];
-        _byAddress = Roles.ToDictionary(role => role.Address);
+        _byAddress = Roles.ToDictionary(role => role.Address, AddressComparer.Instance);
         foreach (var role in Roles)
         {
             role.Node.Roles.Add(role);
@@ -40,7 +40,7 @@ internal sealed class Places
 
     public Place Of(NodeSlot node) => _ofNodes[node.Index];
 
-    public RoleSlot? Find(Address address) => _byAddress.GetValueOrDefault(address);
+    public RoleSlot? Find(Address address) => _byAddress.TryGetValue(address, out var role) ? role : null;
 
     /// <exception cref="KeyNotFoundException">The scenario has no such role.</exception>
     public RoleSlot RoleAt(Address address) => Find(address) ?? throw new KeyNotFoundException(

@@ -39,13 +39,10 @@ internal sealed class Recorder(bool keep, bool hashes = true)
     /// <param name="record">What to keep beside: read only while keeping.</param>
     public long Add(
         long at, TraceKind kind, Place where, Place? peer = null, long message = 0, long cause = -1, ulong detail = 0,
-        in EventRecord record = default)
-    {
-        if (!hashes)
-        {
-            return Count++; // A trial: whether it breaks the property is all that is asked.
-        }
+        in EventRecord record = default) => hashes ? Fold(at, kind, where, peer, message, cause, detail, record) : Count++;
 
+    private long Fold(long at, TraceKind kind, Place where, Place? peer, long message, long cause, ulong detail, in EventRecord record)
+    {
         if (_used == _pending.Length)
         {
             Flush();
@@ -71,7 +68,11 @@ internal sealed class Recorder(bool keep, bool hashes = true)
     /// <summary>64 bits of a message's contents. A message told to everyone is read once.</summary>
     public ulong Fingerprint(object message)
     {
-        if (hashes && !ReferenceEquals(message, _lastMessage))
+        if (!hashes)
+        {
+            Canonical.Require(message);
+        }
+        else if (!ReferenceEquals(message, _lastMessage))
         {
             (_lastMessage, _lastFingerprint) = (message, (ulong)Canonical.Fingerprint(message));
         }
@@ -95,6 +96,11 @@ internal sealed class Recorder(bool keep, bool hashes = true)
     {
         if (!hashes)
         {
+            foreach (var value in outcome)
+            {
+                Canonical.Require(value);
+            }
+
             return default;
         }
 

@@ -13,14 +13,13 @@ internal sealed class SimulatedWorld : IWorld
     private readonly Observer[] _observers;
     private readonly Dictionary<Address, int> _places;
     private readonly object[] _observed;
-    private int _last;
 
     public SimulatedWorld(RoleSlot[] roles, Seq<Observer> observers)
     {
         _roles = roles;
         _observers = observers.ToArray();
         _observed = [.. observers.Select(observer => observer.Initial)];
-        _places = roles.ToDictionary(role => role.Address, role => role.Index);
+        _places = roles.ToDictionary(role => role.Address, role => role.Index, AddressComparer.Instance);
         Addresses = roles.Select(role => role.Address).Order().ToSeq();
     }
 
@@ -64,25 +63,12 @@ internal sealed class SimulatedWorld : IWorld
 
     private RoleSlot Place(Address address)
     {
-        // Properties mostly go through the addresses in order, and ask for the same one twice.
-        for (var i = _last; i < _roles.Length && i <= _last + 1; i++)
-        {
-            if (_roles[i].Address == address)
-            {
-                return Found(i);
-            }
-        }
-
-        return _places.TryGetValue(address, out var place) ? Found(place) : throw new KeyNotFoundException(
-            $"The scenario has no role at {address}. It has: {string.Join(", ", Addresses)}.");
-    }
-
-    private RoleSlot Found(int index)
-    {
-        _last = index;
+        var index = _places.TryGetValue(address, out var place) ? place : throw Missing(address);
         Read |= BitOfRole(index);
         return _roles[index];
     }
+
+    private KeyNotFoundException Missing(Address address) => new($"The scenario has no role at {address}. It has: {string.Join(", ", Addresses)}.");
 
     private int IndexOf(Observer observer)
     {
@@ -94,8 +80,13 @@ internal sealed class SimulatedWorld : IWorld
             }
         }
 
-        var named = Array.FindIndex(_observers, known => known.Name == observer.Name);
+        return IndexOf(observer.Name);
+    }
+
+    private int IndexOf(string name)
+    {
+        var named = Array.FindIndex(_observers, known => known.Name == name);
         return named >= 0 ? named : throw new KeyNotFoundException(
-            $"The scenario has no observer '{observer.Name}': add it to Scenario.Observers.");
+            $"The scenario has no observer '{name}': add it to Scenario.Observers.");
     }
 }

@@ -37,8 +37,8 @@ internal sealed class Timeline
     private const int Children = 4;
 
     // A heap of moments that name the slots of what comes due: moving moments about touches no reference.
-    private Moment[] _heap = new Moment[1024];
-    private Occurrence[] _slots = new Occurrence[1024];
+    private Moment[] _heap = new Moment[64];
+    private Occurrence[] _slots = new Occurrence[64];
     private int _count;
     private long _scheduled;
 
@@ -124,7 +124,7 @@ internal sealed class Timeline
             var least = child;
             for (var other = child + 1; other < Math.Min(child + Children, _count); other++)
             {
-                least = _heap[other].IsBefore(_heap[least]) ? other : least;
+                least += (other - least) * (_heap[other].IsBefore(_heap[least]) ? 1 : 0); // no branch: it could not be predicted
             }
 
             if (!_heap[least].IsBefore(moment))
@@ -157,6 +157,6 @@ internal sealed class Timeline
 
         private readonly long _order = order;
 
-        public readonly bool IsBefore(in Moment other) => Time != other.Time ? Time < other.Time : _order < other._order;
+        public readonly bool IsBefore(in Moment other) => Time < other.Time | (Time == other.Time & _order < other._order);
     }
 }

@@ -73,7 +73,7 @@ public sealed record SimulationOptions
     /// <summary>Where messages and draws of <see cref="Replay"/> are taken by their moments instead of their numbers.</summary>
     internal LooseReplay? Loosely { get; init; }
 
-    /// <summary>Without the trace hash: whether the run breaks a property is all that is asked.</summary>
+    /// <summary>Without the trace hash: for runs of which only the verdicts and counts are read.</summary>
     internal bool IsTrial { get; init; }
 
     /// <summary>Whether a crash may take acknowledged writes.</summary>
