@@ -1,153 +1,129 @@
-using System.Runtime.InteropServices;
+using System.Runtime.CompilerServices;
 
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>
-/// What came of a computation over worlds, by the values of the slots that it read, in the order in which it read them:
-/// worlds that agree on those are the same to it. One writer, or any number of readers.
+/// The results of a computation over worlds, by the values of the slots that it read, in the order in which it read them: worlds that
+/// agree on those have the same result. Results are numbers from 0. One writer, or any number of readers.
 /// </summary>
-internal sealed class ReadTree<T>
-    where T : class
+/// <remarks>
+/// The whole tree is one array, so a level costs about one cache line. A node is a header and a small hash table of (value, link) pairs.
+/// A link is the index of a node, the complement of a result, or 0 for nothing. Cell 0 links to the root.
+/// </remarks>
+internal sealed class ReadTree
 {
-    private readonly Dictionary<T, Node> _leaves = new(ReferenceEqualityComparer.Instance);
-    private Node? _root;
+    public const int Unknown = -1;
 
-    /// <summary>What it takes, by a rough estimate.</summary>
-    public long Bytes { get; private set; }
+    private const int SlotCell = 0;
+    private const int MaskCell = 1;
+    private const int CountCell = 2;
+    private const int HeaderCells = 3;
+    private const int MinPairs = 4;
 
-    /// <summary>What comes of it in a world; null if that is to be learned.</summary>
-    public T? Find(ReadOnlySpan<int> world)
+    private int[] _cells = [0];
+    private int _used = 1;
+
+    public long Bytes => (long)_cells.Length * sizeof(int);
+
+    /// <summary>The result in a world, or <see cref="Unknown"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public int Find(ReadOnlySpan<int> world)
     {
-        var node = _root;
-        while (node is { Result: null })
+        var cells = _cells;
+        var link = cells[0];
+        while (link > 0)
         {
-            node = node[world[node.Slot]];
+            link = cells[PairOf(cells, link, world[cells[link + SlotCell]]) + 1];
         }
 
-        return node?.Result;
+        return ~link;
     }
 
-    /// <param name="reads">The slots that were read.</param>
-    /// <param name="world">The world.</param>
-    /// <param name="result">What came of it.</param>
-    public void Add(List<int> reads, ReadOnlySpan<int> world, T result)
+    /// <summary>Records a result, unless its reads contradict earlier ones. Only a computation that is not deterministic does that.</summary>
+    public void Add(List<int> reads, ReadOnlySpan<int> world, int result)
     {
-        var leaf = LeafOf(result);
-        if (reads.Count == 0)
+        var link = 0;
+        foreach (var slot in reads)
         {
-            _root = leaf;
-            return;
+            var node = _cells[link] == 0 ? NewNode(slot, MinPairs) : _cells[link];
+            if (node < 0 || _cells[node + SlotCell] != slot)
+            {
+                return;
+            }
+
+            var pair = PairOf(_cells, node, world[slot]);
+            if (_cells[pair + 1] == 0)
+            {
+                node = WithRoom(node);
+                pair = Insert(node, world[slot]);
+                _cells[link] = node;
+            }
+
+            link = pair + 1;
         }
 
-        var node = _root ??= NewNode(reads[0]);
-        for (var i = 0; i < reads.Count; i++)
+        if (_cells[link] == 0)
         {
-            var value = world[reads[i]];
-            if (i == reads.Count - 1)
+            _cells[link] = ~result;
+        }
+    }
+
+    public void Clear() => (_cells, _used) = ([0], 1);
+
+    /// <summary>The pair that has a value, or the free one where it belongs. A value is its own hash, so values from 0 up never collide.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int PairOf(int[] cells, int node, int value)
+    {
+        var mask = cells[node + MaskCell];
+        for (var index = value; ; index++)
+        {
+            var pair = node + HeaderCells + (2 * (index & mask));
+            if (cells[pair] == value || cells[pair + 1] == 0)
             {
-                Bytes += node.Put(value, leaf);
-            }
-            else if (node[value] is { } child)
-            {
-                node = child;
-            }
-            else
-            {
-                child = NewNode(reads[i + 1]);
-                Bytes += node.Put(value, child);
-                node = child;
+                return pair;
             }
         }
     }
 
-    public void Clear()
+    private int Insert(int node, int value)
     {
-        _root = null;
-        _leaves.Clear();
-        Bytes = 0;
+        var pair = PairOf(_cells, node, value);
+        _cells[pair] = value;
+        _cells[node + CountCell]++;
+        return pair;
     }
 
-    private Node LeafOf(T result)
+    /// <summary>The node, or a copy of twice the size if it is three quarters full.</summary>
+    private int WithRoom(int node)
     {
-        ref var leaf = ref CollectionsMarshal.GetValueRefOrAddDefault(_leaves, result, out _);
-        return leaf ??= new Node(-1, result);
-    }
-
-    private Node NewNode(int slot)
-    {
-        Bytes += Node.OwnBytes;
-        return new Node(slot, null);
-    }
-
-    /// <summary>A slot to look at, with what to do for each of its values; or a result.</summary>
-    private sealed class Node(int slot, T? result)
-    {
-        public const int OwnBytes = 48;
-        private const int Free = int.MinValue;
-
-        public readonly int Slot = slot;
-        public readonly T? Result = result;
-        private int[] _values = [Free];
-        private Node?[] _children = new Node?[1];
-        private int _count;
-
-        /// <summary>By the value itself, so that values from 0 up need no search.</summary>
-        public Node? this[int value]
+        var pairs = _cells[node + MaskCell] + 1;
+        if (_cells[node + CountCell] < pairs / 4 * 3)
         {
-            get
+            return node;
+        }
+
+        var larger = NewNode(_cells[node + SlotCell], pairs * 2);
+        for (var pair = node + HeaderCells; pair < node + HeaderCells + (2 * pairs); pair += 2)
+        {
+            if (_cells[pair + 1] != 0)
             {
-                var values = _values;
-                var index = value & (values.Length - 1);
-                while (values[index] != value)
-                {
-                    if (values[index] == Free)
-                    {
-                        return null;
-                    }
-
-                    index = (index + 1) & (values.Length - 1);
-                }
-
-                return _children[index];
+                _cells[Insert(larger, _cells[pair]) + 1] = _cells[pair + 1];
             }
         }
 
-        /// <summary>Adds a child.</summary>
-        /// <returns>How many bytes more it takes.</returns>
-        public int Put(int value, Node child)
+        return larger;
+    }
+
+    private int NewNode(int slot, int pairs)
+    {
+        var node = _used;
+        _used = checked(_used + HeaderCells + (2 * pairs));
+        if (_used > _cells.Length)
         {
-            var grown = 0;
-            if ((_count + 1) * 4 > _values.Length * 3)
-            {
-                var (values, children) = (_values, _children);
-                _values = new int[values.Length * 2];
-                _children = new Node?[values.Length * 2];
-                Array.Fill(_values, Free);
-                for (var i = 0; i < values.Length; i++)
-                {
-                    if (values[i] != Free)
-                    {
-                        Insert(values[i], children[i]!);
-                    }
-                }
-
-                grown = values.Length * (sizeof(int) + nint.Size);
-            }
-
-            Insert(value, child);
-            _count++;
-            return grown;
+            Array.Resize(ref _cells, (int)Math.Min(_used * 3L / 2, Array.MaxLength));
         }
 
-        private void Insert(int value, Node child)
-        {
-            var index = value & (_values.Length - 1);
-            while (_values[index] != Free)
-            {
-                index = (index + 1) & (_values.Length - 1);
-            }
-
-            (_values[index], _children[index]) = (value, child);
-        }
+        (_cells[node + SlotCell], _cells[node + MaskCell]) = (slot, pairs - 1);
+        return node;
     }
 }

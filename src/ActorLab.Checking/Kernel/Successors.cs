@@ -1,10 +1,12 @@
+using System.Runtime.CompilerServices;
+
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>
 /// The steps out of one world: for each its label, its fingerprint, and what it changes. The next world itself is built
 /// only when somebody asks for it. Used by one thread, again and again.
 /// </summary>
-internal sealed class Successors(StateSpace space)
+internal sealed partial class Successors(StateSpace space)
 {
     private readonly StateSpace _space = space;
     private readonly TailKind _tail = space.Tail;
@@ -16,6 +18,8 @@ internal sealed class Successors(StateSpace space)
     private Change[] _changes = new Change[256];
     private int _used;
     private Entry[] _entries = new Entry[64];
+    private int[] _moves = new int[64];
+    private int _moveCount;
     private int _first;
     private int[] _scratch = new int[64];
 
@@ -29,6 +33,9 @@ internal sealed class Successors(StateSpace space)
 
     /// <summary>How many steps there are.</summary>
     public int Count { get; private set; }
+
+    /// <summary>The steps that fail or change the world, in order.</summary>
+    public ReadOnlySpan<int> Moves => _moves.AsSpan(0, _moveCount);
 
     /// <summary>The world that the steps lead out of.</summary>
     public ReadOnlySpan<int> World => _world.AsSpan(0, _length);
@@ -45,7 +52,23 @@ internal sealed class Successors(StateSpace space)
         _length = world.Length;
         _fingerprint = fingerprint;
         _used = 0;
+        _moveCount = 0;
         Count = 0;
+    }
+
+    /// <summary>Adds a whole step that only writes slots, and whose effect on the fingerprint the caller knows.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void AddStep(int label, int detail, (int Slot, int Value)[] writes, Fingerprint shift)
+    {
+        ref var entry = ref NewEntry(label, detail);
+        foreach (var (slot, value) in writes)
+        {
+            WriteShifted(slot, value);
+        }
+
+        entry.Last = _used;
+        entry.Fingerprint = _fingerprint + shift;
+        Close(entry);
     }
 
     /// <summary>Begins a step.</summary>
@@ -53,15 +76,10 @@ internal sealed class Successors(StateSpace space)
     /// <param name="detail">What the space needs to tell the story of the step.</param>
     public void Begin(int label, int detail)
     {
-        if (Count == _entries.Length)
-        {
-            Array.Resize(ref _entries, Count * 2);
-        }
-
         _first = _used;
         _sum = _fingerprint;
         _tailChanges = 0;
-        _entries[Count] = new Entry { Label = label, Detail = detail, First = _used };
+        NewEntry(label, detail);
     }
 
     /// <summary>The value of a slot after what the step wrote so far.</summary>
@@ -145,7 +163,7 @@ internal sealed class Successors(StateSpace space)
 
         // In lines a token counts with its place, and a set may lose one and be told it again: that is no sum of changes.
         entry.Fingerprint = _tail == TailKind.Lines || (_tail == TailKind.Set && _tailChanges > 1) ? Slow(Count) : _sum;
-        Count++;
+        Close(entry);
     }
 
     /// <summary>Ends a step that failed: it leads nowhere.</summary>
@@ -155,7 +173,7 @@ internal sealed class Successors(StateSpace space)
         entry.Last = _first;
         _used = _first;
         entry.HasFailed = true;
-        Count++;
+        Close(entry);
     }
 
     public int LabelAt(int step) => _entries[step].Label;
@@ -169,121 +187,7 @@ internal sealed class Successors(StateSpace space)
 
     public Fingerprint FingerprintAt(int step) => _entries[step].Fingerprint;
 
-    /// <summary>Builds the world after a step.</summary>
-    /// <returns>Valid until the next call.</returns>
-    public ReadOnlySpan<int> Build(int step)
-    {
-        ref var entry = ref _entries[step];
-        var changes = _changes.AsSpan(entry.First, entry.Last - entry.First);
-        var most = _length + changes.Length;
-        if (_scratch.Length < most)
-        {
-            _scratch = new int[most * 2];
-        }
-
-        _world.AsSpan(0, _length).CopyTo(_scratch);
-        var length = _length;
-        var removed = 0;
-        foreach (ref var change in changes)
-        {
-            switch (change.Kind)
-            {
-                case ChangeKind.Write:
-                    _scratch[change.Slot] = change.Value;
-                    break;
-                case ChangeKind.Remove: // A step removes before it puts, in ascending order.
-                    var index = change.Slot - removed++;
-                    Array.Copy(_scratch, index + 1, _scratch, index, length - index - 1);
-                    length--;
-                    break;
-                case ChangeKind.PutBehind: // The only change to the tail.
-                    Array.Copy(_scratch, change.Slot, _scratch, change.Slot + 1, length - change.Slot);
-                    length++;
-                    break;
-                default:
-                    length = Insert(change.Value, length);
-                    break;
-            }
-        }
-
-        return _scratch.AsSpan(0, length);
-    }
-
-    /// <summary>The fingerprint of a whole world.</summary>
-    public static Fingerprint Of(StateSpace space, ReadOnlySpan<int> world)
-    {
-        var sum = default(Fingerprint);
-        for (var slot = 0; slot < space.Slots; slot++)
-        {
-            sum += Fingerprint.OfSlot(slot, world[slot]);
-        }
-
-        return sum + OfTail(space, world[space.Slots..]);
-    }
-
-    private static Fingerprint OfTail(StateSpace space, ReadOnlySpan<int> tail)
-    {
-        var sum = default(Fingerprint);
-        var place = 0;
-        for (var i = 0; i < tail.Length; i++)
-        {
-            if (space.Tail == TailKind.Lines)
-            {
-                place = i > 0 && space.LineOf(tail[i]) == space.LineOf(tail[i - 1]) ? place + 1 : 0;
-            }
-
-            sum += Fingerprint.OfToken(tail[i], place);
-        }
-
-        return sum;
-    }
-
-    private Fingerprint Slow(int step)
-    {
-        var slots = _space.Slots;
-        var next = Build(step);
-        var sum = _fingerprint - OfTail(_space, _world.AsSpan(slots, _length - slots)) + OfTail(_space, next[slots..]);
-        for (var slot = 0; slot < slots; slot++)
-        {
-            if (next[slot] != _world[slot])
-            {
-                sum = sum - Fingerprint.OfSlot(slot, _world[slot]) + Fingerprint.OfSlot(slot, next[slot]);
-            }
-        }
-
-        return sum;
-    }
-
-    private int Insert(int token, int length)
-    {
-        var slots = _space.Slots;
-        var index = length;
-        if (_tail == TailKind.Lines)
-        {
-            var line = _space.LineOf(token);
-            while (index > slots && _space.LineOf(_scratch[index - 1]) > line)
-            {
-                index--;
-            }
-        }
-        else
-        {
-            while (index > slots && _scratch[index - 1] > token)
-            {
-                index--;
-            }
-
-            if (_tail == TailKind.Set && index > slots && _scratch[index - 1] == token)
-            {
-                return length;
-            }
-        }
-
-        Array.Copy(_scratch, index, _scratch, index + 1, length - index);
-        _scratch[index] = token;
-        return length + 1;
-    }
-
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Add(in Change change)
     {
         if (_used == _changes.Length)
@@ -292,6 +196,29 @@ internal sealed class Successors(StateSpace space)
         }
 
         _changes[_used++] = change;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ref Entry NewEntry(int label, int detail)
+    {
+        if (Count == _entries.Length)
+        {
+            Array.Resize(ref _entries, Count * 2);
+            Array.Resize(ref _moves, Count * 2);
+        }
+
+        ref var entry = ref _entries[Count];
+        entry = new Entry { Label = label, Detail = detail, First = _used };
+        return ref entry;
+    }
+
+    /// <summary>Has no branch, because the processor cannot predict which steps change the world.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Close(in Entry entry)
+    {
+        var shift = entry.Fingerprint - _fingerprint;
+        _moves[_moveCount] = Count++;
+        _moveCount += entry.HasFailed | ((shift.High | shift.Low) != 0) ? 1 : 0;
     }
 
     private struct Change

@@ -9,17 +9,17 @@ namespace ActorLab.Checking.Kernel;
 internal sealed class RememberedPredicate(Func<IWorld, bool> holds, WorldView view)
 {
     private const long MostBytes = 64 << 20;
-    private static readonly object True = new();
-    private static readonly object False = new();
+    private const int False = 0;
+    private const int True = 1;
 
-    private readonly ReadTree<object> _known = new();
+    private readonly ReadTree _known = new();
 
     public long Bytes => _known.Bytes;
 
     /// <exception cref="Exception">Whatever the predicate threw.</exception>
-    public bool Holds(ReadOnlySpan<int> world) => (_known.Find(world) ?? Learn(world)) == True;
+    public bool Holds(ReadOnlySpan<int> world) => (_known.Find(world) is var known and not ReadTree.Unknown ? known : Learn(world)) == True;
 
-    private object Learn(ReadOnlySpan<int> world)
+    private int Learn(ReadOnlySpan<int> world)
     {
         view.Show(world);
         var result = holds(view) ? True : False;

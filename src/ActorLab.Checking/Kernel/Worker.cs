@@ -67,7 +67,7 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
     /// <summary>Asks for the places in the tables at which the steps taken last will be looked up.</summary>
     public void Prefetch(Shard[] known)
     {
-        for (var step = 0; _representative is null && step < _taken.Count; step++)
+        foreach (var step in _representative is null ? _taken.Moves : [])
         {
             var fingerprint = _taken.FingerprintAt(step);
             known[fingerprint.Low >> (64 - ShardBits)].Worlds.Prefetch(fingerprint);
@@ -93,8 +93,12 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
             Candidates.End(chunk, parent);
         }
 
-        for (var step = 0; step < count; step++)
+        // A step back to the world itself needs no look-up. Starts have no such world, and representatives have other fingerprints.
+        var movesOnly = known is not null && _representative is null;
+        var moves = successors.Moves;
+        for (var i = 0; i < (movesOnly ? moves.Length : count); i++)
         {
+            var step = movesOnly ? moves[i] : i;
             if (successors.HasFailedAt(step))
             {
                 Candidates.Fail(chunk, parent, step, successors.LabelAt(step), successors.DetailAt(step));

@@ -17,6 +17,7 @@ internal sealed unsafe class WorldSet : IDisposable
     public const long Absent = -1;
 
     private const long NumberMask = (1L << 40) - 1;
+    private const int SlotsPerLine = 4;
     private const int OrdinalBits = 20;
     private const int MostOrdinals = 1 << OrdinalBits;
 
@@ -47,7 +48,9 @@ internal sealed unsafe class WorldSet : IDisposable
     {
         if (Sse.IsSupported)
         {
-            Sse.Prefetch0(_slots + Home(fingerprint));
+            var home = _slots + Home(fingerprint);
+            Sse.Prefetch0(home);
+            Sse.Prefetch0(home + SlotsPerLine); // A probe often runs into the next line. A prefetch past the end is harmless.
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Numerics;
 using ActorLab.Core;
 
 namespace ActorLab.Checking.Kernel;
@@ -12,7 +13,7 @@ internal sealed partial class SharedSpace : StateSpace
 
     private readonly Model _model;
     private readonly ValueTable[] _values;
-    private readonly ReadTree<SharedOutcome[]>[] _trees;
+    private readonly StepMemo _memo;
     private readonly Dictionary<(string, string), int> _labelNumbers = [];
     private readonly List<StepLabel> _labels = [];
     private readonly List<string> _errors = [];
@@ -20,13 +21,12 @@ internal sealed partial class SharedSpace : StateSpace
     private int _calls;
     private long _runs;
     private long _sampleStride = 1;
-    private long _outcomeBytes;
 
     public SharedSpace(Model model)
     {
         _model = model;
         _values = [.. model.Variables.Select(make => make())];
-        _trees = [.. model.Steps.Select(_ => new ReadTree<SharedOutcome[]>())];
+        _memo = new StepMemo(model.Steps.Count);
         _renamings = new(() => RenamingsOf(model));
     }
 
@@ -52,7 +52,7 @@ internal sealed partial class SharedSpace : StateSpace
     public override int Calls => _calls;
 
     /// <inheritdoc />
-    public override long MemoryBytes => _trees.Sum(tree => tree.Bytes) + _outcomeBytes + _values.Sum(values => values.Bytes);
+    public override long MemoryBytes => _memo.Bytes + _values.Sum(values => values.Bytes);
 
     /// <inheritdoc />
     public override WorldView CreateView() => new SharedView(_values);
@@ -100,39 +100,20 @@ internal sealed partial class SharedSpace : StateSpace
     /// <inheritdoc />
     public override bool Steps(ReadOnlySpan<int> world, Successors into, bool learn)
     {
-        for (var step = 0; step < _trees.Length; step++)
+        for (var first = 0; first < _memo.Steps; first += StepMemo.GroupSize)
         {
-            if (_trees[step].Find(world) is not { } outcomes)
+            for (var open = _memo.Unblocked(first, world); open != 0; open &= open - 1)
             {
-                if (!learn)
+                var step = first + BitOperations.TrailingZeroCount(open);
+                if ((_memo.Find(step, world) ?? (learn ? Learn(step, world) : null)) is not { } outcomes)
                 {
                     return false;
                 }
 
-                outcomes = Learn(step, world);
-            }
-
-            foreach (var outcome in outcomes)
-            {
-                into.Begin(outcome.Label, outcome.Error);
-                if (outcome.Error >= 0)
+                foreach (var outcome in outcomes)
                 {
-                    into.EndFailed();
-                    continue;
+                    outcome.Take(world, into);
                 }
-
-                into.Shift(outcome.Shift);
-                foreach (var (slot, value) in outcome.Writes)
-                {
-                    into.WriteShifted(slot, value);
-                }
-
-                foreach (var (slot, value) in outcome.BlindWrites)
-                {
-                    into.Write(slot, value);
-                }
-
-                into.End();
             }
         }
 
@@ -187,9 +168,9 @@ internal sealed partial class SharedSpace : StateSpace
             }
 
             var (reads, again) = Run(step, slot => world[slot]);
-            if (!reads.SequenceEqual(slots) || !SameAs(_trees[step].Find(world) ?? [], again))
+            if (!reads.SequenceEqual(slots) || !SameAs(_memo.Find(step, world) ?? [], again))
             {
-                return $"{Name} is not deterministic: {StepThatRan(step, again.Concat(_trees[step].Find(world) ?? []))}, run a second time "
+                return $"{Name} is not deterministic: {StepThatRan(step, again.Concat(_memo.Find(step, world) ?? []))}, run a second time "
                     + "with the same variables, gave a different result. A step may read its variables through its argument, and nothing else.";
             }
         }
@@ -203,17 +184,13 @@ internal sealed partial class SharedSpace : StateSpace
             ?? (_model.Steps[step].Process is { Length: > 0 } process ? $"a step of {process}" : $"its step number {step + 1}");
 
     private static bool SameAs(SharedOutcome[] one, SharedOutcome[] other) =>
-        one.Length == other.Length && one.Zip(other).All(pair =>
-            pair.First.Label == pair.Second.Label && (pair.First.Error < 0) == (pair.Second.Error < 0)
-            && pair.First.Writes.AsSpan().SequenceEqual(pair.Second.Writes)
-            && pair.First.BlindWrites.AsSpan().SequenceEqual(pair.Second.BlindWrites));
+        one.Length == other.Length && one.Zip(other).All(pair => pair.First.HasEffectOf(pair.Second));
 
     private SharedOutcome[] Learn(int step, ReadOnlySpan<int> world)
     {
         var current = world.ToArray();
         var (reads, outcomes) = Run(step, slot => current[slot]);
-        _trees[step].Add(reads, current, outcomes);
-        _outcomeBytes += outcomes.Sum(outcome => SharedOutcome.OwnBytes + (8L * (outcome.Writes.Length + outcome.BlindWrites.Length)));
+        _memo.Add(step, reads, current, outcomes);
         Sample(step, reads, current);
 
         return outcomes;
@@ -281,17 +258,4 @@ internal sealed partial class SharedSpace : StateSpace
     }
 
     private string TextOf(int slot, int value) => Canonical.Text(_values[_model.Slots[slot].Variable].ObjectAt(value));
-}
-
-/// <summary>A world of variables as properties read it.</summary>
-internal sealed class SharedView : WorldView
-{
-    public SharedView(ValueTable[] values) => State = new Reader(this, values);
-
-    public State State { get; }
-
-    private sealed class Reader(SharedView view, ValueTable[] values) : State(values)
-    {
-        internal override int Read(int slot) => view.Read(slot);
-    }
 }
