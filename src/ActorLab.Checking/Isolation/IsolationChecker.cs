@@ -28,7 +28,26 @@ public sealed class IsolationChecker
         checker.Infer();
         var reason = checker.Search();
         var anomalies = IsolationLevel.All.SelectMany(level => checker._anomalies.Where(anomaly => anomaly.RulesOut == level));
-        return new IsolationResult(checker._holds, [.. anomalies], reason, watch.Elapsed);
+        var untimed = checker.ReopenUntimed(history);
+        reason ??= untimed.IsEmpty ? null : $"Without real-time order between processes, {string.Join(" and ", untimed)} cannot be confirmed.";
+        return new IsolationResult(checker._holds, [.. anomalies], reason, watch.Elapsed) { Untimed = untimed };
+    }
+
+    /// <summary>The order within each process can rule out a real-time level, but confirms it only if there is just one process.</summary>
+    private Seq<IsolationLevel> ReopenUntimed(History history)
+    {
+        if (_options.HasRealTime || history.Operations.All(operation => operation.Client == history.Operations[0].Client))
+        {
+            return [];
+        }
+
+        var levels = IsolationLevel.All.Where(level => level.Order == TxnOrder.RealTime && _holds[level] == true).ToSeq();
+        foreach (var level in levels)
+        {
+            _holds[level] = null;
+        }
+
+        return levels;
     }
 
     private void Infer()

@@ -26,12 +26,15 @@ public sealed record IsolationOptions
 /// <param name="Elapsed">Wall-clock time.</param>
 public sealed record IsolationResult(IReadOnlyDictionary<IsolationLevel, bool?> Holds, Seq<Anomaly> Anomalies, string? Reason, TimeSpan Elapsed)
 {
+    /// <summary>The levels that are undecided only because the history has no real time. <see cref="Strongest"/> skips them.</summary>
+    public Seq<IsolationLevel> Untimed { get; init; }
+
     /// <summary>
     /// The strongest that holds of read-uncommitted, read-committed, snapshot-isolation, serializable and strict-serializable,
     /// which form a chain. <c>none</c> if none does; null if that was not decided.
     /// </summary>
-    public string? Strongest =>
-        IsolationLevel.All.LastOrDefault(level => (level.Order == TxnOrder.None || level == IsolationLevel.StrictSerializable) && Holds[level] != false) switch
+    public string? Strongest => IsolationLevel.All.Except(Untimed)
+        .LastOrDefault(level => (level.Order == TxnOrder.None || level == IsolationLevel.StrictSerializable) && Holds[level] != false) switch
         {
             null => "none",
             var level => Holds[level] == true ? level.Name : null,

@@ -10,6 +10,7 @@ public sealed class IsolationCommandTests : IDisposable
 {
     private const string Ok = "\n{:process 0 :type :ok :value ";
     private const string Invoke = "\n{:process 0 :type :invoke :f :txn :value ";
+    private const string Untimed = "{:process 1 :type :ok :value [[:w :x 1]]}" + Ok + "[[:r :x nil]]}";
     private const string WriteSkew = """
         {:process 0 :type :ok :value [[:r "<x>" nil] [:append :y 1]]}
         {:process 1 :type :ok :value [[:r :y []] [:append "<x>" 1]]}
@@ -22,7 +23,12 @@ public sealed class IsolationCommandTests : IDisposable
     [Theory]
     [InlineData(WriteSkew, "", 1)]
     [InlineData(WriteSkew, "--level serializable", 1)]
-    [InlineData(WriteSkew, "--level strong-snapshot-isolation", 0)]
+    [InlineData(WriteSkew, "--level strong-session-snapshot-isolation", 0)]
+    [InlineData(WriteSkew, "--level strong-snapshot-isolation", 3)]
+    [InlineData(WriteSkew, "--level strict-serializable", 1)]
+    [InlineData(Untimed, "", 0)]
+    [InlineData(Untimed, "--level strict-serializable", 3)]
+    [InlineData(Ok + "[[:w :x 1]]}" + Ok + "[[:r :x 1]]}", "--level strict-serializable", 0)]
     [InlineData("0\t:invoke\t:txn\t[[:w 1 2]]\n1\t:invoke\t:txn\t[[:r 1 nil]]\n1\t:ok\t:txn\t[[:r 1 2]]", "", 0)]
     [InlineData("#jepsen.history.Op{:process 0 :type :invoke :f :txn :value [[:w 1 2]]}\n{:process :nemesis :type :info :f :kill}", "", 0)]
     [InlineData("""{"process":0,"type":"ok","value":[["r","x",7],["r","y",null]]}""", "--initial x=7", 0)]
@@ -63,6 +69,9 @@ public sealed class IsolationCommandTests : IDisposable
         var json = JsonNode.Parse(IsolationView.JsonOf(Judge(text)))!;
         Assert.Equal((anomaly, strongest), ((string?)json["anomalies"]!.AsArray().Single(), (string?)json["strongest"]));
     }
+
+    [Fact]
+    public void Completions_alone_confirm_serializable_at_most() => Assert.Equal("strongest level: serializable", Judge(Untimed).Headline);
 
     [Fact]
     public void The_page_draws_the_cycle_and_keeps_keys_as_text()

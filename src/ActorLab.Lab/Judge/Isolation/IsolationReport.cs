@@ -14,7 +14,9 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
     public const int MaxShown = 24;
 
     /// <summary>Null if the question was not decided. Without a level, a history passes if it has no anomaly at all.</summary>
-    public bool? Passes => Level is null && Result.Strongest is null ? null : Result.Holds[Level ?? IsolationLevel.StrictSerializable];
+    public bool? Passes => Level is not null ? Result.Holds[Level]
+        : Result.Strongest is null ? null
+        : Result.Holds[IsolationLevel.StrictSerializable] != false;
 
     public int Exit => Passes switch { true => ExitCode.Success, false => ExitCode.Failed, null => JudgeCommand.Undecided };
 
