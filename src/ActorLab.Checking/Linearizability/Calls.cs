@@ -67,8 +67,8 @@ internal sealed class Calls
 
     public static Calls Of(ReadOnlySpan<HistoryOperation> operations, ReadOnlySpan<int> kinds, Specification specification)
     {
-        var returns = new List<(long At, int Place)>(operations.Length);
-        var invocations = new List<(long At, int Place)>(operations.Length);
+        var returns = new PlainList<Moment>(operations.Length);
+        var invocations = new PlainList<Moment>(operations.Length);
         var optional = 0;
         for (var i = 0; i < operations.Length; i++)
         {
@@ -80,7 +80,7 @@ internal sealed class Calls
 
             if (operation.Outcome == Outcome.Ok)
             {
-                returns.Add((operation.CompletedAt!.Value, i));
+                returns.Add(new Moment(operation.CompletedAt!.Value, i));
             }
             else if (specification.Observes(kinds[i]))
             {
@@ -91,11 +91,11 @@ internal sealed class Calls
                 optional++;
             }
 
-            invocations.Add((operation.InvokedAt, i));
+            invocations.Add(new Moment(operation.InvokedAt, i));
         }
 
-        returns.Sort();
-        invocations.Sort();
+        Moment.Sort(returns);
+        Moment.Sort(invocations);
         var order = new int[invocations.Count];
         var number = new int[operations.Length];
         for (var r = 0; r < returns.Count; r++)
@@ -105,8 +105,9 @@ internal sealed class Calls
         }
 
         var next = returns.Count;
-        foreach (var (_, place) in invocations)
+        for (var i = 0; i < invocations.Count; i++)
         {
+            var place = invocations[i].Place;
             if (operations[place].Outcome != Outcome.Ok)
             {
                 number[place] = next;
@@ -127,11 +128,11 @@ internal sealed class Calls
 
     /// <summary>Walks through the events in their order; at the same moment invocations come first.</summary>
     private void Arrange(
-        List<(long At, int Place)> returns, List<(long At, int Place)> invocations, int[] number, int optional,
+        PlainList<Moment> returns, PlainList<Moment> invocations, int[] number, int optional,
         Specification specification)
     {
-        var (slots, observed) = (new Slots(), new List<int>());
-        var (open, changes, observations) = (new List<int>(), new Lists(Returned), new Lists(Returned));
+        var (slots, observed) = (new Slots(), new PlainList<int>());
+        var (open, changes, observations) = (new PlainList<int>(), new Lists(Returned), new Lists(Returned));
         var twins = new Dictionary<int, int>();
         ObservationsOpened = new int[Returned + 1];
         var (next, opened, optionalOpened) = (0, 0, 0);
@@ -151,7 +152,7 @@ internal sealed class Calls
 
                 InvocationOrder[opened++] = call;
                 Slot[call] = slots.Take();
-                open.Insert(~open.BinarySearch(call), call);
+                InsertDescending(open, call);
                 if (specification.Observes(Kind[call]))
                 {
                     observed.Add(call);
@@ -161,19 +162,19 @@ internal sealed class Calls
             (Opened[r], OptionalOpened[r], ObservationsOpened[r]) = (opened, optionalOpened, observed.Count);
             if (r < Returned)
             {
-                foreach (var call in open)
+                for (var i = open.Count - 1; i >= 0; i--)
                 {
-                    (specification.Observes(Kind[call]) ? observations : changes).Add(call);
+                    (specification.Observes(Kind[open[i]]) ? observations : changes).Add(open[i]);
                 }
 
                 changes.End();
                 observations.End();
-                open.RemoveAt(0);
+                open.Truncate(open.Count - 1);
                 slots.Free(Slot[r]);
             }
         }
 
-        (Changes, Observations, ObservationOrder) = (changes, observations, [.. observed]);
+        (Changes, Observations, ObservationOrder) = (changes, observations, observed.ToArray());
         SlotWords = (slots.Most + 63) / 64;
         OptionalWords = (optional + 63) / 64;
         for (var call = Returned; call < Count; call++)
@@ -182,32 +183,50 @@ internal sealed class Calls
         }
     }
 
+    private static void InsertDescending(PlainList<int> calls, int call)
+    {
+        calls.Add(call);
+        for (var i = calls.Count - 1; i > 0 && calls[i - 1] < call; i--)
+        {
+            (calls[i], calls[i - 1]) = (calls[i - 1], call);
+        }
+    }
+
     /// <summary>A list for each return, in one array.</summary>
     internal sealed class Lists(int count)
     {
         public static readonly Lists Empty = new(0);
 
-        private readonly List<int> _items = [];
+        private readonly PlainList<int> _items = new(count);
         private readonly int[] _ends = new int[count + 1];
         private int _count;
 
-        public ReadOnlySpan<int> this[int index] =>
-            System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_items)[_ends[index].._ends[index + 1]];
+        public ReadOnlySpan<int> this[int index] => _items[_ends[index].._ends[index + 1]];
 
         public void Add(int item) => _items.Add(item);
 
         public void End() => _ends[++_count] = _items.Count;
     }
 
-    /// <summary>The smallest numbers that are free.</summary>
+    /// <summary>Hands out numbers, and a new one only when none is free.</summary>
     private sealed class Slots
     {
-        private readonly PriorityQueue<int, int> _free = new();
+        private readonly PlainList<int> _free = new();
 
         public int Most { get; private set; }
 
-        public int Take() => _free.TryDequeue(out var slot, out _) ? slot : Most++;
+        public int Take()
+        {
+            if (_free.Count == 0)
+            {
+                return Most++;
+            }
 
-        public void Free(int slot) => _free.Enqueue(slot, slot);
+            var slot = _free[^1];
+            _free.Truncate(_free.Count - 1);
+            return slot;
+        }
+
+        public void Free(int slot) => _free.Add(slot);
     }
 }

@@ -40,11 +40,11 @@ public static class LinearizabilityChecker
     }
 
     /// <summary>The places of the operations on each object, small objects first: a limit should hit few.</summary>
-    private static IEnumerable<(string? Object, List<int> Places)> Split(History history, HistoryModel model)
+    private static List<Part> Split(History history, HistoryModel model)
     {
         var operations = history.Operations.Span;
-        var objects = new Dictionary<string, List<int>>(StringComparer.Ordinal);
-        var whole = new List<int>(operations.Length);
+        var objects = new Dictionary<string, Part>(StringComparer.Ordinal);
+        var whole = new PlainList<int>(operations.Length);
         var isWhole = false;
         for (var i = 0; i < operations.Length; i++)
         {
@@ -68,28 +68,28 @@ public static class LinearizabilityChecker
             }
             else
             {
-                if (!objects.TryGetValue(name, out var places))
+                if (!objects.TryGetValue(name, out var part))
                 {
-                    objects[name] = places = [];
+                    objects[name] = part = new Part(name, new PlainList<int>());
                 }
 
-                places.Add(i);
+                part.Places.Add(i);
             }
         }
 
-        return isWhole
-            ? [(null, whole)]
-            : objects.OrderBy(one => one.Value.Count).ThenBy(one => one.Key, StringComparer.Ordinal)
-                .Select(one => ((string?)one.Key, one.Value));
+        List<Part> parts = isWhole ? [new Part(null, whole)] : [.. objects.Values];
+        parts.Sort((one, other) => one.Places.Count - other.Places.Count is var bySize and not 0 ? bySize : string.CompareOrdinal(one.Object, other.Object));
+        return parts;
     }
 
     private static ObjectJudgement Judge(
-        History history, string? name, List<int> places, HistoryModel model, SearchLimits limits, ref long configurations)
+        History history, string? name, PlainList<int> places, HistoryModel model, SearchLimits limits, ref long configurations)
     {
+        var all = history.Operations.Span;
         var operations = new HistoryOperation[places.Count];
         for (var i = 0; i < operations.Length; i++)
         {
-            operations[i] = history.Operations[places[i]];
+            operations[i] = all[places[i]];
         }
 
         var kinds = new int[operations.Length];
@@ -111,7 +111,7 @@ public static class LinearizabilityChecker
     /// eye on the returns after it; without foresight it could get further, but not past those that it looked at.
     /// </summary>
     private static ObjectJudgement Explain(
-        string? name, List<int> places, Calls calls, Specification specification, int furthest, SearchLimits limits)
+        string? name, PlainList<int> places, Calls calls, Specification specification, int furthest, SearchLimits limits)
     {
         var time = limits.Again();
         var (longest, fails, isLongest) = (furthest, Math.Min(furthest + Foresight.Ahead, calls.Returned), true);
@@ -145,7 +145,7 @@ public static class LinearizabilityChecker
             places[calls.Operation[longest]], open.ToSeq(), specification.Describe(search.State), isLongest));
     }
 
-    private static Seq<int> OrderOf(Search search, Calls calls, List<int> places)
+    private static Seq<int> OrderOf(Search search, Calls calls, PlainList<int> places)
     {
         var order = new int[search.Order.Count];
         for (var i = 0; i < order.Length; i++)
@@ -155,4 +155,6 @@ public static class LinearizabilityChecker
 
         return Seq.ToSeq(order);
     }
+
+    private sealed record Part(string? Object, PlainList<int> Places);
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace ActorLab.Checking;
 
 /// <summary>How a search ended.</summary>
@@ -34,8 +32,8 @@ internal sealed class Search
     private readonly SearchLimits _limits;
     private readonly int _words;
 
-    private readonly List<int> _trail = [];
-    private Frame[] _frames = new Frame[64];
+    private readonly PlainList<int> _trail;
+    private readonly Frame[] _frames;
     private ulong[] _bits;
     private int _depth;
     private int _steps;
@@ -47,7 +45,11 @@ internal sealed class Search
         _foresight = specification.HasForesight ? new Foresight(calls, specification) : null;
         _visited = new Visited(calls.SlotWords, calls.OptionalWords);
         _words = calls.SlotWords + calls.OptionalWords;
-        _bits = new ulong[_frames.Length * _words];
+        _bits = new ulong[64 * _words];
+        _trail = new PlainList<int>(calls.Count);
+
+        // One frame for the start, and one for each call that is not a mere observation.
+        _frames = new Frame[1 + calls.Count - calls.ObservationOrder.Length];
     }
 
     /// <summary>The furthest return that could not be reached past, of all configurations so far.</summary>
@@ -60,7 +62,7 @@ internal sealed class Search
     public int State => _frames[_depth].State;
 
     /// <summary>The numbers of the calls in the order found.</summary>
-    public IReadOnlyList<int> Order => _trail;
+    public PlainList<int> Order => _trail;
 
     /// <summary>Looks for an order of all that returned before <paramref name="goal"/>.</summary>
     public SearchEnd Run(int goal)
@@ -85,7 +87,7 @@ internal sealed class Search
                 _depth--;
                 if (_depth >= 0)
                 {
-                    _trail.RemoveRange(_frames[_depth].Trail, _trail.Count - _frames[_depth].Trail);
+                    _trail.Truncate(_frames[_depth].Trail);
                 }
 
                 continue;
@@ -97,7 +99,7 @@ internal sealed class Search
         return SearchEnd.Exhausted;
     }
 
-    private Span<ulong> BitsOf(int depth) => _bits.AsSpan(depth * _words, _words);
+    private Span<ulong> BitsOf(int depth) => new(_bits, depth * _words, _words);
 
     private void Try(int at, int before, int call, int state)
     {
@@ -113,9 +115,8 @@ internal sealed class Search
     private void Enter(int at, int state, int before, int call = -1)
     {
         var depth = _depth + 1;
-        if (depth == _frames.Length)
+        if (depth * _words == _bits.Length)
         {
-            Array.Resize(ref _frames, depth * 2);
             Array.Resize(ref _bits, depth * 2 * _words);
         }
 
@@ -141,7 +142,7 @@ internal sealed class Search
         }
         else if (_depth >= 0)
         {
-            _trail.RemoveRange(_frames[_depth].Trail, _trail.Count - _frames[_depth].Trail);
+            _trail.Truncate(_frames[_depth].Trail);
         }
     }
 
@@ -270,28 +271,5 @@ internal sealed class Search
         public readonly int Before = before;
 
         public int Cursor;
-    }
-}
-
-/// <summary>What a search may take. One for all objects of a history.</summary>
-internal sealed class SearchLimits(TimeSpan time, long mostBytes, CancellationToken cancellation)
-{
-    private readonly Stopwatch _watch = Stopwatch.StartNew();
-
-    public static SearchLimits None { get; } = new(TimeSpan.MaxValue, long.MaxValue, CancellationToken.None);
-
-    /// <summary>Why a search stopped, as a sentence.</summary>
-    public string? Reason { get; private set; }
-
-    /// <summary>The same, from now on.</summary>
-    public SearchLimits Again() => new(time, mostBytes, cancellation);
-
-    public bool AreHit(long bytes)
-    {
-        Reason = cancellation.IsCancellationRequested ? "It was interrupted."
-            : _watch.Elapsed > time ? $"The time limit of {time.TotalSeconds:0.###} s was reached."
-            : bytes > mostBytes ? $"The search needs more than {mostBytes >> 20} MiB."
-            : null;
-        return Reason is not null;
     }
 }

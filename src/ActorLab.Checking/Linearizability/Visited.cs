@@ -11,8 +11,10 @@ internal sealed class Visited(int slotWords, int optionalWords)
 {
     private readonly int _stride = 1 + slotWords + optionalWords;
     private ulong[] _entries = new ulong[(1 + slotWords + optionalWords) * FirstCapacity];
+
+    // Both hold the number of an entry plus one; 0 ends a chain.
     private int[] _next = new int[FirstCapacity];
-    private int[] _heads = NewHeads(FirstCapacity);
+    private int[] _heads = new int[FirstCapacity * 2];
 
     private const int FirstCapacity = 64;
 
@@ -27,9 +29,9 @@ internal sealed class Visited(int slotWords, int optionalWords)
         var first = ((ulong)(uint)at << 32) | (uint)state;
         var hash = HashOf(first, bits);
         ref var head = ref _heads[hash & (uint)(_heads.Length - 1)];
-        for (var entry = head; entry >= 0; entry = _next[entry])
+        for (var entry = head - 1; entry >= 0; entry = _next[entry] - 1)
         {
-            var words = _entries.AsSpan(entry * _stride, _stride);
+            var words = new Span<ulong>(_entries, entry * _stride, _stride);
             if (words[0] == first && words.Slice(1, slotWords).SequenceEqual(bits[..slotWords]) && Covers(words[(1 + slotWords)..], bits[slotWords..]))
             {
                 return false;
@@ -42,11 +44,11 @@ internal sealed class Visited(int slotWords, int optionalWords)
             head = ref _heads[hash & (uint)(_heads.Length - 1)];
         }
 
-        var mine = _entries.AsSpan(Count * _stride, _stride);
+        var mine = new Span<ulong>(_entries, Count * _stride, _stride);
         mine[0] = first;
         bits.CopyTo(mine[1..]);
         _next[Count] = head;
-        head = Count++;
+        head = ++Count;
         return true;
     }
 
@@ -78,20 +80,13 @@ internal sealed class Visited(int slotWords, int optionalWords)
     {
         Array.Resize(ref _entries, checked(_entries.Length * 2));
         Array.Resize(ref _next, _next.Length * 2);
-        _heads = NewHeads(_next.Length);
+        _heads = new int[_next.Length * 2];
         for (var entry = 0; entry < Count; entry++)
         {
-            var words = _entries.AsSpan(entry * _stride, _stride);
+            var words = new Span<ulong>(_entries, entry * _stride, _stride);
             ref var head = ref _heads[HashOf(words[0], words[1..]) & (uint)(_heads.Length - 1)];
             _next[entry] = head;
-            head = entry;
+            head = entry + 1;
         }
-    }
-
-    private static int[] NewHeads(int capacity)
-    {
-        var heads = new int[capacity * 2];
-        Array.Fill(heads, -1);
-        return heads;
     }
 }

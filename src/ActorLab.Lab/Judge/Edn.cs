@@ -85,6 +85,7 @@ internal abstract record Edn
     /// <summary>Whether both are the same to a model, for which 3, "3" and :3 are one value.</summary>
     public static bool AreSame(Edn one, Edn other) => (one, other) switch
     {
+        _ when ReferenceEquals(one, other) => true,
         (Nil, Nil) => true,
         (Atom or Whole, Atom or Whole) => one.Text == other.Text,
         (Vector { Items: var items }, Vector { Items: var others }) =>
@@ -167,8 +168,21 @@ internal sealed class Atoms
         }
 
         ref var known = ref _known[(hash * 0x9E3779B97F4A7C15) >> (64 - Bits)];
-        return known is { } atom && atom.IsKeyword == isKeyword && Ascii.Equals(text, atom.Value)
+        return known is { } atom && atom.IsKeyword == isKeyword && IsAsciiOf(text, atom.Value)
             ? atom
             : known = new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword);
+    }
+
+    /// <summary>For a few bytes, a loop beats the call of <c>Ascii.Equals</c>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool IsAsciiOf(ReadOnlySpan<byte> bytes, string text)
+    {
+        var difference = bytes.Length ^ text.Length;
+        for (var i = 0; i < bytes.Length && i < text.Length; i++)
+        {
+            difference |= (sbyte)bytes[i] ^ text[i];
+        }
+
+        return difference == 0;
     }
 }

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
@@ -9,14 +8,23 @@ namespace ActorLab.Lab;
 /// <summary>Words, strings and characters.</summary>
 internal sealed partial class EdnReader
 {
-    private static readonly SearchValues<byte> Plain =
-        SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+-.*/_!?$%&=<>|#':@^~"u8);
+    /// <summary>By byte: 1 if it is <see cref="Plain"/>, 2 if it ends a word.</summary>
+    private static readonly byte[] Kinds = ClassifyBytes();
 
-    private static readonly SearchValues<byte> Ends = SearchValues.Create(" \t\r\n\f,;\"{}[]()"u8);
+    private static ReadOnlySpan<byte> Plain => "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+-.*/_!?$%&=<>|#':@^~"u8;
 
-    /// <summary>The bytes of most words, and those that end them: 1 and 2.</summary>
-    private static readonly byte[] Kinds = [.. Enumerable.Range(0, 256).Select(one =>
-        Plain.Contains((byte)one) ? (byte)1 : Ends.Contains((byte)one) ? (byte)2 : (byte)0)];
+    private static ReadOnlySpan<byte> Ends => " \t\r\n\f,;\"{}[]()"u8;
+
+    private static byte[] ClassifyBytes()
+    {
+        var kinds = new byte[256];
+        for (var one = 0; one < kinds.Length; one++)
+        {
+            kinds[one] = (byte)(Plain.Contains((byte)one) ? 1 : Ends.Contains((byte)one) ? 2 : 0);
+        }
+
+        return kinds;
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Edn Word()
@@ -31,9 +39,9 @@ internal sealed partial class EdnReader
         }
 
         var isKeyword = token[0] == ':';
-        if (token.Length == (isKeyword ? 1 : 0) || (!isPlain && token.ContainsAnyExcept(Plain) && !Encoding.UTF8.GetString(token).All(IsPlain)))
+        if (token.Length == (isKeyword ? 1 : 0) || (!isPlain && !IsPlain(token)))
         {
-            throw Wrong($"\"{SafeText.Shorten(Encoding.UTF8.GetString(token), 40)}\" is not a value");
+            throw NotAValue(token);
         }
 
         if (isKeyword)
@@ -65,27 +73,37 @@ internal sealed partial class EdnReader
         return false;
     }
 
+    private FormatException NotAValue(ReadOnlySpan<byte> token) => Wrong($"\"{SafeText.Shorten(Encoding.UTF8.GetString(token), 40)}\" is not a value");
+
+    private static bool IsPlain(ReadOnlySpan<byte> token)
+    {
+        foreach (var one in token)
+        {
+            if (Kinds[one] != 1)
+            {
+                return Encoding.UTF8.GetString(token).All(IsPlain);
+            }
+        }
+
+        return true;
+    }
+
     private static bool IsPlain(char character) => char.IsLetterOrDigit(character) || (char.IsAscii(character) && Plain.Contains((byte)character));
 
     /// <summary>Passes what belongs together, and says how long it is.</summary>
     private int Token(int atLeast = 1)
     {
         var from = _place;
-        for (_place += atLeast; text[_place] >= 0;)
+        _place += atLeast;
+        while (text[_place] is var next and >= 0 && Kinds[next] != 2)
         {
-            var rest = text.Bytes[_place..];
-            if (rest.IndexOfAny(Ends) is var end and >= 0)
-            {
-                _place += end;
-                break;
-            }
-
-            _place += rest.Length;
+            _place++;
         }
 
         return _place - from;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Edn.Atom String()
     {
         var from = ++_place;

@@ -13,7 +13,7 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
     private readonly EventFields _event = new();
     private readonly List<(string Name, Edn Value)> _fields = [];
     private readonly List<Edn> _items = [];
-    private readonly List<(byte[] Bytes, string Name)> _names = [];
+    private readonly List<KnownName> _names = [];
     private int _place;
     private int _depth;
 
@@ -154,7 +154,7 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         if (place <= _names.Count && place < MostNames && text[_place] == ' ')
         {
             _names.RemoveRange(place, _names.Count - place);
-            _names.Add((text.Bytes[from..(_place + 1)].ToArray(), name)); // With the blank, so that no longer name begins so.
+            _names.Add(new KnownName(text.Bytes[from..(_place + 1)].ToArray(), name)); // With the blank, so that no longer name begins so.
         }
 
         return name;
@@ -186,13 +186,14 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
 
     /// <summary>Whether a collection ends here, and passes its end.</summary>
     /// <exception cref="FormatException">The text ends first.</exception>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool IsClosed(char end, int from)
     {
         SkipBlank();
         var next = text[_place];
         if (next < 0)
         {
-            throw new FormatException($"Line {text.LineAt(from)}: this value has no closing '{end}'.");
+            throw NotClosed(end, from);
         }
 
         _place += next == end ? 1 : 0;
@@ -236,5 +237,9 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         }
     }
 
+    private FormatException NotClosed(char end, int from) => new($"Line {text.LineAt(from)}: this value has no closing '{end}'.");
+
     private FormatException Wrong(string what) => new($"Line {text.LineAt(_place)}: {what}.");
+
+    private sealed record KnownName(byte[] Bytes, string Name);
 }

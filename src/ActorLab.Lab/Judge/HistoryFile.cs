@@ -13,13 +13,8 @@ public static class HistoryFile
 {
     private const long MostBytes = 512L << 20;
 
-    /// <summary>The textbook objects, and the state machines that this lab's algorithms guarantee and that have a file format.</summary>
-    internal static IEnumerable<HistoryModel> Models => HistoryModel.Textbook.Union(
-        from family in Lab.Known.SelectMany(algorithm => algorithm.Families)
-        where family.Guarantee is not null
-        let judge = HistoryJudge.Of(family, new ScenarioArguments(family.Name, family.Parameters, Map<string, int>.Empty)) as LinearizabilityJudge
-        where judge?.Model is KvStoreModel
-        select judge.Model);
+    /// <summary>The models whose operations have a file format.</summary>
+    internal static IEnumerable<HistoryModel> Models => HistoryModel.Textbook.Append(KvStoreModel.Instance);
 
     /// <summary>A model by its name. A register may have an initial value.</summary>
     /// <exception cref="BadInput">There is no such model, or it takes no initial value.</exception>

@@ -11,7 +11,8 @@ internal sealed class HistoryReader(IWords words)
 
     private const int MostLetters = 40;
 
-    private readonly List<HistoryOperation> _operations = [];
+    /// <summary>Null while an operation is open.</summary>
+    private readonly List<HistoryOperation?> _operations = [];
     private readonly List<int> _lines = [];
     private readonly Dictionary<string, Client> _clients = [];
     private readonly List<string> _remarks = [];
@@ -42,6 +43,14 @@ internal sealed class HistoryReader(IWords words)
             }
         }
 
+        foreach (var client in _clients.Values)
+        {
+            foreach (var call in client.Unanswered)
+            {
+                _operations[call.Place] = new HistoryOperation(client.Address, call.Number, call.Command, call.At, null, Outcome.Unknown, null);
+            }
+        }
+
         if (_backwards > 0)
         {
             _remarks.Add(
@@ -49,7 +58,7 @@ internal sealed class HistoryReader(IWords words)
                 + "The order of the events in the file counts, not their times.");
         }
 
-        return new FileHistory(new History(Seq.ToSeq(_operations)), _lines) { Remarks = _remarks };
+        return new FileHistory(new History(Seq.ToSeq<HistoryOperation>(_operations!)), _lines) { Remarks = _remarks };
     }
 
     private void Found(bool areKeyed, string choice)
@@ -98,15 +107,14 @@ internal sealed class HistoryReader(IWords words)
             throw new FormatException($"Line {read.Line}: there are more than {MostOperations:N0} operations.");
         }
 
-        client.Open(read.Op, new Call(_operations.Count, read));
-        _operations.Add(new HistoryOperation(
-            client.Address, NumberOf(read, _operations.Count + 1), words.CommandOf(read), at, null, Outcome.Unknown, null));
+        client.Open(read.Op, new Call(_operations.Count, at, read, words.CommandOf(read)));
+        _operations.Add(null);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Hear(HistoryLine read, int at)
     {
-        if (!_clients.TryGetValue(read.Process, out var client) || client.Close(read.Op) is not var (place, asked))
+        if (!_clients.TryGetValue(read.Process, out var client) || client.Close(read.Op) is not { Asked: var asked, Command: var command } call)
         {
             throw new FormatException($"Line {read.Line}: process {read.Process} has no open operation that could be {read.Type}.");
         }
@@ -116,17 +124,10 @@ internal sealed class HistoryReader(IWords words)
             throw new FormatException($"Line {read.Line}: process {read.Process} invoked {asked.F} in line {asked.Line}, but this completes {read.F}.");
         }
 
-        var operation = _operations[place];
-        Compare(asked, read, words.AnswerOf(operation.Command));
-        var (outcome, reply) = words.EndOf(operation.Command, read);
-        _operations[place] = operation with
-        {
-            Command = words.CommandAfter(operation.Command, read),
-            CompletedAt = at,
-            Outcome = outcome,
-            Reply = reply,
-            Reason = outcome == Outcome.Ok ? "" : read["error"]?.Text ?? read["reason"]?.Text ?? read.Type,
-        };
+        Compare(asked, read, words.AnswerOf(command));
+        var (outcome, reply) = words.EndOf(command, read);
+        var reason = outcome == Outcome.Ok ? "" : read["error"]?.Text ?? read["reason"]?.Text ?? read.Type;
+        _operations[call.Place] = new HistoryOperation(client.Address, call.Number, words.CommandAfter(command, read), call.At, at, outcome, reply, reason);
     }
 
     /// <summary>
@@ -170,15 +171,15 @@ internal sealed class HistoryReader(IWords words)
         static string Shown(Edn value) => SafeText.Shorten(value.Text is "" ? "\"\"" : value.Text ?? "nil", MostLetters);
     }
 
-    private static long NumberOf(HistoryLine read, int otherwise) =>
-        read.Op.Length > 0 && long.TryParse(read.Op, out var number) ? number : otherwise;
-
     private static Address AddressOf(string process) => process.Split('/') is [{ Length: > 0 } node, { Length: > 0 } role]
         ? new Address(new NodeId(node), role)
         : new Address(new NodeId(process), "");
 
     /// <summary>An operation that is open.</summary>
-    private sealed record Call(int Place, HistoryLine Asked);
+    private sealed record Call(int Place, int At, HistoryLine Asked, object Command)
+    {
+        public long Number => Asked.Op.Length > 0 && long.TryParse(Asked.Op, out var number) ? number : Place + 1;
+    }
 
     /// <summary>A process, and what it has open: one operation, or several with numbers.</summary>
     private sealed class Client(Address address)
@@ -187,6 +188,8 @@ internal sealed class HistoryReader(IWords words)
         private Call? _only;
 
         public Address Address => address;
+
+        public IEnumerable<Call> Unanswered => _only is null ? _numbered.Values : _numbered.Values.Append(_only);
 
         public Call? Find(string number) => number.Length == 0 ? _only : _numbered.GetValueOrDefault(number);
 

@@ -72,6 +72,7 @@ internal static class JudgeCommand
             WholeFile.Try(html, "The page");
         }
 
+        FirstCollection.PostponeFor(parsed.GetRequiredValue(Path));
         var history = HistoryFile.LoadWithLines(parsed.GetRequiredValue(Path), name, parsed.GetRequiredValue(Format), parsed.GetRequiredValue(Keyed));
         using var signals = new StopSignals();
         LinearizabilityResult result;

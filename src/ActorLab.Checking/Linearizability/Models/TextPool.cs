@@ -1,3 +1,5 @@
+using ActorLab.Checking.Kernel;
+
 namespace ActorLab.Checking;
 
 /// <summary>
@@ -11,9 +13,11 @@ internal sealed class TextPool
 
     private const ulong Base = 0x9E3779B97F4A7C15;
 
-    private readonly List<Text> _texts = [new Text(-1, "", 0, 0)];
-    private readonly Dictionary<ulong, int> _byHash = [];
-    private readonly Dictionary<(int Text, int Tail), int> _appended = [];
+    private readonly PlainList<Text> _texts = new();
+    private readonly LongMap _byHash = new();
+    private readonly LongMap _appended = new();
+
+    public TextPool() => _texts.Add(new Text(-1, "", 0, 0));
 
     public int Of(string? text)
     {
@@ -28,12 +32,13 @@ internal sealed class TextPool
     /// <summary>The text with another at its end; nothing counts as the empty text.</summary>
     public int Append(int text, int tail)
     {
-        if (!_appended.TryGetValue((text, tail), out var number))
+        var number = _appended[LongMap.Key(text, tail)];
+        if (number < 0)
         {
             var (before, after) = (_texts[text], _texts[tail]);
             number = before.Length == 0 ? tail : Find(new Text(
                 text, ToString(tail), before.Length + after.Length, (before.Hash * Power(after.Length)) + after.Hash));
-            _appended[(text, tail)] = number;
+            _appended.Add(LongMap.Key(text, tail), number);
         }
 
         return number;
@@ -81,18 +86,26 @@ internal sealed class TextPool
     {
         _texts.Add(text);
         var number = _texts.Count - 1;
-        var found = _byHash.TryGetValue(text.Hash, out var first);
-        for (var other = found ? first : -1; other >= 0; other = _texts[other].NextOfHash)
+        var first = _byHash[text.Hash];
+        for (var other = first; other >= 0; other = _texts[other].NextOfHash)
         {
-            if (_texts[other].Length == text.Length && Same(other, 0, number))
+            if (_texts[other].Length == text.Length && ((_texts[other].Head == text.Head && _texts[other].Tail == text.Tail) || Same(other, 0, number)))
             {
-                _texts.RemoveAt(number);
+                _texts.Truncate(number);
                 return other;
             }
         }
 
-        _texts[number] = text with { NextOfHash = found ? first : -1 };
-        _byHash[text.Hash] = number;
+        if (first < 0)
+        {
+            _byHash.Add(text.Hash, number);
+        }
+        else
+        {
+            _texts[number] = text with { NextOfHash = _texts[first].NextOfHash };
+            _texts[first] = _texts[first] with { NextOfHash = number };
+        }
+
         return number;
     }
 

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using LongMap = ActorLab.Checking.Kernel.LongMap;
 
 namespace ActorLab.Checking;
 
@@ -75,8 +76,8 @@ public sealed class ValueModel : HistoryModel
 internal sealed class ValueSpecification(string? initial) : Specification
 {
     private readonly TextPool _texts = new();
-    private readonly List<(Does Does, int Text, int Other)> _kinds = [];
-    private readonly Dictionary<(Does Does, int Text, int Other), int> _numbers = [];
+    private readonly PlainList<Kind> _kinds = new();
+    private readonly LongMap _numbers = new();
     private bool _grows;
 
     private enum Does
@@ -154,13 +155,19 @@ internal sealed class ValueSpecification(string? initial) : Specification
 
     private int Number(Does does, string? text, string? other = null)
     {
-        var kind = (does, _texts.Of(text), does == Does.Swap ? _texts.Of(other) : 0);
-        if (!_numbers.TryGetValue(kind, out var number))
+        var kind = new Kind(does, _texts.Of(text), does == Does.Swap ? _texts.Of(other) : 0);
+
+        // Only a swap has a second text, and numbers of texts are never negative.
+        var key = LongMap.Key(kind.Text, does == Does.Swap ? kind.Other : ~(int)does);
+        if (_numbers[key] is var known and >= 0)
         {
-            _numbers[kind] = number = _kinds.Count;
-            _kinds.Add(kind);
+            return known;
         }
 
-        return number;
+        _numbers.Add(key, _kinds.Count);
+        _kinds.Add(kind);
+        return _kinds.Count - 1;
     }
+
+    private readonly record struct Kind(Does Does, int Text, int Other);
 }

@@ -22,7 +22,7 @@ internal static class IsolationCommand
             "isolation",
             "Which isolation levels a history of transactions over lists or registers rules out, and why.\n"
             + $"Levels: {string.Join(", ", IsolationLevel.All)}.\n"
-            + "Exit code: 0 the level holds (without --level: all do), 1 it is ruled out, 2 bad input, 3 not decided within the limits.")
+            + "Exit code: 0 the level holds (without --level: no anomaly), 1 it is ruled out, 2 bad input, 3 not decided.")
         {
             JudgeCommand.Path, Level, Initial, JudgeCommand.Format, JudgeCommand.TimeLimit, Html, JudgeCommand.Json,
         };
@@ -59,6 +59,7 @@ internal static class IsolationCommand
         }
 
         var path = parsed.GetRequiredValue(JudgeCommand.Path);
+        FirstCollection.PostponeFor(path);
         var file = TxnFile.Load(path, parsed.GetRequiredValue(JudgeCommand.Format));
         using var signals = new StopSignals();
         var report = Judge(path, file, options with { Cancellation = signals.Token });

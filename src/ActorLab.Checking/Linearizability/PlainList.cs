@@ -1,0 +1,42 @@
+using System.Runtime.CompilerServices;
+
+namespace ActorLab.Checking;
+
+/// <summary>
+/// A list that is precompiled with this assembly. A <see cref="List{T}"/> of structs starts as unoptimised code, and most histories
+/// are judged before the runtime replaces it: see docs/decisions/0034-short-runs.md.
+/// </summary>
+internal sealed class PlainList<T>(int capacity = 16)
+{
+    private T[] _items = new T[capacity];
+
+    public int Count { get; private set; }
+
+    /// <summary>The item at an index below <see cref="Count"/>. The reference is valid until the list grows.</summary>
+    public ref T this[int index] => ref _items[index];
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(T item)
+    {
+        if (Count == _items.Length)
+        {
+            _items = CopyOf(checked((Count * 2) + 1));
+        }
+
+        _items[Count++] = item;
+    }
+
+    /// <summary>Keeps the first items only.</summary>
+    public void Truncate(int count) => Count = count;
+
+    public ReadOnlySpan<T> Slice(int start, int length) => new(_items, start, length);
+
+    public T[] ToArray() => CopyOf(Count);
+
+    private T[] CopyOf(int length)
+    {
+        var copy = new T[length];
+        Array.Copy(_items, copy, Count);
+        return copy;
+    }
+}

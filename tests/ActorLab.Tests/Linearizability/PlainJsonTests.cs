@@ -1,0 +1,62 @@
+using System.Text;
+using ActorLab.Lab;
+
+namespace ActorLab.Tests.Linearizability;
+
+public sealed class PlainJsonTests
+{
+    private static readonly string[] Names = ["key", "value", "op", "time", "index", "error", "swapped", "f", "é", ""];
+
+    private static readonly string[] Scalars =
+        ["0", "7", "12345", "123456789012345678901", "null", "true", "false", "\"\"", "\"k 1\"", "\"é\"", "\"]}\"", $"\"{new string('x', 50)}\""];
+
+    private static readonly string[] Damage = ["", " ", "\t", "\n", ",", ":", "\"", "\\", "\\n", "[", "]", "{", "}", "0", "-", ".0", "e1", "x", "/**/"];
+
+    [Fact]
+    public void The_shortcut_gives_the_same_events_and_errors_as_the_general_parser()
+    {
+        var (atoms, plain) = (new Atoms(), 0);
+        for (var seed = 0; seed < 3000; seed++)
+        {
+            var text = Generate(new Random(seed));
+            var bytes = Encoding.UTF8.GetBytes(text);
+            var (expected, actual) = (Read(bytes, atoms, reader => reader.AnyEvent()), Read(bytes, atoms, reader => reader.Event()));
+            Assert.True(expected == actual, $"Seed {seed}: {text}\n{expected}\n{actual}");
+            plain += !expected.StartsWith("Line", StringComparison.Ordinal) && new PlainJson(atoms).Read(bytes, new EventFields()) > 0 ? 1 : 0;
+        }
+
+        Assert.InRange(plain, 500, 2500);
+    }
+
+    private static string Generate(Random random)
+    {
+        const string Start = "{\"process\":1,\"type\":\"ok\"";
+        var text = $"{Start}{string.Concat(Enumerable.Range(0, random.Next(4)).Select(_ => $", \"{Pick(Names)}\":{Value(0)}"))}}} ";
+        for (var edits = random.Next(3); edits > 0; edits--)
+        {
+            var at = random.Next(random.Next(4) == 0 ? 0 : Start.Length, text.Length);
+            text = text.Remove(at, random.Next(2)).Insert(at, Pick(Damage));
+        }
+
+        return random.Next(10) == 0 ? text[..random.Next(3, text.Length)] : text;
+
+        string Pick(string[] options) => options[random.Next(options.Length)];
+
+        string Value(int depth) => depth < 4 && random.Next(3) == 0
+            ? $"[{string.Join(',', Enumerable.Range(0, random.Next(4)).Select(_ => Value(depth + 1)))}]"
+            : Pick(Scalars);
+    }
+
+    private static string Read(byte[] bytes, Atoms atoms, Func<JsonReader, EventFields> read)
+    {
+        var window = new TextWindow(new MemoryStream(bytes));
+        try
+        {
+            return $"{read(new JsonReader(window, atoms)).Take("get")}, {window.Length} bytes left in line {window.Line}";
+        }
+        catch (FormatException error)
+        {
+            return error.Message;
+        }
+    }
+}
