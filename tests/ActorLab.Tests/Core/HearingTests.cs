@@ -22,7 +22,7 @@ public sealed class HearingTests
     public void Users_reach_a_role_that_has_a_reliable_link_around_it()
     {
         var role = RoleBinding.Of(new ReliableLink<ClientState<KvCommand>, ClientDisk, StoreMessage>(Client()));
-        var invoke = role.MessageFor(new OperationRequest("client", 1, new KvCommand.Put("", "no key"), TimeSpan.FromSeconds(1)));
+        var invoke = role.MessageFor(new OperationRequest("client", 1, new KvCommand.Put("a", "1"), TimeSpan.FromSeconds(1)));
         var bytes = new ArrayBufferWriter<byte>();
         role.WriteMessage(bytes, invoke);
         Assert.Equal(invoke, role.ReadMessage(bytes.WrittenSpan));
@@ -43,8 +43,9 @@ public sealed class HearingTests
         Assert.Contains("two kinds of messages with the tag 7", refused.Message, StringComparison.Ordinal);
     }
 
+    /// <summary>It has no room, so it ends every operation at once.</summary>
     private static StoreClient Client() =>
-        new(new Client<KvCommand, KvReply, StoreMessage>(new StoreProtocol(node => new Address(node, "server")), ClientOptions.Default));
+        new(new Client<KvCommand, KvReply, StoreMessage>(new StoreProtocol(node => new Address(node, "server")), ClientOptions.Default with { MostOpen = 0 }));
 }
 
 [MemoryPackable]
