@@ -23,6 +23,7 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
 {
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ExplainAfter = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20);
 
     private readonly bool _mayWrite = MayWrite(scenario, kind, arguments);
 
@@ -81,8 +82,8 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
             return first;
         }
 
-        var node = await LeaderOrFirst(stopped).ConfigureAwait(false);
-        return first is null ? await AskAndNote(node, limit, stopped).ConfigureAwait(false)
+        var (node, waited) = await LeaderOrFirst(limit / 4, stopped).ConfigureAwait(false);
+        return first is null ? await AskAndNote(node, limit - waited, stopped).ConfigureAwait(false)
             : first.Node == node ? first
             : await AskAndNote(node, limit - Stopwatch.GetElapsedTime(began), stopped).ConfigureAwait(false);
     }
@@ -130,13 +131,23 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
 
     /// <summary>
     /// Of the nodes that run and host the role that takes the operation the leader, or else the first. Clients find the leader
-    /// themselves, but not from a node that was removed from the members, whose role halted, or that is cut off.
+    /// themselves, but not from a node that was removed from the members, whose role halted, or that is cut off. So after a user
+    /// has unseated the leader, its successor is worth a short wait.
     /// </summary>
-    private async Task<string> LeaderOrFirst(CancellationToken stopped)
+    private async Task<(string Node, TimeSpan Waited)> LeaderOrFirst(TimeSpan patience, CancellationToken stopped)
     {
         var leader = await lab.Leader(scenario.Name, stopped).ConfigureAwait(false);
+        var (began, waited) = (Stopwatch.GetTimestamp(), TimeSpan.Zero);
+        while (leader is null && waited + Poll < patience && lab.KnownLeaders.IsChangeExpected(scenario.Name))
+        {
+            await Task.Delay(Poll, stopped).ConfigureAwait(false);
+            leader = await lab.Leader(scenario.Name, stopped).ConfigureAwait(false);
+            waited = Stopwatch.GetElapsedTime(began);
+        }
+
         var hosts = Hosts.ToList();
-        return leader is not null && hosts.Contains(leader.Node) ? leader.Node : hosts.FirstOrDefault() ?? lab.Asked(null);
+        var node = leader is not null && hosts.Contains(leader.Node) ? leader.Node : hosts.FirstOrDefault() ?? lab.Asked(null);
+        return (node, waited < patience ? waited : patience);
     }
 
     /// <summary>Notes whether the next operation can go to that node too: a write that is done was taken by most of the members.</summary>
