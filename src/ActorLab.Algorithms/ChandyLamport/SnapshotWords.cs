@@ -1,5 +1,3 @@
-using ActorLab.Core;
-
 namespace ActorLab.Algorithms.ChandyLamport;
 
 /// <summary>How a scenario speaks of what its snapshots count.</summary>
