@@ -83,6 +83,9 @@ public sealed class LinkFates(NodeId from, NodeId to)
         _troubles = [.. random.Except(_ends).OrderBy(rule => rule is LinkRule.Delay)];
     }
 
+    /// <summary>The same random faults and dice as another link has.</summary>
+    public void ShareRandomFaults(LinkFates other) => (_dice, _ends, _troubles) = (other._dice, other._ends, other._troubles);
+
     /// <summary>The fate of the next message.</summary>
     /// <param name="scenario">Whose message it is.</param>
     /// <param name="message">The name of its type: see <see cref="MessageNames"/>.</param>

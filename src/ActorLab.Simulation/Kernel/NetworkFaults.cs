@@ -13,6 +13,7 @@ internal sealed class NetworkFaults
     private readonly ArrayBufferWriter<byte> _buffer = new();
     private double _loss;
     private double _duplication;
+    private bool _ratesChanged;
 
     public NetworkFaults(long seed, Places places, string scenario)
     {
@@ -35,34 +36,56 @@ internal sealed class NetworkFaults
     public void Obey(Seq<LinkFaults> rates)
     {
         Rates = rates;
-        ThrowDice();
+        _ratesChanged = true;
     }
 
     /// <summary>The rates of all links, beside the others.</summary>
     public void Set(double? loss = null, double? duplication = null)
     {
         (_loss, _duplication) = (loss ?? _loss, duplication ?? _duplication);
-        ThrowDice();
+        _ratesChanged = true;
     }
 
-    public LinkFate Of(RoleSlot from, RoleSlot to, object message, long now) =>
-        _fates[(from.Node.Index * _places.Nodes.Length) + to.Node.Index] is not { IsEmpty: false } fates ? default
-        : fates.Next(_scenario, fates.NeedsNames ? MessageNames.Of(message) : "", fates.NeedsBytes ? SizeOf(to, message) : 0, now);
-
-    /// <summary>Rates are rules without a name.</summary>
-    private void ThrowDice()
+    public LinkFate Of(RoleSlot from, RoleSlot to, object message, long now)
     {
+        if (_ratesChanged)
+        {
+            ApplyRates();
+        }
+
+        return _fates[(from.Node.Index * _places.Nodes.Length) + to.Node.Index] is not { IsEmpty: false } fates ? default
+            : fates.Next(_scenario, fates.NeedsNames ? MessageNames.Of(message) : "", fates.NeedsBytes ? SizeOf(to, message) : 0, now);
+    }
+
+    /// <summary>Most links have the same rates as the one before, and share its rules.</summary>
+    private void ApplyRates()
+    {
+        var (link, previous) = (0, (MessageFaults?)null);
         foreach (var from in _places.Nodes)
         {
             foreach (var to in _places.Nodes)
             {
                 var rates = LinkFaults.Find(Rates, from.Id, to.Id);
-                var random = LinkRule.Of(rates with { Drop = Either(_loss, rates.Drop), Duplicate = Either(_duplication, rates.Duplicate) });
-                _fates[(from.Index * _places.Nodes.Length) + to.Index].Obey(
-                    [.. random.Select(rule => rule is LinkRule.Reorder reorder ? reorder with { Id = "", Within = TimeSpan.Zero } : rule with { Id = "" })], _dice);
+                if (rates == previous)
+                {
+                    _fates[link].ShareRandomFaults(_fates[link - 1]);
+                }
+                else
+                {
+                    _fates[link].Obey(RulesOf(rates), _dice);
+                }
+
+                (link, previous) = (link + 1, rates);
             }
         }
+
+        _ratesChanged = false;
     }
+
+    /// <summary>Rates are rules without a name.</summary>
+    private Seq<LinkRule> RulesOf(MessageFaults rates) =>
+        LinkRule.Of(rates with { Drop = Either(_loss, rates.Drop), Duplicate = Either(_duplication, rates.Duplicate) })
+            .Select(rule => rule is LinkRule.Reorder reorder ? reorder with { Id = "", Within = TimeSpan.Zero } : rule with { Id = "" }).ToSeq();
 
     private int SizeOf(RoleSlot to, object message)
     {
