@@ -62,7 +62,12 @@ public sealed class PublicKeys
 /// <summary>The hand of one node.</summary>
 public sealed class Signer
 {
+    private const int MaxRemembered = 64;
+
     private readonly Ed25519PrivateKeyParameters _key;
+
+    // Hosts repeat turns, and the runs of a batch sign the same few texts. Signing is a pure function, so no role can notice a cache.
+    private readonly Signed?[] _remembered = new Signed?[MaxRemembered];
 
     internal Signer(NodeId node, Ed25519PrivateKeyParameters key) => (Node, _key) = (node, key);
 
@@ -79,9 +84,19 @@ public sealed class Signer
     /// <summary>The signature of these bytes, in base64.</summary>
     public string Sign(byte[] text)
     {
+        var digest = SHA256.HashData(text);
+        ref var slot = ref _remembered[digest[0] % MaxRemembered];
+        var signed = slot is { } known && known.Digest.SequenceEqual(digest) ? known : slot = new Signed(digest, Compute(text));
+        return signed.Signature;
+    }
+
+    private string Compute(byte[] text)
+    {
         var signer = new Ed25519Signer();
         signer.Init(forSigning: true, _key);
         signer.BlockUpdate(text, 0, text.Length);
         return Convert.ToBase64String(signer.GenerateSignature());
     }
+
+    private sealed record Signed(byte[] Digest, string Signature);
 }

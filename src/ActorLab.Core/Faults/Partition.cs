@@ -35,8 +35,20 @@ public static class Partition
 
     private static int IndexOf(Seq<NodeId> ring, NodeId node) => ring.Span.IndexOf(node);
 
-    private static Set<Link> Cuts(Set<NodeId> nodes, Func<NodeId, NodeId, bool> cut) =>
-        nodes.SelectMany(_ => nodes, (from, to) => new Link(from, to))
-            .Where(link => link.From != link.To && cut(link.From, link.To))
-            .ToSet();
+    private static Set<Link> Cuts(Set<NodeId> nodes, Func<NodeId, NodeId, bool> cut)
+    {
+        var (all, links) = (nodes.ToArray(), new List<Link>());
+        foreach (var from in all)
+        {
+            foreach (var to in all)
+            {
+                if (from != to && cut(from, to))
+                {
+                    links.Add(new Link(from, to));
+                }
+            }
+        }
+
+        return links.ToSet();
+    }
 }

@@ -55,10 +55,19 @@ public static class Determinism
     private static string? Difference(Step first, Step second) =>
         !first.State.Equals(second.State) && Canonical.Differences(first.State, second.State) is { IsEmpty: false } changes
             ? $"reached a different state ({changes[0]})"
-        : first.DiskChanged != second.DiskChanged || first.Effects.Count != second.Effects.Count
-            || first.Effects.Zip(second.Effects).Any(pair => !pair.First.Equals(pair.Second) && TextOf(pair.First) != TextOf(pair.Second))
-            ? "had different effects"
+        : first.DiskChanged != second.DiskChanged || !AreSame(first.Effects, second.Effects) ? "had different effects"
         : null;
+
+    private static bool AreSame(IReadOnlyList<Effect> first, IReadOnlyList<Effect> second)
+    {
+        var same = first.Count == second.Count;
+        for (var i = 0; same && i < first.Count; i++)
+        {
+            same = first[i].Equals(second[i]) || TextOf(first[i]) == TextOf(second[i]);
+        }
+
+        return same;
+    }
 
     private static string Short(object? value) => Canonical.Text(value) is { Length: > 300 } text ? $"{text[..300]}..." : Canonical.Text(value);
 

@@ -70,7 +70,7 @@ internal sealed class DiskPipeline(object empty, int remembered)
     /// <returns>The turns that reached the disk.</returns>
     public Seq<PendingTurn> Crash(int written)
     {
-        var reached = _waiting.Take(Math.Min(written, Covered)).ToSeq();
+        var reached = written == 0 ? [] : _waiting.Take(Math.Min(written, Covered)).ToSeq();
         foreach (var turn in reached)
         {
             Keep(turn);

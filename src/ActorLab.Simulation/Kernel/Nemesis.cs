@@ -162,7 +162,7 @@ internal sealed class Nemesis
 
     private void Divide(PartitionShape shape)
     {
-        var nodes = _places.Nodes.Select(node => node.Id).ToSet();
+        var nodes = _places.NodeIds;
         _strike(shape == PartitionShape.Flapping
             ? new FaultAction.Flap(
                 Partition.Isolate(nodes, _partitions.Pick(_places.Nodes).Id),

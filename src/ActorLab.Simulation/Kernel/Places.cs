@@ -12,7 +12,8 @@ internal sealed class Places
 
     public Places(Scenario scenario, SimulationOptions options, Draws draws, Func<long> now)
     {
-        Nodes = [.. scenario.Nodes.Select((id, index) => new NodeSlot(index, id, draws.Clock(id)))];
+        NodeIds = scenario.Nodes;
+        Nodes = [.. NodeIds.Select((id, index) => new NodeSlot(index, id, draws.Clock(id)))];
         _byNode = Nodes.ToDictionary(node => node.Id);
         Roles = [.. scenario.Placements.OrderBy(placement => placement.Address)
             .Select((placement, index) => new RoleSlot(index, placement, _byNode[placement.Address.Node], options, draws, now))];
@@ -32,6 +33,8 @@ internal sealed class Places
 
     /// <summary>In the order of their names.</summary>
     public NodeSlot[] Nodes { get; }
+
+    public Set<NodeId> NodeIds { get; }
 
     /// <summary>What is no single place: the network, the users.</summary>
     public Place All { get; }

@@ -12,7 +12,7 @@ internal sealed class Recorder(bool keep, bool hashes = true)
 {
     private const int EventBytes = 8 * 5;
     private readonly XxHash128 _hash = new();
-    private readonly byte[] _pending = new byte[EventBytes * 100];
+    private readonly byte[] _pending = new byte[hashes ? EventBytes * 100 : 0];
     private readonly List<TraceEvent> _events = [];
     private int _used;
     private object? _lastMessage;

@@ -20,7 +20,6 @@ internal sealed class RoleSlot
             Address,
             SecondLook,
             () => node.Clock.Interval(now(), error));
-        SyncName = $"sync {Address}";
     }
 
     public int Index { get; }
@@ -40,10 +39,10 @@ internal sealed class RoleSlot
     public DiskPipeline Disk { get; }
 
     /// <summary>For the fingerprints of its states in a kept trace.</summary>
-    public CanonicalMemory States { get; } = new();
+    public CanonicalMemory States => field ??= new();
 
     /// <summary>What its syncs are known by among decisions.</summary>
-    public string SyncName { get; }
+    public string SyncName => field ??= $"sync {Address}";
 
     /// <summary>In memory, ahead of the disk where a sync is under way; null until the first boot.</summary>
     public object? State { get; set; }
@@ -52,7 +51,7 @@ internal sealed class RoleSlot
     public object? Shown { get; set; }
 
     /// <summary>The works under way, by name, with the number of each: an older number than the present means that it is void.</summary>
-    public SortedDictionary<string, long> Works { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, long> Works { get; } = [];
 
     public ArmedTimer TimerNamed(string name)
     {

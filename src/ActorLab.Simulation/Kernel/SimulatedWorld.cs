@@ -14,13 +14,15 @@ internal sealed class SimulatedWorld : IWorld
     private readonly Dictionary<Address, int> _places;
     private readonly object[] _observed;
 
+    /// <param name="roles">In the order of their addresses.</param>
+    /// <param name="observers">Of the scenario and its properties.</param>
     public SimulatedWorld(RoleSlot[] roles, Seq<Observer> observers)
     {
         _roles = roles;
         _observers = observers.ToArray();
         _observed = [.. observers.Select(observer => observer.Initial)];
         _places = roles.ToDictionary(role => role.Address, role => role.Index, AddressComparer.Instance);
-        Addresses = roles.Select(role => role.Address).Order().ToSeq();
+        Addresses = roles.Select(role => role.Address).ToSeq();
     }
 
     public Seq<Address> Addresses { get; }
