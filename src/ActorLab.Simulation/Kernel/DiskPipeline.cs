@@ -21,8 +21,6 @@ internal readonly record struct PendingTurn(
 /// <param name="remembered">How many earlier disks it can fall back to, where disks lie.</param>
 internal sealed class DiskPipeline(object empty, int remembered)
 {
-    private const int LargeWriteBytes = 4096;
-
     private readonly Queue<PendingTurn> _waiting = [];
     private readonly LinkedList<object> _earlier = [];
     private object _readBack = empty;
@@ -110,16 +108,8 @@ internal sealed class DiskPipeline(object empty, int remembered)
     /// Reads the disk through its codec: what was written since the last time, as a journal gives it back, on top of what
     /// was read then.
     /// </summary>
-    /// <remarks>
-    /// A large write that comes back equal keeps its original objects. Other nodes and the observers share those, and would have to compare
-    /// a copy field by field for the rest of the run.
-    /// </remarks>
-    public void ReadBack(RoleBinding binding)
-    {
-        var written = binding.WriteDelta(_readBack, Synced);
-        var read = binding.ApplyDelta(_readBack, written);
-        Synced = _readBack = written.Length >= LargeWriteBytes && read.Equals(Synced) ? Synced : read;
-    }
+    public void ReadBack(RoleBinding binding) =>
+        Synced = _readBack = binding.ApplyDelta(_readBack, binding.WriteDelta(_readBack, Synced));
 
     private void Keep(in PendingTurn turn)
     {

@@ -11,18 +11,16 @@ public sealed partial record LeakyDisk(string Stored)
     public int Forgotten { get; init; }
 }
 
-/// <summary>The work that the simulator skips for speed must hide no mistake.</summary>
+/// <summary>Work that would be tempting to skip for speed, and the mistakes that it must still find.</summary>
 public sealed class ShortcutTests
 {
     private static readonly Address Only = Address.Parse("n1/keeper");
 
-    [Theory]
-    [InlineData(10)]
-    [InlineData(10_000)]
-    public void A_restart_loses_what_the_codec_forgets(int bytes)
+    [Fact]
+    public void A_restart_loses_what_the_codec_forgets()
     {
         var run = new SimulationRun(Keeping(), SimulationOptions.Default);
-        var stored = new LeakyDisk(new string('x', bytes));
+        var stored = new LeakyDisk("kept");
         run.Operate(Only, new Keep(stored with { Forgotten = 7 }));
         run.RunFor(TimeSpan.FromSeconds(1));
         run.Strike(new FaultAction.Crash(Only.Node));
