@@ -12,7 +12,6 @@ internal sealed partial class Explorer
         foreach (var worker in _workers)
         {
             worker.Begin(distinct);
-            worker.Candidates.EnsureBatch(blocks.Count + 1, Shards);
         }
 
         _team.Run(thread =>
@@ -109,14 +108,10 @@ internal sealed partial class Explorer
             int shard;
             while ((shard = Interlocked.Increment(ref next) - 1) < Shards)
             {
-                for (var chunk = 0; chunk < count; chunk++)
+                for (var chunk = 0; chunk <= count; chunk++)
                 {
-                    _shards[shard].Add(chunks[chunk].Of(chunk, shard), _workers[thread].Verifier, _decided);
-                }
-
-                if (_workers[0].Candidates.Has(count))
-                {
-                    _shards[shard].Add(_workers[0].Candidates.Of(count, shard), _workers[thread].Verifier, _decided);
+                    var candidates = chunk < count ? chunks[chunk] : _workers[0].Candidates;
+                    _shards[shard].Add(candidates.Of(shard), chunk, _workers[thread].Verifier, _decided);
                 }
             }
         });

@@ -23,7 +23,7 @@ internal sealed partial class Explorer
         for (var chunk = 0; chunk <= count && _failed is null; chunk++)
         {
             var candidates = chunk < count ? chunks[chunk] : _workers[0].Candidates;
-            _failed = candidates.Has(chunk) ? candidates.FailureOf(chunk) : null;
+            _failed = candidates.FailureOf(chunk);
         }
 
         for (var chunk = 0; chunk <= count && _deadlock is null; chunk++)

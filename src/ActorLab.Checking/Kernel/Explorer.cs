@@ -165,7 +165,6 @@ internal sealed partial class Explorer : IDisposable
     {
         var worker = _workers[0];
         worker.StartFromNothing();
-        worker.Candidates.EnsureBatch(1, Shards);
         _generated += worker.Route(0, NoParent, learn: true);
         Merge([worker.Candidates], 1);
     }

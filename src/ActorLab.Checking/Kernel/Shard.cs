@@ -16,10 +16,11 @@ internal sealed class Shard(bool keeps) : IDisposable
 
     public long Bytes => Worlds.Bytes + Frontier.Bytes;
 
-    /// <summary>Adds those candidates that are new, in order. What lies outside the constraint decides nothing.</summary>
-    public void Add(CandidateList candidates, Verifier verifier, (long World, string? Error)?[] alreadyDecided)
+    /// <summary>Adds those candidates of a chunk that are new, in order. What lies outside the constraint decides nothing.</summary>
+    public void Add(CandidateList candidates, int chunk, Verifier verifier, (long World, string? Error)?[] alreadyDecided)
     {
-        for (var i = 0; i < candidates.Count; i++)
+        var i = candidates.Merged;
+        for (; i < candidates.Count && candidates[i].Chunk == chunk; i++)
         {
             if (i + PrefetchAhead < candidates.Count)
             {
@@ -45,6 +46,8 @@ internal sealed class Shard(bool keeps) : IDisposable
 
             Worlds.Add(candidate.Fingerprint, !inside, candidate.Parent, candidate.Ordinal);
         }
+
+        candidates.Merged = i;
     }
 
     public List<(int Property, long Number, string? Error)> TakeDecisions()

@@ -19,7 +19,7 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
     private int[] _world = new int[64];
     private int _length;
 
-    public Candidates Candidates { get; } = new();
+    public Candidates Candidates { get; } = new(1 << ShardBits);
 
     public Verifier Verifier { get; } = new(space, asked);
 
@@ -87,7 +87,6 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
             return -1;
         }
 
-        Candidates.Begin(chunk);
         if (watchesEnds && space.IsEnd(successors) && parent != Explorer.NoParent && !Verifier.IsValidEnd(successors.World))
         {
             Candidates.End(chunk, parent);
@@ -118,7 +117,7 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
             }
 
             var world = _representative is null ? successors.Build(step) : _representative.WorldAt(step);
-            Candidates.Of(chunk, shard).Add(fingerprint, parent, step, world);
+            Candidates.Of(shard).Add(chunk, fingerprint, parent, step, world);
         }
 
         return count;

@@ -112,12 +112,12 @@ internal sealed unsafe class WorldSet : IDisposable
         return slot;
     }
 
-    /// <summary>Half as large again; old and new are run through in the same order.</summary>
+    /// <summary>Large tables grow by half, to save memory; old and new are run through in the same order.</summary>
     private void Grow()
     {
         var old = _slots;
         var end = old + _size;
-        _size = _size < 1 << 14 ? _size * 4 : _size / 2 * 3;
+        _size = _size < 1 << 14 ? _size * 4 : _size < 1 << 20 ? _size * 2 : _size / 2 * 3;
         _slots = NewSlots(_size);
         for (var from = old; from < end; from++)
         {
