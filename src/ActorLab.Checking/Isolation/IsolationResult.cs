@@ -35,10 +35,10 @@ public sealed record IsolationResult(IReadOnlyDictionary<IsolationLevel, bool?> 
     /// </summary>
     public string? Strongest => IsolationLevel.All.Except(Untimed)
         .LastOrDefault(level => (level.Order == TxnOrder.None || level == IsolationLevel.StrictSerializable) && Holds[level] != false) switch
-        {
-            null => "none",
-            var level => Holds[level] == true ? level.Name : null,
-        };
+    {
+        null => "none",
+        var level => Holds[level] == true ? level.Name : null,
+    };
 }
 
 /// <summary>Evidence against a level.</summary>
