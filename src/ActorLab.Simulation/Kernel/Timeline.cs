@@ -124,7 +124,7 @@ internal sealed class Timeline
             var least = child;
             for (var other = child + 1; other < Math.Min(child + Children, _count); other++)
             {
-                least += (other - least) * (_heap[other].IsBefore(_heap[least]) ? 1 : 0); // no branch: it could not be predicted
+                least = _heap[other].IsBefore(_heap[least]) ? other : least;
             }
 
             if (!_heap[least].IsBefore(moment))
@@ -157,6 +157,6 @@ internal sealed class Timeline
 
         private readonly long _order = order;
 
-        public readonly bool IsBefore(in Moment other) => Time < other.Time | (Time == other.Time & _order < other._order);
+        public readonly bool IsBefore(in Moment other) => Time != other.Time ? Time < other.Time : _order < other._order;
     }
 }
