@@ -45,6 +45,7 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
     {
         try
         {
+            RunQueue.HandOver();
             _insert ??= Open();
             _insert.Parameters[0].Value = DateTime.UtcNow.Ticks;
             _insert.Parameters[1].Value = row.PersistenceId;

@@ -89,7 +89,8 @@ internal sealed class SocketConnection(AkkaAddress local, AkkaAddress remote, St
 
                 var payload = GC.AllocateUninitializedArray<byte>((int)length);
                 await input.ReadExactlyAsync(payload).ConfigureAwait(false);
-                NoInlining.Notify(akka, new InboundPayload(UnsafeByteOperations.UnsafeWrap(payload)));
+                await RunQueue.Enter();
+                akka.Notify(new InboundPayload(UnsafeByteOperations.UnsafeWrap(payload)));
             }
         }
         catch (Exception error) when (SocketTransport.IsNetworkFailure(error))
@@ -99,29 +100,6 @@ internal sealed class SocketConnection(AkkaAddress local, AkkaAddress remote, St
         finally
         {
             akka.Notify(new Disassociated(DisassociateInfo.Unknown));
-        }
-    }
-
-    /// <summary>
-    /// Akka's channel executor runs actors on the thread that wakes it until they are all idle, and nothing would be read meanwhile.
-    /// Under a synchronization context it moves to the thread pool instead.
-    /// </summary>
-    private sealed class NoInlining : SynchronizationContext
-    {
-        private static readonly NoInlining Instance = new();
-
-        public static void Notify(IHandleEventListener akka, IHandleEvent happened)
-        {
-            var before = Current;
-            SetSynchronizationContext(Instance);
-            try
-            {
-                akka.Notify(happened);
-            }
-            finally
-            {
-                SetSynchronizationContext(before);
-            }
         }
     }
 }

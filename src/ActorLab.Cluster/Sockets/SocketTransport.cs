@@ -10,7 +10,7 @@ using Akka.Remote.Transport;
 namespace ActorLab.Cluster;
 
 /// <summary>
-/// Akka remoting on plain sockets, for labs with TLS. It reads the settings of Akka's DotNetty transport and speaks its wire
+/// Akka remoting on plain sockets. It reads the settings of Akka's DotNetty transport and speaks its wire
 /// format: see docs/decisions/0031-socket-transport.md.
 /// </summary>
 internal sealed class SocketTransport : Transport
