@@ -7,7 +7,6 @@ using Grpc.Core;
 namespace ActorLab.Specs.Etcd;
 
 /// <summary>The same requests to a lab and to a real etcd, and the same answers.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class EtcdComparisonSpecs(ITestOutputHelper output)
 {
     private const int Requests = 2_000;

@@ -5,7 +5,6 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Etcd;
 
 /// <summary>Debian's etcdctl, as it is, against a lab.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class EtcdctlSpecs
 {
     [ProgramFact("etcdctl", "etcd-client")]

@@ -7,7 +7,6 @@ using Microsoft.Playwright;
 namespace ActorLab.Specs.Live;
 
 /// <summary>The live page of a lab of real processes, in a real browser.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class LivePageSpecs
 {
     private const string Markup = "<img src=x>it's";

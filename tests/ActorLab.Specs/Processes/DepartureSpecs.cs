@@ -3,7 +3,6 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A node that goes from the Akka cluster ends its process, and says so.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class DepartureSpecs
 {
     [Fact]

@@ -5,7 +5,6 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>The actions of fault plans that docs/plans/rough-weather.json does not have, each played on processes once.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class FaultActionSpecs
 {
     private const string Messages =

@@ -4,7 +4,6 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claim: a recorded run of a transactional algorithm is judged for the level that the algorithm guarantees.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class IsolationSpecs
 {
     [Fact]

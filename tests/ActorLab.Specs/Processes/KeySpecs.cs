@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Over HTTP every key is the one that was meant, or is refused.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class KeySpecs
 {
     private static readonly string[] Keys =

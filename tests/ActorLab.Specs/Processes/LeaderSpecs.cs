@@ -1,9 +1,13 @@
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Operations go to the node that leads, without a question to all nodes, whatever commands did to it meanwhile.</summary>
-[Collection(nameof(ProcessSpecs))]
+[Collection(nameof(LeaderSpecs))]
 public sealed class LeaderSpecs(LeaderLab lab) : IClassFixture<LeaderLab>
 {
+    /// <summary>These specs count every HTTP request of the process.</summary>
+    [CollectionDefinition(nameof(LeaderSpecs), DisableParallelization = true)]
+    public sealed class Alone;
+
     /// <summary>For the palettes, for the command, and for the operation.</summary>
     private const int RequestsOfPut = 3;
 

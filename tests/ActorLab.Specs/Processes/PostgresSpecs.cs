@@ -5,7 +5,6 @@ using Npgsql;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A lab that keeps its disks in PostgreSQL.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class PostgresSpecs
 {
     [PostgresFact]

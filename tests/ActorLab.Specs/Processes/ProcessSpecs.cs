@@ -7,13 +7,9 @@ using ActorLab.Lab;
 
 namespace ActorLab.Specs.Processes;
 
-/// <summary>The launcher and its processes, as a user meets them. One spec at a time: each has a cluster of processes.</summary>
-[Collection(nameof(ProcessSpecs))]
+/// <summary>The launcher and its processes, as a user meets them.</summary>
 public sealed class ProcessSpecs
 {
-    [CollectionDefinition(nameof(ProcessSpecs), DisableParallelization = true)]
-    public sealed class Alone;
-
     [Fact]
     public async Task A_detached_lab_stands_when_up_returns_and_leaves_nothing_after_down()
     {

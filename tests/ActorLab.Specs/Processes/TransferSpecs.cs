@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A transfer of leadership over HTTP is done when the named server leads, and not before.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class TransferSpecs
 {
     [Fact]

@@ -7,7 +7,6 @@ using ActorLab.Lab;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claims: both databases fence a former owner, and the experiment finds in PostgreSQL what Hermitage reports of it.</summary>
-[Collection(nameof(ProcessSpecs))]
 public sealed class DatabaseSpecs
 {
     [Fact]
