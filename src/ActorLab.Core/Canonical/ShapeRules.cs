@@ -41,11 +41,11 @@ internal static class ShapeRules
         return mentions;
     }
 
-    /// <summary>Whether <see cref="Check"/> sees all types within a value: each is sealed, or a union with its cases nested in it.</summary>
+    /// <summary>Whether <see cref="Check"/> sees all types within a value: each is sealed. Anybody may add a case to a union.</summary>
     public static bool IsFullyDeclared(Type type)
     {
         var declared = true;
-        Walk(type, "", [], (found, _) => declared &= !IsOpen(found) || (found.IsAbstract && CasesOf(found).Any()));
+        Walk(type, "", [], (found, _) => declared &= !IsOpen(found));
         return declared;
     }
 

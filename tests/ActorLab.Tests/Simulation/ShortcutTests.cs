@@ -37,6 +37,13 @@ public sealed class ShortcutTests
     }
 
     [Fact]
+    public void A_case_declared_outside_its_union_is_checked_too()
+    {
+        Canonical.Require(new Parcel(new Content.Empty()));
+        Assert.Throws<NotSupportedException>(() => Canonical.Require(new Parcel(new Weighed(0.5))));
+    }
+
+    [Fact]
     public void A_batch_takes_the_same_turns_without_trace_hashes()
     {
         var options = SimulationOptions.Default with { Faults = new FaultOptions { Loss = 0.1, CrashEvery = TimeSpan.FromSeconds(1) } };
@@ -46,6 +53,15 @@ public sealed class ShortcutTests
     }
 
     private static Scenario Keeping() => new() { Name = "keeping", Placements = [new(Only, RoleBinding.Of(new Keeper()))] };
+
+    private abstract record Content
+    {
+        public sealed record Empty : Content;
+    }
+
+    private sealed record Weighed(double Grams) : Content;
+
+    private sealed record Parcel(Content Content);
 
     private sealed record Keep(object Value);
 
