@@ -24,6 +24,7 @@ public static class Ports
                 try
                 {
                     socket.Bind(new IPEndPoint(IPAddress.Loopback, Random.Shared.Next(First, Last)));
+                    socket.Listen(); // until then, Linux lets a second socket bind the same port
                     sockets.Add(socket);
                 }
                 catch (SocketException)

@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
+using ActorLab.Lab;
 using ActorLab.Lab.Etcd;
 using ActorLab.Specs.Processes;
 using Google.Protobuf;
@@ -15,7 +14,8 @@ internal sealed class EtcdServer : IAsyncDisposable
 
     private EtcdServer()
     {
-        var (client, peer) = FreePorts();
+        var ports = Ports.Free(2);
+        var (client, peer) = (ports[0], ports[1]);
         var (own, peers) = ($"http://127.0.0.1:{client}", $"http://127.0.0.1:{peer}");
         _process = Process.Start(new ProcessStartInfo("etcd",
         [
@@ -107,14 +107,5 @@ internal sealed class EtcdServer : IAsyncDisposable
         {
             return false; // it does not listen yet
         }
-    }
-
-    private static (int Client, int Peer) FreePorts()
-    {
-        using var first = new TcpListener(IPAddress.Loopback, 0);
-        using var second = new TcpListener(IPAddress.Loopback, 0);
-        first.Start();
-        second.Start();
-        return (((IPEndPoint)first.LocalEndpoint).Port, ((IPEndPoint)second.LocalEndpoint).Port);
     }
 }

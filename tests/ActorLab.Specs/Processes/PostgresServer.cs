@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
+using ActorLab.Lab;
 
 namespace ActorLab.Specs.Processes;
 
@@ -20,7 +19,7 @@ public sealed class PostgresFactAttribute : FactAttribute
 internal sealed class PostgresServer : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actorlab-postgres-").FullName;
-    private readonly int _port = FreePort();
+    private readonly int _port = Ports.Free(1)[0];
     private Process? _process;
 
     /// <summary>The folder of its programs, of the newest version; null where it is not installed.</summary>
@@ -117,12 +116,5 @@ internal sealed class PostgresServer : IAsyncDisposable
         start.WorkingDirectory = _folder;
         (start.RedirectStandardOutput, start.RedirectStandardError) = (true, true);
         return start;
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }
