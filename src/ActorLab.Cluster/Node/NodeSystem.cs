@@ -36,7 +36,12 @@ public static class NodeSystem
         ["akka.loggers"] = $"[{LabHocon.Quote(NodeLogger.TypeName)}]",
         ["akka.persistence.journal.plugin"] = JournalPlugin(config.Store),
         ["akka.persistence.snapshot-store.plugin"] = SnapshotPlugin(config.Store),
-    }).WithFallback(Database(config)).WithFallback(LabHocon.Load(config.Settings, config.Hocon));
+    }).WithFallback(Database(config)).WithFallback(WithTransport(LabHocon.Load(config.Settings, config.Hocon)));
+
+    /// <summary>DotNetty shuts a node down when an outgoing TLS handshake fails, as it does when the peer is killed at that moment.</summary>
+    private static Config WithTransport(Config hocon) => HasTls(hocon)
+        ? LabHocon.FromPairs([new("akka.remote.dot-netty.tcp.transport-class", LabHocon.Quote(typeof(SocketTransport).AssemblyQualifiedName!))]).WithFallback(hocon)
+        : hocon;
 
     /// <summary>Where a PostgreSQL database keeps the journal; nothing for other stores.</summary>
     /// <exception cref="NodeRefusal">The launcher did not say which database.</exception>

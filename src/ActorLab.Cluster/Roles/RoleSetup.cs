@@ -69,8 +69,13 @@ public sealed record NodeLimits(
             ? throw new NodeRefusal(
                 $"The setting actorlab.links.redial-after must be at least {LeastProbes} times actorlab.links.probe-each, which is more than 0: "
                 + $"not {limits.RedialAfter.TotalSeconds} s and {limits.ProbeEach.TotalSeconds} s.")
-            : limits;
+            : limits.NoFinerThan(config.GetTimeSpan("akka.scheduler.tick-duration"));
     }
+
+    /// <summary>Probes leave at most once a tick. Expecting them more often would make healthy links look cut.</summary>
+    private NodeLimits NoFinerThan(TimeSpan tick) => ProbeEach >= tick
+        ? this
+        : this with { ProbeEach = tick, RedialAfter = RedialAfter > tick * LeastProbes ? RedialAfter : tick * LeastProbes };
 
     private static NodeLimits Of(Config config) => new(
         Number(config, "journal.batch-turns", 1),
