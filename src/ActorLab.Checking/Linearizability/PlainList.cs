@@ -4,7 +4,7 @@ namespace ActorLab.Checking;
 
 /// <summary>
 /// A list that is precompiled with this assembly. A <see cref="List{T}"/> of structs starts as unoptimised code, and most histories
-/// are judged before the runtime replaces it: see docs/decisions/0034-short-runs.md.
+/// are judged before the runtime replaces it: see docs/decisions/0033-short-runs.md.
 /// </summary>
 internal sealed class PlainList<T>(int capacity = 16)
 {
