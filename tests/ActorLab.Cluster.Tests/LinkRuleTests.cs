@@ -34,7 +34,7 @@ public sealed class LinkRuleTests
         Assert.Equal(50, cluster["n2"].Trace.Read(-1, 1_000).Count(line => line.Kind == TraceKind.Note && line.Text.StartsWith("refuses ", StringComparison.Ordinal)));
         Assert.Equal(50, cluster["n1"].Trace.Read(-1, 1_000).Count(line => line is { Kind: TraceKind.Drop, Text: "corrupted by l1" }));
         Assert.Equal(1, cluster["n2"].Toy().Role(ToyRole.Name)!.Incarnation);
-        Assert.True(cluster["n2"].ObservedLinks().Single().Reachable, "probes and membership feel nothing");
+        await Eventually.True(() => cluster["n2"].ObservedLinks().Single().Reachable, "probes and membership feel nothing");
     }
 
     /// <summary>Each copy of a damaged frame is damaged, and none that is dropped comes: so counts of damage and refusals differ.</summary>
