@@ -1,12 +1,13 @@
 using MemoryPack;
+using MemoryPack.Formatters;
 
 namespace ActorLab.Core;
 
 /// <summary>
 /// A node and a role on it, written <c>n1/acceptor</c>. Messages go to addresses; crashes and partitions act on nodes.
 /// </summary>
-[MemoryPackable]
-public readonly partial record struct Address(NodeId Node, [property: SharedText] string Role) : IComparable<Address>
+[MemoryPackable(GenerateType.NoGenerate)]
+public readonly partial record struct Address(NodeId Node, string Role) : IComparable<Address>, IMemoryPackable<Address>
 {
     /// <summary>The sender of what comes from outside the scenario: the operations of its users.</summary>
     public static readonly Address Outside = new(new NodeId(""), "outside");
@@ -22,4 +23,19 @@ public readonly partial record struct Address(NodeId Node, [property: SharedText
         text.Split('/') is [{ Length: > 0 } node, { Length: > 0 } role]
             ? new Address(new NodeId(node), role)
             : throw new FormatException($"'{text}' is not an address; write it as node/role, for example n1/acceptor.");
+
+    static void IMemoryPackFormatterRegister.RegisterFormatter() => MemoryPackFormatterProvider.Register(new MemoryPackableFormatter<Address>());
+
+    static void IMemoryPackable<Address>.Serialize<TBufferWriter>(ref MemoryPackWriter<TBufferWriter> writer, scoped ref Address value)
+    {
+        writer.WriteObjectHeader(2);
+        writer.WritePackable(value.Node);
+        writer.WriteString(value.Role);
+    }
+
+    static void IMemoryPackable<Address>.Deserialize(ref MemoryPackReader reader, scoped ref Address value)
+    {
+        var members = PackedNames.ReadHeader(ref reader, typeof(Address), 2);
+        value = new Address(members > 0 ? reader.ReadPackable<NodeId>() : default, members > 1 ? PackedNames.ReadText(ref reader) : null!);
+    }
 }

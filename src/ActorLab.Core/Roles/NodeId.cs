@@ -1,10 +1,11 @@
 using MemoryPack;
+using MemoryPack.Formatters;
 
 namespace ActorLab.Core;
 
 /// <summary>The name of a node, such as <c>n1</c>: what crashes, restarts and is partitioned. Ordered ordinally.</summary>
-[MemoryPackable]
-public readonly partial record struct NodeId([property: SharedText] string Name) : IComparable<NodeId>
+[MemoryPackable(GenerateType.NoGenerate)]
+public readonly partial record struct NodeId(string Name) : IComparable<NodeId>, IMemoryPackable<NodeId>
 {
     public int CompareTo(NodeId other) => string.CompareOrdinal(Name, other.Name);
 
@@ -12,4 +13,18 @@ public readonly partial record struct NodeId([property: SharedText] string Name)
 
     /// <summary>The nodes <c>n1</c> to <c>n{count}</c>.</summary>
     public static Set<NodeId> Range(int count) => Set.Of(Enumerable.Range(1, count).Select(i => new NodeId($"n{i}")));
+
+    static void IMemoryPackFormatterRegister.RegisterFormatter() => MemoryPackFormatterProvider.Register(new MemoryPackableFormatter<NodeId>());
+
+    static void IMemoryPackable<NodeId>.Serialize<TBufferWriter>(ref MemoryPackWriter<TBufferWriter> writer, scoped ref NodeId value)
+    {
+        writer.WriteObjectHeader(1);
+        writer.WriteString(value.Name);
+    }
+
+    static void IMemoryPackable<NodeId>.Deserialize(ref MemoryPackReader reader, scoped ref NodeId value)
+    {
+        var members = PackedNames.ReadHeader(ref reader, typeof(NodeId), 1);
+        value = new NodeId(members > 0 ? PackedNames.ReadText(ref reader) : null!);
+    }
 }
