@@ -48,7 +48,7 @@ internal sealed partial class CheckRun
                     ? new Verdict(property, hasFair.Value ? VerdictKind.Holds : VerdictKind.NotJudged, null, null)
                     : new Verdict(property, VerdictKind.Violated, Tell(lasso), null);
             }
-            catch (Exception error) when (error is not (NotSupportedException or OutOfMemoryException or OperationCanceledException))
+            catch (Exception error) when (error is not (NotSupportedException or OutOfMemoryException or OperationCanceledException or NondeterministicPredicate))
             {
                 verdicts[i] = new Verdict(property, VerdictKind.Violated, null, $"{error.GetType().Name}: {error.Message}");
             }

@@ -105,9 +105,10 @@ internal sealed partial class Explorer
         var next = 0;
         _team.Run(thread =>
         {
-            int shard;
-            while ((shard = Interlocked.Increment(ref next) - 1) < Shards)
+            int turn;
+            while ((turn = Interlocked.Increment(ref next) - 1) < Shards)
             {
+                var shard = turn * 7 % Shards; // Neighbouring shards share cache lines, so threads keep apart.
                 for (var chunk = 0; chunk <= count; chunk++)
                 {
                     var candidates = chunk < count ? chunks[chunk] : _workers[0].Candidates;

@@ -1,90 +1,77 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>A map from 64-bit keys to numbers from 0: open addressing, one writer, any number of readers between writes.</summary>
 internal sealed class LongMap
 {
-    private ulong[] _keys = new ulong[64];
+    private Slot[] _slots;
 
-    /// <summary>The value plus one; 0 where nothing is.</summary>
-    private int[] _values = new int[64];
+    /// <param name="expected">How many keys fit before the map has to grow.</param>
+    public LongMap(int expected = 0) => _slots = new Slot[BitOperations.RoundUpToPowerOf2((uint)Math.Max(32, expected) * 2)];
 
     public int Count { get; private set; }
 
-    public long Bytes => _keys.LongLength * (sizeof(ulong) + sizeof(int));
+    public long Bytes => _slots.LongLength * (sizeof(ulong) + sizeof(int));
 
     /// <summary>The value of a key; -1 if it has none.</summary>
-    public int this[ulong key]
-    {
-        get
-        {
-            var keys = _keys;
-            var values = _values;
-            var mask = (uint)keys.Length - 1;
-            var slot = Hash(key) & mask;
-            while (values[slot] != 0)
-            {
-                if (keys[slot] == key)
-                {
-                    return values[slot] - 1;
-                }
-
-                slot = (slot + 1) & mask;
-            }
-
-            return -1;
-        }
-    }
+    public int this[ulong key] => Locate(key).Stored - 1;
 
     public static ulong Key(int high, int low) => ((ulong)(uint)high << 32) | (uint)low;
 
     /// <summary>Adds a key that is not there.</summary>
     public void Add(ulong key, int value)
     {
-        if (++Count * 2 > _keys.Length)
+        if (++Count * 2 > _slots.Length)
         {
             Grow();
         }
 
-        Put(key, value + 1);
+        Locate(key) = new Slot(key, value + 1);
     }
 
     public IEnumerable<(ulong Key, int Value)> Entries()
     {
-        for (var slot = 0; slot < _keys.Length; slot++)
+        foreach (var slot in _slots)
         {
-            if (_values[slot] != 0)
+            if (slot.Stored != 0)
             {
-                yield return (_keys[slot], _values[slot] - 1);
+                yield return (slot.Key, slot.Stored - 1);
             }
         }
     }
 
-    private static uint Hash(ulong key) => (uint)((key * 0x9e37_79b9_7f4a_7c15) >> 32);
-
-    private void Put(ulong key, int stored)
+    /// <summary>The slot that has a key, or the free one where it belongs.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ref Slot Locate(ulong key)
     {
-        var mask = (uint)_keys.Length - 1;
-        var slot = Hash(key) & mask;
-        while (_values[slot] != 0)
+        var slots = _slots;
+        for (var index = (int)((key * 0x9e37_79b9_7f4a_7c15) >> 32); ; index++)
         {
-            slot = (slot + 1) & mask;
+            ref var slot = ref slots[index & (slots.Length - 1)];
+            if (slot.Key == key || slot.Stored == 0)
+            {
+                return ref slot;
+            }
         }
-
-        _keys[slot] = key;
-        _values[slot] = stored;
     }
 
     private void Grow()
     {
-        var (keys, values) = (_keys, _values);
-        _keys = new ulong[keys.Length * 2];
-        _values = new int[keys.Length * 2];
-        for (var slot = 0; slot < keys.Length; slot++)
+        var old = _slots;
+        _slots = new Slot[old.Length * 2];
+        foreach (var slot in old)
         {
-            if (values[slot] != 0)
+            if (slot.Stored != 0)
             {
-                Put(keys[slot], values[slot]);
+                Locate(slot.Key) = slot;
             }
         }
     }
+
+    /// <summary>A key beside its value plus one, so that a look-up costs one cache miss. A free slot stores 0.</summary>
+    [StructLayout(LayoutKind.Sequential, Pack = sizeof(int))]
+    private readonly record struct Slot(ulong Key, int Stored);
 }

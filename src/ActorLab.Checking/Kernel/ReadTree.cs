@@ -39,8 +39,9 @@ internal sealed class ReadTree
         return ~link;
     }
 
-    /// <summary>Records a result, unless its reads contradict earlier ones. Only a computation that is not deterministic does that.</summary>
-    public void Add(List<int> reads, ReadOnlySpan<int> world, int result)
+    /// <summary>Records the result in a world that had none.</summary>
+    /// <returns>False, with nothing recorded, if an earlier run saw the same values and then read something else: the computation is not deterministic.</returns>
+    public bool TryAdd(List<int> reads, ReadOnlySpan<int> world, int result)
     {
         var link = 0;
         foreach (var slot in reads)
@@ -48,7 +49,7 @@ internal sealed class ReadTree
             var node = _cells[link] == 0 ? NewNode(slot, MinPairs) : _cells[link];
             if (node < 0 || _cells[node + SlotCell] != slot)
             {
-                return;
+                return false;
             }
 
             var pair = PairOf(_cells, node, world[slot]);
@@ -62,10 +63,13 @@ internal sealed class ReadTree
             link = pair + 1;
         }
 
-        if (_cells[link] == 0)
+        if (_cells[link] != 0)
         {
-            _cells[link] = ~result;
+            return false;
         }
+
+        _cells[link] = ~result;
+        return true;
     }
 
     public void Clear() => (_cells, _used) = ([0], 1);

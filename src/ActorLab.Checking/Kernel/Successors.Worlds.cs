@@ -59,12 +59,14 @@ internal sealed partial class Successors
     private static Fingerprint OfTail(StateSpace space, ReadOnlySpan<int> tail)
     {
         var sum = default(Fingerprint);
-        var place = 0;
+        var (hasLines, previousLine, place) = (!tail.IsEmpty && space.Tail == TailKind.Lines, 0L, 0);
         for (var i = 0; i < tail.Length; i++)
         {
-            if (space.Tail == TailKind.Lines)
+            if (hasLines)
             {
-                place = i > 0 && space.LineOf(tail[i]) == space.LineOf(tail[i - 1]) ? place + 1 : 0;
+                var line = space.LineOf(tail[i]);
+                place = i > 0 && line == previousLine ? place + 1 : 0;
+                previousLine = line;
             }
 
             sum += Fingerprint.OfToken(tail[i], place);

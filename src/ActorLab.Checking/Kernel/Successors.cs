@@ -56,19 +56,20 @@ internal sealed partial class Successors(StateSpace space)
         Count = 0;
     }
 
-    /// <summary>Adds a whole step that only writes slots, and whose effect on the fingerprint the caller knows.</summary>
+    /// <summary>Adds a whole step that only writes (slot, value) pairs, and whose effect on the fingerprint the caller knows.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void AddStep(int label, int detail, (int Slot, int Value)[] writes, Fingerprint shift)
+    public void AddStep(int label, int detail, ReadOnlySpan<int> writes, Fingerprint shift, bool hasFailed)
     {
         ref var entry = ref NewEntry(label, detail);
-        foreach (var (slot, value) in writes)
+        for (var i = 1; i < writes.Length; i += 2)
         {
-            WriteShifted(slot, value);
+            WriteShifted(writes[i - 1], writes[i]);
         }
 
         entry.Last = _used;
+        entry.HasFailed = hasFailed;
         entry.Fingerprint = _fingerprint + shift;
-        Close(entry);
+        Close(hasFailed, shift);
     }
 
     /// <summary>Begins a step.</summary>
@@ -108,6 +109,7 @@ internal sealed partial class Successors(StateSpace space)
     }
 
     /// <summary>The step writes a slot, and the caller accounts for that in <see cref="Shift"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void WriteShifted(int slot, int value) => Add(new Change { Kind = ChangeKind.Write, Slot = slot, Value = value });
 
     /// <summary>The step takes a token out of the tail.</summary>
@@ -163,7 +165,7 @@ internal sealed partial class Successors(StateSpace space)
 
         // In lines a token counts with its place, and a set may lose one and be told it again: that is no sum of changes.
         entry.Fingerprint = _tail == TailKind.Lines || (_tail == TailKind.Set && _tailChanges > 1) ? Slow(Count) : _sum;
-        Close(entry);
+        Close(hasFailed: false, entry.Fingerprint - _fingerprint);
     }
 
     /// <summary>Ends a step that failed: it leads nowhere.</summary>
@@ -173,7 +175,7 @@ internal sealed partial class Successors(StateSpace space)
         entry.Last = _first;
         _used = _first;
         entry.HasFailed = true;
-        Close(entry);
+        Close(hasFailed: true, default);
     }
 
     public int LabelAt(int step) => _entries[step].Label;
@@ -214,11 +216,10 @@ internal sealed partial class Successors(StateSpace space)
 
     /// <summary>Has no branch, because the processor cannot predict which steps change the world.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Close(in Entry entry)
+    private void Close(bool hasFailed, Fingerprint shift)
     {
-        var shift = entry.Fingerprint - _fingerprint;
         _moves[_moveCount] = Count++;
-        _moveCount += entry.HasFailed | ((shift.High | shift.Low) != 0) ? 1 : 0;
+        _moveCount += hasFailed | ((shift.High | shift.Low) != 0) ? 1 : 0;
     }
 
     private struct Change

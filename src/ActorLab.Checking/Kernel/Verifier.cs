@@ -6,7 +6,7 @@ namespace ActorLab.Checking.Kernel;
 /// A predicate over worlds, remembered by the slots that it read: worlds that agree there are not shown to it again. For one
 /// thread.
 /// </summary>
-internal sealed class RememberedPredicate(Func<IWorld, bool> holds, WorldView view)
+internal sealed class RememberedPredicate(string name, Func<IWorld, bool> holds, WorldView view)
 {
     private const long MostBytes = 64 << 20;
     private const int False = 0;
@@ -28,10 +28,13 @@ internal sealed class RememberedPredicate(Func<IWorld, bool> holds, WorldView vi
             _known.Clear();
         }
 
-        _known.Add(view.SlotsRead, world, result);
-        return result;
+        return _known.TryAdd(view.SlotsRead, world, result) ? result : throw new NondeterministicPredicate(name);
     }
 }
+
+/// <summary>Nothing that is remembered of such a predicate can be trusted, so the check has no verdict.</summary>
+internal sealed class NondeterministicPredicate(string name) : ArgumentException(
+    $"{name} is not deterministic: given the same values twice, it went on to read different things. It may depend on its argument only.");
 
 /// <summary>Evaluates constraint, valid ends and properties of one space; for one thread.</summary>
 internal sealed class Verifier
@@ -48,15 +51,15 @@ internal sealed class Verifier
     {
         var view = space.CreateView();
         _name = space.Name;
-        _constraint = space.Constraint is { } constraint ? new RememberedPredicate(constraint, view) : null;
-        _validEnd = space.ValidEnd is { } isValid ? new RememberedPredicate(isValid, view) : null;
+        _constraint = space.Constraint is { } constraint ? new RememberedPredicate($"The constraint of {_name}", constraint, view) : null;
+        _validEnd = space.ValidEnd is { } isValid ? new RememberedPredicate($"The valid end of {_name}", isValid, view) : null;
         _isAlways = [.. space.Properties.Select(property => property is Property.Always)];
         _properties =
         [
             .. space.Properties.Select((property, i) => !isAsked[i] ? null : property switch
             {
-                Property.Always always => new RememberedPredicate(always.Holds, view),
-                Property.Sometimes sometimes => new RememberedPredicate(sometimes.Reached, view),
+                Property.Always always => new RememberedPredicate(property.Name, always.Holds, view),
+                Property.Sometimes sometimes => new RememberedPredicate(property.Name, sometimes.Reached, view),
                 _ => null,
             }),
         ];
@@ -86,7 +89,7 @@ internal sealed class Verifier
         {
             return predicate.Holds(world) != _isAlways[property];
         }
-        catch (Exception thrown)
+        catch (Exception thrown) when (thrown is not NondeterministicPredicate)
         {
             error = $"{thrown.GetType().Name}: {thrown.Message}";
             return true;
@@ -99,7 +102,7 @@ internal sealed class Verifier
         {
             return predicate.Holds(world);
         }
-        catch (Exception error) when (error is not OutOfMemoryException)
+        catch (Exception error) when (error is not (OutOfMemoryException or NondeterministicPredicate))
         {
             throw new ArgumentException($"The {what} of {_name} throws {error.GetType().Name}: {error.Message}", error);
         }

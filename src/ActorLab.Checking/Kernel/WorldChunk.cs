@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>
@@ -86,6 +88,7 @@ internal sealed unsafe class WorldChunk : IDisposable
         GC.SuppressFinalize(this);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static byte* Write(byte* to, uint value)
     {
         while (value >= 0x80)
@@ -132,24 +135,29 @@ internal ref struct WorldReader(ReadOnlySpan<byte> bytes)
     /// <returns>The length of the world.</returns>
     public int Next(ref int[] world)
     {
-        var length = (int)Value();
+        var bytes = _bytes;
+        var at = _at;
+        var length = (int)Value(bytes, ref at);
         if (world.Length < length)
         {
             world = new int[length * 2];
         }
 
-        for (var i = 0; i < length; i++)
+        var values = world.AsSpan(0, length);
+        for (var i = 0; i < values.Length; i++)
         {
-            var value = Value();
-            world[i] = (int)(value >> 1) ^ -(int)(value & 1);
+            var value = Value(bytes, ref at);
+            values[i] = (int)(value >> 1) ^ -(int)(value & 1);
         }
 
+        _at = at;
         return length;
     }
 
-    private uint Value()
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static uint Value(ReadOnlySpan<byte> bytes, ref int at)
     {
-        uint value = _bytes[_at++];
+        uint value = bytes[at++];
         if (value < 0x80)
         {
             return value;
@@ -158,7 +166,7 @@ internal ref struct WorldReader(ReadOnlySpan<byte> bytes)
         value &= 0x7f;
         for (var shift = 7; ; shift += 7)
         {
-            uint next = _bytes[_at++];
+            uint next = bytes[at++];
             value |= (next & 0x7f) << shift;
             if (next < 0x80)
             {

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>One way a step may end.</summary>
@@ -39,26 +37,6 @@ internal sealed record SharedOutcome(int Label, int Error, (int Slot, int Value)
         }
 
         return new SharedOutcome(label, error, [.. changes], [.. unread], shift);
-    }
-
-    /// <summary>Adds the step to those out of a world.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Take(ReadOnlySpan<int> world, Successors into)
-    {
-        if (Error >= 0)
-        {
-            into.Begin(Label, Error);
-            into.EndFailed();
-            return;
-        }
-
-        var shift = Shift;
-        foreach (var slot in Unread)
-        {
-            shift -= Fingerprint.OfSlot(slot, world[slot]);
-        }
-
-        into.AddStep(Label, Error, Writes, shift);
     }
 
     /// <summary>Whether both write the same or both fail, with whatever error.</summary>

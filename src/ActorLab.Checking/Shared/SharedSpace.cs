@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using ActorLab.Core;
 
 namespace ActorLab.Checking.Kernel;
@@ -9,18 +10,13 @@ namespace ActorLab.Checking.Kernel;
 /// </summary>
 internal sealed partial class SharedSpace : StateSpace
 {
-    private const int MostSamples = 20_000;
-
     private readonly Model _model;
     private readonly ValueTable[] _values;
     private readonly StepMemo _memo;
     private readonly Dictionary<(string, string), int> _labelNumbers = [];
     private readonly List<StepLabel> _labels = [];
     private readonly List<string> _errors = [];
-    private readonly List<(int Step, int[] Slots, int[] Values)> _samples = [];
     private int _calls;
-    private long _runs;
-    private long _sampleStride = 1;
 
     public SharedSpace(Model model)
     {
@@ -98,23 +94,28 @@ internal sealed partial class SharedSpace : StateSpace
     }
 
     /// <inheritdoc />
+    [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, its loops run out of registers.
     public override bool Steps(ReadOnlySpan<int> world, Successors into, bool learn)
     {
+        var results = default(StepMemo.Group);
         for (var first = 0; first < _memo.Steps; first += StepMemo.GroupSize)
         {
+            // All look-ups come first, so that their cache misses overlap.
+            var count = 0;
             for (var open = _memo.Unblocked(first, world); open != 0; open &= open - 1)
             {
                 var step = first + BitOperations.TrailingZeroCount(open);
-                if ((_memo.Find(step, world) ?? (learn ? Learn(step, world) : null)) is not { } outcomes)
+                var result = _memo.Find(step, world);
+                if (result == ReadTree.Unknown && !learn)
                 {
                     return false;
                 }
 
-                foreach (var outcome in outcomes)
-                {
-                    outcome.Take(world, into);
-                }
+                results[count] = result == ReadTree.Unknown ? Learn(step, world) : result;
+                _memo.Results.Prefetch(results[count++]);
             }
+
+            _memo.Results.Take(results[..count], world, into);
         }
 
         return true;
@@ -154,64 +155,18 @@ internal sealed partial class SharedSpace : StateSpace
         };
     }
 
-    /// <inheritdoc />
-    public override string? Recheck(int sample)
-    {
-        var stride = Math.Max(1, _samples.Count / Math.Max(1, sample));
-        for (var i = 0; i < _samples.Count; i += stride)
-        {
-            var (step, slots, values) = _samples[i];
-            var world = new int[Slots];
-            for (var read = 0; read < slots.Length; read++)
-            {
-                world[slots[read]] = values[read];
-            }
-
-            var (reads, again) = Run(step, slot => world[slot]);
-            if (!reads.SequenceEqual(slots) || !SameAs(_memo.Find(step, world) ?? [], again))
-            {
-                return $"{Name} is not deterministic: {StepThatRan(step, again.Concat(_memo.Find(step, world) ?? []))}, run a second time "
-                    + "with the same variables, gave a different result. A step may read its variables through its argument, and nothing else.";
-            }
-        }
-
-        return null;
-    }
-
-    /// <summary>What a step is called: by its label, which none has that was not possible either time.</summary>
-    private string StepThatRan(int step, IEnumerable<SharedOutcome> outcomes) =>
-        outcomes.Select(outcome => $"its step {_labels[outcome.Label]}").FirstOrDefault()
-            ?? (_model.Steps[step].Process is { Length: > 0 } process ? $"a step of {process}" : $"its step number {step + 1}");
-
-    private static bool SameAs(SharedOutcome[] one, SharedOutcome[] other) =>
-        one.Length == other.Length && one.Zip(other).All(pair => pair.First.HasEffectOf(pair.Second));
-
-    private SharedOutcome[] Learn(int step, ReadOnlySpan<int> world)
+    private int Learn(int step, ReadOnlySpan<int> world)
     {
         var current = world.ToArray();
         var (reads, outcomes) = Run(step, slot => current[slot]);
-        _memo.Add(step, reads, current, outcomes);
+        var result = _memo.Results.Add(outcomes);
+        if (!_memo.TryAdd(step, reads, current, result))
+        {
+            NoteNondeterminism(step, outcomes, "went on to read different ones");
+        }
+
         Sample(step, reads, current);
-
-        return outcomes;
-    }
-
-    /// <summary>Keeps every run to begin with, and every second of all as often as there are too many: from first to last.</summary>
-    private void Sample(int step, List<int> reads, int[] world)
-    {
-        if (_runs++ % _sampleStride != 0)
-        {
-            return;
-        }
-
-        _samples.Add((step, [.. reads], [.. reads.Select(slot => world[slot])]));
-        if (_samples.Count == MostSamples)
-        {
-            var kept = _samples.Where((_, i) => i % 2 == 0).ToList();
-            _samples.Clear();
-            _samples.AddRange(kept);
-            _sampleStride *= 2;
-        }
+        return result;
     }
 
     /// <summary>Runs a body in every way its choices may fall.</summary>

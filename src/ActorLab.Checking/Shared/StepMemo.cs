@@ -9,20 +9,24 @@ internal sealed class StepMemo(int steps)
     public const int GroupSize = 64;
 
     private const int MaxGuardedValues = 1 << 16;
+    private const int MaxShortcuts = 1 << 18;
 
     private readonly ReadTree[] _trees = [.. Enumerable.Range(0, steps).Select(_ => new ReadTree())];
     private readonly Guard[][] _guards = [.. Enumerable.Repeat<Guard[]>([], (steps / GroupSize) + 1)];
-    private readonly List<SharedOutcome[]> _results = [];
+    private readonly int[] _firstReads = new int[steps];
 
-    /// <summary>Equal results are kept once, which keeps the common ones in the processor's cache.</summary>
-    private readonly Dictionary<SharedOutcome[], int> _numbers = new(EqualityComparer<SharedOutcome[]>.Create(
-        (one, other) => one.AsSpan().SequenceEqual(other), outcomes => outcomes.Aggregate(0, HashCode.Combine)));
+    /// <summary>
+    /// The complements of results that depend on the first read only, by its value and then by step: steps that read the same slot
+    /// share a cache line here, while each has a tree of its own.
+    /// </summary>
+    private int[] _shortcuts = [];
 
-    private long _resultBytes;
+    public StepResults Results { get; } = new();
 
     public int Steps => steps;
 
-    public long Bytes => _trees.Sum(tree => tree.Bytes) + _resultBytes + _guards.Sum(group => group.Sum(guard => (long)guard.Blocked.Length * sizeof(ulong)));
+    public long Bytes => _trees.Sum(tree => tree.Bytes) + Results.Bytes + (_shortcuts.LongLength * sizeof(int))
+        + _guards.Sum(group => group.Sum(guard => (long)guard.Blocked.Length * sizeof(ulong)));
 
     /// <summary>The steps of the group that begins at <paramref name="first"/>, less those that their first read is known to block.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -41,26 +45,40 @@ internal sealed class StepMemo(int steps)
         return open;
     }
 
-    /// <summary>The ways a step may end in a world; null if that is not known yet.</summary>
+    /// <summary>The number in <see cref="Results"/> of what a step does in a world, or <see cref="ReadTree.Unknown"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public SharedOutcome[]? Find(int step, ReadOnlySpan<int> world) =>
-        _trees[step].Find(world) is var number and not ReadTree.Unknown ? _results[number] : null;
-
-    public void Add(int step, List<int> reads, ReadOnlySpan<int> world, SharedOutcome[] outcomes)
+    public int Find(int step, ReadOnlySpan<int> world)
     {
-        if (!_numbers.TryGetValue(outcomes, out var number))
+        var index = world.IsEmpty ? long.MaxValue : ShortcutOf(step, world[_firstReads[step]]);
+        return index < _shortcuts.Length && _shortcuts[index] is var known and not 0 ? ~known : _trees[step].Find(world);
+    }
+
+    /// <inheritdoc cref="ReadTree.TryAdd" />
+    public bool TryAdd(int step, List<int> reads, ReadOnlySpan<int> world, int result)
+    {
+        if (!_trees[step].TryAdd(reads, world, result))
         {
-            _numbers[outcomes] = number = _results.Count;
-            _results.Add(outcomes);
-            _resultBytes += outcomes.Sum(outcome => outcome.Bytes);
+            return false;
         }
 
-        _trees[step].Add(reads, world, number);
-        if (outcomes.Length == 0 && reads is [var slot] && world[slot] is >= 0 and < MaxGuardedValues)
+        if (Results[result].Length == 0 && reads is [var slot] && world[slot] is >= 0 and < MaxGuardedValues)
         {
             Block(step, slot, world[slot]);
         }
+        else if (reads is [var only] && ShortcutOf(step, world[only]) is var index and < MaxShortcuts)
+        {
+            if (index >= _shortcuts.Length)
+            {
+                Array.Resize(ref _shortcuts, (int)Math.Min(2 * (index + 1), MaxShortcuts));
+            }
+
+            (_firstReads[step], _shortcuts[index]) = (only, ~result);
+        }
+
+        return true;
     }
+
+    private long ShortcutOf(int step, int value) => ((long)(uint)value * steps) + step;
 
     private void Block(int step, int slot, int value)
     {
@@ -77,6 +95,13 @@ internal sealed class StepMemo(int steps)
         }
 
         guard.Blocked[value] |= 1UL << (step % GroupSize);
+    }
+
+    /// <summary>Room for a result of each step in a group.</summary>
+    [InlineArray(GroupSize)]
+    public struct Group
+    {
+        private int _first;
     }
 
     /// <summary>For each value of a slot, the steps that it blocks.</summary>

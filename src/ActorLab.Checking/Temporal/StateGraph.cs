@@ -105,7 +105,7 @@ internal sealed class StateGraph
     public BitArray Where(Func<IWorld, bool> holds)
     {
         var result = new BitArray(Count);
-        var predicate = new RememberedPredicate(holds, _space.CreateView());
+        var predicate = new RememberedPredicate($"A predicate of {_space.Name}", holds, _space.CreateView());
         ForEachWorld((number, world) => result[number] = predicate.Holds(world));
         return result;
     }

@@ -17,7 +17,7 @@ public sealed class StepMemoTests
             Assert.Equal(known.GetValueOrDefault((world[0], world[second]), ReadTree.Unknown), tree.Find(world));
             if (known.TryAdd((world[0], world[second]), i))
             {
-                tree.Add([0, second], world, i);
+                Assert.True(tree.TryAdd([0, second], world, i));
             }
         }
     }
@@ -41,5 +41,45 @@ public sealed class StepMemoTests
         }
 
         Assert.Equal(2 * steps, ModelChecker.Check(model.Build()).Distinct);
+    }
+
+    [Theory]
+    [InlineData(new int[0])]
+    [InlineData(new[] { 1 })]
+    [InlineData(new[] { 0 })]
+    [InlineData(new[] { 0, 2 })]
+    public void A_read_tree_refuses_reads_that_contradict_earlier_ones(int[] reads)
+    {
+        var tree = new ReadTree();
+        Assert.True(tree.TryAdd([0, 1], [5, 5, 5], 7));
+        Assert.False(tree.TryAdd([.. reads], [5, 6, 5], 8));
+        Assert.Equal((7, ReadTree.Unknown), (tree.Find([5, 5, 5]), tree.Find([5, 6, 5])));
+    }
+
+    [Fact]
+    public void A_step_that_changes_what_it_reads_fails_the_check()
+    {
+        var result = CheckFickle((model, fickle) => model.Step("look", s => s.Await(fickle(s))));
+        Assert.Contains("its step look, run a second time with the same variables, went on to read different ones", result.Failure?.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_predicate_that_changes_what_it_reads_is_refused()
+    {
+        AssertRefused("Small", (model, fickle) => model.Always("Small", "-", fickle));
+        AssertRefused("The constraint of fickle", (model, fickle) => model.Constraint(fickle));
+
+        static void AssertRefused(string name, Action<ModelBuilder, Func<State, bool>> use) => Assert.StartsWith(
+            $"{name} is not deterministic", Assert.ThrowsAny<ArgumentException>(() => CheckFickle(use)).Message, StringComparison.Ordinal);
+    }
+
+    /// <summary>Checks a counter with a predicate that reads another variable the second time, and only then.</summary>
+    private static CheckResult CheckFickle(Action<ModelBuilder, Func<State, bool>> use)
+    {
+        var model = new ModelBuilder("fickle");
+        var (count, other, calls) = (model.Variable("count", 0), model.Variable("other", 0), 0);
+        model.Step("count", s => count[s] = (count[s] + 1) % 4);
+        use(model, s => (++calls == 2 ? other[s] : count[s]) < 4);
+        return ModelChecker.Check(model.Build(), new CheckOptions { Threads = 1, Recheck = 0 });
     }
 }

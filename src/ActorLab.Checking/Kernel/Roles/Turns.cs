@@ -171,7 +171,7 @@ internal sealed partial class Turns(Scenario scenario)
 
     private Outcome Number(Outcome outcome)
     {
-        var numbered = outcome with { Number = _outcomes.Count };
+        var numbered = outcome.Number == _outcomes.Count ? outcome : outcome with { Number = _outcomes.Count };
         _outcomes.Add(numbered);
         _torn.Add(null);
         return numbered;
@@ -196,7 +196,7 @@ internal sealed partial class Turns(Scenario scenario)
     {
         var outcome = new Outcome
         {
-            Number = -1,
+            Number = _outcomes.Count,
             Place = place,
             Input = input,
             Before = before,
@@ -222,7 +222,7 @@ internal sealed partial class Turns(Scenario scenario)
             };
         }
 
-        if (step.Effects.OfType<Effect.Send>().FirstOrDefault(send => IsNowhere(send.To)) is { } astray)
+        if (step.Effects.Count > 0 && step.Effects.OfType<Effect.Send>().FirstOrDefault(send => IsNowhere(send.To)) is { } astray)
         {
             return outcome with { Error = $"It sends to {astray.To}, where the scenario has no role.", Shown = _clock.Shown };
         }
@@ -262,7 +262,7 @@ internal sealed partial class Turns(Scenario scenario)
     private bool IsNowhere(Address to) => to != Address.Outside && !_places.ContainsKey(to);
 
     /// <summary>The envelopes among the effects. What is told to the outside leaves the scenario.</summary>
-    private int[] Numbers(int place, IReadOnlyList<Effect> effects) =>
+    private int[] Numbers(int place, IReadOnlyList<Effect> effects) => effects.Count == 0 ? [] :
     [
         .. effects.OfType<Effect.Send>().Where(send => send.To != Address.Outside).Select(send =>
             Envelopes.Of(new Envelope(place, PlaceOf(send.To), Messages.Of(send.Message)))),
