@@ -19,9 +19,12 @@ public static class LinearizabilityChecker
         var limits = new SearchLimits(options.TimeLimit, options.MemoryBytes, options.Cancellation);
         var (objects, configurations, verdict) = (new List<ObjectJudgement>(), 0L, LinearizabilityVerdict.Linearizable);
         string? reason = null;
-        foreach (var (name, places) in Split(history, model))
+        var parts = Split(history, model);
+        using var helpers = new SearchHelpers(parts.Count, options, (part, own) => Judge(history, parts[part], model, own, explains: false));
+        for (var part = 0; part < parts.Count; part++)
         {
-            var judgement = Judge(history, name, places, model, limits, ref configurations);
+            var (judgement, entered) = helpers.Take(part) ?? Judge(history, parts[part], model, limits, explains: true);
+            configurations += entered;
             objects.Add(judgement);
             if (judgement.Verdict == LinearizabilityVerdict.NotLinearizable)
             {
@@ -82,9 +85,9 @@ public static class LinearizabilityChecker
         return parts;
     }
 
-    private static ObjectJudgement Judge(
-        History history, string? name, PlainList<int> places, HistoryModel model, SearchLimits limits, ref long configurations)
+    private static SearchResult Judge(History history, Part part, HistoryModel model, SearchLimits limits, bool explains)
     {
+        var (name, places) = part;
         var all = history.Operations.Span;
         var operations = new HistoryOperation[places.Count];
         for (var i = 0; i < operations.Length; i++)
@@ -96,14 +99,13 @@ public static class LinearizabilityChecker
         var specification = model.Specify(operations, kinds);
         var calls = Calls.Of(operations, kinds, specification);
         var search = new Search(calls, specification, limits);
-        var end = search.Run(calls.Returned);
-        configurations += search.Configurations;
-        return end switch
+        var judgement = search.Run(calls.Returned) switch
         {
             SearchEnd.Found => new ObjectJudgement(name, LinearizabilityVerdict.Linearizable, OrderOf(search, calls, places), null),
-            SearchEnd.Limit => new ObjectJudgement(name, LinearizabilityVerdict.Unknown, [], null),
-            _ => Explain(name, places, calls, specification, search.Furthest, limits),
+            SearchEnd.Exhausted when explains => Explain(name, places, calls, specification, search.Furthest, limits),
+            _ => new ObjectJudgement(name, LinearizabilityVerdict.Unknown, [], null),
         };
+        return new SearchResult(judgement, search.Configurations);
     }
 
     /// <summary>

@@ -22,6 +22,12 @@ public sealed record LinearizabilityOptions
     /// <summary>What the table of one object's search may take.</summary>
     public long MemoryBytes { get; init; } = 1L << 30;
 
+    /// <summary>
+    /// How many objects may be searched at once; the result is the same with any number. With more than one, the model must be safe
+    /// for use by several threads.
+    /// </summary>
+    public int Threads { get; init; } = 1;
+
     public CancellationToken Cancellation { get; init; }
 }
 

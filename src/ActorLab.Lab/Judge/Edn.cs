@@ -58,7 +58,6 @@ internal abstract record Edn
         }
 
         /// <summary>A name that stands there twice; null where none does.</summary>
-        [MethodImpl(MethodImplOptions.AggressiveOptimization)]
         public static string? Twice((string Name, Edn Value)[] fields)
         {
             if (fields.Length > 16)
@@ -109,22 +108,18 @@ internal abstract record Edn
     }
 }
 
-/// <summary>
-/// Histories say the same few words a million times: each is kept once. This and what reads values is compiled at its best from the
-/// start: a file is read once, and before the runtime found out that it matters, it would be read.
-/// </summary>
+/// <summary>Histories say the same few words a million times: each is kept once.</summary>
 internal sealed class Atoms
 {
     private const int MostBytes = 40;
 
     private const int LeastDigits = 5;
 
-    private const int Bits = 14;
+    private const int Bits = 13;
 
-    private readonly Edn.Atom?[] _known = new Edn.Atom?[1 << Bits];
+    private readonly Entry[] _known = new Entry[1 << Bits];
 
     /// <summary>A number as it is written, unless it is large.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public Edn OfNumber(ReadOnlySpan<byte> text)
     {
         if (text.Length is < LeastDigits or > 18 || text[0] == '0')
@@ -154,7 +149,7 @@ internal sealed class Atoms
             return new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword);
         }
 
-        var hash = isKeyword ? 1ul : 0;
+        var hash = ((ulong)text.Length << 1) | (isKeyword ? 1ul : 0);
         var rest = text;
         for (; rest.Length >= sizeof(ulong); rest = rest[sizeof(ulong)..])
         {
@@ -168,9 +163,16 @@ internal sealed class Atoms
         }
 
         ref var known = ref _known[(hash * 0x9E3779B97F4A7C15) >> (64 - Bits)];
-        return known is { } atom && atom.IsKeyword == isKeyword && IsAsciiOf(text, atom.Value)
-            ? atom
-            : known = new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword);
+
+        // The hash of a short text holds all its bytes, its length and its kind.
+        var isKnown = known.Hash == hash && known.Length == text.Length && known.Atom is { } atom
+            && (text.Length < sizeof(ulong) || (atom.IsKeyword == isKeyword && IsAsciiOf(text, atom.Value)));
+        if (!isKnown)
+        {
+            known = new Entry(hash, text.Length, new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword));
+        }
+
+        return known.Atom!;
     }
 
     /// <summary>For a few bytes, a loop beats the call of <c>Ascii.Equals</c>.</summary>
@@ -185,4 +187,6 @@ internal sealed class Atoms
 
         return difference == 0;
     }
+
+    private readonly record struct Entry(ulong Hash, int Length, Edn.Atom? Atom);
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text;
 using ActorLab.Core;
 
@@ -26,7 +25,6 @@ internal sealed partial class EdnReader
         return kinds;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Edn Word()
     {
         var from = _place;
@@ -55,7 +53,6 @@ internal sealed partial class EdnReader
     }
 
     /// <summary>Passes a word whose bytes are all plain, in one look at each; false where the window ends with it, or it has others.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private bool PassPlain()
     {
         var rest = text.Bytes[_place..];
@@ -91,10 +88,9 @@ internal sealed partial class EdnReader
     private static bool IsPlain(char character) => char.IsLetterOrDigit(character) || (char.IsAscii(character) && Plain.Contains((byte)character));
 
     /// <summary>Passes what belongs together, and says how long it is.</summary>
-    private int Token(int atLeast = 1)
+    private int Token()
     {
-        var from = _place;
-        _place += atLeast;
+        var from = text[_place] >= 0 ? _place++ : throw EndsEarly();
         while (text[_place] is var next and >= 0 && Kinds[next] != 2)
         {
             _place++;
@@ -103,7 +99,6 @@ internal sealed partial class EdnReader
         return _place - from;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Edn.Atom String()
     {
         var from = ++_place;
@@ -159,8 +154,7 @@ internal sealed partial class EdnReader
     private Edn.Atom Character()
     {
         var from = ++_place;
-        _place++;
-        Token(atLeast: 0);
+        Token();
         var name = Encoding.UTF8.GetString(text.Bytes[from.._place]);
         return new Edn.Atom(name switch { "newline" => "\n", "space" => " ", "tab" => "\t", "return" => "\r", _ => name });
     }

@@ -34,7 +34,6 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
 
     /// <summary>Takes the value that <see cref="Begin"/> found, which has to be a map with the fields of an event.</summary>
     /// <exception cref="FormatException">It is none, or is no EDN.</exception>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public EventFields Event()
     {
         var line = text.Line;
@@ -51,7 +50,7 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
 
         var from = _place++;
         _event.Begin(line);
-        for (var i = 0; !IsClosed('}', from); i++)
+        for (var i = PlainFields(0); !IsClosed('}', from); i = PlainFields(i + 1))
         {
             var name = NameAt(i);
             RequireValue(from);
@@ -76,7 +75,6 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         return text[0];
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Edn Value()
     {
         if (++_depth > MostNested)
@@ -88,7 +86,7 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
 
         var value = text[_place] switch
         {
-            -1 => throw Wrong("the file ends in the middle of a value"),
+            -1 => throw EndsEarly(),
             '{' => MapOf(),
             '[' => new Edn.Vector(Items(']')),
             '(' => new Edn.Vector(Items(')')),
@@ -120,7 +118,6 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Edn.Map MapOf()
     {
         var (from, first) = (_place, _fields.Count);
@@ -140,7 +137,6 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
     }
 
     /// <summary>The name of a field of an event: most events have the names of the one before, in the same places.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private string NameAt(int place)
     {
         if (place < _names.Count && text.Bytes[_place..].StartsWith(_names[place].Bytes))
@@ -154,7 +150,9 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         if (place <= _names.Count && place < MostNames && text[_place] == ' ')
         {
             _names.RemoveRange(place, _names.Count - place);
-            _names.Add(new KnownName(text.Bytes[from..(_place + 1)].ToArray(), name)); // With the blank, so that no longer name begins so.
+
+            // With the blank, so that no longer name begins so.
+            _names.Add(new KnownName(text.Bytes[from..(_place + 1)].ToArray(), name, EventFields.FieldOf(name)));
         }
 
         return name;
@@ -169,7 +167,6 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Edn[] Items(char end)
     {
         var (from, first) = (_place, _items.Count);
@@ -209,7 +206,6 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void PassBlank()
     {
         for (; ; _place++)
@@ -239,7 +235,9 @@ internal sealed partial class EdnReader(TextWindow text, Atoms atoms)
 
     private FormatException NotClosed(char end, int from) => new($"Line {text.LineAt(from)}: this value has no closing '{end}'.");
 
+    private FormatException EndsEarly() => Wrong("the file ends in the middle of a value");
+
     private FormatException Wrong(string what) => new($"Line {text.LineAt(_place)}: {what}.");
 
-    private sealed record KnownName(byte[] Bytes, string Name);
+    private sealed record KnownName(byte[] Bytes, string Name, EventField Field);
 }

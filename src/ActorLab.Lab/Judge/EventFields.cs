@@ -4,6 +4,20 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
+/// <summary>The fields that every format of history has in common.</summary>
+internal enum EventField
+{
+    Other,
+    Process,
+    Type,
+    Function,
+    Key,
+    Value,
+    Operation,
+    Time,
+    Index,
+}
+
 /// <summary>
 /// The fields of an event while it is read, one event after the other: reading is most of the work of judging a good history, so an
 /// event is put together at once, without a map that is looked through afterwards.
@@ -33,34 +47,51 @@ internal sealed class EventFields
         _process = _type = _function = _key = _value = _operation = _time = null;
     }
 
-    /// <exception cref="FormatException">It has such a field.</exception>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Add(string name, Edn value)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static EventField FieldOf(string name) => name switch
     {
-        switch (name)
+        "process" => EventField.Process,
+        "type" => EventField.Type,
+        "f" => EventField.Function,
+        "key" => EventField.Key,
+        "value" => EventField.Value,
+        "op" => EventField.Operation,
+        "time" => EventField.Time,
+        "index" => EventField.Index,
+        _ => EventField.Other,
+    };
+
+    /// <exception cref="FormatException">It has such a field.</exception>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(string name, Edn value) => Add(FieldOf(name), name, value);
+
+    /// <exception cref="FormatException">It has such a field.</exception>
+    public void Add(EventField field, string name, Edn value)
+    {
+        switch (field)
         {
-            case "process":
+            case EventField.Process:
                 Set(ref _process, name, value);
                 break;
-            case "type":
+            case EventField.Type:
                 Set(ref _type, name, value);
                 break;
-            case "f":
+            case EventField.Function:
                 Set(ref _function, name, value);
                 break;
-            case "key":
+            case EventField.Key:
                 Set(ref _key, name, value);
                 break;
-            case "value":
+            case EventField.Value:
                 Set(ref _value, name, value);
                 break;
-            case "op":
+            case EventField.Operation:
                 Set(ref _operation, name, value);
                 break;
-            case "time":
+            case EventField.Time:
                 Set(ref _time, name, value);
                 break;
-            case "index": // Each event of Jepsen's has one, and nobody looks at it.
+            case EventField.Index: // Each event of Jepsen's has one, and nobody looks at it.
                 break;
             default:
                 _others.Add((name, value));
@@ -70,26 +101,28 @@ internal sealed class EventFields
 
     /// <param name="defaultFunction">Stands in for a missing <c>f</c>; null if it is required.</param>
     /// <exception cref="FormatException">Something is missing, or there twice.</exception>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public HistoryLine Take(string? defaultFunction)
     {
         var others = _others.Count == 0 ? None : new Edn.Map([.. _others]);
-        return Edn.Map.Twice(others.Fields) is { } twice
+        return others.Fields.Length > 1 && Edn.Map.Twice(others.Fields) is { } twice
             ? throw Twice(twice)
             : new HistoryLine(_line, Word(_process?.Text, "process"), Word(_type?.Text, "type"), Word(_function?.Text ?? defaultFunction, "f"), others)
             {
                 Key = _key,
                 Value = _value,
                 Op = _operation?.Text ?? "",
-                Time = _time is Edn.Whole { Value: var time } || long.TryParse(_time?.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out time)
-                    ? time
-                    : null,
+                Time = _time is null ? null : NumberOf(_time),
             };
     }
 
+    private static long? NumberOf(Edn value) =>
+        value is Edn.Whole { Value: var number } || long.TryParse(value.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number) ? number : null;
+
     private void Set(ref Edn? field, string name, Edn value) => field = field is null ? value : throw Twice(name);
 
-    private string Word(string? text, string name) => text ?? throw new FormatException($"Line {_line}: the event has no {name}.");
+    private string Word(string? text, string name) => text ?? throw Missing(name);
+
+    private FormatException Missing(string name) => new($"Line {_line}: the event has no {name}.");
 
     private FormatException Twice(string name) => new($"Line {_line}: the event has {SafeText.Shorten(name, 40)} twice.");
 }

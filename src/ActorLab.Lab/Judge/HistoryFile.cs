@@ -13,8 +13,23 @@ public static class HistoryFile
 {
     private const long MostBytes = 512L << 20;
 
-    /// <summary>The models whose operations have a file format.</summary>
-    internal static IEnumerable<HistoryModel> Models => HistoryModel.Textbook.Append(KvStoreModel.Instance);
+    /// <summary>The models whose operations have a file format. The store's is made only on demand, because it starts the serializer.</summary>
+    internal static IEnumerable<HistoryModel> Models
+    {
+        get
+        {
+            foreach (var model in HistoryModel.Textbook)
+            {
+                yield return model;
+            }
+
+            yield return KvStoreModel.Instance;
+        }
+    }
+
+    /// <summary>What help texts say of the <see cref="Models"/>.</summary>
+    internal static IEnumerable<ModelDescription> Descriptions => HistoryModel.Textbook
+        .Select(model => new ModelDescription(model.Name, model.Summary)).Append(new ModelDescription(KvStoreModel.ModelName, KvStoreModel.ModelSummary));
 
     /// <summary>A model by its name. A register may have an initial value.</summary>
     /// <exception cref="BadInput">There is no such model, or it takes no initial value.</exception>
@@ -134,4 +149,6 @@ public static class HistoryFile
             : [(At: operation.InvokedAt, IsEnd: false, Place: place)])
         .Order()
         .Select(one => (one.Place, one.IsEnd));
+
+    internal sealed record ModelDescription(string Name, string Summary);
 }

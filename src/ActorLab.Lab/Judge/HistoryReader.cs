@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -88,7 +87,6 @@ internal sealed class HistoryReader(IWords words)
         _timeBefore = time;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Ask(HistoryLine read, int at)
     {
         if (!_clients.TryGetValue(read.Process, out var client))
@@ -111,7 +109,6 @@ internal sealed class HistoryReader(IWords words)
         _operations.Add(null);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Hear(HistoryLine read, int at)
     {
         if (!_clients.TryGetValue(read.Process, out var client) || client.Close(read.Op) is not { Asked: var asked, Command: var command } call)
@@ -135,7 +132,6 @@ internal sealed class HistoryReader(IWords words)
     /// such as <c>:timed-out</c>, is why it did not succeed, and nil says nothing.
     /// </summary>
     /// <exception cref="FormatException">It is not the same.</exception>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Compare(HistoryLine asked, HistoryLine heard, Answer answer)
     {
         if (heard.Key is { } key && !Edn.AreSame(key, asked.Key ?? Edn.None) && !(words.AreKeyed && asked.Key is null))

@@ -20,7 +20,6 @@ internal sealed class JsonReader(TextWindow text, Atoms atoms)
     private readonly List<Edn> _items = [];
 
     /// <summary>Passes blanks, commas between objects and lines of comment, and gives the byte after them; -1 at the end.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public int Begin()
     {
         while (true)

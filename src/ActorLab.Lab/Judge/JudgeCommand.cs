@@ -17,7 +17,7 @@ internal static class JudgeCommand
 
     public static readonly Argument<string> Path = new("file") { Description = "A history: what Jepsen writes, EDN, or JSON" };
     private static readonly Option<string> Model = Switches.Text(
-        "--model", $"The model to check it against: {string.Join(", ", HistoryFile.Models.Select(model => model.Name))}", "NAME", "none");
+        "--model", $"The model to check it against: {string.Join(", ", HistoryFile.Descriptions.Select(model => model.Name))}", "NAME", "none");
 
     public static readonly Option<string> Format = Switches.Choice("--format", "The file's format", "auto", HistoryText.Formats);
     private static readonly Option<string> Initial = Switches.Text("--initial", "What a register holds at the start", "VALUE", "nil");
@@ -34,7 +34,7 @@ internal static class JudgeCommand
         var linearizable = new Command(
             "linearizable",
             "Whether a history is linearizable: whether each operation can have taken effect at one moment between its call and its return.\n"
-            + "Models:\n" + string.Join("\n", HistoryFile.Models.Select(model => $"  {model.Name,-13} {model.Summary}"))
+            + "Models:\n" + string.Join("\n", HistoryFile.Descriptions.Select(model => $"  {model.Name,-13} {model.Summary}"))
             + "\nExit code: 0 linearizable, 1 not, 2 bad input, 3 not decided within the limits.");
         linearizable.Arguments.Add(Path);
         foreach (var option in (Option[])[Model, Initial, Format, Keyed, TimeLimit, Html, Json])
@@ -61,7 +61,7 @@ internal static class JudgeCommand
         var name = parsed.GetRequiredValue(Model);
         if (name == "none")
         {
-            throw new BadInput($"lab judge linearizable needs --model: {string.Join(", ", HistoryFile.Models.Select(known => known.Name))}.");
+            throw new BadInput($"lab judge linearizable needs --model: {string.Join(", ", HistoryFile.Descriptions.Select(known => known.Name))}.");
         }
 
         var model = HistoryFile.ModelNamed(name, parsed.GetRequiredValue(Initial));
@@ -79,7 +79,7 @@ internal static class JudgeCommand
         try
         {
             result = LinearizabilityChecker.Check(
-                history.History, model, new LinearizabilityOptions { TimeLimit = limit, Cancellation = signals.Token });
+                history.History, model, new LinearizabilityOptions { TimeLimit = limit, Threads = Environment.ProcessorCount, Cancellation = signals.Token });
         }
         catch (ArgumentException error)
         {

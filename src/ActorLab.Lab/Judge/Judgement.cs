@@ -14,7 +14,7 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
     public Seq<HistoryOperation> Operations => File.History.Operations;
 
     /// <summary>How many objects the history has; those behind the first that is not linearizable are not judged.</summary>
-    public int Objects { get; } = ObjectsOf(File.History, Model);
+    public int Objects { get; } = ObjectsOf(File.History, Model, Result);
 
     /// <summary>One operation with its client, and the lines of its call and its completion.</summary>
     public string Describe(int place)
@@ -38,9 +38,18 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
             : string.Create(CultureInfo.InvariantCulture, $"lines {from} to {to}");
     }
 
-    private static int ObjectsOf(History history, HistoryModel model)
+    private static int ObjectsOf(History history, HistoryModel model, LinearizabilityResult result)
     {
-        var names = history.Operations.Select(model.ObjectOf).ToHashSet();
+        var names = result.Objects.Select(judged => judged.Object).ToHashSet();
+        foreach (var operation in history.Operations.Span)
+        {
+            // The search leaves out failed operations, and stops at a violation.
+            if (result.Verdict == LinearizabilityVerdict.NotLinearizable || operation.Outcome == Outcome.Failed)
+            {
+                names.Add(model.ObjectOf(operation));
+            }
+        }
+
         return names.Contains(null) ? 1 : names.Count; // what concerns all objects makes one of them
     }
 }

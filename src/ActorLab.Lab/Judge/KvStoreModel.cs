@@ -10,10 +10,13 @@ namespace ActorLab.Lab;
 /// </summary>
 public sealed class KvStoreModel : StateMachineModel<KvState, KvCommand, KvReply>
 {
+    internal const string ModelName = "kv-store";
+    internal const string ModelSummary = "get, put, append, delete, cas and scan of the lab's own store; no key exists at the start";
+
     public static readonly KvStoreModel Instance = new();
 
     private KvStoreModel()
-        : base("kv-store", "get, put, append, delete, cas and scan of the lab's own store; no key exists at the start", KvStore.Instance)
+        : base(ModelName, ModelSummary, KvStore.Instance)
     {
     }
 

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using ActorLab.Checking;
 using ActorLab.Core;
 
@@ -21,7 +20,6 @@ internal sealed class ObjectWords(HistoryModel model) : IWords
 
     public bool AreKeyed { get; set; }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public object CommandOf(HistoryLine asked)
     {
         if (!_functions.Contains(asked.F))
@@ -55,7 +53,6 @@ internal sealed class ObjectWords(HistoryModel model) : IWords
     public object CommandAfter(object command, HistoryLine heard) =>
         AreKeyed && command is ObjectCommand.Read { Key: "" } read && heard.Key?.Text is { } key ? read with { Key = key } : command;
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public (Outcome Outcome, object? Reply) EndOf(object command, HistoryLine heard) => (heard.Type, command) switch
     {
         ("info", _) => (Outcome.Unknown, null),

@@ -13,11 +13,16 @@ internal sealed class TextPool
 
     private const ulong Base = 0x9E3779B97F4A7C15;
 
-    private readonly PlainList<Text> _texts = new();
-    private readonly LongMap _byHash = new();
+    private readonly PlainList<Text> _texts;
+    private readonly LongMap _byHash;
     private readonly LongMap _appended = new();
 
-    public TextPool() => _texts.Add(new Text(-1, "", 0, 0));
+    /// <param name="expected">About how many texts there will be.</param>
+    public TextPool(int expected = 16)
+    {
+        (_texts, _byHash) = (new(expected), new(expected));
+        _texts.Add(new Text(-1, "", 0, 0));
+    }
 
     public int Of(string? text)
     {

@@ -8,43 +8,43 @@ public sealed class ValueModel : HistoryModel
 {
     /// <summary>Reads and writes.</summary>
     public static readonly ValueModel Register = new(
-        "register", "read and write; nil at the start", null, [typeof(ObjectCommand.Read), typeof(ObjectCommand.Write)]);
+        "register", "read and write; nil at the start", null, command => command is ObjectCommand.Read or ObjectCommand.Write);
 
     /// <summary>Reads, writes and comparisons.</summary>
     public static readonly ValueModel CasRegister = new(
         "cas-register", "read, write and cas; nil at the start", null,
-        [typeof(ObjectCommand.Read), typeof(ObjectCommand.Write), typeof(ObjectCommand.CompareAndSet)]);
+        command => command is ObjectCommand.Read or ObjectCommand.Write or ObjectCommand.CompareAndSet);
 
     /// <summary>A store of texts by key, in which a missing key is an empty text.</summary>
     public static readonly ValueModel KeyValue = new(
         "kv", "get, put, append, delete and cas by key; every key is \"\" at the start", "",
-        [
-            typeof(ObjectCommand.Read), typeof(ObjectCommand.Write), typeof(ObjectCommand.CompareAndSet),
-            typeof(ObjectCommand.Append), typeof(ObjectCommand.Delete),
-        ]);
+        command => command is ObjectCommand.Read or ObjectCommand.Write or ObjectCommand.CompareAndSet or ObjectCommand.Append or ObjectCommand.Delete);
+
+    /// <summary>Room for more distinct operations is made only when they turn up.</summary>
+    private const int MaxReserved = 1024;
 
     private readonly string? _initial;
-    private readonly HashSet<Type> _commands;
+    private readonly Predicate<object> _accepts;
 
-    private ValueModel(string name, string summary, string? initial, HashSet<Type> commands) =>
-        (Name, Summary, _initial, _commands) = (name, summary, initial, commands);
+    private ValueModel(string name, string summary, string? initial, Predicate<object> accepts) =>
+        (Name, Summary, _initial, _accepts) = (name, summary, initial, accepts);
 
     public override string Name { get; }
 
     public override string Summary { get; }
 
     /// <summary>The same, holding this value at the start.</summary>
-    public ValueModel StartingWith(string? value) => new(Name, Summary.Replace("nil at the start", $"{value ?? "nil"} at the start", StringComparison.Ordinal), value, _commands);
+    public ValueModel StartingWith(string? value) => new(Name, Summary.Replace("nil at the start", $"{value ?? "nil"} at the start", StringComparison.Ordinal), value, _accepts);
 
     public override string? ObjectOf(HistoryOperation operation) =>
         operation.Command is ObjectCommand command ? command.Key : throw Unknown(operation);
 
     public override Specification Specify(ReadOnlySpan<HistoryOperation> operations, Span<int> kinds)
     {
-        var specification = new ValueSpecification(_initial);
+        var specification = new ValueSpecification(_initial, Math.Min(operations.Length, MaxReserved));
         for (var i = 0; i < operations.Length; i++)
         {
-            if (!_commands.Contains(operations[i].Command.GetType()))
+            if (!_accepts(operations[i].Command))
             {
                 throw Unknown(operations[i]);
             }
@@ -73,11 +73,11 @@ public sealed class ValueModel : HistoryModel
 }
 
 /// <summary>One value. States are texts of a pool.</summary>
-internal sealed class ValueSpecification(string? initial) : Specification
+internal sealed class ValueSpecification(string? initial, int expectedKinds) : Specification
 {
-    private readonly TextPool _texts = new();
-    private readonly PlainList<Kind> _kinds = new();
-    private readonly LongMap _numbers = new();
+    private readonly TextPool _texts = new(expectedKinds);
+    private readonly PlainList<Kind> _kinds = new(expectedKinds);
+    private readonly LongMap _numbers = new(expectedKinds);
     private bool _grows;
 
     private enum Does
