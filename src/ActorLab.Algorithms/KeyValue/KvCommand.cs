@@ -26,13 +26,13 @@ public abstract partial record KvCommand
 
     /// <summary>Answered with <see cref="KvReply.Deleted"/>.</summary>
     [MemoryPackable]
-    public sealed partial record Delete(string Key) : KvCommand;
+    public sealed partial record Delete([property: SharedText] string Key) : KvCommand;
 
     /// <summary>
     /// Adds to the end of a value, of an empty one where there is none; answered with <see cref="KvReply.Appended"/>.
     /// </summary>
     [MemoryPackable]
-    public sealed partial record Append(string Key, string Value) : KvCommand;
+    public sealed partial record Append([property: SharedText] string Key, string Value) : KvCommand;
 
     /// <summary>
     /// Puts a value if the present one is the expected; answered with <see cref="KvReply.Swapped"/> or <see
@@ -42,7 +42,7 @@ public abstract partial record KvCommand
     /// <param name="Expected">The value it must have; null for a key that must not exist.</param>
     /// <param name="Value">The value it gets.</param>
     [MemoryPackable]
-    public sealed partial record CompareAndSet(string Key, string? Expected, string Value) : KvCommand;
+    public sealed partial record CompareAndSet([property: SharedText] string Key, string? Expected, string Value) : KvCommand;
 
     /// <summary>The pairs from a key on, in ordinal order; answered with <see cref="KvReply.Page"/>.</summary>
     /// <param name="From">The first key that may be in the answer; empty for the start.</param>

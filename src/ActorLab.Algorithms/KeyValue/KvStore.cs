@@ -29,20 +29,20 @@ public sealed partial record KvState(Map<string, string> Values, [property: Memo
     /// <param name="revision">The one that writes it; 0 to keep no versions.</param>
     public KvState With(string key, string value, long revision = 0)
     {
-        var values = Values.Set(key, value);
-        var keys = values.Count == Values.Count ? Keys : Keys.Add(key);
-        if (revision == 0)
-        {
-            return new KvState(values, keys);
-        }
-
-        var version = Versions.Find(key) is { } old
-            ? new KvVersion(old.Created, revision, old.Writes + 1)
+        var version = revision == 0 ? null
+            : Versions.Find(key) is { } old ? new KvVersion(old.Created, revision, old.Writes + 1)
             : new KvVersion(revision, revision, 1);
-        return new KvState(values, keys) { Revision = revision, Versions = Versions.Set(key, version) };
+        return With(key, value, version, revision);
     }
 
-    /// <param name="key">One that is there.</param>
+    internal KvState With(string key, string value, KvVersion? version, long revision)
+    {
+        var values = Values.Set(key, value);
+        var keys = values.Count == Values.Count ? Keys : Keys.Add(key);
+        return new KvState(values, keys) { Revision = revision, Versions = version is null ? default : Versions.Set(key, version) };
+    }
+
+    /// <param name="key">The key.</param>
     /// <param name="revision">The one that removes it; 0 to keep no versions.</param>
     internal KvState Without(string key, long revision) =>
         new(Values.Remove(key), Keys.Remove(key)) { Revision = revision, Versions = Versions.Remove(key) };
@@ -77,21 +77,41 @@ public sealed class KvStore : IStateMachine<KvState, KvCommand, KvReply>
         }
 
         var next = _keepsVersions ? state.Revision + 1 : 0;
+        if (KeyOf(command) is { } key)
+        {
+            var (reply, writes, value) = ApplyToValue(state.Values.Find(key), command);
+            return (!writes ? state : value is null ? state.Without(key, next) : state.With(key, value, next), reply);
+        }
+
         return command switch
         {
-            KvCommand.Get get =>
-                (state, state.Values.TryGetValue(get.Key, out var value) ? new KvReply.Found(value) : Missing),
-            KvCommand.Put put => (state.With(put.Key, put.Value, next), Done),
-            KvCommand.Delete delete => state.Values.ContainsKey(delete.Key)
-                ? (state.Without(delete.Key, next), new KvReply.Deleted(true))
-                : (state, new KvReply.Deleted(false)),
-            KvCommand.Append append => Append(state, append, next),
-            KvCommand.CompareAndSet cas => CompareAndSet(state, cas, next),
             KvCommand.Transact transact => KvTransaction.Apply(state, transact, next),
             KvCommand.Scan scan => (state, Scan(state, scan)),
             _ => throw new ArgumentException($"The store does not support {command.GetType().Name}."),
         };
     }
+
+    /// <summary>Null for the commands that may touch several keys.</summary>
+    internal static string? KeyOf(KvCommand command) => command switch
+    {
+        KvCommand.Put put => put.Key,
+        KvCommand.Append append => append.Key,
+        KvCommand.Get get => get.Key,
+        KvCommand.Delete delete => delete.Key,
+        KvCommand.CompareAndSet cas => cas.Key,
+        _ => null,
+    };
+
+    /// <summary>What a command on one key does to its value. Null stands for a missing key, before and after.</summary>
+    internal static (KvReply Reply, bool Writes, string? Value) ApplyToValue(string? value, KvCommand command) => command switch
+    {
+        KvCommand.Put put => (Done, true, put.Value),
+        KvCommand.Append append => Append(value, append.Value),
+        KvCommand.Get => (value is null ? Missing : new KvReply.Found(value), false, value),
+        KvCommand.Delete => (new KvReply.Deleted(Existed: value is not null), value is not null, null),
+        KvCommand.CompareAndSet cas => value == cas.Expected ? (Swapped, true, cas.Value) : (new KvReply.Differs(value), false, value),
+        _ => throw new ArgumentException($"{command.GetType().Name} is not a command on one key."),
+    };
 
     public Access AccessOf(KvCommand command) => command switch
     {
@@ -153,21 +173,13 @@ public sealed class KvStore : IStateMachine<KvState, KvCommand, KvReply>
 
     private static int Bytes(string text) => System.Text.Encoding.UTF8.GetByteCount(text);
 
-    private static (KvState State, KvReply Reply) Append(KvState state, KvCommand.Append append, long next)
+    private static (KvReply Reply, bool Writes, string? Value) Append(string? value, string tail)
     {
-        var value = state.Values.FindOr(append.Key, "") + append.Value;
-        var bytes = Bytes(value);
+        var longer = value + tail;
+        var bytes = Bytes(longer);
         return bytes > KvLimits.MostValueBytes
-            ? (state, new KvReply.TooLarge(KvLimits.TooLongValue(bytes)))
-            : (state.With(append.Key, value, next), new KvReply.Appended(bytes));
-    }
-
-    private static (KvState State, KvReply Reply) CompareAndSet(KvState state, KvCommand.CompareAndSet cas, long next)
-    {
-        var actual = state.Values.Find(cas.Key);
-        return actual == cas.Expected
-            ? (state.With(cas.Key, cas.Value, next), Swapped)
-            : (state, new KvReply.Differs(actual));
+            ? (new KvReply.TooLarge(KvLimits.TooLongValue(bytes)), false, value)
+            : (new KvReply.Appended(bytes), true, longer);
     }
 
     private static KvReply.Page Scan(KvState state, KvCommand.Scan scan)

@@ -27,36 +27,10 @@ public readonly record struct ReplicatedStore(KvState Machine, SessionTable<KvRe
     /// <param name="maxSessions">How many sessions there may be.</param>
     /// <param name="lookup">Tells a new command from a repeated one.</param>
     /// <returns>The store afterwards, and what is to be said to the entry's <see cref="LogCommand.Asker"/>; null for nothing.</returns>
-    public (ReplicatedStore After, StoreMessage? Answer) Apply(
-        LogCommand command, long index, int maxSessions, Lookup lookup) => command switch
-        {
-            LogCommand.OpenSession open => (
-                this with { Sessions = Sessions.Open(index, maxSessions) },
-                new StoreMessage.SessionOpened(open.Nonce, index)),
-            LogCommand.Operation operation => ApplyOnce(operation, index, lookup),
-            _ => (this, null), // a no-op
-        };
-
-    /// <summary>A command that was retried is answered from the session, and not applied again.</summary>
-    private (ReplicatedStore After, StoreMessage? Answer) ApplyOnce(
-        LogCommand.Operation operation, long index, Lookup lookup)
+    public (ReplicatedStore After, StoreMessage? Answer) Apply(LogCommand command, long index, int maxSessions, Lookup lookup)
     {
-        var (status, reply) = lookup(Sessions, operation);
-        if (status == RequestStatus.NoSession)
-        {
-            return (this, new StoreMessage.SessionExpired(operation.Session));
-        }
-
-        var after = this;
-        if (status == RequestStatus.New)
-        {
-            (var machine, reply) = KvStore.Instance.Apply(Machine, operation.Command);
-            after = new ReplicatedStore(
-                machine, Sessions.Keep(operation.Session, operation.Number, operation.FirstOutstanding, reply, index));
-        }
-
-        return (after, status == RequestStatus.Acknowledged
-            ? null
-            : new StoreMessage.Reply(operation.Session, operation.Number, reply!));
+        var draft = new StoreDraft(this, maxSessions, lookup);
+        var answer = draft.Apply(command, index, wantsAnswer: true);
+        return (draft.ToStore(), answer);
     }
 }

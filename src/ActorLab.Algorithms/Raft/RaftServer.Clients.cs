@@ -59,15 +59,18 @@ public partial class RaftServer : IStoreServer<RaftState, RaftMessage>, IServes<
     /// <summary>Figure 2, all servers: apply committed entries in order. The leader also answers their clients.</summary>
     private RaftState Apply(RaftState state, long commitIndex, Turn<RaftMessage> turn)
     {
-        var store = new ReplicatedStore(state.Machine, state.Sessions);
+        var draft = new StoreDraft(new ReplicatedStore(state.Machine, state.Sessions), Options.MaxSessions, _findReply);
         var answers = Seq<(Address Client, StoreMessage Message)>.Empty;
         for (var index = state.LastApplied + 1; index <= commitIndex; index++)
         {
             var command = state.Log[index].Command;
-            (store, var answer) = store.Apply(command, index, Options.MaxSessions, _findReply);
-            answers = Leads(state) && answer is not null ? answers.Add((command.Asker!.Value, answer)) : answers;
+            if (draft.Apply(command, index, wantsAnswer: Leads(state)) is { } answer)
+            {
+                answers = answers.Add((command.Asker!.Value, answer));
+            }
         }
 
+        var store = draft.ToStore();
         foreach (var (client, answer) in answers.Span)
         {
             // A restarted leader applies its whole log again. It skips the replies that clients are known to have.

@@ -98,14 +98,21 @@ public sealed partial record SessionTable<TReply>(Map<long, Session<TReply>> Ses
     }
 
     /// <summary>Keeps the reply to a new request, and forgets those that the client acknowledged.</summary>
-    public SessionTable<TReply> Keep(long session, long number, long firstOutstanding, TReply reply, long index)
+    public SessionTable<TReply> Keep(long session, long number, long firstOutstanding, TReply reply, long index) =>
+        Keep(session, number, firstOutstanding, reply, index, original: this);
+
+    /// <summary>The same for a <see cref="SessionDraft{TReply}"/>: what is not shared with the original may change in place.</summary>
+    internal SessionTable<TReply> Keep(long session, long number, long firstOutstanding, TReply reply, long index, SessionTable<TReply> original)
     {
         var known = Sessions[session];
         var awaited = known.Awaited(firstOutstanding);
-        return awaited.Count >= MostReplies
-            ? new SessionTable<TReply>(Sessions.Remove(session))
-            : new SessionTable<TReply>(Sessions.Set(session, new Session<TReply>(
-                index, Math.Max(known.FirstOutstanding, firstOutstanding), Session<TReply>.With(awaited, number, reply))));
+        if (awaited.Count >= MostReplies)
+        {
+            return new SessionTable<TReply>(Sessions.Remove(session));
+        }
+
+        var kept = new Session<TReply>(index, Math.Max(known.FirstOutstanding, firstOutstanding), Session<TReply>.With(awaited, number, reply));
+        return Sessions.TryOverwrite(session, kept, original.Sessions) ? this : new SessionTable<TReply>(Sessions.Set(session, kept));
     }
 
     private static long LeastRecentlyUsed(Map<long, Session<TReply>> sessions)

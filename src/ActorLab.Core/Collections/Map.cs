@@ -54,6 +54,21 @@ public readonly partial struct Map<TKey, TValue>
     /// <summary>Whether an equal key is in the map: an order may put keys at one place that are not equal.</summary>
     internal bool Holds(TKey key) => _root?.Find(key, out var place) is { } leaf && Order.AreEqual(leaf.Keys[place], key);
 
+    /// <summary>
+    /// Replaces a value in place, unless <paramref name="original"/> would see the change. This map must have been derived from it, and
+    /// the caller must be the only one to hold this version and those in between.
+    /// </summary>
+    internal bool TryOverwrite(TKey key, TValue value, Map<TKey, TValue> original)
+    {
+        if (_root == original._root || _root?.Find(key, out var place) is not { } leaf || leaf == original._root?.Find(key, out _))
+        {
+            return false;
+        }
+
+        leaf.Values[place] = value; // leaves share their keys, but never their values
+        return true;
+    }
+
     private static KeyNotFoundException Missing(TKey key) => new($"The map has no key {key}.");
 
     /// <summary>Pair by pair: the pairs themselves compare by reflection, which is slow.</summary>

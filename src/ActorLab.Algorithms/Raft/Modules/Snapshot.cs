@@ -27,14 +27,16 @@ public sealed partial record Snapshot(
     /// <param name="maxSessions">See <see cref="RaftOptions.MaxSessions"/>.</param>
     public Snapshot Through(Log log, long index, int maxSessions)
     {
-        var (store, configuration) = (new ReplicatedStore(Machine, Sessions), Configuration);
+        var draft = new StoreDraft(new ReplicatedStore(Machine, Sessions), maxSessions, ReplicatedStore.Find);
+        var configuration = Configuration;
         for (var i = LastIncludedIndex + 1; i <= index; i++)
         {
             var command = log[i].Command;
             configuration = command as LogCommand.Configure ?? configuration;
-            (store, _) = store.Apply(command, i, maxSessions, ReplicatedStore.Find);
+            draft.Apply(command, i, wantsAnswer: false);
         }
 
+        var store = draft.ToStore();
         return new Snapshot(index, log.TermAt(index), configuration, store.Machine, store.Sessions, maxSessions);
     }
 }
