@@ -38,13 +38,13 @@ public static class Canonical
     /// <exception cref="NotSupportedException">A type has no canonical form; the sentence names the path to it.</exception>
     public static UInt128 Fingerprint(object? value) => XxHash128.HashToUInt128(Write(value).Span);
 
-    /// <summary>Checks that a value has a canonical form. It reads the value only if the declaration of its type leaves that open.</summary>
+    /// <summary>Checks that a value has a canonical form. It reads only the parts whose declarations leave that open.</summary>
     /// <exception cref="NotSupportedException">A type has no canonical form; the sentence names the path to it.</exception>
     public static void Require(object? value)
     {
-        if (value is not null && !Root.IsFullyDeclared(value))
+        if (value is not null)
         {
-            Write(value);
+            Root.Require(value);
         }
     }
 

@@ -10,7 +10,7 @@ internal sealed class DynamicShape<T> : Shape<T?>
     private const int Recent = 251;
 
     private readonly ConditionalWeakTable<Type, Case> _cases = [];
-    private readonly Case?[] _recent = new Case?[Recent]; // a cache in front of the table, which is slow to search
+    private readonly Case?[] _recent = new Case?[2 * Recent]; // a cache in front of the table, which is slow to search
 
     public override void Write(CanonicalWriter writer, T? value)
     {
@@ -73,29 +73,45 @@ internal sealed class DynamicShape<T> : Shape<T?>
         }
     }
 
-    /// <inheritdoc cref="ShapeRules.IsFullyDeclared"/>
-    public bool IsFullyDeclared(T value) => CaseOf(value).IsFullyDeclared;
+    /// <inheritdoc cref="Canonical.Require"/>
+    public void Require(T value) => CaseOf(value).Require(value);
 
     private Case CaseOf(T value)
     {
         var type = value.GetType();
-        ref var recent = ref _recent[(type.TypeHandle.Value >>> 3) % Recent];
+        var slot = (uint)(type.TypeHandle.Value >>> 3) % Recent;
+        return _recent[slot] is { } known && ReferenceEquals(known.Type, type) ? known : CaseOf(type, slot);
+    }
+
+    /// <summary>Each slot has a spare, or two types that share one would keep evicting each other.</summary>
+    private Case CaseOf(Type type, uint slot)
+    {
+        ref var recent = ref _recent[_recent[slot] is null ? slot : Recent + slot];
         return recent is { } known && ReferenceEquals(known.Type, type) ? known : recent = _cases.GetValue(type, static type => Case.Of(type, typeof(T)));
     }
 
     /// <summary>The shape of one type that may turn up here, and the name it is written under.</summary>
     private sealed class Case(Type type, string tag, Shape shape)
     {
+        private readonly bool _isFullyDeclared = ShapeRules.IsFullyDeclared(type);
+        private Action<object>? _requireParts;
+
         public Type Type { get; } = type;
 
         public string Tag { get; } = tag;
-
-        public bool IsFullyDeclared { get; } = ShapeRules.IsFullyDeclared(type);
 
         public static Case Of(Type type, Type declared)
         {
             ShapeRules.Check(type);
             return new Case(type, ShapeNames.Tag(type, declared), ShapeRules.Concrete(type));
+        }
+
+        public void Require(object value)
+        {
+            if (!_isFullyDeclared)
+            {
+                (_requireParts ??= OpenParts.CheckOf(Type))(value);
+            }
         }
 
         public void WriteBoxed(CanonicalWriter writer, object value) => shape.WriteBoxed(writer, value);
