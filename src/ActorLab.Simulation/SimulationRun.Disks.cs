@@ -55,7 +55,7 @@ public sealed partial class SimulationRun
         if (!turn.IsShown)
         {
             Show(role, turn, turn.Effects);
-            Judge(turn.Index, role.Address);
+            Judge(turn.Index, role);
         }
 
         for (var i = 0; i < turn.Effects.Count && _violation is null; i++)

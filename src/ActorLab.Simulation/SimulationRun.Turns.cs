@@ -73,30 +73,22 @@ public sealed partial class SimulationRun
 
     private void Take(RoleSlot role, in TurnStart input)
     {
-        var (before, given) = (role.State, input.AsInput());
-        role.SecondLook.Begin();
-        Step step;
-        try
+        if (TryTake(role, input) is not { } step)
         {
-            step = role.Binding.Take(before, given, role.Context);
-        }
-        catch (Exception error)
-        {
-            var failed = RecordTurn(role, input, null);
-            Break(error.GetType().Name, RoleCode.Tell(error, role.Binding, given), failed, role.Address, error);
             return;
         }
 
+        var before = role.State;
         _turns++;
         role.State = step.State;
-        var turn = RecordTurn(role, input, step);
+        var turn = _recorder.OnlyCounts ? _recorder.Skip() : RecordTurn(role, input, step);
         if (step.ClockRead is { } clock)
         {
             Note(role, turn, (ulong)clock.Earliest, "reads its clock:", clock);
         }
 
-        _options.Watch?.Invoke(new TurnSeen(turn, role.Address, given, before, step.State, step.Effects));
-        if (role.SecondLook.At(_turns, role, before, given, step) is { } chance)
+        _options.Watch?.Invoke(new TurnSeen(turn, role.Address, input.AsInput(), before, step.State, step.Effects));
+        if (role.SecondLook.IsDue(_turns) && role.SecondLook.At(role, before, input.AsInput(), step) is { } chance)
         {
             Break(Determinism, chance, turn, role.Address);
         }
@@ -104,8 +96,8 @@ public sealed partial class SimulationRun
         DoAtOnce(role, step.Effects, turn);
         var isBoot = input.Kind == TraceKind.Boot;
         var pending = new PendingTurn(
-            step.DiskChanged ? role.Binding.DiskOf(step.State) : null, step.State, _observes ? given : null,
-            step.Effects, turn, IsShown: isBoot);
+            step.DiskChanged ? role.Binding.DiskOf(step.State) : null, step.State,
+            _world.IsObserved(isBoot ? null : before, step.State) ? input.AsInput() : null, step.Effects, turn, IsShown: isBoot);
         if (isBoot)
         {
             role.Shown = null;
@@ -113,6 +105,22 @@ public sealed partial class SimulationRun
         }
 
         Queue(role, pending);
+    }
+
+    /// <summary>Null if the role threw, which ends the run.</summary>
+    private Step? TryTake(RoleSlot role, in TurnStart input)
+    {
+        role.SecondLook.Begin();
+        try
+        {
+            return input.Take(role);
+        }
+        catch (Exception error)
+        {
+            var failed = RecordTurn(role, input, null);
+            Break(error.GetType().Name, RoleCode.Tell(error, role.Binding, input.AsInput()), failed, role.Address, error);
+            return null;
+        }
     }
 
     private long RecordTurn(RoleSlot role, in TurnStart input, Step? step) => _recorder.Add(
@@ -193,13 +201,13 @@ public sealed partial class SimulationRun
         }
     }
 
-    private void Judge(long index, Address? where)
+    private void Judge(long index, RoleSlot? role)
     {
         var changed = _changed;
         _changed = 0;
-        if (_violation is null && _judge.Evaluate(changed) is { } broken)
+        if (_violation is null && _judge.Reads(changed) && _judge.Evaluate(changed) is { } broken)
         {
-            Break(broken.Property, broken.Reason, index, where);
+            Break(broken.Property, broken.Reason, index, role?.Address);
         }
     }
 

@@ -24,7 +24,6 @@ public sealed partial class SimulationRun
     private readonly DecidedRun? _decided;
     private readonly DecisionLog? _log;
     private readonly CrashChances _crashes;
-    private readonly bool _observes;
     private long _turns;
     private ulong _changed; // bits of roles and observers since properties were last judged
     private readonly Seq<ScriptedFault> _script;
@@ -58,9 +57,8 @@ public sealed partial class SimulationRun
         _network.Faults.Obey(options.Faults.Messages == MessageFaults.None ? Seq<LinkFaults>.Empty : [new LinkFaults(null, null, options.Faults.Messages)]);
         var observers = scenario.Observers.AddRange(
             (options.Properties ?? scenario.Properties).OfType<Property.OfRuns>().SelectMany(claim => claim.Observers).Distinct().ToSeq());
-        _world = new SimulatedWorld(_places.Roles, observers);
+        _world = new SimulatedWorld(_places, observers, scenario.HidesLinks);
         _judge = new Judge(scenario, _world, options, () => _timeline.Now);
-        _observes = !observers.IsEmpty;
         _crashes = new CrashChances(options);
         foreach (var node in _places.Nodes)
         {

@@ -20,7 +20,7 @@ public sealed record Leaders(Map<long, NodeId> ByTerm, TwoLeaders? TwoInOneTerm,
 
         if (!RaftProperties.BeganToLead(before, after))
         {
-            return Extends(before!.Log, after.Log) ? value : value with { AppendOnly = false };
+            return ReferenceEquals(before!.Log, after.Log) || Extends(before.Log, after.Log) ? value : value with { AppendOnly = false };
         }
 
         var node = happening.Where.Node;

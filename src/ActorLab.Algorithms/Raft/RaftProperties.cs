@@ -10,25 +10,31 @@ namespace ActorLab.Algorithms.Raft;
 /// </summary>
 public static class RaftProperties
 {
+    /// <summary>Most turns are heartbeats and acknowledgements, which change nothing that the observers read.</summary>
+    private static readonly Func<object, object, bool> ChangesServer = (earlier, later) =>
+        earlier is RaftState before && later is RaftState after
+        && (!ReferenceEquals(before.Disk, after.Disk)
+            || (before.Role, before.CommitIndex, before.LastApplied) != (after.Role, after.CommitIndex, after.LastApplied));
+
     /// <summary>Who ever led, by term.</summary>
     public static readonly Observer<Leaders> LeadersByTerm =
-        new("leaders by term", new Leaders(default, null, true), Leaders.After);
+        new("leaders by term", new Leaders(default, null, true), Leaders.After) { Concerns = ChangesServer };
 
     /// <summary>Every entry that ever was in a log.</summary>
     public static readonly Observer<Written> EntriesWritten =
-        new("entries written", new Written(default, true), Written.After);
+        new("entries written", new Written(default, true), Written.After) { Concerns = ChangesServer };
 
     /// <summary>Every entry that was known to be committed, and the logs with which leaders began.</summary>
     public static readonly Observer<Committed> EntriesCommitted =
-        new("entries committed", new Committed(default, default, true), Committed.After);
+        new("entries committed", new Committed(default, default, true), Committed.After) { Concerns = ChangesServer };
 
     /// <summary>What was applied at each index.</summary>
     public static readonly Observer<Applied> EntriesApplied =
-        new("entries applied", new Applied(default, true), Applied.After);
+        new("entries applied", new Applied(default, true), Applied.After) { Concerns = ChangesServer };
 
     /// <summary>What snapshots held.</summary>
     public static readonly Observer<Snapshots> SnapshotsTaken =
-        new("snapshots taken", new Snapshots(default, true), Snapshots.After);
+        new("snapshots taken", new Snapshots(default, true), Snapshots.After) { Concerns = ChangesServer };
 
     public static readonly Seq<Observer> Observers =
         [LeadersByTerm, EntriesWritten, EntriesCommitted, EntriesApplied, SnapshotsTaken];

@@ -32,9 +32,33 @@ internal static class Order
     public static bool AreEqual<T>(T left, T right) =>
         typeof(T).IsValueType ? EqualityComparer<T>.Default.Equals(left, right) : Equals(left, right);
 
-    /// <summary>The place of an item; if it is missing, the complement of the place that it would have.</summary>
+    /// <summary>The place of an item among the keys of a map's node; if it is missing, the complement of the place that it would have.</summary>
     public static int Search<T>(T[] sorted, T item)
     {
+        if (typeof(T) == typeof(long))
+        {
+            // A node has few keys, and counting them takes none of the unpredictable branches of a binary search.
+            var (below, number) = (0, (long)(object)item!);
+            foreach (var key in sorted)
+            {
+                below += (long)(object)key! < number ? 1 : 0;
+            }
+
+            return below < sorted.Length && (long)(object)sorted[below]! == number ? below : ~below;
+        }
+
+        if (typeof(T) == typeof(NodeId))
+        {
+            // Equal names are nearly always the same object.
+            for (var i = 0; i < sorted.Length; i++)
+            {
+                if (ReferenceEquals(((NodeId)(object)sorted[i]!).Name, ((NodeId)(object)item!).Name))
+                {
+                    return i;
+                }
+            }
+        }
+
         var (low, high) = (0, sorted.Length);
         while (low < high)
         {

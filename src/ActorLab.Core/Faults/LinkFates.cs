@@ -2,17 +2,6 @@ using System.Text;
 
 namespace ActorLab.Core;
 
-/// <summary>What becomes of one message on its link.</summary>
-/// <param name="LostTo">The rule that drops it; null where none does.</param>
-/// <param name="DamagedBy">The rule that changes bytes of it; null where none does.</param>
-/// <param name="Damage">Drawn bits: which bytes change, and how.</param>
-/// <param name="IsRepeated">It arrives twice.</param>
-/// <param name="Delay">What it takes on top, in microseconds.</param>
-/// <param name="AgainDelay">The same of the second copy.</param>
-/// <param name="Overtakes">It does not keep the order of sending.</param>
-public readonly record struct LinkFate(
-    string? LostTo, string? DamagedBy, ulong Damage, bool IsRepeated, long Delay, long AgainDelay, bool Overtakes);
-
 /// <summary>What a rule did on one direction of a link.</summary>
 /// <param name="Rule">Its id.</param>
 /// <param name="Seen">So many messages concerned it.</param>
@@ -93,12 +82,13 @@ public sealed class LinkFates(NodeId from, NodeId to)
     /// <param name="now">In microseconds, of any clock that does not go back.</param>
     public LinkFate Next(string scenario, string message, int bytes, long now)
     {
-        var fate = default(LinkFate);
+        var fate = default(FateDraft);
         foreach (var end in _ends)
         {
             if (_dice!.Strikes(end))
             {
-                return Add(fate, end, _dice);
+                Add(ref fate, end, _dice);
+                return fate.ToFate();
             }
         }
 
@@ -106,52 +96,58 @@ public sealed class LinkFates(NodeId from, NodeId to)
         {
             if (entry.Rule.Concerns(scenario, message) && entry.Strikes(entry.Rule))
             {
-                fate = Add(fate, entry.Rule, entry);
+                Add(ref fate, entry.Rule, entry);
             }
         }
 
         if (fate.LostTo is null && NeedsBytes)
         {
-            fate = Pass(fate, scenario, message, bytes, now);
+            Pass(ref fate, scenario, message, bytes, now);
         }
 
         foreach (var trouble in fate is { LostTo: null, DamagedBy: null } ? _troubles : [])
         {
             if (_dice!.Strikes(trouble))
             {
-                fate = Add(fate, trouble, _dice);
+                Add(ref fate, trouble, _dice);
             }
         }
 
-        return fate;
+        return fate.ToFate();
     }
 
     /// <summary>What one rule does to a message that it strikes.</summary>
-    private static LinkFate Add(in LinkFate fate, LinkRule rule, ILinkDice dice)
+    private static void Add(ref FateDraft fate, LinkRule rule, ILinkDice dice)
     {
         var looksAhead = dice is Entry; // its draws cost nothing; dice are not thrown for a second copy that there is not
-        return rule switch
+        switch (rule)
         {
-            LinkRule.Drop => fate with { LostTo = fate.LostTo ?? rule.Id },
-            LinkRule.Corrupt => fate with { DamagedBy = fate.DamagedBy ?? rule.Id, Damage = (dice as Entry)?.Bits(Draws) ?? 0 },
-            LinkRule.Duplicate => fate with { IsRepeated = true },
-            LinkRule.Delay delay => fate with
-            {
-                Delay = fate.Delay + Extra(delay, dice, Draws),
-                AgainDelay = fate.AgainDelay + (looksAhead || fate.IsRepeated ? Extra(delay, dice, DrawsAgain) : 0),
-            },
-            LinkRule.Reorder reorder => fate with
-            {
-                Overtakes = true,
-                Delay = fate.Delay + dice.Between(0, Micros(reorder.Within), Draws),
-                AgainDelay = fate.AgainDelay + (looksAhead || fate.IsRepeated ? dice.Between(0, Micros(reorder.Within), DrawsAgain) : 0),
-            },
-            _ => fate, // bandwidth comes when it is known what passes
-        };
+            case LinkRule.Delay delay:
+                fate.Delay += Extra(delay, dice, Draws);
+                fate.AgainDelay += looksAhead || fate.IsRepeated ? Extra(delay, dice, DrawsAgain) : 0;
+                break;
+            case LinkRule.Drop:
+                fate.LostTo ??= rule.Id;
+                break;
+            case LinkRule.Corrupt:
+                fate.DamagedBy ??= rule.Id;
+                fate.Damage = (dice as Entry)?.Bits(Draws) ?? 0;
+                break;
+            case LinkRule.Duplicate:
+                fate.IsRepeated = true;
+                break;
+            case LinkRule.Reorder reorder:
+                fate.Overtakes = true;
+                fate.Delay += dice.Between(0, Micros(reorder.Within), Draws);
+                fate.AgainDelay += looksAhead || fate.IsRepeated ? dice.Between(0, Micros(reorder.Within), DrawsAgain) : 0;
+                break;
+            default: // bandwidth comes when it is known what passes
+                break;
+        }
     }
 
     /// <summary>A message, and its second copy, pass through each bandwidth behind those before.</summary>
-    private LinkFate Pass(LinkFate fate, string scenario, string message, int bytes, long now)
+    private void Pass(ref FateDraft fate, string scenario, string message, int bytes, long now)
     {
         var (once, again) = (0L, 0L);
         foreach (var entry in _entries)
@@ -166,7 +162,8 @@ public sealed class LinkFates(NodeId from, NodeId to)
             }
         }
 
-        return fate with { Delay = fate.Delay + once, AgainDelay = fate.AgainDelay + again };
+        fate.Delay += once;
+        fate.AgainDelay += again;
     }
 
     private static long Extra(LinkRule.Delay delay, ILinkDice dice, ulong purpose)

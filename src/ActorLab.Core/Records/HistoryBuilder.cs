@@ -4,7 +4,7 @@ namespace ActorLab.Core;
 public sealed class HistoryBuilder
 {
     private readonly List<HistoryOperation> _operations = [];
-    private readonly SortedDictionary<(Address Client, long Number), int> _open = [];
+    private readonly SortedDictionary<(long Number, Address Client), int> _open = [];
 
     /// <summary>The operations so far.</summary>
     public int Count => _operations.Count;
@@ -21,11 +21,11 @@ public sealed class HistoryBuilder
         switch (happening)
         {
             case HistoryEvent.Invoked invoked:
-                _open[(client, invoked.Operation)] = _operations.Count;
+                _open[(invoked.Operation, client)] = _operations.Count;
                 _operations.Add(HistoryOperation.Of(at, client, invoked));
                 break;
             case HistoryEvent.Completed completed:
-                if (!_open.Remove((client, completed.Operation), out var place))
+                if (!_open.Remove((completed.Operation, client), out var place))
                 {
                     throw History.NotOpen(client, completed);
                 }

@@ -136,6 +136,12 @@ public abstract record Observer(string Name)
 {
     public abstract object Initial { get; }
 
+    /// <summary>
+    /// An optional shortcut, given a role's state before and after a turn other than a boot. If it returns false, the fold must
+    /// leave the value unchanged, and a host may skip it.
+    /// </summary>
+    public Func<object, object, bool>? Concerns { get; init; }
+
     public abstract object After(object value, Happening happening);
 }
 

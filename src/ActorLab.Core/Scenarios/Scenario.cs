@@ -134,7 +134,7 @@ public sealed record Scenario
     public Func<Happening, Highlight?>? Highlights { get; init; }
 
     /// <summary>Observers and highlights see through the links around the roles.</summary>
-    internal bool HidesLinks { get; init; }
+    public bool HidesLinks { get; internal init; }
 
     /// <summary>A turn as this scenario's observers see it.</summary>
     public Happening Seen(Happening happening) => HidesLinks ? happening.WithoutLink() : happening;

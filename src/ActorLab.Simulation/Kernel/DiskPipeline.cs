@@ -5,7 +5,7 @@ namespace ActorLab.Simulation;
 /// <summary>A turn that was taken in memory, and what is left to be done once the disk is safe.</summary>
 /// <param name="Disk">The disk after the turn; null where the turn did not change it.</param>
 /// <param name="State">The state after the turn.</param>
-/// <param name="Input">What started it, for observers; null where there are none.</param>
+/// <param name="Input">What started it, for observers; null if it concerns none.</param>
 /// <param name="Effects">All effects of the turn.</param>
 /// <param name="Index">The event of the turn.</param>
 /// <param name="IsShown">Observers and properties have seen it.</param>

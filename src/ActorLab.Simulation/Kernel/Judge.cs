@@ -42,6 +42,9 @@ internal sealed class Judge
     public Seq<Verdict> Verdicts(Violation? violation) =>
         _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation)) { Doubt = _doubts[i] }).ToSeq();
 
+    /// <summary>Whether <see cref="Evaluate"/> may have anything to do after these changes.</summary>
+    public bool Reads(ulong changed) => _assumption is not null || (_readByAny & changed) != 0;
+
     /// <summary>The first property that is broken now, with the reason; null where all hold. The others are judged too.</summary>
     /// <param name="changed">Bits of the world's roles and observers that changed.</param>
     public (string Property, string Reason)? Evaluate(ulong changed)

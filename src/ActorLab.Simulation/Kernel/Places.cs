@@ -5,7 +5,7 @@ namespace ActorLab.Simulation;
 /// <summary>The roles and nodes of a run, by number and by name.</summary>
 internal sealed class Places
 {
-    private readonly Dictionary<Address, RoleSlot> _byAddress;
+    private readonly AddressBook _byAddress;
     private readonly Dictionary<NodeId, NodeSlot> _byNode;
     private readonly Place[] _ofRoles;
     private readonly Place[] _ofNodes;
@@ -17,7 +17,7 @@ internal sealed class Places
         _byNode = Nodes.ToDictionary(node => node.Id);
         Roles = [.. scenario.Placements.OrderBy(placement => placement.Address)
             .Select((placement, index) => new RoleSlot(index, placement, _byNode[placement.Address.Node], options, draws, now))];
-        _byAddress = Roles.ToDictionary(role => role.Address, AddressComparer.Instance);
+        _byAddress = new AddressBook(Roles);
         foreach (var role in Roles)
         {
             role.Node.Roles.Add(role);
@@ -43,7 +43,7 @@ internal sealed class Places
 
     public Place Of(NodeSlot node) => _ofNodes[node.Index];
 
-    public RoleSlot? Find(Address address) => _byAddress.TryGetValue(address, out var role) ? role : null;
+    public RoleSlot? Find(Address address) => _byAddress.Find(address);
 
     /// <exception cref="KeyNotFoundException">The scenario has no such role.</exception>
     public RoleSlot RoleAt(Address address) => Find(address) ?? throw new KeyNotFoundException(

@@ -23,6 +23,9 @@ internal sealed class Recorder(bool keep, bool hashes = true)
     /// <summary>Whether texts and payloads are wanted.</summary>
     public bool IsKeeping => keep;
 
+    /// <summary>Whether events are only counted: <see cref="Skip"/> then does the same as <see cref="Add"/>.</summary>
+    public bool OnlyCounts => !hashes;
+
     /// <summary>The number of events so far.</summary>
     public long Count { get; private set; }
 
@@ -39,7 +42,9 @@ internal sealed class Recorder(bool keep, bool hashes = true)
     /// <param name="record">What to keep beside: read only while keeping.</param>
     public long Add(
         long at, TraceKind kind, Place where, Place? peer = null, long message = 0, long cause = -1, ulong detail = 0,
-        in EventRecord record = default) => hashes ? Fold(at, kind, where, peer, message, cause, detail, record) : Count++;
+        in EventRecord record = default) => hashes ? Fold(at, kind, where, peer, message, cause, detail, record) : Skip();
+
+    public long Skip() => Count++;
 
     private long Fold(long at, TraceKind kind, Place where, Place? peer, long message, long cause, ulong detail, in EventRecord record)
     {

@@ -7,7 +7,7 @@ internal sealed class RoleSlot
 {
     private const int WritesRemembered = 8;
 
-    private readonly List<ArmedTimer> _timers = [];
+    private ArmedTimer[] _timers = [];
 
     public RoleSlot(int index, Placement placement, NodeSlot node, SimulationOptions options, Draws draws, Func<long> now)
     {
@@ -57,14 +57,14 @@ internal sealed class RoleSlot
     {
         foreach (var timer in _timers)
         {
-            if (ReferenceEquals(timer.Name, name) || timer.Name == name)
+            if (timer.Name == name)
             {
                 return timer;
             }
         }
 
         var added = new ArmedTimer(name);
-        _timers.Add(added);
+        _timers = [.. _timers, added];
         return added;
     }
 

@@ -24,9 +24,9 @@ internal sealed class SecondLook(IChoices dice, long seed) : IChoices
     /// <summary>A turn begins.</summary>
     public void Begin() => _shown.Clear();
 
-    /// <returns>A sentence where the role is not deterministic; null where it did the same, or this turn is not looked at.</returns>
-    public string? At(long turn, RoleSlot role, object? before, Input input, Step step) =>
-        BitOperations.IsPow2(turn) || (turn + seed) % OneIn == 0 // some runs are short
-            ? Determinism.WhyNot(role.Address, role.Binding, before, input, _shown, step)
-            : null;
+    public bool IsDue(long turn) => BitOperations.IsPow2(turn) || (turn + seed) % OneIn == 0; // some runs are short
+
+    /// <returns>A sentence if the role is not deterministic; null if it did the same.</returns>
+    public string? At(RoleSlot role, object? before, Input input, Step step) =>
+        Determinism.WhyNot(role.Address, role.Binding, before, input, _shown, step);
 }

@@ -61,7 +61,7 @@ internal sealed class SimulatedNetwork
         var fingerprint = _recorder.Fingerprint(message);
         var text = _recorder.Text(message);
         var to = _places.Find(address);
-        var sent = _recorder.Add(
+        var sent = _recorder.OnlyCounts ? _recorder.Skip() : _recorder.Add(
             _timeline.Now, TraceKind.Send, _places.Of(from), to is null ? null : _places.Of(to), number, cause, fingerprint,
             new EventRecord(text));
         if (to is null)

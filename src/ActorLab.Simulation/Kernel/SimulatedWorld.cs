@@ -11,18 +11,20 @@ internal sealed class SimulatedWorld : IWorld
 {
     private readonly RoleSlot[] _roles;
     private readonly Observer[] _observers;
-    private readonly Dictionary<Address, int> _places;
+    private readonly Places _places;
     private readonly object[] _observed;
+    private readonly Func<object, object, bool>?[] _concerns;
 
-    /// <param name="roles">In the order of their addresses.</param>
+    /// <param name="places">The roles.</param>
     /// <param name="observers">Of the scenario and its properties.</param>
-    public SimulatedWorld(RoleSlot[] roles, Seq<Observer> observers)
+    /// <param name="hidesLinks">Observers see other states than the host does, so their shortcuts do not apply.</param>
+    public SimulatedWorld(Places places, Seq<Observer> observers, bool hidesLinks)
     {
-        _roles = roles;
+        (_places, _roles) = (places, places.Roles);
         _observers = observers.ToArray();
         _observed = [.. observers.Select(observer => observer.Initial)];
-        _places = roles.ToDictionary(role => role.Address, role => role.Index, AddressComparer.Instance);
-        Addresses = roles.Select(role => role.Address).ToSeq();
+        _concerns = [.. observers.Select(observer => hidesLinks ? null : observer.Concerns).Distinct()];
+        Addresses = _roles.Select(role => role.Address).ToSeq();
     }
 
     public Seq<Address> Addresses { get; }
@@ -43,6 +45,20 @@ internal sealed class SimulatedWorld : IWorld
     }
 
     public static ulong BitOfRole(int role) => 1UL << (role & 63);
+
+    /// <summary>Whether any observer has to see a turn between these states; the first is null for a boot.</summary>
+    public bool IsObserved(object? before, object after)
+    {
+        foreach (var concerns in _concerns)
+        {
+            if (before is null || concerns is null || concerns(before, after))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>Folds a turn into all observers; the bits of those whose value changed.</summary>
     public ulong Observe(Happening happening)
@@ -65,12 +81,10 @@ internal sealed class SimulatedWorld : IWorld
 
     private RoleSlot Place(Address address)
     {
-        var index = _places.TryGetValue(address, out var place) ? place : throw Missing(address);
-        Read |= BitOfRole(index);
-        return _roles[index];
+        var role = _places.RoleAt(address);
+        Read |= BitOfRole(role.Index);
+        return role;
     }
-
-    private KeyNotFoundException Missing(Address address) => new($"The scenario has no role at {address}. It has: {string.Join(", ", Addresses)}.");
 
     private int IndexOf(Observer observer)
     {

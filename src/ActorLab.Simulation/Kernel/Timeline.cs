@@ -34,19 +34,21 @@ internal readonly record struct Occurrence(Due What, int Index, long Stamp = 0, 
 /// </summary>
 internal sealed class Timeline
 {
-    private const int Children = 4;
+    private const int MaxSoon = 64;
 
-    // A heap of moments that name the slots of what comes due: moving moments about touches no reference.
-    private Moment[] _heap = new Moment[64];
-    private Occurrence[] _slots = new Occurrence[64];
+    // Most occurrences come due before nearly all others, so inserting into a short sorted array takes a step or two. What does not fit
+    // waits in a heap. The array holds only the numbers of slots: moving references would cost a write barrier each.
+    private readonly Moment[] _soon = new Moment[MaxSoon]; // latest first; the moments from _count on name the free slots
+    private readonly Occurrence[] _slots = new Occurrence[MaxSoon];
+    private readonly PriorityQueue<Occurrence, Moment> _overflow = new();
     private int _count;
     private long _scheduled;
 
     public Timeline()
     {
-        for (var slot = 0; slot < _heap.Length; slot++)
+        for (var slot = 0; slot < MaxSoon; slot++)
         {
-            _heap[slot].Slot = slot; // behind _count: the free slots
+            _soon[slot] = new Moment(0, 0, slot);
         }
     }
 
@@ -54,42 +56,44 @@ internal sealed class Timeline
 
     public void At(long time, Occurrence occurrence)
     {
-        if (_count == _heap.Length)
+        var moment = new Moment(Math.Max(time, Now), RankOf(occurrence.What) | _scheduled++, Slot: 0);
+        if (_count == MaxSoon)
         {
-            Grow();
+            _overflow.Enqueue(occurrence, moment);
+            return;
         }
 
-        var slot = _heap[_count].Slot;
-        _slots[slot] = occurrence;
-        Rise(_count++, new Moment(Math.Max(time, Now), RankOf(occurrence.What) | _scheduled++, slot));
+        var (soon, place) = (_soon, _count++);
+        moment = moment with { Slot = soon[place].Slot };
+        for (; place > 0 && soon[place - 1].IsBefore(moment); place--)
+        {
+            soon[place] = soon[place - 1];
+        }
+
+        soon[place] = moment;
+        _slots[moment.Slot] = occurrence;
     }
 
     public void In(long wait, Occurrence occurrence) => At(Now + wait, occurrence);
 
-    /// <summary>
-    /// Moves time to the next occurrence, unless that lies behind the limit: then time moves to the limit.
-    /// </summary>
+    /// <summary>Moves time to the next occurrence, unless that comes after the limit: then time moves to the limit.</summary>
     public bool TryNext(long limit, out Occurrence occurrence)
     {
-        if (_count == 0 || _heap[0].Time > limit)
+        if (_overflow.TryPeek(out _, out var other) && other.Time <= limit && (_count == 0 || other.IsBefore(_soon[_count - 1])))
         {
-            occurrence = default;
-            Now = Math.Max(Now, limit);
-            return false;
+            (Now, occurrence) = (other.Time, _overflow.Dequeue());
+            return true;
         }
 
-        var first = _heap[0];
-        Now = first.Time;
-        occurrence = _slots[first.Slot];
-        _slots[first.Slot] = default;
-        var last = _heap[--_count];
-        _heap[_count].Slot = first.Slot;
-        if (_count > 0)
+        if (_count > 0 && _soon[_count - 1].Time <= limit)
         {
-            Sink(last);
+            var first = _soon[--_count];
+            (Now, occurrence) = (first.Time, _slots[first.Slot]);
+            return true;
         }
 
-        return true;
+        (Now, occurrence) = (Math.Max(Now, limit), default);
+        return false;
     }
 
     private static long RankOf(Due what) => what switch
@@ -99,64 +103,10 @@ internal sealed class Timeline
         _ => 0,
     };
 
-    private void Rise(int place, Moment moment)
+    private readonly record struct Moment(long Time, long Order, int Slot) : IComparable<Moment>
     {
-        while (place > 0)
-        {
-            var parent = (place - 1) / Children;
-            if (!moment.IsBefore(_heap[parent]))
-            {
-                break;
-            }
+        public bool IsBefore(Moment other) => Time != other.Time ? Time < other.Time : Order < other.Order;
 
-            _heap[place] = _heap[parent];
-            place = parent;
-        }
-
-        _heap[place] = moment;
-    }
-
-    private void Sink(Moment moment)
-    {
-        var place = 0;
-        for (var child = 1; child < _count; child = (place * Children) + 1)
-        {
-            var least = child;
-            for (var other = child + 1; other < Math.Min(child + Children, _count); other++)
-            {
-                least = _heap[other].IsBefore(_heap[least]) ? other : least;
-            }
-
-            if (!_heap[least].IsBefore(moment))
-            {
-                break;
-            }
-
-            _heap[place] = _heap[least];
-            place = least;
-        }
-
-        _heap[place] = moment;
-    }
-
-    private void Grow()
-    {
-        Array.Resize(ref _slots, _count * 2);
-        Array.Resize(ref _heap, _count * 2);
-        for (var slot = _count; slot < _heap.Length; slot++)
-        {
-            _heap[slot].Slot = slot;
-        }
-    }
-
-    private struct Moment(long time, long order, int slot)
-    {
-        public readonly long Time = time;
-
-        public int Slot = slot;
-
-        private readonly long _order = order;
-
-        public readonly bool IsBefore(in Moment other) => Time != other.Time ? Time < other.Time : _order < other._order;
+        public int CompareTo(Moment other) => Time != other.Time ? Time.CompareTo(other.Time) : Order.CompareTo(other.Order);
     }
 }

@@ -16,6 +16,14 @@ internal readonly record struct TurnStart(TraceKind Kind, Address Sender, object
     /// <summary>The message in words, where they are known from its sending.</summary>
     public string? Text { get; init; }
 
+    /// <summary>Takes the turn without building an <see cref="Input"/>, which most turns never need.</summary>
+    public Step Take(RoleSlot role) => Kind switch
+    {
+        TraceKind.Boot => role.Binding.Boot(Message!, role.Context),
+        TraceKind.Expire => role.Binding.Expire(role.State!, Timer!, role.Context),
+        _ => role.Binding.Receive(role.State!, Sender, Message!, role.Context),
+    };
+
     public Input AsInput() => Kind switch
     {
         TraceKind.Boot => new Input.Boot(Message!),

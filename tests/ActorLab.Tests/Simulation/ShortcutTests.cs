@@ -1,3 +1,5 @@
+using ActorLab.Algorithms.KeyValue;
+using ActorLab.Algorithms.Raft;
 using ActorLab.Core;
 using ActorLab.Simulation;
 using MemoryPack;
@@ -39,8 +41,70 @@ public sealed class ShortcutTests
     [Fact]
     public void A_case_declared_outside_its_union_is_checked_too()
     {
-        Canonical.Require(new Parcel(new Content.Empty()));
-        Assert.Throws<NotSupportedException>(() => Canonical.Require(new Parcel(new Weighed(0.5))));
+        Func<Content?, object>[] wrappers =
+        [
+            content => new Parcel(content),
+            content => Seq.Of(null, new Parcel(content)),
+            content => Map.Of((1, content)),
+            content => Map.Of((new Ranked(content), 1)),
+            content => Set.Of(new Ranked(content)),
+            content => (1, (Ranked?)null, (Ranked?)new Ranked(content)),
+            content => new Keep((1, new Ranked(content))),
+            content => new Parcel(new Unsealed(content)),
+        ];
+        foreach (var wrap in wrappers)
+        {
+            Canonical.Require(wrap(null));
+            Canonical.Require(wrap(new Content.Empty()));
+            Assert.Throws<NotSupportedException>(() => Canonical.Require(wrap(new Weighed(0.5))));
+        }
+    }
+
+    [Fact]
+    public void Rafts_observers_would_ignore_every_turn_that_they_skip()
+    {
+        var scenario = RaftScenario.Family.With(("servers", 3), ("compact", 20));
+        var options = SimulationOptions.Default with
+        {
+            VirtualTime = TimeSpan.FromSeconds(8),
+            Clients = KvLoad.Of(scenario, RaftServer.ClientRoleName),
+            Faults = new FaultOptions { Loss = 0.05, CrashEvery = TimeSpan.FromSeconds(1) },
+        };
+        var skipping = new SimulationRun(scenario, options);
+        var thorough = new SimulationRun(scenario with { Observers = [.. scenario.Observers.Select(one => one with { Concerns = null })] }, options);
+        while (skipping.Step() && thorough.Step())
+        {
+            Assert.Equal(SizesIn(thorough.World), SizesIn(skipping.World));
+        }
+
+        Assert.All(scenario.Observers, observer => Assert.Equal(thorough.World.Observed(observer), skipping.World.Observed(observer)));
+        Assert.NotEmpty(skipping.World.Observed(RaftProperties.SnapshotsTaken).ByIndex);
+
+        static (int, int, int, int) SizesIn(IWorld world) => (
+            world.Observed(RaftProperties.LeadersByTerm).ByTerm.Count, world.Observed(RaftProperties.EntriesWritten).ByIndex.Count,
+            world.Observed(RaftProperties.EntriesCommitted).ByIndex.Count, world.Observed(RaftProperties.EntriesApplied).ByIndex.Count);
+    }
+
+    [Fact]
+    public void The_timeline_keeps_its_order_when_it_overflows()
+    {
+        var (timeline, random) = (new Timeline(), RandomStream.Named(1, "timeline"));
+        var expected = new SortedSet<(long Time, bool IsDelivery, int Number)>();
+        for (var number = 0; number < 2_000 || expected.Count > 0; number++)
+        {
+            if (number < 2_000 && (expected.Count == 0 || random.Chance(0.7)))
+            {
+                var (time, isDelivery) = (timeline.Now + random.Next(50), random.Chance(0.5));
+                expected.Add((time, isDelivery, number));
+                timeline.At(time, new Occurrence(isDelivery ? Due.Delivery : Due.Fault, number));
+                continue;
+            }
+
+            Assert.False(timeline.TryNext(expected.Min.Time - 1, out _));
+            Assert.True(timeline.TryNext(expected.Min.Time, out var due));
+            Assert.Equal(expected.Min, (timeline.Now, due.What == Due.Delivery, due.Index));
+            expected.Remove(expected.Min);
+        }
     }
 
     [Fact]
@@ -61,7 +125,14 @@ public sealed class ShortcutTests
 
     private sealed record Weighed(double Grams) : Content;
 
-    private sealed record Parcel(Content Content);
+    private sealed record Parcel(Content? Content);
+
+    private record Unsealed(Content? Inner) : Content;
+
+    private readonly record struct Ranked(Content? Content) : IComparable<Ranked>
+    {
+        public int CompareTo(Ranked other) => 0;
+    }
 
     private sealed record Keep(object Value);
 

@@ -14,6 +14,7 @@ namespace ActorLab.Algorithms.Raft;
 internal sealed class Configurations(Set<NodeId> initialVoters, Set<NodeId> servers)
 {
     private readonly LogCommand.Configure _initial = new(initialVoters, []);
+    private readonly Map<NodeId, bool> _known = (servers.IsEmpty ? initialVoters : servers).ToMap(node => node, _ => true); // quicker to search
 
     /// <summary>The configuration in force at an index; null for the initial one.</summary>
     public static LogCommand.Configure? At(RaftState state, long index) =>
@@ -44,7 +45,7 @@ internal sealed class Configurations(Set<NodeId> initialVoters, Set<NodeId> serv
     /// <summary>Servers also listen to non-members, because their own configuration may be out of date.</summary>
     public bool IsPeer(RaftState state, Address sender, NodeId self) =>
         sender.Role == RaftServer.RoleName && sender.Node != self
-        && (servers.IsEmpty ? _initial.Voters.Contains(sender.Node) || Includes(state, sender.Node) : servers.Contains(sender.Node));
+        && (_known.ContainsKey(sender.Node) || (servers.IsEmpty && Includes(state, sender.Node)));
 
     /// <summary>Whether the node is a voter or a learner.</summary>
     public static bool Includes(RaftState state, NodeId node) =>

@@ -10,7 +10,8 @@ public abstract class MemoSpecification<TState> : Specification
 
     public sealed override int Step(int state, int kind)
     {
-        var key = ((long)state << 32) | (uint)kind;
+        // A long hashes to the XOR of its halves, and these two numbers grow together. An odd factor spreads the keys and keeps them distinct.
+        var key = (((long)state << 32) | (uint)kind) * 0x5851F42D4C957F2D;
         if (!_steps.TryGetValue(key, out var next))
         {
             _steps[key] = next = TryApply(_states[state], kind, out var after) ? NumberOf(after) : None;
