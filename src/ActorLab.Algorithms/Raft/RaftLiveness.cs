@@ -27,40 +27,25 @@ public static class RaftLiveness
 
     private static bool OneLeads(IWorld world)
     {
-        var running = RunningServers(world);
-        return (running.FindAll(Leads) is [var leader] && AllMembers(running, leader.State, server => server.LeaderId == leader.Address.Node))
+        var running = world.Running<RaftState>().ToArray();
+        return (running.Where(Leads).ToArray() is [var leader] && AllMembers(running, leader.State, server => server.LeaderId == leader.Address.Node))
             || !MostMembersRun(running);
     }
 
     private static bool AllIsCommitted(IWorld world)
     {
-        var running = RunningServers(world);
+        var running = world.Running<RaftState>().ToArray();
         var leader = running.Where(Leads).Select(server => server.State).MaxBy(server => server.CurrentTerm);
         return (leader is not null && AllMembers(running, leader, server => server.CommitIndex == leader.Log.LastIndex))
             || !MostMembersRun(running);
     }
 
-    /// <summary>It reads no client, so the simulator need not evaluate the properties again after a client's turn.</summary>
-    private static List<Server> RunningServers(IWorld world)
-    {
-        var running = new List<Server>(world.Addresses.Count / 2);
-        foreach (var address in world.Addresses)
-        {
-            if (address.Role == RaftServer.RoleName && world.IsUp(address) && ReliableLinks.RoleState<RaftState>(world.StateAt(address)) is { } state)
-            {
-                running.Add((address, state));
-            }
-        }
-
-        return running;
-    }
-
     private static bool Leads(Server server) => server.State.Role == ServerRole.Leader;
 
     /// <summary>By the members that the most up-to-date log of a server that runs has (section 5.4.1).</summary>
-    private static bool MostMembersRun(List<Server> running)
+    private static bool MostMembersRun(Server[] running)
     {
-        if (running.Count == 0)
+        if (running.Length == 0)
         {
             return false;
         }
@@ -70,6 +55,6 @@ public static class RaftLiveness
     }
 
     /// <summary>Only voters and learners count. A server that was removed, or never added, need not hear of a leader.</summary>
-    private static bool AllMembers(List<Server> running, RaftState leader, Func<RaftState, bool> holds) =>
-        running.TrueForAll(server => holds(server.State) || !Configurations.Includes(leader, server.Address.Node));
+    private static bool AllMembers(Server[] running, RaftState leader, Func<RaftState, bool> holds) =>
+        running.All(server => holds(server.State) || !Configurations.Includes(leader, server.Address.Node));
 }
