@@ -34,66 +34,76 @@ internal static class WriteLoad
     /// <summary>Writes for a time, each client its own key.</summary>
     public static Task<Result> For(BenchTarget target, int clients, TimeSpan time, CancellationToken stopped)
     {
-        var watch = Stopwatch.StartNew();
-        return Run(target, clients, client => watch.Elapsed < time ? $"bench-{client}" : null, stopped);
+        var keys = Enumerable.Range(0, clients).Select(client => $"bench-{client}").ToArray();
+        return Run(target, clients, (client, elapsed) => elapsed < time ? keys[client] : null, stopped);
     }
 
     /// <summary>Makes so many writes, over so many keys.</summary>
     public static Task<Result> Of(BenchTarget target, int clients, long writes, int keys, CancellationToken stopped)
     {
         var begun = 0L;
-        return Run(target, clients, _ => Interlocked.Increment(ref begun) is var number && number <= writes ? $"key-{number % keys}" : null, stopped);
+        return Run(target, clients, (_, _) => Interlocked.Increment(ref begun) is var number && number <= writes ? $"key-{number % keys}" : null, stopped);
     }
 
     /// <param name="target">What is written to.</param>
-    /// <param name="clients">How many write.</param>
-    /// <param name="next">The key that a client writes next; null for the end.</param>
+    /// <param name="clients">How many write. All are connected before the clock starts.</param>
+    /// <param name="next">The key that a client writes next, given the time since the start; null for the end.</param>
     /// <param name="stopped">Ends it.</param>
-    private static async Task<Result> Run(BenchTarget target, int clients, Func<int, string?> next, CancellationToken stopped)
+    private static async Task<Result> Run(BenchTarget target, int clients, Func<int, TimeSpan, string?> next, CancellationToken stopped)
     {
         var leader = await target.Leader(stopped).ConfigureAwait(false);
-        var syncs = await target.Syncs(stopped).ConfigureAwait(false);
-        var processor = Processor(target);
-        var watch = Stopwatch.StartNew();
-        var parts = await Task.WhenAll(Enumerable.Range(0, clients)
-            .Select(client => Task.Run(() => Write(target.PortOf(leader), target.Token, () => next(client), stopped), stopped))).ConfigureAwait(false);
-        var took = watch.Elapsed;
-        var spent = Processor(target) - processor;
-        var after = await target.Syncs(stopped).ConfigureAwait(false);
-        var all = NewHistogram();
-        foreach (var part in parts)
+        var connections = new List<LeanGrpc>();
+        try
         {
-            all.Add(part.Micros);
-        }
+            while (connections.Count < clients)
+            {
+                connections.Add(await LeanGrpc.Connect(target.PortOf(leader), stopped).ConfigureAwait(false));
+            }
 
-        return new Result(
-            target.Name, clients, all, parts.Sum(part => part.Failures), took,
-            after[leader] - syncs[leader], after.Sum(member => member.Value - syncs[member.Key]), spent);
+            var micros = new LongHistogram(1, (long)TimeSpan.FromMinutes(2).TotalMicroseconds, 3);
+            var syncs = await target.Syncs(stopped).ConfigureAwait(false);
+            var processor = Processor(target);
+            var watch = Stopwatch.StartNew();
+            var failures = await Task.WhenAll(connections.Select((grpc, client) =>
+                Task.Run(() => Write(grpc, target.Token, () => next(client, watch.Elapsed), micros, stopped), stopped))).ConfigureAwait(false);
+            var took = watch.Elapsed;
+            var spent = Processor(target) - processor;
+            var after = await target.Syncs(stopped).ConfigureAwait(false);
+            return new Result(
+                target.Name, clients, micros, failures.Sum(), took,
+                after[leader] - syncs[leader], after.Sum(member => member.Value - syncs[member.Key]), spent);
+        }
+        finally
+        {
+            connections.ForEach(grpc => grpc.Dispose());
+        }
     }
 
     private static TimeSpan Processor(BenchTarget target) =>
         target.Usage().Aggregate(TimeSpan.Zero, (sum, usage) => sum + usage.Processor);
 
-    private static async Task<(LongHistogram Micros, long Failures)> Write(int port, string token, Func<string?> next, CancellationToken stopped)
+    /// <returns>How many calls failed.</returns>
+    private static async Task<long> Write(LeanGrpc grpc, string token, Func<string?> next, LongHistogram micros, CancellationToken stopped)
     {
-        using var grpc = await LeanGrpc.Connect(port, stopped).ConfigureAwait(false);
-        var (micros, failures) = (NewHistogram(), 0L);
-        var (key, call) = ("", Put("", token));
+        var (key, call, failures) = ("", Put("", token), 0L);
         while (next() is { } wanted)
         {
             (key, call) = wanted == key ? (key, call) : (wanted, Put(wanted, token));
             var began = Stopwatch.GetTimestamp();
-            if (await grpc.Call(call, stopped).ConfigureAwait(false) is not null)
-            {
-                micros.RecordValue((long)Stopwatch.GetElapsedTime(began).TotalMicroseconds);
-            }
-            else
+            if (await grpc.Call(call, stopped).ConfigureAwait(false) is null)
             {
                 failures++;
+                continue;
+            }
+
+            var took = Stopwatch.GetElapsedTime(began);
+            lock (micros)
+            {
+                micros.RecordValue((long)took.TotalMicroseconds);
             }
         }
 
-        return (micros, failures);
+        return failures;
     }
 
     /// <summary>The call that puts a value of the usual size.</summary>
@@ -102,6 +112,4 @@ internal static class WriteLoad
         new PutRequest { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFromUtf8(new string('x', ValueBytes)) },
         token,
         limit);
-
-    private static LongHistogram NewHistogram() => new(1, TimeSpan.FromMinutes(2).Ticks / 10, 3);
 }
