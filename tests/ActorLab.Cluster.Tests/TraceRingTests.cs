@@ -33,6 +33,23 @@ public sealed class TraceRingTests
         Assert.Equal((10, 3), (reader.Current.Index, reader.Current.At));
     }
 
+    [Theory]
+    [InlineData(100, 1_000, 1, 32)] // a stream of batches
+    [InlineData(100, 1_000, 2, 101)] // which has ended
+    [InlineData(100, 100, 1, 101)] // heartbeats
+    [InlineData(4, 200_000, 1, 5)] // a few large values
+    public void Only_under_load_does_it_keep_fewer_bytes(int messages, int bytes, int nextSecond, int kept)
+    {
+        var ring = new TraceRing(1_000, 1 << 20);
+        for (var i = 0; i < messages; i++)
+        {
+            ring.Record(i, TraceKind.Deliver, Role, "", bytes: bytes);
+        }
+
+        ring.Record(nextSecond * 1_000_000L, TraceKind.Deliver, Role, "", bytes: bytes);
+        Assert.Equal(kept, ring.Read(-1, 1_000).Count);
+    }
+
     [Fact]
     public void Of_a_busy_node_it_keeps_less_and_of_a_quiet_one_all_it_has_room_for()
     {

@@ -23,7 +23,7 @@ public sealed class TraceRing
 
     private readonly Lock _lock = new();
     private readonly Entry[] _entries;
-    private readonly long _maxBytes;
+    private readonly TraceBudget _budget;
     private readonly int _busyCapacity;
     private long _first;
     private long _next;
@@ -35,7 +35,7 @@ public sealed class TraceRing
     public TraceRing(int capacity, long maxBytes, int busyCapacity = int.MaxValue)
     {
         _entries = new Entry[capacity];
-        (_maxBytes, _busyCapacity) = (maxBytes, Math.Max(1, busyCapacity));
+        (_budget, _busyCapacity) = (new TraceBudget(maxBytes), Math.Max(1, busyCapacity));
     }
 
     /// <summary>Microseconds since the Unix epoch, never going back: nodes of one machine agree on it.</summary>
@@ -70,10 +70,11 @@ public sealed class TraceRing
                 return -1;
             }
 
+            var maxBytes = _budget.LimitAfter(at, bytes);
             while (_first < _next)
             {
                 ref var oldest = ref _entries[_first % _entries.Length];
-                if (_next - _first < _entries.Length && _bytes + bytes <= _maxBytes
+                if (_next - _first < _entries.Length && _bytes + bytes <= maxBytes
                     && (_next - _first < _busyCapacity || at - oldest.At >= BusyMicros))
                 {
                     break;
