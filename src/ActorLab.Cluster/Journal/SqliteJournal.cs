@@ -1,24 +1,36 @@
 using System.Collections.Immutable;
+using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;
 using Akka.Persistence.Sql.Config;
 using Akka.Persistence.Sql.Journal;
-using LinqToDB.Data;
-using Microsoft.Data.Sqlite;
 
 namespace ActorLab.Cluster;
 
 /// <summary>
 /// The journal of Akka.Persistence.Sql with a short way to SQLite: the one event that a disk has under way is inserted by a
 /// prepared statement on a connection of its own, in the journal's actor. The library would make a new statement and a
-/// transaction for each event, and hand it through a stream and several threads. The rows are the same; all else is the library's.
+/// transaction for each event, and hand it through a stream and several threads. The rows are the same, and the library reads them.
 /// </summary>
 public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
 {
+    /// <summary>
+    /// SQLite copies its write-ahead log into the database inside the commit that brings it to 4 MB, and every client waits for that.
+    /// Smaller copies, made after a write is acknowledged, mostly fit between two batches.
+    /// </summary>
+    private const int CopyLogAfterBytes = 384 << 10;
+
     private static readonly IImmutableList<Exception> NothingRejected = ImmutableList.Create<Exception>([null!]);
 
-    private DataConnection? _connection;
-    private SqliteCommand? _insert;
+    private readonly IActorRef _self = Context.Self;
+    private JournalTable? _table;
+    private long _uncopiedBytes;
+
+    private JournalTable Table => _table ??= new JournalTable(
+        Context.System.Settings.Setup.Get<MultiDataOptionsSetup>() is { HasValue: true } setup
+        && setup.Value.TryGetDataOptionsFor(SqliteStore.JournalPlugin, out var options) && options is not null
+            ? options
+            : throw new InvalidOperationException($"Nobody said which file {SqliteStore.JournalPlugin} opens."));
 
     protected override void PostStop()
     {
@@ -41,18 +53,43 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
         return base.WriteMessagesAsync(writes, cancellationToken);
     }
 
+    /// <summary>Deletes a slice at a time, with writes in between. Deleting 64 MB at once would stall every client for tenths of a second.</summary>
+    protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
+    {
+        var deletion = new Deletion(persistenceId, toSequenceNr, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        _self.Tell(deletion);
+        return deletion.Done.Task;
+    }
+
+    protected override bool ReceivePluginInternal(object message)
+    {
+        switch (message)
+        {
+            case Deletion deletion:
+                DeleteSlice(deletion);
+                return true;
+            case CopyLog:
+                RunQueue.HandOver();
+                _table?.CopyLog();
+                return true;
+            default:
+                return base.ReceivePluginInternal(message);
+        }
+    }
+
     private Task<IImmutableList<Exception>> Insert(IPersistentRepresentation row, DiskBatch batch)
     {
         try
         {
             RunQueue.HandOver();
-            _insert ??= Open();
-            _insert.Parameters[0].Value = DateTime.UtcNow.Ticks;
-            _insert.Parameters[1].Value = row.PersistenceId;
-            _insert.Parameters[2].Value = row.SequenceNr;
-            _insert.Parameters[3].Value = batch.Packed;
-            _insert.Parameters[4].Value = JournalSerializer.ManifestOf(batch);
-            _insert.ExecuteNonQuery(); // outside a transaction it is one, and synced when this returns
+            Table.Insert(row.PersistenceId, row.SequenceNr, batch);
+            _uncopiedBytes += batch.Packed.Length;
+            if (_uncopiedBytes >= CopyLogAfterBytes)
+            {
+                _uncopiedBytes = 0;
+                _self.Tell(new CopyLog());
+            }
+
             return Task.FromResult(NothingRejected);
         }
         catch (Exception e)
@@ -62,34 +99,34 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
         }
     }
 
-    private SqliteCommand Open()
+    private void DeleteSlice(Deletion deletion)
     {
-        var setup = Context.System.Settings.Setup.Get<MultiDataOptionsSetup>();
-        _connection = new DataConnection(
-            setup.HasValue && setup.Value.TryGetDataOptionsFor(SqliteStore.JournalPlugin, out var options) && options is not null
-                ? options
-                : throw new InvalidOperationException($"Nobody said which file {SqliteStore.JournalPlugin} opens."));
-        var insert = ((SqliteConnection)_connection.OpenDbConnection()).CreateCommand();
-        insert.CommandTimeout = (int)SqliteStore.BusyTimeout.TotalSeconds;
-
-        // Replays tell by the writer's id whether two wrote at once; a connection is one writer.
-        insert.CommandText = $"""
-            INSERT INTO journal (created, deleted, persistence_id, sequence_number, message, tags, manifest, identifier, writer_uuid)
-            VALUES ($created, 0, $id, $number, $message, '', $manifest, {JournalSerializer.Id}, '{Guid.NewGuid():N}')
-            """;
-        insert.Parameters.Add("$created", SqliteType.Integer);
-        insert.Parameters.Add("$id", SqliteType.Text);
-        insert.Parameters.Add("$number", SqliteType.Integer);
-        insert.Parameters.Add("$message", SqliteType.Blob);
-        insert.Parameters.Add("$manifest", SqliteType.Text);
-        insert.Prepare();
-        return insert;
+        try
+        {
+            RunQueue.HandOver();
+            if (Table.DeleteSlice(deletion.PersistenceId, deletion.Through))
+            {
+                deletion.Done.SetResult();
+            }
+            else
+            {
+                _self.Tell(deletion);
+            }
+        }
+        catch (Exception e)
+        {
+            Close();
+            deletion.Done.SetException(e);
+        }
     }
 
     private void Close()
     {
-        _insert?.Dispose();
-        _connection?.Dispose();
-        (_insert, _connection) = (null, null);
+        _table?.Dispose();
+        _table = null;
     }
+
+    private sealed record CopyLog : INoSerializationVerificationNeeded;
+
+    private sealed record Deletion(string PersistenceId, long Through, TaskCompletionSource Done) : INoSerializationVerificationNeeded;
 }

@@ -1,0 +1,79 @@
+using LinqToDB;
+using LinqToDB.Data;
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+
+namespace ActorLab.Cluster;
+
+/// <summary>The statements of <see cref="SqliteJournal"/>, on a connection of their own. Each is a transaction, synced when it returns.</summary>
+internal sealed class JournalTable(DataOptions options) : IDisposable
+{
+    public const int SliceRows = 128;
+
+    private readonly DataConnection _connection = new(options);
+    private SqliteCommand? _insert;
+
+    private SqliteConnection Database => field ??= (SqliteConnection)_connection.OpenDbConnection();
+
+    public void Insert(string persistenceId, long number, DiskBatch batch)
+    {
+        _insert ??= PrepareInsert();
+        _insert.Parameters[0].Value = DateTime.UtcNow.Ticks;
+        _insert.Parameters[1].Value = persistenceId;
+        _insert.Parameters[2].Value = number;
+        _insert.Parameters[3].Value = batch.Packed;
+        _insert.Parameters[4].Value = JournalSerializer.ManifestOf(batch);
+        _insert.ExecuteNonQuery();
+    }
+
+    /// <summary>
+    /// Deletes the oldest of a disk's events up to a number. As in Akka.Persistence.Sql, the last of them is only marked as deleted,
+    /// because the next event is numbered after it.
+    /// </summary>
+    /// <returns>Whether the deletion is complete.</returns>
+    public bool DeleteSlice(string persistenceId, long through)
+    {
+        const string last = "(SELECT max(sequence_number) FROM journal WHERE persistence_id = $id AND sequence_number <= $through)";
+        using var command = Command($"""
+            DELETE FROM journal WHERE ordering IN
+              (SELECT ordering FROM journal WHERE persistence_id = $id AND sequence_number < {last} ORDER BY sequence_number LIMIT {SliceRows})
+            """);
+        command.Parameters.AddWithValue("$id", persistenceId);
+        command.Parameters.AddWithValue("$through", through);
+        if (command.ExecuteNonQuery() == SliceRows)
+        {
+            return false;
+        }
+
+        command.CommandText = $"UPDATE journal SET deleted = 1 WHERE persistence_id = $id AND sequence_number = {last}";
+        command.ExecuteNonQuery();
+        return true;
+    }
+
+    /// <summary>Copies the write-ahead log into the database. A failure is ignored, as SQLite ignores its own: the log still has everything.</summary>
+    public void CopyLog() => _ = raw.sqlite3_wal_checkpoint(Database.Handle, "main");
+
+    public void Dispose()
+    {
+        _insert?.Dispose();
+        _connection.Dispose();
+    }
+
+    private SqliteCommand PrepareInsert()
+    {
+        // Replays tell by the writer's id whether two wrote at once; a connection is one writer.
+        var insert = Command($"""
+            INSERT INTO journal (created, deleted, persistence_id, sequence_number, message, tags, manifest, identifier, writer_uuid)
+            VALUES ($created, 0, $id, $number, $message, '', $manifest, {JournalSerializer.Id}, '{Guid.NewGuid():N}')
+            """);
+        insert.Parameters.Add("$created", SqliteType.Integer);
+        insert.Parameters.Add("$id", SqliteType.Text);
+        insert.Parameters.Add("$number", SqliteType.Integer);
+        insert.Parameters.Add("$message", SqliteType.Blob);
+        insert.Parameters.Add("$manifest", SqliteType.Text);
+        insert.Prepare();
+        return insert;
+    }
+
+    private SqliteCommand Command(string sql) => new(sql, Database) { CommandTimeout = (int)SqliteStore.BusyTimeout.TotalSeconds };
+}
