@@ -24,7 +24,8 @@ internal static class NodeHost
         string token,
         ILogger log)
     {
-        var web = WebApplication.CreateSlimBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
+        var web = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
+        web.Services.AddRoutingCore();
         web.Services.AddSerilog(log);
         web.Services.Configure<HostOptions>(options =>
         {
@@ -32,7 +33,7 @@ internal static class NodeHost
             options.ServicesStartConcurrently = true;
             options.ShutdownTimeout = NodeLimits.LeaveLimit;
         });
-        web.WebHost.ConfigureKestrel(options =>
+        web.WebHost.UseKestrelCore().ConfigureKestrel(options =>
         {
             options.AddServerHeader = false;
             options.Limits.MaxRequestBodySize = LabSecurity.MaxBodyBytes;
