@@ -8,13 +8,11 @@ namespace ActorLab.Lab;
 /// <summary><c>lab bench idle</c> and <c>lab bench start</c>: what a lab costs at rest, and how long it takes to stand.</summary>
 internal static class RestBench
 {
-    private static readonly TimeSpan Settle = TimeSpan.FromSeconds(10);
-
-    public static async Task<int> Idle(int nodes, int seconds, string store, IRenderer renderer, CancellationToken stopped)
+    public static async Task<int> Idle(int nodes, int settle, int seconds, string store, IRenderer renderer, CancellationToken stopped)
     {
         await using var bench = await BenchLab.Start(nodes, store, stopped).ConfigureAwait(false);
-        renderer.Show(new Output.Line([$"{nodes} nodes, store {store}, at rest: {Settle.TotalSeconds:0} s to settle, then {seconds} s measured"]));
-        await Task.Delay(Settle, stopped).ConfigureAwait(false);
+        renderer.Show(new Output.Line([$"{nodes} nodes, store {store}, at rest: {settle} s to settle, then {seconds} s measured"]));
+        await Task.Delay(TimeSpan.FromSeconds(settle), stopped).ConfigureAwait(false);
         var leader = (await bench.Leader(stopped).ConfigureAwait(false)).Node;
         var before = bench.Usage();
         var watch = Stopwatch.StartNew();

@@ -83,8 +83,11 @@ internal static class BenchCommand
     {
         var (nodes, store) = (Nodes(5), Store());
         var seconds = Switches.Number("--seconds", "How long to measure", 20, 1, 3600);
-        return Build("idle", "Processor time and memory of each node at rest.", [nodes, seconds, store], (parsed, stopped) =>
-            RestBench.Idle(parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(store), Renderer(), stopped));
+        var settle = Switches.Number("--settle", "Seconds to wait first; the JIT compiler is busy for about two minutes", 10, 0, 3600);
+        return Build("idle", "Processor time and memory of each node at rest.", [nodes, seconds, settle, store], (parsed, stopped) =>
+            RestBench.Idle(
+                parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(settle), parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(store),
+                Renderer(), stopped));
     }
 
     private static Command Start()
