@@ -31,10 +31,13 @@ internal static class EtcdApi
 
     private static void Use(IApplicationBuilder app)
     {
-        var front = app.ApplicationServices.GetRequiredService<EtcdFront>();
-        app.Use((context, next) => context.Request.Path == Authenticate || front.Knows(context.Request.Headers["token"])
-            ? next(context)
-            : Refuse(context));
+        var services = app.ApplicationServices;
+        var front = services.GetRequiredService<EtcdFront>();
+        app.Use((context, next) =>
+        {
+            context.RequestServices = services; // all are singletons, so a call needs no scope
+            return context.Request.Path == Authenticate || front.Knows(context.Request.Headers["token"]) ? next(context) : Refuse(context);
+        });
         app.UseRouting();
         app.UseEndpoints(routes =>
         {
