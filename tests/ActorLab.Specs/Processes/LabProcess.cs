@@ -46,6 +46,15 @@ public sealed class LabProcess : IAsyncDisposable
     /// <summary>The same on a folder that an earlier lab left, which is deleted with this one.</summary>
     public static Task<LabProcess> StartOn(string folder, params string[] switches) => WhenReady(Launch(folder, ["up", "--port=0", .. switches]));
 
+    /// <summary>The same from another working folder or with another environment.</summary>
+    public static Task<LabProcess> StartWith(Action<ProcessStartInfo> change, params string[] switches) =>
+        WhenReady(Launch(NewFolder(), ["up", "--port=0", .. switches], arguments =>
+        {
+            var start = OwnProgram.StartInfo(arguments);
+            change(start);
+            return start;
+        }));
+
     /// <summary>The same with <see cref="ToyLab"/>.</summary>
     public static Task<LabProcess> StartToyLab(params string[] switches) => WhenReady(Launch(NewFolder(), ["up", "--port=0", .. switches], ToyLab));
 

@@ -120,7 +120,7 @@ internal sealed class AgentSession : IAsyncDisposable
             throw new BadInput($"{node} was not started: its machine cannot write its files ({e.Message}). {DataFolder.Remedy}");
         }
 
-        var start = OwnProgram.StartInfo("node", $"--config={path}");
+        var start = NodeRuntime.StartInfo(path);
         start.Environment.Keys.Where(NodeSettings.IsSetting).ToList().ForEach(name => start.Environment.Remove(name));
         foreach (var (name, value) in order.Variables.Where(variable => NodeSettings.IsSetting(variable.Key)))
         {
