@@ -19,7 +19,7 @@ public sealed class RecordingSpecs(ITestOutputHelper output)
         await using var lab = await LabProcess.Start(
             "--nodes=3", "--record", "--settings", "actorlab.raft.election-timeout-earliest=400ms", "actorlab.raft.election-timeout-latest=800ms");
         await Load(lab);
-        Assert.Equal(ExitCode.Success, (await lab.Pbm("scenario start check:ping-pong")).Exit);
+        await StartPingPong(lab);
         await lab.Until(
             async () => (await lab.Pbm("trace tail --scenario check:ping-pong --lines 200")).Output.Contains("Ping { Value = 5 }", StringComparison.Ordinal),
             LabProcess.StartLimit, "the game ends");
@@ -53,6 +53,18 @@ public sealed class RecordingSpecs(ITestOutputHelper output)
         await lab.NodePids();
         await stop.CancelAsync();
         await Task.WhenAll(writing);
+    }
+
+    /// <summary>The first ping is never repeated, and is lost if the ponger has not booted yet. So the pinger's node is held back.</summary>
+    private static async Task StartPingPong(LabProcess lab)
+    {
+        using var http = lab.Http(LabProcess.StartLimit);
+        Assert.Equal(ExitCode.Success, (await lab.Pbm("node pause n1")).Exit);
+        Assert.Equal(ExitCode.Success, (await lab.Pbm("scenario start check:ping-pong")).Exit);
+        await lab.Until(
+            async () => (await http.GetAsync(lab.NodeUri("n2", "scenarios/check:ping-pong/roles/ponger/state"))).IsSuccessStatusCode,
+            LabProcess.StartLimit, "the ponger has booted");
+        Assert.Equal(ExitCode.Success, (await lab.Pbm("node resume n1")).Exit);
     }
 
     private static Task Acknowledges(LabProcess lab, List<Scribe> scribes, int more)
