@@ -42,7 +42,7 @@ public static class PackedTypes
 
         if (type.IsAssignableTo(typeof(IMemoryPackFormatterRegister)) && !type.IsInterface)
         {
-            RuntimeHelpers.RunClassConstructor(type.TypeHandle); // which registers it
+            RuntimeHelpers.RunClassConstructor(type.TypeHandle); // which registers a generated codec
         }
     }
 

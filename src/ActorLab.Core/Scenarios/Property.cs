@@ -152,6 +152,9 @@ public abstract record Observer(string Name)
 public sealed record Observer<T>(string Name, T Start, Func<T, Happening, T> Fold) : Observer(Name)
     where T : notnull
 {
+    /// <summary>Replacing it clears <see cref="Observer.Concerns"/>, which was a claim about the old one.</summary>
+    public Func<T, Happening, T> Fold { get; init => (field, Concerns) = (value, null); } = Fold;
+
     public override object Initial => Start;
 
     public override object After(object value, Happening happening) => Fold((T)value, happening);

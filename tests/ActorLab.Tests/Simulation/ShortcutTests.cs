@@ -70,6 +70,7 @@ public sealed class ShortcutTests
             Clients = KvLoad.Of(scenario, RaftServer.ClientRoleName),
             Faults = new FaultOptions { Loss = 0.05, CrashEvery = TimeSpan.FromSeconds(1) },
         };
+        Assert.All(scenario.Observers, observer => Assert.NotNull(observer.Concerns));
         var skipping = new SimulationRun(scenario, options);
         var thorough = new SimulationRun(scenario with { Observers = [.. scenario.Observers.Select(one => one with { Concerns = null })] }, options);
         while (skipping.Step() && thorough.Step())
@@ -84,6 +85,10 @@ public sealed class ShortcutTests
             world.Observed(RaftProperties.LeadersByTerm).ByTerm.Count, world.Observed(RaftProperties.EntriesWritten).ByIndex.Count,
             world.Observed(RaftProperties.EntriesCommitted).ByIndex.Count, world.Observed(RaftProperties.EntriesApplied).ByIndex.Count);
     }
+
+    [Fact]
+    public void An_observer_with_another_fold_does_not_inherit_the_shortcut() =>
+        Assert.Null((RaftProperties.LeadersByTerm with { Fold = (value, _) => value }).Concerns);
 
     [Fact]
     public void The_timeline_keeps_its_order_when_it_overflows()
