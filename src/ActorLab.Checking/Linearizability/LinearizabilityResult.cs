@@ -23,8 +23,8 @@ public sealed record LinearizabilityOptions
     public long MemoryBytes { get; init; } = 1L << 30;
 
     /// <summary>
-    /// How many objects may be searched at once; the result is the same with any number. With more than one, the model must be safe
-    /// for use by several threads.
+    /// How many objects may be searched at once. The result is the same with any number, unless time runs out. With more than one,
+    /// the model must be safe for use by several threads.
     /// </summary>
     public int Threads { get; init; } = 1;
 

@@ -5,7 +5,7 @@ internal sealed record SearchResult(ObjectJudgement Judgement, int Configuration
 
 /// <summary>
 /// Threads that search objects from the last one backwards, while the caller goes forwards. They hand over linearizable objects only.
-/// The caller meets every violation, limit and exception by itself and in order, so the result does not depend on the threads.
+/// The caller meets every violation, limit and exception by itself and in order, so the threads only change how far it gets in time.
 /// </summary>
 internal sealed class SearchHelpers : IDisposable
 {

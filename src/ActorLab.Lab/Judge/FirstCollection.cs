@@ -31,8 +31,8 @@ internal static partial class FirstCollection
     }
 
     /// <summary>
-    /// The budget is fresh memory, mostly just after the newest object, and would cost a page fault for every 4 KiB. The advice changes
-    /// no contents, so it does no harm if the heap lies elsewhere or the kernel declines.
+    /// The budget is fresh memory, mostly just after the newest object, and would cost a page fault for every 4 KiB. The range is a generous
+    /// guess: the advice changes no contents, so it does no harm if the heap lies elsewhere or the kernel declines.
     /// </summary>
     private static unsafe void AskForHugePages()
     {

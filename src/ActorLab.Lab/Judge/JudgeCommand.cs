@@ -78,8 +78,10 @@ internal static class JudgeCommand
         LinearizabilityResult result;
         try
         {
+            // Other models keep whole states, which the memory limit does not count: several keys at once could exhaust the machine.
+            var threads = model is ValueModel ? Environment.ProcessorCount : 1;
             result = LinearizabilityChecker.Check(
-                history.History, model, new LinearizabilityOptions { TimeLimit = limit, Threads = Environment.ProcessorCount, Cancellation = signals.Token });
+                history.History, model, new LinearizabilityOptions { TimeLimit = limit, Threads = threads, Cancellation = signals.Token });
         }
         catch (ArgumentException error)
         {

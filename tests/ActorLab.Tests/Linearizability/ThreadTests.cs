@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorLab.Checking;
 using ActorLab.Core;
 
@@ -24,8 +25,13 @@ public sealed class ThreadTests
     public void An_invalid_operation_that_a_helper_meets_first_is_refused() =>
         Assert.Throws<ArgumentException>(() => WithHelper(HistoryOf(staleKey: 4, invalidKey: 2)));
 
-    private static LinearizabilityResult WithHelper(History history) =>
-        LinearizabilityChecker.Check(history, new SlowStart(), new LinearizabilityOptions { Threads = 2 });
+    private static LinearizabilityResult WithHelper(History history)
+    {
+        var model = new SlowStart();
+        var result = LinearizabilityChecker.Check(history, model, new LinearizabilityOptions { Threads = 2 });
+        Assert.Single(model.Searched, key => key == "5"); // by the helper, and not again by the caller
+        return result;
+    }
 
     /// <summary>A write and then a read on each key.</summary>
     private static History HistoryOf(int staleKey, int invalidKey) => new(Enumerable.Range(0, Keys).SelectMany(key => new HistoryOperation[]
@@ -39,6 +45,8 @@ public sealed class ThreadTests
     {
         private readonly TaskCompletionSource _helped = new();
 
+        public ConcurrentBag<string?> Searched { get; } = [];
+
         public override string Name => "slow";
 
         public override string Summary => "";
@@ -49,6 +57,7 @@ public sealed class ThreadTests
 
         public override Specification Specify(ReadOnlySpan<HistoryOperation> operations, Span<int> kinds)
         {
+            Searched.Add(ObjectOf(operations[0]));
             if (ObjectOf(operations[0]) == "2")
             {
                 _helped.TrySetResult();
