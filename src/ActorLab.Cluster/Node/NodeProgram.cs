@@ -79,6 +79,7 @@ public static class NodeProgram
                 },
                 limits);
             sink.Log = node.Log;
+            using var collector = IdleCollector.Start();
             await using var app = NodeHost.Build(config, builder, hocon, node, peers, token, log);
             return await Serve(config, app, node, log, stopped).ConfigureAwait(false);
         }
