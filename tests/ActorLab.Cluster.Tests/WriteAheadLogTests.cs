@@ -57,6 +57,18 @@ public sealed class WriteAheadLogTests
         Assert.Null(WriteAheadLog.DamageOf(Log(folder)));
     }
 
+    [Fact]
+    public void A_frame_torn_between_its_salts_and_its_sum_does_not_revive_an_earlier_round()
+    {
+        using var folder = Crashed(commits: 2, earlier: 20);
+        var log = File.ReadAllBytes(Log(folder));
+        var salts = log[16..24];
+        var firstOld = Enumerable.Range(0, 100).Select(frame => HeaderBytes + (frame * (24 + 4_096)) + 8).First(at => !log.AsSpan(at).StartsWith(salts));
+        salts.CopyTo(log, firstOld);
+        File.WriteAllBytes(Log(folder), log);
+        Assert.Null(WriteAheadLog.DamageOf(Log(folder)));
+    }
+
     /// <summary>
     /// The first failure tore a transaction of many frames. The next start wrote over its first two, and the second failure lost one of
     /// those: two commits stand behind the first bad frame, and nobody was told of either.

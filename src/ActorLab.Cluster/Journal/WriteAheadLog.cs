@@ -66,8 +66,12 @@ internal static class WriteAheadLog
             // Where the sum of the frame before is what was damaged, this one follows from what that sum should have been.
             var follows = sum == stored || (computed != before && SumOf(computed) == stored);
             var ofThisLog = frame.AsSpan(8, 8).SequenceEqual(header.AsSpan(16, 8)); // older frames have other salts
+            var wasWhole = !bad;
             bad |= !ofThisLog || sum != stored;
-            ours = ofThisLog || (ours && follows);
+
+            // Wrong salts may be the damage itself. But after a frame that was torn just before its sum, an earlier round follows too.
+            var sharesASalt = Word(frame, 8) == Word(header, 16) || Word(frame, 12) == Word(header, 20);
+            ours = ofThisLog || (ours && follows && (sharesASalt || wasWhole));
             commits = follows ? commits : 0;
             commits += bad && ours && Word(frame, 4) != 0 ? 1 : 0;
             most = Math.Max(most, commits);
