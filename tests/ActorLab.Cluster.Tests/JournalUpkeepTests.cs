@@ -8,23 +8,24 @@ public sealed class JournalUpkeepTests
     private const int Slice = JournalTable.SliceRows;
 
     [Theory]
-    [InlineData(1, 1, 1)]
-    [InlineData(Slice, Slice, 1)]
-    [InlineData(Slice + 1, Slice + 1, 2)]
-    [InlineData(long.MaxValue, Slice + 5, 2)]
-    public void A_deletion_marks_its_last_event_and_spares_later_ones_and_other_disks(long through, int marked, int slices)
+    [InlineData(5, 0, 1, 1)]
+    [InlineData(5, 0, 3, 2)]
+    [InlineData(5, 0, long.MaxValue, 2)]
+    [InlineData(Slice + 5, 0, Slice + 2, 3)]
+    [InlineData(4, JournalTable.SliceBytes, 3, 3)]
+    public void A_deletion_marks_its_last_event_and_spares_later_ones_and_other_disks(int events, int bytes, long through, int steps)
     {
-        const int events = Slice + 5;
+        var marked = (int)Math.Min(events, through);
         using var folder = new TemporaryFolder();
         SqliteStore.Check(folder.Path, new JournalOwner("lab1", "n1"));
         using var table = new JournalTable(SqliteStore.Options(folder.Path, ""));
         for (var number = 1; number <= events; number++)
         {
-            table.Insert("ours", number, DiskBatch.Pack([]));
+            table.Insert("ours", number, DiskBatch.Pack([new byte[bytes]]));
             table.Insert("other", number, DiskBatch.Pack([]));
         }
 
-        Assert.Equal(slices, Enumerable.Range(1, 10).First(_ => table.DeleteSlice("ours", through)));
+        Assert.Equal(steps, Enumerable.Range(1, 10).First(_ => table.DeleteSlice("ours", through)));
 
         Assert.Equal([marked], Numbers(folder.Path, "deleted"));
         Assert.Equal(Enumerable.Range(marked, events - marked + 1), Numbers(folder.Path, "persistence_id = 'ours'"));
@@ -34,7 +35,7 @@ public sealed class JournalUpkeepTests
     [Fact]
     public async Task A_journal_of_several_slices_is_deleted_whole_and_its_numbers_go_on_after_a_restart()
     {
-        const int events = (2 * Slice) + 7;
+        const int events = Slice + 7;
         using var folder = new TemporaryFolder();
         var home = Path.Combine(folder.Path, "n1");
         var settings = new Dictionary<string, string> { ["actorlab.journal.checkpoint-rows"] = $"{events}" };

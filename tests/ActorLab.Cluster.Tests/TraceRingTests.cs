@@ -34,16 +34,16 @@ public sealed class TraceRingTests
     }
 
     [Theory]
-    [InlineData(100, 1_000, 1, 32)] // a stream of batches
-    [InlineData(100, 1_000, 2, 101)] // which has ended
-    [InlineData(100, 100, 1, 101)] // heartbeats
-    [InlineData(4, 200_000, 1, 5)] // a few large values
-    public void Only_under_load_does_it_keep_fewer_bytes(int messages, int bytes, int nextSecond, int kept)
+    [InlineData(3, 1_000, 3, 32)] // a stream of batches
+    [InlineData(3, 1_000, 4, 301)] // which has ended
+    [InlineData(3, 100, 3, 301)] // heartbeats
+    [InlineData(2, 1_000, 2, 201)] // a burst
+    public void Only_under_load_does_it_keep_fewer_bytes(int seconds, int bytes, int nextSecond, int kept)
     {
         var ring = new TraceRing(1_000, 1 << 20);
-        for (var i = 0; i < messages; i++)
+        for (var i = 0; i < 100 * seconds; i++)
         {
-            ring.Record(i, TraceKind.Deliver, Role, "", bytes: bytes);
+            ring.Record(i * 10_000, TraceKind.Deliver, Role, "", bytes: bytes);
         }
 
         ring.Record(nextSecond * 1_000_000L, TraceKind.Deliver, Role, "", bytes: bytes);

@@ -8,7 +8,8 @@ namespace ActorLab.Cluster;
 /// <summary>The statements of <see cref="SqliteJournal"/>, on a connection of their own. Each is a transaction, synced when it returns.</summary>
 internal sealed class JournalTable(DataOptions options) : IDisposable
 {
-    public const int SliceRows = 128;
+    public const int SliceRows = 256;
+    public const int SliceBytes = 2 << 20;
 
     private readonly DataConnection _connection = new(options);
     private SqliteCommand? _insert;
@@ -35,12 +36,15 @@ internal sealed class JournalTable(DataOptions options) : IDisposable
     {
         const string last = "(SELECT max(sequence_number) FROM journal WHERE persistence_id = $id AND sequence_number <= $through)";
         using var command = Command($"""
-            DELETE FROM journal WHERE ordering IN
-              (SELECT ordering FROM journal WHERE persistence_id = $id AND sequence_number < {last} ORDER BY sequence_number LIMIT {SliceRows})
+            WITH oldest AS (
+              SELECT ordering, sequence_number, length(message) AS bytes FROM journal
+              WHERE persistence_id = $id AND sequence_number < {last} ORDER BY sequence_number LIMIT {SliceRows}),
+            summed AS (SELECT ordering, sum(bytes) OVER (ORDER BY sequence_number) - bytes AS bytes_before FROM oldest)
+            DELETE FROM journal WHERE ordering IN (SELECT ordering FROM summed WHERE bytes_before < {SliceBytes})
             """);
         command.Parameters.AddWithValue("$id", persistenceId);
         command.Parameters.AddWithValue("$through", through);
-        if (command.ExecuteNonQuery() == SliceRows)
+        if (command.ExecuteNonQuery() > 0)
         {
             return false;
         }

@@ -16,7 +16,8 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
 {
     /// <summary>
     /// SQLite copies its write-ahead log into the database inside the commit that brings it to 4 MB, and every client waits for that.
-    /// Smaller copies, made after a write is acknowledged, mostly fit between two batches.
+    /// Smaller copies, made after a write is acknowledged, mostly fit between two batches. Small writes are left to SQLite:
+    /// they touch the same few pages, so there is little to copy.
     /// </summary>
     private const int CopyLogAfterBytes = 384 << 10;
 
@@ -56,7 +57,7 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
     /// <summary>Deletes a slice at a time, with writes in between. Deleting 64 MB at once would stall every client for tenths of a second.</summary>
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
     {
-        var deletion = new Deletion(persistenceId, toSequenceNr, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        var deletion = new Deletion(persistenceId, toSequenceNr, cancellationToken);
         _self.Tell(deletion);
         return deletion.Done.Task;
     }
@@ -104,7 +105,11 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
         try
         {
             RunQueue.HandOver();
-            if (Table.DeleteSlice(deletion.PersistenceId, deletion.Through))
+            if (deletion.GivenUp.IsCancellationRequested)
+            {
+                deletion.Done.SetCanceled(deletion.GivenUp); // the disk asks again for the rest
+            }
+            else if (Table.DeleteSlice(deletion.PersistenceId, deletion.Through))
             {
                 deletion.Done.SetResult();
             }
@@ -128,5 +133,8 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
 
     private sealed record CopyLog : INoSerializationVerificationNeeded;
 
-    private sealed record Deletion(string PersistenceId, long Through, TaskCompletionSource Done) : INoSerializationVerificationNeeded;
+    private sealed record Deletion(string PersistenceId, long Through, CancellationToken GivenUp) : INoSerializationVerificationNeeded
+    {
+        public TaskCompletionSource Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
 }
