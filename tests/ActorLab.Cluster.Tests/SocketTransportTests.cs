@@ -60,7 +60,7 @@ public sealed class SocketTransportTests : IAsyncLifetime, IAssociationEventList
     {
         await _peer.GetStream().WriteAsync(BitConverter.GetBytes(length));
 
-        Assert.IsType<Disassociated>(await Next());
+        await ExpectEnd();
         Assert.Equal(0, await _peer.GetStream().ReadAsync(new byte[1]).AsTask().WaitAsync(ToyCluster.Limit));
     }
 
@@ -70,7 +70,7 @@ public sealed class SocketTransportTests : IAsyncLifetime, IAssociationEventList
         await _peer.GetStream().WriteAsync(new byte[] { 2, 0, 0, 0, 7 });
         _peer.Close();
 
-        Assert.IsType<Disassociated>(await Next());
+        await ExpectEnd();
     }
 
     [Fact]
@@ -101,6 +101,12 @@ public sealed class SocketTransportTests : IAsyncLifetime, IAssociationEventList
     void IAssociationEventListener.Notify(IAssociationEvent ev) => _accepted.SetResult(((InboundAssociation)ev).Association);
 
     void IHandleEventListener.Notify(IHandleEvent ev) => _events.Writer.TryWrite(ev);
+
+    private async Task ExpectEnd()
+    {
+        Assert.Equal(SocketConnection.Goodbye, Assert.IsType<InboundPayload>(await Next()).Payload);
+        Assert.IsType<Disassociated>(await Next());
+    }
 
     private Task<IHandleEvent> Next() => _events.Reader.ReadAsync().AsTask().WaitAsync(ToyCluster.Limit);
 }

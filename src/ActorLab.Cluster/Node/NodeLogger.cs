@@ -23,7 +23,7 @@ internal sealed class NodeLogger : ReceiveActor, IWithTimers, IRequiresMessageQu
 {
     public const string TypeName = "ActorLab.Cluster.NodeLogger, ActorLab.Cluster";
 
-    private static readonly string[] LinkNews = ["Tried to associate with", "Removing receive buffers"];
+    private static readonly string[] LinkNews = ["Tried to associate with", "Removing receive buffers", "Quarantined address"];
 
     /// <summary>How often the log tells of what comes again and again.</summary>
     private static readonly TimeSpan CountEach = TimeSpan.FromMinutes(1);

@@ -18,6 +18,12 @@ internal sealed class SocketConnection(AkkaAddress local, AkkaAddress remote, St
     /// <summary>How long a closing connection waits for a peer that does not read.</summary>
     private static readonly TimeSpan Linger = TimeSpan.FromSeconds(2);
 
+    /// <summary>
+    /// Akka's DISASSOCIATE packet. Its throttler swallows the news that a socket has closed, but passes packets on unless the link is cut.
+    /// Without this one, remoting would keep the endpoints of a dead peer, and later close its successor's connection together with them.
+    /// </summary>
+    internal static readonly ByteString Goodbye = ByteString.CopyFrom(0x12, 0x02, 0x08, 0x02);
+
     // With synchronous continuations, the thread that writes a frame also sends it unless the socket is full. No thread is woken.
     private readonly Channel<ByteString> _unsent = Channel.CreateUnbounded<ByteString>(new() { SingleReader = true, AllowSynchronousContinuations = true });
     private readonly CancellationTokenSource _abandoned = new();
@@ -99,6 +105,7 @@ internal sealed class SocketConnection(AkkaAddress local, AkkaAddress remote, St
         }
         finally
         {
+            akka.Notify(new InboundPayload(Goodbye));
             akka.Notify(new Disassociated(DisassociateInfo.Unknown));
         }
     }

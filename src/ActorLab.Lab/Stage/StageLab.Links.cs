@@ -99,8 +99,8 @@ internal sealed partial class StageLab
     }
 
     /// <summary>
-    /// Two nodes that dial each other at the same moment may end up with a connection that one of them has dropped, and the
-    /// throttling adapter does not tell the other. A process that starts anew makes new connections.
+    /// On a very busy machine, two nodes that dial each other at the same moment may end up with a link that works in one
+    /// direction only. A restarted process makes new connections.
     /// </summary>
     private sealed class Deaf(string sentence) : Exception(sentence)
     {
