@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorLab.Console;
 using ActorLab.Lab;
 
@@ -14,7 +15,7 @@ public sealed class StagingSpecs : IDisposable
     public async Task Figure_8_breaks_leader_completeness_of_who_counts_replicas_of_old_terms()
     {
         var script = Path.Combine(AppContext.BaseDirectory, "scripts", "raft-figure8.json");
-        Assert.Equal((ExitCode.Failed, ""), await Run("replay", script, "--on-cluster"));
+        await Expect(ExitCode.Failed, "replay", script, "--on-cluster");
     }
 
     [Theory]
@@ -29,8 +30,8 @@ public sealed class StagingSpecs : IDisposable
             "--set=servers=3", "--set=clients=0", "--set=prevote=0", "--set=lossy=0", "--set=rounds=0", "--set=operations=0", "--one-copy",
             "--no-ops-stay",
         ];
-        Assert.Equal((ExitCode.Failed, ""), await Run(["check", $"raft:{mutant}", .. world, .. more, $"--out={file}"]));
-        Assert.Equal((ExitCode.Failed, ""), await Run("replay", file, "--on-cluster"));
+        Assert.Equal(ExitCode.Failed, await LabCommandLine.Run(["check", $"raft:{mutant}", .. world, .. more, $"--out={file}"], TextWriter.Null));
+        await Expect(ExitCode.Failed, "replay", file, "--on-cluster");
     }
 
     [Fact]
@@ -40,14 +41,16 @@ public sealed class StagingSpecs : IDisposable
         var file = Path.Combine(_folder, "script.json");
         var script = $"{{\"format\": 1, \"scenario\": \"raft\", \"parameters\": {{\"servers\": 1, \"clients\": 0, \"operations\": 0, \"prevote\": 0}}, \"steps\": [{steps}]";
         await File.WriteAllTextAsync(file, script + "}");
-        Assert.Equal((ExitCode.Success, ""), await Run("replay", file, "--on-cluster"));
+        await Expect(ExitCode.Success, "replay", file, "--on-cluster");
         await File.WriteAllTextAsync(file, script + ", \"property\": \"Election Safety\"}");
-        Assert.Equal((3, ""), await Run("replay", file, "--on-cluster"));
+        await Expect(3, "replay", file, "--on-cluster");
     }
 
-    private static async Task<(int Exit, string Error)> Run(params string[] arguments)
+    private static async Task Expect(int exit, params string[] arguments)
     {
-        var error = new StringWriter();
-        return (await LabCommandLine.Run(arguments, error), error.ToString());
+        using var lab = Process.Start(OwnProgram.StartInfo(arguments))!;
+        var (output, error) = (lab.StandardOutput.ReadToEndAsync(), await lab.StandardError.ReadToEndAsync());
+        await lab.WaitForExitAsync();
+        Assert.True((lab.ExitCode, error) == (exit, ""), $"lab {string.Join(' ', arguments)} ended with {lab.ExitCode}:\n{await output}{error}");
     }
 }
