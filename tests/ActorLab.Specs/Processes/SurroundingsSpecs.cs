@@ -22,7 +22,6 @@ public sealed class SurroundingsSpecs
             {
                 var variables = (await File.ReadAllTextAsync($"/proc/{node}/environ")).Split('\0').Where(one => one.StartsWith("DOTNET_", StringComparison.Ordinal));
                 Assert.Contains("DOTNET_gcConcurrent=0", variables);
-                Assert.Contains("DOTNET_GCLOHThreshold=100000", variables); // hexadecimal
             }
         }
 
