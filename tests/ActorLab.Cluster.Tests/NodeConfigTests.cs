@@ -125,6 +125,7 @@ public sealed class NodeConfigTests
     [InlineData("trace.events", "-1", 0)]
     [InlineData("trace.bytes", "-1", 0)]
     [InlineData("trace.busy-events", "0", 1)]
+    [InlineData("trace.busy-bytes", "-1", 0)]
     [InlineData("trace.record-bytes", "-1", 0)]
     [InlineData("journal.batch-turns", "0", 1)]
     [InlineData("journal.batch-bytes", "-1", 1)]

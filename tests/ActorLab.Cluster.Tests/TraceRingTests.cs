@@ -38,9 +38,10 @@ public sealed class TraceRingTests
     [InlineData(3, 1_000, 4, 301)] // which has ended
     [InlineData(3, 100, 3, 301)] // heartbeats
     [InlineData(2, 1_000, 2, 201)] // a burst
-    public void Only_under_load_does_it_keep_fewer_bytes(int seconds, int bytes, int nextSecond, int kept)
+    [InlineData(3, 1_000, 3, 301, 1 << 20)] // a user who wants it all
+    public void Only_under_load_does_it_keep_fewer_bytes(int seconds, int bytes, int nextSecond, int kept, int busyBytes = 32 << 10)
     {
-        var ring = new TraceRing(1_000, 1 << 20);
+        var ring = new TraceRing(1_000, 1 << 20, busyBytes: busyBytes);
         for (var i = 0; i < 100 * seconds; i++)
         {
             ring.Record(i * 10_000, TraceKind.Deliver, Role, "", bytes: bytes);

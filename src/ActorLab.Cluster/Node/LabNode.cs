@@ -71,7 +71,7 @@ public sealed class LabNode : IDisposable
         _seeds = setup.Seed is { } seed ? new Random(seed) : new Random();
         Clock = new NodeClock(this, limits.ClockUncertainty);
         Log = new EventLog(setup.LogFolder, setup.Node, () => Clock.Now, TimeProvider.System);
-        Trace = new TraceRing(limits.TraceEvents, limits.TraceBytes, limits.TraceBusyEvents);
+        Trace = new TraceRing(limits.TraceEvents, limits.TraceBytes, limits.TraceBusyEvents, limits.TraceBusyBytes);
         _scenarios = setup.Scenarios.ToImmutableSortedDictionary(
             scenario => scenario.Scenario.Name, scenario => new HostedScenario(setup.Node, scenario, limits), StringComparer.Ordinal);
     }

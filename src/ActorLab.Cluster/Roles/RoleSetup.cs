@@ -16,6 +16,7 @@ namespace ActorLab.Cluster;
 /// <param name="TraceEvents">Most events that the trace keeps.</param>
 /// <param name="TraceBusyEvents">Most events of the last two seconds that the trace keeps.</param>
 /// <param name="TraceBytes">Most bytes of messages that the trace keeps.</param>
+/// <param name="TraceBusyBytes">The same under sustained load.</param>
 /// <param name="ProbeEach">How often a node tells its peers over remoting that it is there.</param>
 /// <param name="RedialAfter">How long a link that was cut may carry nothing after its heal: see <see cref="LinkDoubt"/>.</param>
 /// <param name="ClockUncertainty">How far a role's clock may be off, either way.</param>
@@ -38,6 +39,7 @@ public sealed record NodeLimits(
     int TraceEvents,
     int TraceBusyEvents,
     int TraceBytes,
+    int TraceBusyBytes,
     TimeSpan ProbeEach,
     TimeSpan RedialAfter,
     TimeSpan ClockUncertainty,
@@ -91,6 +93,7 @@ public sealed record NodeLimits(
         Number(config, "trace.events", 0),
         Number(config, "trace.busy-events", 1),
         Bytes(config, "trace.bytes", 0),
+        Bytes(config, "trace.busy-bytes", 0),
         Time(config, "links.probe-each"),
         Time(config, "links.redial-after"),
         Time(config, "roles.clock-uncertainty"),

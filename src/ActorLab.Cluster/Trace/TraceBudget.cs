@@ -5,11 +5,9 @@ namespace ActorLab.Cluster;
 /// objects. A full trace of those would be most of its heap, and every full collection would have to trace it.
 /// </summary>
 /// <param name="maxBytes">The limit for a node that is not under load.</param>
-internal sealed class TraceBudget(long maxBytes)
+/// <param name="busyBytes">The limit under load. Load means more than that much a second.</param>
+internal sealed class TraceBudget(long maxBytes, long busyBytes)
 {
-    /// <summary>Under load, the trace keeps this fraction of its limit. Load means more than that much a second.</summary>
-    private const int BusyDivisor = 32;
-
     /// <summary>A shorter burst, such as a follower catching up, must not push out the fault that caused it.</summary>
     private const int MinBusySeconds = 3;
 
@@ -24,7 +22,7 @@ internal sealed class TraceBudget(long maxBytes)
     /// <param name="bytes">The size of its message, or 0.</param>
     public long LimitAfter(long at, int bytes)
     {
-        var (second, busyBytes) = (at / SecondMicros, maxBytes / BusyDivisor);
+        var second = at / SecondMicros;
         if (second > _second)
         {
             _busySeconds = second == _second + 1 && _bytes > busyBytes ? _busySeconds + 1 : 0;
@@ -32,6 +30,6 @@ internal sealed class TraceBudget(long maxBytes)
         }
 
         _bytes += bytes;
-        return _busySeconds >= MinBusySeconds ? busyBytes : maxBytes;
+        return _busySeconds >= MinBusySeconds ? Math.Min(busyBytes, maxBytes) : maxBytes;
     }
 }

@@ -32,10 +32,11 @@ public sealed class TraceRing
     /// <param name="capacity">Most events kept; 0 to keep none.</param>
     /// <param name="maxBytes">Most bytes of messages kept.</param>
     /// <param name="busyCapacity">Most events of the last two seconds kept.</param>
-    public TraceRing(int capacity, long maxBytes, int busyCapacity = int.MaxValue)
+    /// <param name="busyBytes">Most bytes of messages kept while more than this arrive each second.</param>
+    public TraceRing(int capacity, long maxBytes, int busyCapacity = int.MaxValue, long busyBytes = long.MaxValue)
     {
         _entries = new Entry[capacity];
-        (_budget, _busyCapacity) = (new TraceBudget(maxBytes), Math.Max(1, busyCapacity));
+        (_budget, _busyCapacity) = (new TraceBudget(maxBytes, busyBytes), Math.Max(1, busyCapacity));
     }
 
     /// <summary>Microseconds since the Unix epoch, never going back: nodes of one machine agree on it.</summary>
