@@ -101,6 +101,24 @@ public sealed class WriteAheadLogTests
         Assert.Contains("broken in the middle", WriteAheadLog.DamageOf(Log(folder)), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(8, false)] // both salts
+    [InlineData(4, true)] // one, after another damaged frame
+    public void Damaged_salts_do_not_hide_an_acknowledged_commit(int saltBytes, bool frameBeforeToo)
+    {
+        using var folder = Crashed(commits: 6);
+        var log = File.ReadAllBytes(Log(folder));
+        var commits = Enumerable.Range(0, log.Length / (24 + 4_096)).Select(frame => HeaderBytes + (frame * (24 + 4_096)))
+            .Where(frame => BitConverter.ToInt32(log, frame + 4) != 0).ToList();
+        foreach (var at in Enumerable.Range(commits[^2] + 8, saltBytes).Concat(frameBeforeToo ? [commits[^2] - 1] : []))
+        {
+            log[at] ^= 0xff;
+        }
+
+        File.WriteAllBytes(Log(folder), log);
+        Assert.Contains("broken in the middle", WriteAheadLog.DamageOf(Log(folder)), StringComparison.Ordinal);
+    }
+
     /// <summary>The log after one more transaction on what a killed process left; that itself stays as it is.</summary>
     private static byte[] Continued(TemporaryFolder folder, string sql)
     {
