@@ -29,11 +29,7 @@ internal ref struct StoreDraft(ReplicatedStore store, int maxSessions, Replicate
         }
     }
 
-    public ReplicatedStore ToStore()
-    {
-        _sessions = new(_sessions.Table); // later entries must not change the table that is handed out
-        return new ReplicatedStore(_machine.ToState(), _sessions.Table);
-    }
+    public ReplicatedStore ToStore() => new(_machine.ToState(), _sessions.ToTable());
 
     /// <summary>A command that was retried is answered from the session, and not applied again.</summary>
     private (RequestStatus Status, KvReply? Reply) ApplyOnce(LogCommand.Operation operation, long index)

@@ -3,10 +3,13 @@ namespace ActorLab.Core;
 /// <summary>Makes many changes to a session table within one turn, without copying it for each. The original never changes.</summary>
 public ref struct SessionDraft<TReply>(SessionTable<TReply> original)
 {
-    private readonly SessionTable<TReply> _original = original;
+    private SessionTable<TReply> _original = original;
 
-    /// <summary>The table so far. Later changes to the draft may show in it, so store it only after the last one.</summary>
+    /// <summary>For lookups only: later changes to the draft may show in it. Store <see cref="ToTable"/> instead.</summary>
     public SessionTable<TReply> Table { get; private set; } = original;
+
+    /// <summary>The table so far. Later changes to the draft leave it alone.</summary>
+    public SessionTable<TReply> ToTable() => _original = Table;
 
     /// <inheritdoc cref="SessionTable{TReply}.Open"/>
     public void Open(long index, int most) => Table = Table.Open(index, most);

@@ -62,8 +62,7 @@ public sealed class DraftTests
             draft.Keep(session, index, index - 5, "done", index);
             if (random.Chance(0.1))
             {
-                versions.Add((expected, draft.Table));
-                draft = new SessionDraft<string>(draft.Table);
+                versions.Add((expected, draft.ToTable()));
             }
         }
 
