@@ -30,7 +30,9 @@ public sealed class StagingSpecs : IDisposable
             "--set=servers=3", "--set=clients=0", "--set=prevote=0", "--set=lossy=0", "--set=rounds=0", "--set=operations=0", "--one-copy",
             "--no-ops-stay",
         ];
-        Assert.Equal(ExitCode.Failed, await LabCommandLine.Run(["check", $"raft:{mutant}", .. world, .. more, $"--out={file}"], TextWriter.Null));
+        var error = new StringWriter();
+        var exit = await LabCommandLine.Run(["check", $"raft:{mutant}", .. world, .. more, $"--out={file}"], error);
+        Assert.Equal((ExitCode.Failed, ""), (exit, error.ToString()));
         await Expect(ExitCode.Failed, "replay", file, "--on-cluster");
     }
 
@@ -49,8 +51,10 @@ public sealed class StagingSpecs : IDisposable
     private static async Task Expect(int exit, params string[] arguments)
     {
         using var lab = Process.Start(OwnProgram.StartInfo(arguments))!;
-        var (output, error) = (lab.StandardOutput.ReadToEndAsync(), await lab.StandardError.ReadToEndAsync());
+        var (output, error) = (lab.StandardOutput.ReadToEndAsync(), lab.StandardError.ReadToEndAsync());
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        await using var kill = limit.Token.Register(() => lab.Kill(entireProcessTree: true));
         await lab.WaitForExitAsync();
-        Assert.True((lab.ExitCode, error) == (exit, ""), $"lab {string.Join(' ', arguments)} ended with {lab.ExitCode}:\n{await output}{error}");
+        Assert.True((lab.ExitCode, await error) == (exit, ""), $"lab {string.Join(' ', arguments)} ended with {lab.ExitCode}:\n{await output}{await error}");
     }
 }
