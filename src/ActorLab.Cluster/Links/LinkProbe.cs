@@ -9,9 +9,9 @@ namespace ActorLab.Cluster;
 /// Tells all peers over remoting, every now and then, that this node is there, and keeps when each was last heard. That
 /// observes each direction of each link on its own: a node's list says who reaches it.
 ///
-/// Probes also tell when a peer has restarted. If it died behind a cut, or with its machine, remoting still writes to the dead
-/// connection: the peer would hear nobody, and be kept out of the cluster. A probe from a new incarnation makes this node drop
-/// what it still has of the old one.
+/// Probes also tell when a peer has restarted. Remoting misses a death behind a cut, during a handshake, of a whole machine, or
+/// with DotNetty, and goes on writing to the dead connection: the peer would hear nobody, and be kept out of the cluster. A probe
+/// from a new incarnation makes this node drop what it still has of the old one.
 ///
 /// And they tell what connects two nodes and carries nothing, though no cut is in force: see <see cref="LinkDoubt"/>. Rules
 /// for messages do not concern probes, so a link that is slow or lossy by a rule is never taken for such a one.
