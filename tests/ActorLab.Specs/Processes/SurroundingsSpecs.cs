@@ -22,6 +22,8 @@ public sealed class SurroundingsSpecs
             {
                 var variables = (await File.ReadAllTextAsync($"/proc/{node}/environ")).Split('\0').Where(one => one.StartsWith("DOTNET_", StringComparison.Ordinal));
                 Assert.Contains("DOTNET_gcConcurrent=0", variables);
+                var runtime = await File.ReadAllTextAsync($"{new FileInfo($"/proc/{node}/exe").LinkTarget}.runtimeconfig.json");
+                Assert.Contains("\"System.GC.LOHThreshold\": 1048576", runtime, StringComparison.Ordinal);
             }
         }
 
