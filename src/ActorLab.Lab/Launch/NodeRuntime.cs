@@ -7,7 +7,7 @@ internal static class NodeRuntime
 {
     /// <summary>
     /// Every client waits while a node collects garbage, so nodes do full collections in the background, unless the user has set
-    /// that variable. See docs/decisions/0034-node-pauses.md.
+    /// <c>DOTNET_gcConcurrent</c>. See docs/decisions/0034-node-pauses.md.
     /// </summary>
     public static ProcessStartInfo StartInfo(string configFile)
     {
