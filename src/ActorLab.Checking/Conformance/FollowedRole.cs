@@ -7,6 +7,7 @@ namespace ActorLab.Checking;
 /// <param name="Entry">What its node wrote.</param>
 /// <param name="Happening">What came of it.</param>
 /// <param name="Bytes">About how much memory it keeps alive: its input, and what it allocated.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FollowedTurn(long At, FeedEntry.Turn Entry, Happening Happening, long Bytes);
 
 /// <summary>The feed and the roles do not fit together, so nothing after it can be judged.</summary>

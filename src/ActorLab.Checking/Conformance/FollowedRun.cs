@@ -5,12 +5,14 @@ namespace ActorLab.Checking;
 /// <summary>Something that is the case from a moment on.</summary>
 /// <param name="At">Microseconds since the Unix epoch.</param>
 /// <param name="Sentence">What.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Since(long At, string Sentence);
 
 /// <summary>
 /// Follows a running cluster through the feeds of its nodes, and judges the scenario's invariants after every turn that
 /// others could see. Entries must come in an order that keeps causes before effects.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FollowedRun
 {
     /// <summary>Observers and histories remember the past, so they grow with what is written and answered.</summary>

@@ -6,6 +6,7 @@ namespace ActorLab.Checking;
 /// <summary>Judges a history while it grows. Only the objects that had new answers are searched again.</summary>
 /// <param name="property">What must hold.</param>
 /// <param name="objectOf">The object that an operation touches; null if it may touch all, and then all are judged as one.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HistoryWatch(Property.OfHistory property, Func<HistoryOperation, string?> objectOf)
 {
     public const int MaxOperations = 200_000;

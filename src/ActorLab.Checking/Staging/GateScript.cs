@@ -3,6 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>A schedule cannot be staged; the sentence says at which step, and why.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StagingFailed(string sentence) : Exception(sentence);
 
 /// <summary>A schedule that the pure roles and the real cluster can go through alike.</summary>

@@ -9,6 +9,7 @@ namespace ActorLab.Cluster;
 /// <param name="RemotingPort">For the other nodes.</param>
 /// <param name="ControlPort">For the controller, the console and HTTP clients.</param>
 /// <param name="ClientPort">For clients of another system's protocol; 0 where none are served.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodePeer(string Name, string Address, int RemotingPort, int ControlPort, int ClientPort = 0)
 {
     [JsonIgnore]
@@ -29,6 +30,7 @@ public enum StoreKind
 }
 
 /// <summary>All that a node process is told, in one JSON file that its launcher writes.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeConfig
 {
     /// <summary>Such as <c>n1</c>.</summary>
@@ -118,7 +120,9 @@ public sealed record NodeConfig
 }
 
 /// <summary>A node does not start; the sentence says why and what to do. Its process ends with exit code 2.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeRefusal(string sentence, Exception? inner = null) : Exception(sentence, inner);
 
 /// <summary>A node does not do what it was asked, yet; the sentence says why. Asking again later may help.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeBusy(string sentence) : Exception(sentence);

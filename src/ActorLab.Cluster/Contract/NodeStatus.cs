@@ -121,12 +121,15 @@ public sealed record TraceClock(string Start, long Lamport, IReadOnlyDictionary<
 /// <param name="Operation">The name of one of the scenario's operations.</param>
 /// <param name="Arguments">By the names of its parameters.</param>
 /// <param name="Timeout">Such as <c>2s</c>; five seconds when left out.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperationCall(string Operation, IReadOnlyDictionary<string, string>? Arguments, string? Timeout);
 
 /// <summary>The body of <c>POST /cluster/down</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DownCall(string Node);
 
 /// <summary>What <c>PUT /faults</c> and <c>PUT /scenarios</c> answer.</summary>
 /// <param name="Applied">False when the node had this plan or a newer one.</param>
 /// <param name="Version">Of the plan in force.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlanTaken(bool Applied, long Version);

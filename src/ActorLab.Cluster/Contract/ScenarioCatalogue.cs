@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorLab.Cluster;
 
 /// <summary>A scenario that nodes can run, with what it wants of Akka and of the control port.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public record ScenarioEntry : ClusterForm
 {
     public ScenarioEntry(ClusterForm form)
@@ -38,9 +39,11 @@ public record ScenarioEntry : ClusterForm
 /// <summary>A protocol of another system, which a node serves on a port of its own where it was asked to, over HTTP/2.</summary>
 /// <param name="AddServices">What it needs.</param>
 /// <param name="Use">Handles the requests. No check of the control port is before it: it wants the lab's token by itself.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientApi(Action<IServiceCollection, LabNode, NodeConfig, string> AddServices, Action<IApplicationBuilder> Use);
 
 /// <summary>The scenarios that a node process can run.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ScenarioCatalogue(params IReadOnlyList<ScenarioEntry> entries)
 {
     public IReadOnlyList<ScenarioEntry> Entries => entries;

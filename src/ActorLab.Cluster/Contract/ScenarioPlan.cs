@@ -12,6 +12,7 @@ namespace ActorLab.Cluster;
 /// Which of its starts while the lab is up, from 1. The roles of each start have addresses of their own, so that nothing reaches
 /// them from a node that has yet to hear of it: after a fresh start that would be word from other disks.
 /// </param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioPlan(string Name, IReadOnlyDictionary<string, int> Parameters, int Run = 1, int Start = 1)
 {
     /// <summary>The name of the actor above its roles, and of the scenario on the wire.</summary>
@@ -33,6 +34,7 @@ public sealed record ScenarioPlan(string Name, IReadOnlyDictionary<string, int> 
 /// <summary>All that a node shall run: in its configuration, and the body of <c>PUT /scenarios</c>.</summary>
 /// <param name="Version">Greater than those before; a node that has this one or a newer one changes nothing.</param>
 /// <param name="Scenarios">No name twice.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioPlans(long Version, IReadOnlyList<ScenarioPlan> Scenarios)
 {
     public static ScenarioPlans None { get; } = new(0, []);

@@ -12,6 +12,7 @@ namespace ActorLab.Cluster;
 /// prepared statement on a connection of its own, in the journal's actor. The library would make a new statement and a
 /// transaction for each event, and hand it through a stream and several threads. The rows are the same, and the library reads them.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
 {
     /// <summary>

@@ -6,6 +6,7 @@ namespace ActorLab.Cluster;
 /// Counts and samples what a scenario does on a node, but only while somebody looks. Texts are made at the look, and only for
 /// the samples. Safe for any thread.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ActivitySampler
 {
     /// <summary>It stops this long after the last look.</summary>

@@ -6,6 +6,7 @@ using Akka.Event;
 namespace ActorLab.Cluster;
 
 /// <summary>What a node needs beyond its actor system.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeSetup
 {
     public required NodeId Node { get; init; }
@@ -44,6 +45,7 @@ public sealed record NodeSetup
 /// <summary>A recording to be made.</summary>
 /// <param name="Path">The file.</param>
 /// <param name="Start">What runs.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecordingPlan(string Path, RecordedLine.Start Start);
 
 /// <summary>A node: the roles of its scenarios in an actor system, and the doors to them.</summary>

@@ -3,6 +3,7 @@ using Akka.Configuration;
 namespace ActorLab.Cluster;
 
 /// <summary>From a node's configuration to that of its actor system.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NodeSystem
 {
     /// <summary>The name of every node's actor system, and a part of every address.</summary>

@@ -8,6 +8,7 @@ namespace ActorLab.Cluster;
 /// started it ends: SIGKILL, because it is the one signal that also ends a process that is paused. Everywhere a timer
 /// looks whether the launcher still runs.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ParentWatch : IDisposable
 {
     private const int PrSetPDeathSig = 1;

@@ -1,6 +1,7 @@
 namespace ActorLab.Cluster;
 
 /// <summary>What others may see of a role of this node: nothing that is ahead of its disk. Safe for any thread.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HostedRole(Address address, Func<object, object, string?>? becomes = null)
 {
     private readonly TaskCompletionSource _settled = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -5,6 +5,7 @@ using Akka.Configuration;
 namespace ActorLab.Cluster;
 
 /// <summary>What a lab has to decide before its nodes start if it is to run sharded entities.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ShardingSetup
 {
     public const string Setting = "actorlab.sharding.enabled";

@@ -3,6 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>"Did you mean": the nearest of the known names, by edit distance.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Suggest
 {
     /// <summary>One sentence or two: the unknown name, the nearest known one if it is near, and all known ones.</summary>

@@ -7,6 +7,7 @@ namespace ActorLab.Console;
 /// What a client sends and fetches, without the serializer: preparing it for these types takes longer than most commands do.
 /// Unknown fields are ignored.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClientJson
 {
     public static ReadOnlyMemory<byte> Write(Call call)

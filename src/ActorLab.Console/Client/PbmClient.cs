@@ -13,6 +13,7 @@ namespace ActorLab.Console;
 /// <summary>Talks to the console of one lab. Whatever goes wrong is a <see cref="CommandFailed"/> with a sentence.</summary>
 /// <param name="address">Where the lab's console listens.</param>
 /// <param name="readToken">Gives the token; asked at most once a second, so that a prompt outlives a restart of its lab.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDisposable
 {
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(15);

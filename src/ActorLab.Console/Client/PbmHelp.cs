@@ -3,6 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>Help as output events, from the definitions that the lab serves.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PbmHelp
 {
     /// <summary>What <c>pbm --help</c> says before any lab is asked.</summary>

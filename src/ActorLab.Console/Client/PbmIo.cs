@@ -4,6 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorLab.Console;
 
 /// <summary>The world around <c>pbm</c>: its streams, whether a person sits at them, and its environment.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PbmIo(TextReader In, TextWriter Out, TextWriter Error)
 {
     public bool InIsTerminal { get; init; }

@@ -1,6 +1,7 @@
 namespace ActorLab.Console;
 
 /// <summary>What the command line of <c>pbm</c> says before its palette and command are looked at.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PbmOptions
 {
     public PbmAddress Address { get; init; } = PbmAddress.Default;

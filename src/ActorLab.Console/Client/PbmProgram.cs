@@ -1,6 +1,7 @@
 namespace ActorLab.Console;
 
 /// <summary>The program <c>pbm</c>: one command and out, a prompt, or a script from standard input.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PbmProgram
 {
     /// <summary>Runs in this process's terminal; Ctrl-C stops the command that runs.</summary>

@@ -6,6 +6,7 @@ namespace ActorLab.Console;
 /// The palettes of one lab. Host and client look commands up through it, so both answer an unknown name with the same
 /// sentence.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class PaletteSet
 {
     /// <summary>Switches of <c>pbm</c> itself, which no command may take for its own.</summary>

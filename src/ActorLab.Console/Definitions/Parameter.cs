@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 namespace ActorLab.Console;
 
 /// <summary>What a parameter's text must look like.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ParameterKind
 {
     /// <summary>Any text of at most <see cref="Parameter.MaxBytes"/> bytes of UTF-8.</summary>
@@ -41,6 +42,7 @@ public enum ParameterKind
 /// The factories make mandatory positional parameters; <see cref="AsSwitch"/>, <see cref="Optional"/> and the
 /// <c>Or</c> methods change that.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Parameter(string Name, string Description, ParameterKind Kind)
 {
     /// <summary>May be given by its place; otherwise only as <c>--name</c>.</summary>

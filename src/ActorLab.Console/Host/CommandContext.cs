@@ -7,6 +7,7 @@ namespace ActorLab.Console;
 /// <summary>
 /// What a handler sees: its arguments, and where it writes. Output leaves while the handler still works.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CommandContext(
     Arguments arguments,
     Action<Output> write,

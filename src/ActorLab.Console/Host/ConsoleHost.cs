@@ -7,6 +7,7 @@ namespace ActorLab.Console;
 /// <param name="Palette">The palette's name.</param>
 /// <param name="Command">The command's name.</param>
 /// <param name="Arguments">Values as typed, by parameter name.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Call(string Palette, string Command, IReadOnlyDictionary<string, IReadOnlyList<string>> Arguments);
 
 /// <summary>
@@ -15,6 +16,7 @@ public sealed record Call(string Palette, string Command, IReadOnlyDictionary<st
 /// <param name="palettes">What this host can do.</param>
 /// <param name="nodes">The names of the lab's nodes now, for checks and completion; null where any name goes.</param>
 /// <param name="failed">Told of an exception that no handler should have thrown, for the host's log.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ConsoleHost(
     PaletteSet palettes,
     Func<IReadOnlyList<string>>? nodes = null,

@@ -7,6 +7,7 @@ namespace ActorLab.Console;
 /// Who may use the live page. A link carries a code that works once; the tab exchanges it for a session token and sends that
 /// as a header. A cookie would not do: browsers send the cookies of 127.0.0.1 to every port there.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PageAccess(TimeProvider time)
 {
     /// <summary>The page's files and the exchange of codes, which need no token.</summary>

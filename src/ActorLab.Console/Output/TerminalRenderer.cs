@@ -9,6 +9,7 @@ namespace ActorLab.Console;
 /// Colours and framed tables for people. A line is left to the terminal to wrap, so that what is copied from it has no
 /// breaks that were not there.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TerminalRenderer : IRenderer
 {
     private readonly IAnsiConsole _console;

@@ -1,6 +1,7 @@
 namespace ActorLab.Console;
 
 /// <summary>A stream that is only read, from its beginning to its end.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class ForwardStream : Stream
 {
     public sealed override bool CanRead => true;

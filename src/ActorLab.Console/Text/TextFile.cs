@@ -1,6 +1,7 @@
 namespace ActorLab.Console;
 
 /// <summary>Small files of text, however they were saved: see <see cref="Utf8Stream"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class TextFile
 {
     /// <summary>The whole text of a file, a device or a pipe.</summary>

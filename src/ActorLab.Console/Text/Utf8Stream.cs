@@ -13,6 +13,7 @@ namespace ActorLab.Console;
 /// </summary>
 /// <param name="bytes">What was saved; closed with this.</param>
 /// <param name="mostBytes">How much text there may be, unpacked. It is counted while it is read, since a pipe has no length.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Utf8Stream(Stream bytes, long mostBytes = long.MaxValue) : ForwardStream
 {
     private const int BufferBytes = 1 << 16;

@@ -8,6 +8,7 @@ namespace ActorLab.Core;
 /// The codec of records that have no serializer attributes. A record is written as its fields in order, an abstract record as a tag and
 /// one of its cases. The cases come from the program's declarations, so bytes can choose among them but never name a type.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class DerivedCodec
 {
     /// <summary>How deeply records may nest in one value. Without a limit, a peer could overflow the reader's stack.</summary>

@@ -236,4 +236,5 @@ internal static class CheckCommand
 /// <param name="Name">Of the model.</param>
 /// <param name="Values">Its parameters.</param>
 /// <param name="World">Network and faults.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CheckRequest(string Name, IReadOnlyDictionary<string, int> Values, CheckWorld World);

@@ -9,6 +9,7 @@ namespace ActorLab.Lab;
 /// <param name="Properties">What it claims, followed by <see cref="ModelChecker.DeadlockFreedom"/>.</param>
 /// <param name="Check">Explores it.</param>
 /// <param name="Replay">Takes the steps of a story again.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CheckTarget(
     Seq<Property> Properties, Func<CheckOptions, CheckResult> Check, Func<Seq<int>, int?, Replayed> Replay)
 {
@@ -29,6 +30,7 @@ public sealed record CheckTarget(
 /// <param name="Parameters">What <c>--set</c> takes.</param>
 /// <param name="HasRoles">Whether it has a network and nodes.</param>
 /// <param name="Build">Fills in.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CheckFamily(
     string Name, string Summary, string Source, Seq<ScenarioParameter> Parameters, bool HasRoles,
     Func<ScenarioArguments, CheckWorld, CheckTarget> Build)

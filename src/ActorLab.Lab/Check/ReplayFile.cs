@@ -17,6 +17,7 @@ namespace ActorLab.Lab;
 /// <param name="LoopsTo">After how many steps the cycle begins; null for a story that ends.</param>
 /// <param name="Steps">What each step was, to see that it still is.</param>
 /// <param name="Story">What happened, for versions that can no longer replay it; null in files of releases that did not keep it.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReplayFile(
     int Format, string Build, string Name, Dictionary<string, int> Values, CheckWorld World, string? Property, int Exit,
     int[] Ordinals, int? LoopsTo, string[] Steps, RecordedStory? Story = null)

@@ -8,6 +8,7 @@ using Command = System.CommandLine.Command;
 namespace ActorLab.Lab;
 
 /// <summary>The command line of <c>lab</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabCommandLine
 {
     private static readonly OrderedDictionary<string, Func<Command>> Commands = new()

@@ -7,6 +7,7 @@ namespace ActorLab.Lab;
 /// <param name="At">When it was asked.</param>
 /// <param name="What">As the user asked it, such as <c>split n1,n2|n3,n4,n5</c>.</param>
 /// <param name="Plan">The plan since then.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultEdit(DateTimeOffset At, string What, FaultPlan Plan)
 {
     /// <summary>When it was asked, by the clock of the traces.</summary>
@@ -20,6 +21,7 @@ public sealed record FaultEdit(DateTimeOffset At, string What, FaultPlan Plan)
 /// <param name="Links">These carry nothing for a period, then all for a period, and so on.</param>
 /// <param name="Still">These carry nothing all the time.</param>
 /// <param name="Period">At least <see cref="FaultPlans.ShortestPeriod"/>.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Flapping(Set<Link> Links, Set<Link> Still, TimeSpan Period)
 {
     /// <summary>Some of the links, other ones each time, without end; null where all of them come and go together.</summary>
@@ -41,6 +43,7 @@ public sealed record Flapping(Set<Link> Links, Set<Link> Still, TimeSpan Period)
 }
 
 /// <summary>Holds the fault plan of the lab and fans it out; a node that starts reads it before its remoting starts.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultPlans : IDisposable
 {
     /// <summary>What a plan takes to reach all nodes must not be seen in the period.</summary>

@@ -4,6 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Does to a running lab what a fault of a plan says, and remembers it, so that it can be taken back.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
 {
     private const string LoseId = "plan.lose";

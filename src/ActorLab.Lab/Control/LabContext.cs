@@ -10,6 +10,7 @@ using Serilog;
 namespace ActorLab.Lab;
 
 /// <summary>A running lab, as palettes and the launcher see it. Its end is the end of its nodes.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LabContext : IAsyncDisposable
 {
     private LabContext()

@@ -2,6 +2,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>What <c>lab status</c> shows and <c>GET /lab</c> answers.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LabReport(
     LabState State,
     LabShape Shape,
@@ -48,6 +49,7 @@ public sealed record LabReport(
 /// <param name="Parameters">As it was started.</param>
 /// <param name="HasLeaders">Whether its algorithm has any.</param>
 /// <param name="Leader">The node that leads now; null while there is none.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioReport(string Name, IReadOnlyDictionary<string, int> Parameters, bool HasLeaders, string? Leader);
 
 /// <param name="Name">Such as <c>n1</c>.</param>
@@ -55,4 +57,5 @@ public sealed record ScenarioReport(string Name, IReadOnlyDictionary<string, int
 /// <param name="Pid">Null where there is no process.</param>
 /// <param name="Member">Its own view of its place in the Akka cluster; null when it does not answer.</param>
 /// <param name="UptimeSeconds">Null when it does not answer.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeReport(string Name, NodeLife Life, int? Pid, string? Member, double? UptimeSeconds);

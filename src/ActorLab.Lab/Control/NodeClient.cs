@@ -11,6 +11,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>A node's control port did not answer as it should; the sentence says why. Callers may go on with other nodes.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeSilent(string sentence) : Exception(sentence)
 {
     /// <summary>Nobody listened at its port: what it was to be asked cannot have taken effect.</summary>
@@ -20,6 +21,7 @@ public sealed class NodeSilent(string sentence) : Exception(sentence)
 /// <summary>Talks to the control ports of the nodes.</summary>
 /// <param name="controlPort">Of a node, on loopback.</param>
 /// <param name="token">The lab's.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeClient(Func<string, int> controlPort, string token) : IDisposable
 {
     /// <summary>How long a node may take for a question about itself.</summary>

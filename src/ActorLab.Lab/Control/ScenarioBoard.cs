@@ -9,6 +9,7 @@ namespace ActorLab.Lab;
 /// What the nodes of a lab run: holds the plan and fans it out; a node that starts reads it from its configuration. The lab's
 /// folder remembers which disks it holds, so that no scenario goes on with those of another shape.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ScenarioBoard
 {
     private readonly NewestPlan<ScenarioPlans> _plan = new(ScenarioPlans.None, plans => plans.Version, (plans, version) => plans with { Version = version });

@@ -10,6 +10,7 @@ namespace ActorLab.Lab;
 /// what the nodes print, and a folder for each node. Only its user can look into it. The lock is the system's, so it ends with
 /// the process, however that ends.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class DataFolder : IDisposable
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;

@@ -6,6 +6,7 @@ using ActorLab.Console;
 namespace ActorLab.Lab;
 
 /// <summary>How far a lab is.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum LabState
 {
     Starting,
@@ -18,11 +19,13 @@ public enum LabState
 /// <param name="RemotingPort">Where the other nodes reach it.</param>
 /// <param name="ControlPort">Where the controller and HTTP clients reach it.</param>
 /// <param name="ClientPort">Where etcd's clients reach it; 0 where they are not served.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodePorts(string Name, int RemotingPort, int ControlPort, int ClientPort = 0);
 
 /// <summary>What the data of a folder was made for: nodes with other peers or another store must not go on with it.</summary>
 /// <param name="Nodes">How many nodes.</param>
 /// <param name="Store">Where they keep their disk: <c>sqlite</c> or <c>memory</c>.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LabShape(int Nodes, string Store)
 {
     public override string ToString() => $"{Nodes} {(Nodes == 1 ? "node" : "nodes")} with store {Store}";
@@ -32,6 +35,7 @@ public sealed record LabShape(int Nodes, string Store)
 /// <c>lab.json</c> in a lab's data folder: it marks the folder as a lab's, and tells other programs where the lab listens.
 /// It stays when the lab stops.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunFile
 {
     public const string Name = "lab.json";

@@ -10,6 +10,7 @@ using Microsoft.AspNetCore.WebUtilities;
 namespace ActorLab.Lab;
 
 /// <summary>Reads the requests of the key-value API. What makes no sense is a <see cref="FormatException"/> with a sentence.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class KvRequest
 {
     public static readonly TimeSpan DefaultLimit = TimeSpan.FromSeconds(5);

@@ -10,6 +10,7 @@ using Microsoft.AspNetCore.Routing;
 namespace ActorLab.Lab;
 
 /// <summary>The key-value API on a node's control port, behind its token check.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class KvRoutes
 {
     /// <summary>

@@ -9,6 +9,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Histories in files: docs/judging.md has the formats.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class HistoryFile
 {
     private const long MostBytes = 512L << 20;

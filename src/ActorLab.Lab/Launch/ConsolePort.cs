@@ -14,6 +14,7 @@ namespace ActorLab.Lab;
 /// The console's port: <c>/pbm</c> for palettes, <c>/live</c> for the page, <c>/lab</c> for <c>lab status</c> and <c>lab down</c>. The port is taken
 /// first and the token is made then, so that a second lab never overwrites the token of the first.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ConsolePort : IAsyncDisposable
 {
     private readonly Socket _socket;

@@ -8,6 +8,7 @@ namespace ActorLab.Lab;
 /// Starts all nodes but those that are to be down at first, and waits until they are one cluster whose roles run, with leaders
 /// where the algorithms have some.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LaunchSequence(LabContext lab)
 {
     private const int Attempts = 4;

@@ -10,6 +10,7 @@ namespace ActorLab.Lab;
 /// <param name="Running">Nodes whose roles all run.</param>
 /// <param name="Leader">Who leads what, such as <c>n3 of raft in term 2</c>; null while a leader is missing.</param>
 /// <param name="Heard">Directions of links that carry something: two nodes that call each other at once may miss each other.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LaunchProgress(int Wanted, int Answering, int Up, int Running, string? Leader, int Heard = 0)
 {
     public bool Done => Answering == Wanted && Up == Wanted && Running == Wanted && Leader is not null && Heard == Links;
@@ -30,6 +31,7 @@ public sealed record LaunchProgress(int Wanted, int Answering, int Up, int Runni
 }
 
 /// <summary>Shows the start of a lab and what happens to it later.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface ILaunchView
 {
     /// <summary>Shows progress while the work runs.</summary>
@@ -39,6 +41,7 @@ public interface ILaunchView
 }
 
 /// <summary>Plain lines: in a pipe, in a log, in the background.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PlainView(TextWriter to) : ILaunchView
 {
     public async Task Launching(Func<Action<LaunchProgress>, Task> work)
@@ -62,6 +65,7 @@ public sealed class PlainView(TextWriter to) : ILaunchView
 }
 
 /// <summary>A live table in a terminal, and coloured lines above the prompt later.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TerminalView(IAnsiConsole terminal) : ILaunchView
 {
     /// <summary>What stands at the left end of the line that a message interrupts; empty while there is no prompt.</summary>

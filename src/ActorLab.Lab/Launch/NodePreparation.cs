@@ -8,6 +8,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Writes what a node reads at its start: its ports, its peers, and the plans of that moment.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodePreparation(DataFolder folder, UpOptions options, string tokenFile)
 {
     private readonly ConcurrentDictionary<string, int> _founders = new(StringComparer.Ordinal);

@@ -1,6 +1,7 @@
 namespace ActorLab.Lab;
 
 /// <summary>What <c>lab up</c> was asked for.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record UpOptions
 {
     public const int DefaultPort = ActorLab.Console.PbmAddress.DefaultPort;

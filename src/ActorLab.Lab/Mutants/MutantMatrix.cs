@@ -6,6 +6,7 @@ using ActorLab.Simulation;
 namespace ActorLab.Lab;
 
 /// <summary>What finds a mutant out.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Instrument
 {
     /// <summary>The model checker.</summary>
@@ -26,6 +27,7 @@ public enum Instrument
 /// <param name="IsShortest">Nothing can be left out of that story; false where shrinking ended before.</param>
 /// <param name="Stopped">Runs that ended by an error in a role, such as a claim of its own: no instrument's catch.</param>
 /// <param name="StoppedBy">What the first of them said; null where none did.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Catch(
     string? Property, int Steps, string Effort, TimeSpan Elapsed, bool IsShortest = true, int Stopped = 0, string? StoppedBy = null)
 {
@@ -36,6 +38,7 @@ public sealed record Catch(
 /// <summary>A row of the kill matrix.</summary>
 /// <param name="Mutant">The mutant.</param>
 /// <param name="Catches">By instrument; one that was not tried is missing.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MatrixRow(Mutant Mutant, IReadOnlyDictionary<Instrument, Catch> Catches)
 {
     /// <summary>Nothing that was tried caught it by a property that should.</summary>
@@ -50,6 +53,7 @@ public sealed record MatrixRow(Mutant Mutant, IReadOnlyDictionary<Instrument, Ca
 }
 
 /// <summary>Mutants against instruments.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class MutantMatrix
 {
     /// <summary>So many runs that break a property are shrunk.</summary>

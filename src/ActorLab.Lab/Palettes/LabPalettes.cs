@@ -4,6 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>The palettes of a lab.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabPalettes
 {
     public static IReadOnlyList<Palette> For(LabContext lab) =>

@@ -4,6 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>How users write groups and directions.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LinkText
 {
     /// <summary>Reads <c>n1,n2|n3</c>.</summary>

@@ -6,6 +6,7 @@ using ActorLab.Models;
 namespace ActorLab.Lab;
 
 /// <summary>Finds the parts of this process's algorithms by name. Each part is indexed on first use, so a command pays only for what it needs.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AlgorithmIndex
 {
     /// <summary>The prefix of a family that nodes run as the checker explores it, such as <c>check:ping-pong</c>.</summary>

@@ -13,6 +13,7 @@ namespace ActorLab.Lab;
 /// <param name="At">Virtual time.</param>
 /// <param name="Event">The event of the trace after which it was broken.</param>
 /// <param name="Where">Whose turn broke it; null where it was no turn.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BrokenClaim(string Property, string Reason, TimeSpan At, long Event, Address? Where);
 
 /// <summary>A run of the simulator in a file.</summary>
@@ -28,6 +29,7 @@ public sealed record BrokenClaim(string Property, string Reason, TimeSpan At, lo
 /// <param name="Turns">Of the run.</param>
 /// <param name="Exit">The exit code of the simulation.</param>
 /// <param name="Story">What happened, for versions that can no longer replay it; null in files of releases that did not keep it.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SimulationFile(
     string Kind, int Format, string Build, SimulationRequest Request, Decisions? Decisions, TimeSpan Time, TimeSpan Quiet,
     BrokenClaim? Violation, string TraceHash, long Turns, int Exit, RecordedStory? Story = null)

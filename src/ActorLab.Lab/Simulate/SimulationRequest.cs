@@ -12,6 +12,7 @@ namespace ActorLab.Lab;
 /// <param name="Quiet">The part of that at its end without faults.</param>
 /// <param name="Faults">As given: see <see cref="FaultList"/>.</param>
 /// <param name="Plan">Faults as data, beside the random ones; null for none.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SimulationRequest(
     string Name, IReadOnlyDictionary<string, int> Values, long Seed, TimeSpan Time, TimeSpan Quiet, string Faults, FaultPlan? Plan)
 {

@@ -12,6 +12,7 @@ namespace ActorLab.Lab;
 /// <param name="Parameters">Its parameters; null for the defaults.</param>
 /// <param name="Property">What it violates; null where it violates nothing.</param>
 /// <param name="Steps">See <see cref="GateStep.Parse"/>; a line that begins with # says something to readers.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScriptFile(int Format, string Scenario, Dictionary<string, int>? Parameters, string? Property, string[] Steps)
 {
     private const long MostBytes = 16 << 20;

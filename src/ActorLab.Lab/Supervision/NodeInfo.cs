@@ -1,6 +1,7 @@
 namespace ActorLab.Lab;
 
 /// <summary>What a node's process is doing.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NodeLife
 {
     /// <summary>There is no process: not yet, or because a command stopped it.</summary>
@@ -25,6 +26,7 @@ public enum NodeLife
 /// <param name="Started">When that process started.</param>
 /// <param name="Starts">How many processes this node has had.</param>
 /// <param name="LastEnd">How the last process ended, as a phrase; null while none has.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffset? Started, int Starts, string? LastEnd)
 {
     /// <summary>Its last process refused what it was given: another start would refuse it too.</summary>
@@ -38,4 +40,5 @@ public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffs
 /// <param name="Node">Whose process.</param>
 /// <param name="ExitCode">128 + signal where a signal ended it.</param>
 /// <param name="LastLines">What it printed last.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record UnexpectedEnd(string Node, int ExitCode, IReadOnlyList<string> LastLines);

@@ -5,6 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>One process of a node on this machine, from its start to its end.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeProcess : INodeProcess
 {
     private const int KeptLines = 20;

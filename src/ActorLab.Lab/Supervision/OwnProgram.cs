@@ -5,6 +5,7 @@ using System.Runtime.InteropServices;
 namespace ActorLab.Lab;
 
 /// <summary>How this program starts itself again: the built executable, never <c>dotnet run</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class OwnProgram
 {
     private static string _library = typeof(OwnProgram).Assembly.Location;

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 namespace ActorLab.Lab;
 
 /// <summary>Finds free ports. Another program may take one before its node does: the launcher then tries others.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Ports
 {
     // Below the ports that systems hand to outgoing connections: while a node is down, such a connection could take its port.

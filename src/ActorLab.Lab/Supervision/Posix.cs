@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 namespace ActorLab.Lab;
 
 /// <summary>The signals that the lab sends. Their numbers differ between Linux and macOS.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Signal
 {
     /// <summary>Ends the process at once; it cannot be caught (SIGKILL).</summary>
@@ -23,6 +24,7 @@ public enum Signal
 }
 
 /// <summary>What the lab needs of the operating system beside what .NET offers.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class Posix
 {
     /// <summary>Whether processes can be frozen here, which <c>node pause</c> needs.</summary>

@@ -7,6 +7,7 @@ namespace ActorLab.Lab;
 /// Starts processes from one thread that lives as long as this process. Linux sends the parent-death signal when the
 /// *thread* that forked ends, not the process: started from a pool thread, a node would die when the pool shrinks.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Spawner : IDisposable
 {
     private readonly BlockingCollection<(ProcessStartInfo What, TaskCompletionSource<Process> Started)> _requests = [];

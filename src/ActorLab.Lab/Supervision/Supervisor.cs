@@ -9,6 +9,7 @@ namespace ActorLab.Lab;
 /// Starts and ends the processes of the nodes. Commands on one node run one after the other. A node stopped by a command
 /// stays down; one that ended by itself is reported, and started again only when that was asked for.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Supervisor : IAsyncDisposable
 {
     /// <summary>A node that ends so often within <see cref="RestartWindow"/> is left down.</summary>
