@@ -70,11 +70,31 @@ public sealed class ReleasedLabSpecs
         await HasData(lab, Expected["two"]!);
     }
 
+    [Theory]
+    [InlineData("four")]
+    [InlineData("tx")]
+    public async Task Folders_of_the_first_packages_have_all_their_data(string name)
+    {
+        var wanted = Read("7a98b9e", "expected.json")[name]!;
+        await using var lab = await Open(Path.Combine(Released, "7a98b9e", "data", name), wanted);
+        foreach (var (command, patterns) in wanted["says"]!.AsObject())
+        {
+            await lab.Until(
+                async () => await lab.Pbm(command) is (ExitCode.Success, var said)
+                    && patterns!.AsArray().All(pattern => Regex.IsMatch(said, (string)pattern!, RegexOptions.Multiline)),
+                LabProcess.StartLimit, $"{command} says {patterns!.ToJsonString()}");
+        }
+
+        Assert.Empty(await new ReleasedApi(lab).LostCommands(Read("7a98b9e", "surface.json")["pbm"]!.AsObject()));
+    }
+
     private static JsonNode Read(params string[] path) => JsonNode.Parse(File.ReadAllText(Path.Combine([Released, .. path])))!;
 
-    private static async Task<LabProcess> Open(string name)
+    private static Task<LabProcess> Open(string name) => Open(Path.Combine(Released, "data", name), Expected[name]!);
+
+    private static async Task<LabProcess> Open(string from, JsonNode wanted)
     {
-        var (from, to) = (Path.Combine(Released, "data", name), LabProcess.NewFolder());
+        var to = LabProcess.NewFolder();
         foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
         {
             var copy = Path.Combine(to, Path.GetRelativePath(from, file));
@@ -82,7 +102,7 @@ public sealed class ReleasedLabSpecs
             File.Copy(file, copy);
         }
 
-        return await LabProcess.StartOn(to, [.. Expected[name]!["up"]!.AsArray().Select(word => (string)word!)]);
+        return await LabProcess.StartOn(to, [.. wanted["up"]!.AsArray().Select(word => (string)word!)]);
     }
 
     private static async Task HasData(LabProcess lab, JsonNode wanted)

@@ -38,6 +38,16 @@ public sealed class ReleasedFilesTests : IDisposable
         Assert.True(exit == 0, said);
     }
 
+    [Theory]
+    [InlineData("lying-raft.json", "Agreement")]
+    [InlineData("quorum-run.json", "No Stale Read")]
+    public async Task A_file_of_the_first_packages_shows_its_violation(string name, string property)
+    {
+        var (exit, _, said) = await Said.By(["replay", Path.Combine(Said.Folder, "7a98b9e", "files", name)]);
+
+        Assert.True(exit is 1 or 3 && said.Contains(property, StringComparison.Ordinal), said);
+    }
+
     private static List<ReleasedFile> All() => JsonSerializer.Deserialize<List<ReleasedFile>>(
         File.ReadAllText(Path.Combine(Files, "files.json")), JsonSerializerOptions.Web)!;
 

@@ -1,29 +1,35 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
-using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Released;
 
 /// <summary>What programs, scripts and role authors rely on since the released state is still there.</summary>
 public sealed partial class ReleasedSurfaceTests
 {
-    private static readonly JsonNode Surface = JsonNode.Parse(File.ReadAllText(Path.Combine(Said.Folder, "surface", "surface.json")))!;
+    private static readonly JsonNode Surface = SurfaceIn("surface");
 
+    /// <summary>The build compares each assembly with its lists. These are the two ways around that.</summary>
     [Fact]
-    public void Core_has_every_public_type_and_member()
+    public void Every_assembly_in_the_packages_lists_its_public_types_and_withdraws_none()
     {
-        var now = CoreSurface.Of(typeof(Scenario).Assembly);
-        var released = File.ReadAllLines(Path.Combine(Said.Folder, "surface", "core-api.txt"));
-        Assert.DoesNotContain(released, line => line.Length > 0 && !CoreSurface.Has(now, line));
+        var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*").Where(project => !project.EndsWith("PetabridgeCmd", StringComparison.Ordinal));
+        Assert.All(projects, project =>
+        {
+            Assert.True(File.ReadLines(Path.Combine(project, "PublicAPI.Shipped.txt")).Count() > 1);
+            Assert.DoesNotContain("*REMOVED*", File.ReadAllText(Path.Combine(project, "PublicAPI.Unshipped.txt")), StringComparison.Ordinal);
+        });
     }
 
-    [Fact]
-    public async Task Every_command_has_its_options_and_defaults()
+    [Theory]
+    [InlineData("surface")]
+    [InlineData("7a98b9e")]
+    public async Task Every_command_has_its_options_and_defaults(string folder)
     {
         var lost = new List<string>();
-        foreach (var (command, was) in Surface["lab"]!.AsObject())
+        foreach (var (command, was) in SurfaceIn(folder)["lab"]!.AsObject())
         {
             var (exit, help, _) = await Said.By([.. command.Split(' ').Skip(1), "--help"]);
             if (exit != 0)
@@ -73,6 +79,8 @@ public sealed partial class ReleasedSurfaceTests
             .ToDictionary(pair => pair.Key, pair => (string)pair.Value!);
         Assert.Null(LabHocon.UnknownKey(LabHocon.FromPairs(given)));
     }
+
+    private static JsonNode SurfaceIn(string folder) => JsonNode.Parse(File.ReadAllText(Path.Combine(Said.Folder, folder, "surface.json")))!;
 
     private static string? LostOf(string option, JsonNode was, List<string> options)
     {
