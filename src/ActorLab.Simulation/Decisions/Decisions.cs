@@ -4,8 +4,8 @@ namespace ActorLab.Simulation;
 
 /// <summary>
 /// All that was left to chance in a run, as data. A run that takes these decisions again is the same run. What they do not
-/// say has a default: a message between nodes is lost (or arrives, see <see cref="OthersArrive"/>), a draw comes from the
-/// seed, its name and its number.
+/// say has a default: a message between nodes is lost (or arrives: in the quiet part, and see <see cref="OthersArrive"/>), a draw
+/// comes from the seed, its name and its number.
 /// </summary>
 public sealed record Decisions
 {

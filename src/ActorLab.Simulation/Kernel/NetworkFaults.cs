@@ -27,6 +27,9 @@ internal sealed class NetworkFaults
     /// <summary>The rates in force, of which each link has those that concern it first.</summary>
     public Seq<LinkFaults> Rates { get; private set; }
 
+    /// <summary>Whether nothing happens to messages on links that are whole.</summary>
+    public bool IsNone => Rules.IsEmpty && Rates.IsEmpty && _loss == 0 && _duplication == 0;
+
     public void Obey(Seq<LinkRule> rules)
     {
         Rules = rules;

@@ -29,6 +29,7 @@ internal sealed class SimulatedNetwork
     private readonly long[] _lastArrival;
     private readonly long[] _sent;
     private readonly (long At, int Count)[] _lastSent;
+    private readonly long _quietFrom;
     private long _envelopes;
 
     public SimulatedNetwork(
@@ -37,6 +38,7 @@ internal sealed class SimulatedNetwork
     {
         (_options, _timeline, _recorder, _places, _counts) = (options.Network, timeline, recorder, places, counts);
         (_decided, _log) = (decided, log);
+        _quietFrom = options.Quiet > TimeSpan.Zero ? options.QuietFrom : long.MaxValue;
         _delays = RandomStream.Named(options.Seed, "delays");
         Links = new LinkCuts(places, timeline);
         Faults = new NetworkFaults(options.Seed, places, scenario);
@@ -138,7 +140,13 @@ internal sealed class SimulatedNetwork
             ? loose.FateAt(from.Address, to.Address, _timeline.Now, AtOnce(PairOf(from, to)))
             : decided.FateOf(from, to, ordinal);
         var isLost = decided.Loose is null ? fate is null && !decided.Decisions.OthersArrive : fate is { Delay: < 0 };
-        if (isLost && from.Node != to.Node)
+        if (from.Node != to.Node && IsQuiet(from.Node, to.Node))
+        {
+            // Whatever was decided for a message with this number, it now meets a good network: liveness is promised only there.
+            var longest = Math.Max(_options.Delay.Most, _options.Tail > 0 ? _options.TailDelay.Most : 0);
+            fate = fate is null ? null : fate with { Delay = Math.Min(fate.Delay, longest), Again = null, Overtakes = _options.Reorder };
+        }
+        else if (isLost && from.Node != to.Node)
         {
             Lose(envelope, "lost");
             return;
@@ -150,6 +158,10 @@ internal sealed class SimulatedNetwork
         long? again = fate.Again is { } second ? Repeat(envelope, second, fate.Overtakes) : null;
         _log?.Message(_timeline.Now, from, to, ordinal, delay, again, fate.Overtakes);
     }
+
+    /// <summary>A plan can bring faults back after the quiet part has begun.</summary>
+    private bool IsQuiet(NodeSlot from, NodeSlot to) =>
+        _timeline.Now > _quietFrom && Faults.IsNone && from.SlowBy == Wait.Zero && to.SlowBy == Wait.Zero;
 
     private long Repeat(Envelope envelope, long delay, bool overtakes)
     {

@@ -201,8 +201,11 @@ public sealed partial class Shrinker
             _judged = _scenario; // The property reads more than it did at first: trials need all observers.
         }
 
-        return result?.Violation?.Property == _property ? result : null;
+        return result?.Violation?.Property == _property && !(IsAboutTheEnd && HasMoreNodesDown(result.World)) ? result : null;
     }
+
+    /// <summary>Without its repair a node stays down for good, and then it is no fault of the algorithm that nothing moves.</summary>
+    private bool HasMoreNodesDown(IWorld end) => end.Addresses.Any(address => !end.IsUp(address) && _last.World.IsUp(address));
 
     /// <summary>The run ends where the property is violated; the quiet part begins when it did.</summary>
     private SimulationOptions OptionsFor(Schedule schedule)

@@ -112,6 +112,24 @@ public sealed class ShrinkTests
         RequireMinimal(scenario, shrunk);
     }
 
+    [Fact]
+    public void A_shrunk_story_about_liveness_loses_nothing_in_the_quiet_part()
+    {
+        // The listener hears every number from the quiet part, so only one lost before it can be missing.
+        var scenario = Toys.Conversation(tick: ActorLab.Core.Timer.Fixed("tick", TimeSpan.FromMilliseconds(100))) with
+        {
+            Network = new Network(Lossy: true),
+            Properties = [new Property.Temporal("Hears Enough", "", new Formula.Eventually(new Formula.Now(
+                "fifteen are heard", world => ((ChatState)world.StateAt(Toys.Listener)).Heard.Count >= 15)))],
+        };
+        var options = new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(2), Quiet = TimeSpan.FromSeconds(0.95), Faults = new FaultOptions { Loss = 0.9 } };
+
+        var shrunk = Shrinker.Shrink(scenario, options, new ShrinkOptions())!;
+
+        Assert.Equal("Hears Enough", shrunk.Result.Violation?.Property);
+        Assert.Equal([11, 12, 13, 14, 15, 16, 17, 18, 19], shrunk.Result.Heard());
+    }
+
     /// <summary>Without that, a single long trial would keep the command from ending.</summary>
     [Fact]
     public void A_trial_ends_in_its_midst_when_shrinking_is_cancelled()
