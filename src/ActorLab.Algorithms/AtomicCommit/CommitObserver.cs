@@ -25,7 +25,10 @@ public sealed record Courses(Map<TransactionId, Course> ById, Set<string> Broken
 /// <summary>Follows the votes and decisions of all processes, crashes or not.</summary>
 public static class CommitObserver
 {
-    public static readonly Observer<Courses> Courses = new("courses", AtomicCommit.Courses.None, Fold);
+    /// <summary>A process that changes its mind is caught while the transaction is among its coordinator's last finished ones.</summary>
+    private const int FinishedKept = 200;
+
+    public static readonly Observer<Courses> Courses = new("courses", AtomicCommit.Courses.None, Fold) { Forget = (value, _) => Forget((Courses)value) };
 
     /// <summary>Whether a participant in doubt was ever told the decision by another participant.</summary>
     public static readonly Observer<bool> Helped = new("helped", false, (helped, turn) => helped || IsHelp(turn));
@@ -36,6 +39,12 @@ public static class CommitObserver
         Before: ParticipantState before,
     }
         && before.Log.IsInDoubt(transaction);
+
+    private static Courses Forget(Courses courses) => courses with
+    {
+        ById = courses.ById.RemoveAll(courses.ById.Where(course => course.Value.Decisions.Count > course.Value.Participants.Count)
+            .Select(course => course.Key).GroupBy(id => id.Coordinator).SelectMany(finished => finished.SkipLast(FinishedKept))),
+    };
 
     private static Courses Fold(Courses courses, Happening turn) => turn.After switch
     {

@@ -8,7 +8,7 @@ internal static class GeneralsLive
     public static LiveForm Form { get; } = new()
     {
         Legend = "The orders that each general heard in the last battle, each with the generals who passed it on. "
-            + "IC1 and IC2 promise nothing for a battle with too many traitors or with lost messages.",
+            + "Too many traitors can break IC1 and IC2. A battle with lost messages is not judged.",
         Rows = state => LastOf(state) is { } battle ? [OrdersOf(battle, (CampState)state)] : [],
         Caption = state => LastOf(state) is { } battle ? PartIn(battle) : null,
         Describe = value => value switch
@@ -19,6 +19,7 @@ internal static class GeneralsLive
         },
         Rate = 1,
         Load = (n, nodes) => $"order {(n % 2 == 0 ? "attack" : "retreat")} --traitors {nodes.Last}:two-faced",
+        Explain = CampProperties.Explain,
         JudgesFrom = _ => true, // a camp's disk holds nothing that the properties read
     };
 

@@ -42,7 +42,7 @@ public static class CommitWaitScenario
         [
             new Property.Always(
                 ExternalConsistency, "A transaction that begins after another became visible does not get an earlier timestamp.",
-                world => world.Observed(Order).Violation is null),
+                world => world.Observed(Order).Violation is null) { Covers = Coverage.Answers },
             new Property.Sometimes("One Follows Another", "A transaction commits that began after another became visible.", world => world.Observed(Order).WasTested),
         ],
         ValidEnd = world => world.Running<CommitterState>().All(one => one.State.Waiting.IsEmpty),

@@ -15,8 +15,10 @@ internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer)
     /// <param name="executed">How far a replica has executed.</param>
     /// <param name="since">What it executed after an index.</param>
     /// <param name="describe">An entry in a few words.</param>
+    /// <param name="compacted">The index through which a replica will execute nothing again, even after a restart.</param>
     public static LoyalAgreement Of<TState>(
-        Func<TState, long> executed, Func<TState, long, IEnumerable<(long Index, object Entry)>> since, Func<object, string> describe)
+        Func<TState, long> executed, Func<TState, long, IEnumerable<(long Index, object Entry)>> since, Func<object, string> describe,
+        Func<TState, long> compacted)
         where TState : class => new(new Observer<Ledger>("executed by the loyal", new Ledger(default, null), (ledger, turn) =>
         {
             var from = turn.Before is null ? 0 : TurncoatState.Unmask(turn.Before) is TState before ? executed(before) : 0;
@@ -38,10 +40,17 @@ internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer)
             }
 
             return ledger;
-        }));
+        })
+        {
+            Forget = (value, world) => ((Ledger)value).After(
+                world.Addresses.Select(at => TurncoatState.Unmask(world.StateAt(at))).OfType<TState>().Min(compacted)),
+        });
 
     /// <summary>For <see cref="LiveForm.Explain"/>.</summary>
     public string? Explain(string property, IWorld world) => property == Name ? world.Observed(observer).Conflict : null;
 
-    internal sealed record Ledger(Map<long, object> Entries, string? Conflict);
+    internal sealed record Ledger(Map<long, object> Entries, string? Conflict)
+    {
+        public Ledger After(long index) => this with { Entries = Entries.RemoveAll(Entries.Keys.TakeWhile(known => known <= index)) };
+    }
 }

@@ -14,7 +14,8 @@ internal static class LyingPaxos
     private static readonly LoyalAgreement Agreement = LoyalAgreement.Of<LearnerState>(
         learner => learner.Disk.Ledger.Count,
         (learner, after) => learner.Disk.Ledger.Skip((int)after).Select((command, i) => (after + i + 1, (object)command)),
-        StoreLies.Quote);
+        StoreLies.Quote,
+        _ => 0);
 
     public static ScenarioFamily Family { get; } = MultiPaxosScenario.Family with
     {

@@ -10,7 +10,8 @@ internal static class LyingRaft
     private const string Name = "lying-raft";
     private const string Summary = "Raft with servers that may lie, which it is not made for.";
 
-    private static readonly LoyalAgreement Agreement = LoyalAgreement.Of<RaftState>(server => server.LastApplied, AppliedSince, StoreLies.Quote);
+    private static readonly LoyalAgreement Agreement = LoyalAgreement.Of<RaftState>(
+        server => server.LastApplied, AppliedSince, StoreLies.Quote, server => server.Log.SnapshotIndex);
 
     public static ScenarioFamily Family { get; } = RaftScenario.Family with
     {

@@ -15,7 +15,8 @@ public static class PbftProperties
     internal static LoyalAgreement Agreement { get; } = LoyalAgreement.Of<ReplicaState>(
         replica => replica.Executed,
         (replica, after) => replica.Recent.Where(one => one.Number > after).Select(one => (one.Number, (object)one.Digest)),
-        digest => digest is PbftKeys.NullDigest ? "the null request" : $"batch {((string)digest)[..6]}");
+        digest => digest is PbftKeys.NullDigest ? "the null request" : $"batch {((string)digest)[..6]}",
+        replica => replica.Disk.Snapshot?.Number ?? 0);
 
     internal static Property Executes { get; } = Witness("A Batch Executes", "A loyal replica executes a batch.", replica => replica.Executed > 0);
 

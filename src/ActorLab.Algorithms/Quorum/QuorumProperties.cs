@@ -88,7 +88,8 @@ public static class QuorumProperties
 
     private static IEnumerable<Copy> CopiesOf(IWorld world, string key) => world.All<ReplicaState>().Select(one => one.State.Disk.RowOf(key).Copy);
 
-    private static Property.Always OfAnswers(string name, string claim) => new(name, claim, world => !world.Observed(Observer).Broken.ContainsKey(name));
+    private static Property.Always OfAnswers(string name, string claim) =>
+        new(name, claim, world => !world.Observed(Observer).Broken.ContainsKey(name)) { Covers = Coverage.Answers };
 
     private static Answers Observe(Answers answers, Happening turn) => turn.Effects.OfType<Effect.Report>().Aggregate(
         answers, (seen, report) => report.Event switch

@@ -102,6 +102,8 @@ public sealed record Written(Seq<WrittenEntry?> ByIndex, bool Match)
         return isNew || match != value.Match ? new Written(written, match) : value;
     }
 
+    internal static Written Compact(Written value, long through) => value with { ByIndex = RaftProperties.Blank(value.ByIndex, through) };
+
     private static Seq<WrittenEntry?> Extend(Seq<WrittenEntry?> written, long index, WrittenEntry added)
     {
         while (written.Count < index - 1)
@@ -144,6 +146,8 @@ public sealed record Committed(Seq<CommittedEntry> ByIndex, Seq<FirstLog> Logs, 
 
         return noted;
     }
+
+    internal static Committed Compact(Committed value, long through) => value with { ByIndex = RaftProperties.Blank(value.ByIndex, through) };
 
     private Committed Began(long term, Log log)
     {
@@ -213,6 +217,8 @@ public sealed record Applied(Seq<LogEntry> ByIndex, bool Same)
 
         return same == value.Same && applied.Count == value.ByIndex.Count ? value : new Applied(applied, same);
     }
+
+    internal static Applied Compact(Applied value, long through) => value with { ByIndex = RaftProperties.Blank(value.ByIndex, through) };
 }
 
 /// <summary>The snapshots that servers had.</summary>
@@ -235,4 +241,7 @@ public sealed record Snapshots(Map<long, Snapshot> ByIndex, bool Agree)
             ? new Snapshots(value.ByIndex.Set(snapshot.LastIncludedIndex, snapshot), value.Agree && isOwn)
             : value.Agree && !(isOwn && first == snapshot) ? value with { Agree = false } : value;
     }
+
+    internal static Snapshots Compact(Snapshots value, long through) =>
+        value with { ByIndex = value.ByIndex.RemoveAll(value.ByIndex.Keys.TakeWhile(index => index < through)) };
 }

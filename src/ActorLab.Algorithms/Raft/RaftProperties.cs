@@ -22,19 +22,23 @@ public static class RaftProperties
 
     /// <summary>Every entry that ever was in a log.</summary>
     public static readonly Observer<Written> EntriesWritten =
-        new("entries written", new Written(default, true), Written.After) { Concerns = ChangesServer };
+        new("entries written", new Written(default, true), Written.After) { Concerns = ChangesServer, Forget = Compacting<Written>(Written.Compact) };
 
     /// <summary>Every entry that was known to be committed, and the logs with which leaders began.</summary>
     public static readonly Observer<Committed> EntriesCommitted =
-        new("entries committed", new Committed(default, default, true), Committed.After) { Concerns = ChangesServer };
+        new("entries committed", new Committed(default, default, true), Committed.After)
+        {
+            Concerns = ChangesServer,
+            Forget = Compacting<Committed>(Committed.Compact),
+        };
 
     /// <summary>What was applied at each index.</summary>
     public static readonly Observer<Applied> EntriesApplied =
-        new("entries applied", new Applied(default, true), Applied.After) { Concerns = ChangesServer };
+        new("entries applied", new Applied(default, true), Applied.After) { Concerns = ChangesServer, Forget = Compacting<Applied>(Applied.Compact) };
 
     /// <summary>What snapshots held.</summary>
     public static readonly Observer<Snapshots> SnapshotsTaken =
-        new("snapshots taken", new Snapshots(default, true), Snapshots.After) { Concerns = ChangesServer };
+        new("snapshots taken", new Snapshots(default, true), Snapshots.After) { Concerns = ChangesServer, Forget = Compacting<Snapshots>(Snapshots.Compact) };
 
     public static readonly Seq<Observer> Observers =
         [LeadersByTerm, EntriesWritten, EntriesCommitted, EntriesApplied, SnapshotsTaken];
@@ -103,6 +107,14 @@ public static class RaftProperties
         after = (happening.After as RaftState)!;
         return after is not null;
     }
+
+    /// <summary>No server will have an entry again that all of them have cut from their logs.</summary>
+    private static Func<object, IWorld, object> Compacting<T>(Func<T, long, T> compact)
+        where T : notnull => (value, world) => compact((T)value, world.All<RaftState>().Min(server => server.State.Log.SnapshotIndex));
+
+    /// <summary>Keeps the places of the entries through an index, but nothing in them.</summary>
+    internal static Seq<T> Blank<T>(Seq<T> byIndex, long through) =>
+        through < 1 || through > byIndex.Count || byIndex[(int)through - 1] is null ? byIndex : [.. byIndex.Select((entry, i) => i < through ? default! : entry)];
 
     internal static bool BeganToLead(RaftState? before, RaftState after) =>
         after.Role == ServerRole.Leader

@@ -16,9 +16,8 @@ public static class TicketsProperties
 
     public static Seq<Property> All { get; } =
     [
-        new Property.Always(NoTicketTwice, "No two users get the same number from one dispenser.", world => !world.Observed(Observer).HasDuplicate),
-        new Property.Always(
-            NoStaleAnswer, "No answer is lower than a ticket that was handed out before the question.", world => !world.Observed(Observer).HasStale),
+        Never(NoTicketTwice, "No two users get the same number from one dispenser.", answers => answers.HasDuplicate),
+        Never(NoStaleAnswer, "No answer is lower than a ticket that was handed out before the question.", answers => answers.HasStale),
     ];
 
     public static Seq<Property> Witnesses { get; } =
@@ -36,6 +35,9 @@ public static class TicketsProperties
     public static Property Progress { get; } = new Property.Temporal(
         EveryRequestIsAnswered, "Once the faults have ended, no user waits forever.",
         Formula.AlwaysEventually(new Formula.Now("nobody waits", world => world.Running<TicketClientState>().All(client => client.State.Open.IsEmpty))));
+
+    private static Property.Always Never(string name, string claim, Func<Answers, bool> isBroken) =>
+        new(name, claim, world => !isBroken(world.Observed(Observer))) { Covers = Coverage.Answers };
 
     private static Answers Observe(Answers answers, Happening turn) => turn.Effects.OfType<Effect.Report>().Aggregate(
         answers, (seen, report) => report.Event switch

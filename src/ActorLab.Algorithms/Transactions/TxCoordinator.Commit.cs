@@ -8,6 +8,9 @@ namespace ActorLab.Algorithms.Transactions;
 // Commits go through the coordinator of AtomicCommit, which runs inside this role and takes the name of each range for that of a node.
 public partial class TxCoordinator
 {
+    /// <summary>The summary in the reply to a commit.</summary>
+    internal const string Committed = "committed";
+
     private static readonly TwoPhase Protocol = new();
 
     /// <summary>
@@ -26,7 +29,7 @@ public partial class TxCoordinator
             .Where(one => one.Work is not { Writes.IsEmpty: true, Reads.IsEmpty: true }).ToMap(one => one.Range, one => one.Work);
         if (works.IsEmpty || session.Level == TxLevel.None)
         {
-            return End(state, session, "committed", "committed", turn);
+            return End(state, session, Committed, Committed, turn);
         }
 
         var (voting, asked) = turn.Nest((Turn<CommitMessage> inner) => Protocol.Start(LogOf(state), session.Id, works, inner));
@@ -61,7 +64,7 @@ public partial class TxCoordinator
             turn,
             (log, inner) => log.Open[session.Id].Participants.Aggregate(log, (next, range) => Protocol.Receive(next, CommitPlaces.ParticipantOn(range), vote, inner)));
         Invariant.Require(state.Disk.Log.Committed.ContainsKey(session.Id), "a unanimous vote commits");
-        return End(state, session with { Touched = [] }, "committed", "committed", turn);
+        return End(state, session with { Touched = [] }, Committed, Committed, turn);
     }
 
     private static TxState Abort(TxState state, Session session, string why, Turn<TxMessage> turn) => End(state, session, $"was aborted because {why}", null, turn);

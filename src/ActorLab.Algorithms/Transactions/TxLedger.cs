@@ -33,14 +33,7 @@ public sealed record TxLedger
             return this;
         }
 
-        var ledger = this;
-        if (turn.Input is Input.Deliver { Message: Letter<TxMessage> { Message: Found found } }
-            && before.Sessions.Find(found.Transaction) is { Call.Parts: [(_, Statement.Read read), ..], Level: >= TxLevel.ReadCommitted } reader
-            && reader.Step == found.Step)
-        {
-            ledger = Read(reader, read.Keys, found.Rows);
-        }
-
+        var ledger = ReadIn(turn, before) is var (reader, keys, rows) ? Read(reader, keys, rows) : this;
         foreach (var (id, stamps) in after.Disk.Stamps.Where(commit => !before.Disk.Stamps.ContainsKey(commit.Key)))
         {
             ledger = ledger.Commit(before.Sessions[id], stamps.At);
@@ -60,6 +53,31 @@ public sealed record TxLedger
         return ledger;
     }
 
+    /// <summary>The read from a snapshot that a coordinator's turn completes; null if there is none.</summary>
+    internal static (Session Reader, KeySpan Keys, Seq<Row> Rows)? ReadIn(Happening turn, TxState before) =>
+        turn.Input is Input.Deliver { Message: Letter<TxMessage> { Message: Found found } }
+        && before.Sessions.Find(found.Transaction) is { Call.Parts: [(_, Statement.Read read), ..], Level: >= TxLevel.ReadCommitted } reader
+        && reader.Step == found.Step
+            ? (reader, read.Keys, found.Rows)
+            : null;
+
+    /// <summary>Whether a session's read is the last part of an audit.</summary>
+    internal static bool EndsAudit(Session reader) =>
+        reader is { Level: >= TxLevel.SnapshotIsolation, Writes.IsEmpty: true, Call: { Parts.Count: 1, Started: 1 } call } && call.Statements[0] == Bank.Audit;
+
+    /// <summary>
+    /// A range serves no snapshot that is more than <see cref="KeyRange.MaxOldEntries"/> versions old. The answer to an open session may
+    /// have been under way for longer, so what its snapshot holds stays too.
+    /// </summary>
+    internal TxLedger Forget(IWorld world)
+    {
+        var oldest = world.Running<TxState>().SelectMany(node => node.State.Sessions.Values).Select(open => open.Snapshot).Append(long.MaxValue).Min();
+        return this with { Commits = Commits.Keys.ToMap(key => key, key => Needed(Commits[key])) };
+
+        Seq<(long At, string? Value)> Needed(Seq<(long At, string? Value)> commits) =>
+            Math.Min(commits.Count - KeyRange.MaxOldEntries - 1, commits.Count(commit => commit.At <= oldest) - 1) is > 0 and var old ? [.. commits.Skip(old)] : commits;
+    }
+
     private TxLedger Read(Session reader, KeySpan keys, Seq<Row> rows)
     {
         var (ledger, found) = (this, rows.ToMap(row => row.Key, row => row.Value));
@@ -74,8 +92,7 @@ public sealed record TxLedger
             }
         }
 
-        if (reader is { Level: >= TxLevel.SnapshotIsolation, Writes.IsEmpty: true, Call: { Parts.Count: 1 } call }
-            && call.Started == 1 && call.Statements[0] == Bank.Audit && !Bank.IsBalanced(call.Rows.AddRange(rows)))
+        if (EndsAudit(reader) && !Bank.IsBalanced(reader.Call!.Rows.AddRange(rows)))
         {
             ledger = ledger.Breach(MoneyIsConserved, $"the accounts that {reader.Id} read do not add up to 0");
         }

@@ -24,7 +24,7 @@ internal static class TxLive
             _ => null,
         },
         Load = (number, _) => $"run \"{ScriptOf(number)}\"",
-        Explain = (property, world) => world.Observed(TxProperties.Ledger).Breaches.Find(property),
+        Explain = TxProperties.Explain,
     };
 
     private static string ScriptOf(long number)

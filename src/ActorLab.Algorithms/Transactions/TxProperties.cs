@@ -14,10 +14,15 @@ public static class TxProperties
     public const string LocksAreReleased = "Locks Are Released";
     public const string EveryTransactionEnds = "Every Transaction Ends";
 
-    /// <summary>The judge needs every value of a key to be unique, so it looks only at keys with this ending.</summary>
+    /// <summary>The judge of histories needs unique values, so the checker and the simulator write those to keys with this ending.</summary>
     public const string JudgedSuffix = ".judged";
 
-    public static Observer<TxLedger> Ledger { get; } = new("ledger", new TxLedger(), (ledger, turn) => ledger.After(turn));
+    public static Observer<TxLedger> Ledger { get; } = new("ledger", new TxLedger(), (ledger, turn) => ledger.After(turn))
+    {
+        Forget = (ledger, world) => ((TxLedger)ledger).Forget(world),
+    };
+
+    internal static Observer<TxGraph> Graph { get; } = new("dependencies", new TxGraph(), (graph, turn) => graph.After(turn));
 
     public static Seq<Property> All { get; } =
     [
@@ -44,6 +49,49 @@ public static class TxProperties
 
     public static HistoryGuarantee GuaranteeOf(TxLevel level) =>
         new HistoryGuarantee.Isolated(IsolationLevel.All.Single(known => known.Name == level.Name())) { TxnOf = TxnOf };
+
+    /// <summary>For a cluster, whose users send any statements at any level. Each verdict says how many transactions it rests on.</summary>
+    internal static Scenario JudgingAll(Scenario scenario) => scenario with
+    {
+        Observers = scenario.Observers.Add(Graph),
+        Properties =
+        [
+            .. scenario.Properties.Select(property => property is Property.Always always ? always with { Covers = CoverageOf(property.Name) } : property),
+            new Property.Always(Mutant.Isolation, "The transactions satisfy serializable.", world => world.Observed(Graph).Cycle is null)
+            {
+                Covers = new("committed transaction", world => world.Observed(Graph).CommitsFrom(TxLevel.ReadCommitted) - world.Observed(Graph).TooOld)
+                {
+                    LeftOut = world => LeftOutOf(world.Observed(Graph)),
+                },
+            },
+        ],
+    };
+
+    /// <summary>For <see cref="LiveForm.Explain"/>.</summary>
+    internal static string? Explain(string property, IWorld world) =>
+        property == Mutant.Isolation ? world.Observed(Graph).Cycle : world.Observed(Ledger).Breaches.Find(property);
+
+    private static Coverage? CoverageOf(string property) => property switch
+    {
+        NoDirtyReads or SnapshotReads => CommitsFrom(TxLevel.ReadCommitted),
+        FirstCommitterWins => CommitsFrom(TxLevel.SnapshotIsolation),
+        ExternalConsistency => CommitsFrom(TxLevel.StrictSerializable),
+        MoneyIsConserved => new("audit", world => world.Observed(Graph).Audits),
+        _ => null,
+    };
+
+    private static Coverage CommitsFrom(TxLevel level) => new("such transaction", world => world.Observed(Graph).CommitsFrom(level));
+
+    private static string? LeftOutOf(TxGraph graph)
+    {
+        (long Count, string Why)[] parts =
+        [
+            (graph.CommitsFrom(TxLevel.None) - graph.CommitsFrom(TxLevel.ReadCommitted), "below read-committed, whose reads have no timestamp"),
+            (graph.TooOld, $"whose reads go back more than {Counted.Of(TxGraph.MaxRecent, "commit")}"),
+        ];
+        var texts = parts.Where(part => part.Count > 0).Select(part => $"{Counted.Of(part.Count, "transaction")} {part.Why}").ToList();
+        return texts.Count == 0 ? null : $"Not judged: {string.Join("; ", texts)}.";
+    }
 
     private static Txn? TxnOf(HistoryOperation operation)
     {

@@ -44,7 +44,7 @@ public static class TxScenario
     public static Scenario Sharded(Set<NodeId> nodes, int ranges)
     {
         var scenario = Coordinators(nodes, new TxCoordinator(KeySpan.Split(ranges))).WithShardedEntities(KeyRange.Kind, new KeyRange(nodes));
-        return scenario with
+        return TxProperties.JudgingAll(scenario) with
         {
             Placements = [.. scenario.Placements, .. nodes.Select(node => new Placement(new Address(node, Bank.RoleName), RoleBinding.Of(new Bank(nodes))))],
             Operations = TxOperations.All,

@@ -68,7 +68,8 @@ public static class TrueTimeScenario
         Properties =
         [
             new Property.Always(
-                HoldsTrueTime, "Once any node has said that a time has passed, none says that it is still to come.", world => world.Observed(Order).Violation is null),
+                HoldsTrueTime, "Once any node has said that a time has passed, none says that it is still to come.",
+                world => world.Observed(Order).Violation is null) { Covers = Coverage.Answers },
             wrong > 0
                 ? new Property.Sometimes("A Master Is Outvoted", "A daemon rejects a master.", world => world.All<DaemonState>().Any(one => !one.State.Outvoted.IsEmpty))
                 : new Property.Sometimes("Answers Are Compared", "The time is told twice in a row.", world => world.Observed(Order).WasTested),

@@ -63,7 +63,10 @@ public static class WebScenario
         Properties =
         [
             new Property.Always(OneRetryAtMost, "A balancer tries no request more than twice.", world => Open(world).All(open => open.Retries <= 1)),
-            new Property.Always(AnswersAreRight, "The factors multiply to the number that the user gave.", world => world.Observed(WrongAnswer).Length == 0),
+            new Property.Always(AnswersAreRight, "The factors multiply to the number that the user gave.", world => world.Observed(WrongAnswer).Length == 0)
+            {
+                Covers = Coverage.Answers,
+            },
             new Property.Sometimes("A Request Is Retried", "A server does not answer in time.", world => Open(world).Any(open => open.Retries > 0)),
         ],
         ValidEnd = ValidEnds.Fulfilling([Progress]),

@@ -15,15 +15,15 @@ public sealed record Since(long At, string Sentence);
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FollowedRun
 {
-    /// <summary>Observers and histories remember the past, so they grow with what is written and answered.</summary>
-    private const long MaxBytes = 128 << 20;
+    /// <summary>Observers and histories remember the past, so they may grow with what is written and answered.</summary>
+    private const long MaxBytes = 64 << 20;
     private const int BytesOfATurn = 200;
 
     private readonly LiveForm _form;
     private readonly FollowedRole[] _roles;
     private readonly Dictionary<Address, FollowedRole> _byAddress;
     private readonly InvariantWatch _invariants;
-    private long _remembered;
+    private long _unmeasured; // at most this many bytes were added since the last measurement
 
     public FollowedRun(Scenario scenario, LiveForm form)
     {
@@ -47,6 +47,12 @@ public sealed class FollowedRun
 
     /// <summary>How many turns the invariants were judged after.</summary>
     public long Judged => _invariants.Looks;
+
+    /// <summary>Measures what the listeners of <see cref="Reported"/> keep, in bytes.</summary>
+    internal Func<long> MeasureHistories { get; init; } = () => 0;
+
+    /// <inheritdoc cref="InvariantWatch.EvidenceFor"/>
+    internal (long Count, string Sentence) EvidenceFor(Property.Always property) => _invariants.EvidenceFor(property);
 
     /// <summary>When the property became false, and why; null if it never was.</summary>
     public Since? BreachOf(Property.Always property) => _invariants.BreachOf(property);
@@ -102,10 +108,12 @@ public sealed class FollowedRun
 
     private void Run(long at, FeedEntry.Turn entry, FollowedRole role)
     {
-        _remembered += entry.Writes ? entry.Payload.Length + BytesOfATurn : 0;
-        if (_remembered > MaxBytes)
+        _unmeasured += entry.Writes ? entry.Payload.Length + BytesOfATurn : 0;
+        if (_unmeasured > MaxBytes)
         {
-            throw new FeedMismatch($"The run has outgrown the {MaxBytes >> 20} MiB that the judge remembers.");
+            _unmeasured = _invariants.MeasureBytes() + MeasureHistories() <= MaxBytes
+                ? 0
+                : throw new FeedMismatch($"The run has outgrown the {MaxBytes >> 20} MiB that the judge remembers.");
         }
 
         if (IsEarly(entry))
@@ -157,7 +165,7 @@ public sealed class FollowedRun
         {
             if (effect is Effect.Report { Event: T report })
             {
-                _remembered += turn.Entry.Payload.Length;
+                _unmeasured += turn.Entry.Payload.Length;
                 Reported?.Invoke(at, turn.Happening.Where, report);
             }
         }

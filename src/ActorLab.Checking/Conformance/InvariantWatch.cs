@@ -7,6 +7,7 @@ internal sealed class InvariantWatch(Scenario scenario, LiveForm form)
 {
     private const int MaxValues = 4;
     private const int MaxValueText = 160;
+    private const int LooksBeforeForgetting = 4_096;
 
     private readonly RecordedWorld _world = new(scenario);
     private readonly List<Property.Always> _open = [.. scenario.Properties.OfType<Property.Always>()];
@@ -19,6 +20,21 @@ internal sealed class InvariantWatch(Scenario scenario, LiveForm form)
     public Since? BreachOf(Property property) => _breaches.GetValueOrDefault(property);
 
     public Since? DoubtOf(Property property) => _doubts.GetValueOrDefault(property);
+
+    /// <summary>How much a property has been judged on, and a sentence that says so.</summary>
+    public (long Count, string Sentence) EvidenceFor(Property.Always property)
+    {
+        if (property.Covers is not { } covers)
+        {
+            return (Looks, $"Judged after each of {Looks:N0} turns.");
+        }
+
+        var count = _world.CountOf(covers);
+        var judged = count == 0 ? $"There has been no {covers.Noun} yet." : $"Judged on {Counted.Of(count, covers.Noun)}.";
+        return (count, $"{judged} {covers.LeftOut(_world)}".TrimEnd());
+    }
+
+    public long MeasureBytes() => _world.MeasureBytes();
 
     /// <summary>What is not broken yet is not judged from here on.</summary>
     public void GiveUp(Since why)
@@ -78,6 +94,11 @@ internal sealed class InvariantWatch(Scenario scenario, LiveForm form)
                 _breaches[_open[i]] = new Since(at, $"After {where} {Did(turn)}, {Why(_open[i], turn)}.");
                 _open.RemoveAt(i);
             }
+        }
+
+        if (Looks % LooksBeforeForgetting == 0)
+        {
+            _world.Forget();
         }
     }
 

@@ -9,6 +9,7 @@ internal sealed class RecordedWorld : IWorld
     private readonly Dictionary<Address, object> _states = [];
     private readonly HashSet<Address> _up = [];
     private readonly object[] _observed;
+    private long _answers;
 
     public RecordedWorld(Scenario scenario)
     {
@@ -47,6 +48,7 @@ internal sealed class RecordedWorld : IWorld
     {
         _states[happening.Where] = happening.After;
         _up.Add(happening.Where);
+        _answers += happening.Effects.Count(effect => effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Outcome.Ok } });
         var seen = _scenario.Seen(happening);
         for (var i = 0; i < _observed.Length; i++)
         {
@@ -55,4 +57,19 @@ internal sealed class RecordedWorld : IWorld
     }
 
     public void Crashes(Address address) => _up.Remove(address);
+
+    /// <summary>How many of the things that an invariant is about there have been.</summary>
+    public long CountOf(Coverage coverage) => coverage.Count?.Invoke(this) ?? _answers;
+
+    /// <summary>See <see cref="Observer.Forget"/>.</summary>
+    public void Forget()
+    {
+        for (var i = 0; i < _observed.Length; i++)
+        {
+            _observed[i] = _scenario.Observers[i].Forget?.Invoke(_observed[i], this) ?? _observed[i];
+        }
+    }
+
+    /// <summary>The size of what the observers remember, in its canonical form.</summary>
+    public long MeasureBytes() => _observed.Sum(value => (long)Canonical.Bytes(value).Length);
 }

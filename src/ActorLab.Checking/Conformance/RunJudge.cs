@@ -28,6 +28,7 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
         {
             Property.Temporal or Property.OfRuns => VerdictKind.Skipped,
             _ when !_hasLooked => VerdictKind.Undecided,
+            Property.Always { Covers: { } covers } when world.CountOf(covers) == 0 => VerdictKind.Undecided,
             Property.Always => VerdictKind.Holds,
             _ => VerdictKind.NeverReached,
         },

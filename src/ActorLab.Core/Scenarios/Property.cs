@@ -56,7 +56,11 @@ public static class WorldReads
 public abstract record Property(string Name, string Claim)
 {
     /// <summary>Holds in every reachable world.</summary>
-    public sealed record Always(string Name, string Claim, Func<IWorld, bool> Holds) : Property(Name, Claim);
+    public sealed record Always(string Name, string Claim, Func<IWorld, bool> Holds) : Property(Name, Claim)
+    {
+        /// <summary>What it is about, if that is not every turn. On a cluster it gets no verdict until there is one of those.</summary>
+        public Coverage? Covers { get; init; }
+    }
 
     /// <summary>Is reached in some world: the witness that an exploration saw the interesting case.</summary>
     public sealed record Sometimes(string Name, string Claim, Func<IWorld, bool> Reached) : Property(Name, Claim);
@@ -113,7 +117,11 @@ public abstract record Property(string Name, string Claim)
 /// <summary>What is known of a history. With neither fault nor doubt it is as it should be.</summary>
 /// <param name="Fault">What is wrong with it; null where nothing is known to be.</param>
 /// <param name="Doubt">Why it is not known whether something is, as a sentence; null where it is known.</param>
-public sealed record HistoryJudgement(HistoryFault? Fault, string? Doubt = null);
+public sealed record HistoryJudgement(HistoryFault? Fault, string? Doubt = null)
+{
+    /// <summary>How many successful operations the judge looked at; null for all. With none, nothing is known of the history.</summary>
+    public int? Judged { get; init; }
+}
 
 /// <summary>What is wrong with a history.</summary>
 /// <param name="Reason">A sentence.</param>
@@ -141,6 +149,12 @@ public abstract record Observer(string Name)
     /// leave the value unchanged, and a host may skip it.
     /// </summary>
     public Func<object, object, bool>? Concerns { get; init; }
+
+    /// <summary>
+    /// Optional: the value without what no later turn can be compared with, given the present world. The judge of a running cluster
+    /// calls it now and then, so that it can follow a run of any length.
+    /// </summary>
+    public Func<object, IWorld, object>? Forget { get; init; }
 
     public abstract object After(object value, Happening happening);
 }

@@ -45,6 +45,9 @@ internal abstract class HistoryJudge(string name, string claim)
         return Of(family, arguments) is IsolationJudge judge ? judge.Watch(scenario) : scenario;
     }
 
+    /// <summary>Whether a scenario judges the same claim from its turns, which show more than the answers to its clients.</summary>
+    public bool IsCoveredBy(IEnumerable<Property> properties) => properties.Any(property => property.Name == name);
+
     public abstract HistoryJudgement Judge(History history);
 
     /// <summary>Judges the history of a running cluster while it grows.</summary>

@@ -20,17 +20,45 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
 
     public override HistoryJudgement Judge(History history) => Judge(history, new() { TimeLimit = TimePerRun, MemoryBytes = 256 << 20 });
 
-    public override HistoryWatch Follow(TimeSpan timePerSearch) => new(
-        Property with { Judge = history => Judge(history, new() { TimeLimit = timePerSearch, MemoryBytes = 64 << 20 }) },
-        operation => (translate?.Invoke(operation) ?? operation) is var one && commands.IsInstanceOfType(one.Command) ? model.ObjectOf(one) : "");
+    public override HistoryWatch Follow(TimeSpan timePerSearch)
+    {
+        var isShortened = false;
+        return new(Property with { Judge = JudgeKept }, operation => IsJudged(operation) ? model.ObjectOf(Translate(operation)) : "")
+        {
+            Covers = operation => Translate(operation).Command is var command && commands.IsInstanceOfType(command) && !MayBeStale(command),
+            Shorten = model is KvStoreModel ? Shorten : null,
+        };
+
+        HistoryJudgement JudgeKept(History history) => isShortened && history.Operations.Any(HasRevisions)
+            ? new(null, "An answer to an etcd client counts all earlier writes, and the judge has forgotten the older ones.")
+            : Judge(history, new() { TimeLimit = timePerSearch, MemoryBytes = 64 << 20 });
+
+        IEnumerable<HistoryOperation> Shorten(IReadOnlyList<HistoryOperation> history, long before)
+        {
+            if (history.Any(HasRevisions))
+            {
+                return history;
+            }
+
+            isShortened = true;
+            var isOpen = history.ToLookup(one => one.CompletedAt is null && one.InvokedAt >= before);
+            return KvPast.Shorten(isOpen[false].Where(IsJudged).Select(Translate), before)
+                .Select(one => one with { Command = new Translated(one.Command) }).Concat(isOpen[true]);
+        }
+
+        bool HasRevisions(HistoryOperation operation) => Translate(operation).Command is KvCommand.Transact;
+    }
 
     public HistoryJudgement Judge(History history, LinearizabilityOptions limits)
     {
-        history = new History([.. history.Operations.Select(translate ?? (one => one)).Where(one => commands.IsInstanceOfType(one.Command))]);
+        history = new History([.. history.Operations.Select(Translate).Where(one => commands.IsInstanceOfType(one.Command))]);
         var result = LinearizabilityChecker.Check(history, model, limits);
         if (result.Culprit is not { Broken: { } broken } culprit)
         {
-            return new HistoryJudgement(null, result.Verdict == LinearizabilityVerdict.Linearizable ? null : result.Reason ?? "The judge did not finish.");
+            return new HistoryJudgement(null, result.Verdict == LinearizabilityVerdict.Linearizable ? null : result.Reason ?? "The judge did not finish.")
+            {
+                Judged = history.Operations.Count(one => one.Outcome == Outcome.Ok && !MayBeStale(one.Command)),
+            };
         }
 
         // What was open when the stray answer came counts with the answer that it got later.
@@ -41,6 +69,17 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
             + $"{culprit.Object ?? "all keys"}: no order explains all answers.",
             at));
     }
+
+    /// <summary>Any answer is right for these, so they are no evidence.</summary>
+    private static bool MayBeStale(object command) => command is KvCommand asked && KvStore.Instance.AccessOf(asked) == Access.StaleRead;
+
+    private HistoryOperation Translate(HistoryOperation operation) =>
+        operation.Command is Translated(var command) ? operation with { Command = command } : translate?.Invoke(operation) ?? operation;
+
+    private bool IsJudged(HistoryOperation operation) => commands.IsInstanceOfType(Translate(operation).Command);
+
+    /// <summary>A command in a shortened history, which must not be translated twice.</summary>
+    private sealed record Translated(object Command);
 
     private sealed class Factory(Func<HistoryOperation, HistoryOperation>? translate) : HistoryGuarantee.Linearizable.IVisitor<LinearizabilityJudge>
     {

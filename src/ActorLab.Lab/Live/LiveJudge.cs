@@ -12,20 +12,21 @@ internal sealed class LiveJudge(LabContext lab, CancellationToken ended) : IDisp
     /// <summary>Between two slices of work, so that a judge that is behind leaves most of a core to the nodes.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(500);
 
-    private readonly Lock _lock = new();
+    private readonly ConcurrentDictionary<string, Lock> _locks = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, RunWatch> _watches = new(StringComparer.Ordinal);
 
     /// <summary>Null before the first look at this run.</summary>
     public RunWatch? Find(ScenarioPlan plan) => _watches.GetValueOrDefault(plan.Name) is { } watch && watch.Plan.Run == plan.Run ? watch : null;
 
     /// <summary>Judges all that has happened up to now. Scenarios take turns, so that a busy one starves no other.</summary>
-    /// <param name="isUrgent">Whether to work without rests, because a user waits.</param>
-    public Task CatchUp(bool isUrgent = false) => Task.Run(
+    /// <param name="awaited">The one scenario that a user waits for, which is judged without rests; null for all.</param>
+    public Task CatchUp(string? awaited = null) => Task.Run(
         async () =>
         {
+            var isUrgent = awaited is not null;
             await (isUrgent ? lab.Machines.FetchTurns() : Task.CompletedTask).ConfigureAwait(false);
             var now = lab.Machines.Horizon;
-            while (!Advance(now, isUrgent))
+            while (!Advance(now, awaited))
             {
                 await Task.Delay(isUrgent ? TimeSpan.Zero : Rest, ended).ConfigureAwait(false);
             }
@@ -49,18 +50,20 @@ internal sealed class LiveJudge(LabContext lab, CancellationToken ended) : IDisp
         }
     }
 
-    private bool Advance(long goal, bool isUrgent)
+    private bool Advance(long goal, string? awaited)
     {
-        lock (_lock)
+        var isDone = true;
+        foreach (var name in lab.Board.Current.Scenarios.Select(plan => plan.Name).Where(name => awaited is null || name == awaited))
         {
-            var isDone = true;
-            foreach (var plan in lab.Board.Current.Scenarios)
+            // A lock for each scenario, so that nobody waits for the slice of another.
+            lock (_locks.GetOrAdd(name, _ => new Lock()))
             {
-                isDone &= (Find(plan) ?? Begin(plan)).Advance(isUrgent) >= goal;
+                isDone &= lab.Board.Current.Scenarios.FirstOrDefault(plan => plan.Name == name) is not { } plan
+                    || (Find(plan) ?? Begin(plan)).Advance(isUrgent: awaited is not null) >= goal;
             }
-
-            return isDone;
         }
+
+        return isDone;
     }
 
     private RunWatch Begin(ScenarioPlan plan)

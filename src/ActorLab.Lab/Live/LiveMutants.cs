@@ -72,7 +72,7 @@ internal static class LiveMutants
             for (var deadline = DateTimeOffset.Now + Limit; DateTimeOffset.Now < deadline; await Task.Delay(Pause, stopped).ConfigureAwait(false))
             {
                 lab.Board.RequireRunning(plan.Name);
-                await lab.Live.Judge.CatchUp(isUrgent: true).WaitAsync(stopped).ConfigureAwait(false);
+                await lab.Live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
                 if (lab.Live.Judge.Find(plan)?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Standing == Standing.Broken) is { } broken)
                 {
                     return broken;

@@ -28,12 +28,12 @@ internal sealed class RunWatch : IDisposable
         _reader = new FeedReader(lab.Folder.Feeds, plan);
         _histories = [.. Scenario.Properties.OfType<Property.OfHistory>().Select(property => new HistoryWatch(property, _ => null))];
         var judge = form.StorePaths.IsEmpty ? HistoryJudge.OnCluster(Lab.Known, LiveMutants.RightOneOf(plan.Name), plan.Parameters) : LinearizabilityJudge.OfStore;
-        if (judge is not null)
+        if (judge is not null && !judge.IsCoveredBy(Scenario.Properties))
         {
             _histories.Add(judge.Follow(SearchTime));
         }
 
-        _run = new FollowedRun(Scenario, form.Live);
+        _run = new FollowedRun(Scenario, form.Live) { MeasureHistories = () => _histories.Sum(history => history.MeasureBytes()) };
         _run.Ran += Recent.Add;
         _run.Reported += Report;
         _verdicts = Judged();
@@ -127,11 +127,10 @@ internal sealed class RunWatch : IDisposable
     private List<LiveVerdict> Judged() =>
     [
         .. Scenario.Properties.OfType<Property.Always>().Select(property =>
-            Of(property, _run.BreachOf(property), _run.DoubtOf(property)) ?? Holds(property, _through, $"Judged after each of {_run.Judged:N0} turns.")),
+            Of(property, _run.BreachOf(property), _run.DoubtOf(property)) ?? Unbroken(property, _through, _run.EvidenceFor(property))),
         .. _histories.Select(history =>
             Of(history.Property, history.Breach, _run.OldDisks ?? history.Doubt ?? _run.Gap)
-            ?? (history.Judged == 0 ? Idle(history.Property, "No operation has ended yet.")
-                : Holds(history.Property, history.PendingSince ?? _through, $"Judged on {Counted.Of(history.Judged, "operation")}."))),
+            ?? Unbroken(history.Property, history.PendingSince ?? _through, EvidenceOf(history))),
         .. Scenario.Properties.Where(property => property is Property.Temporal or Property.OfRuns)
             .Select(property => Idle(property, "One finite run cannot decide it: use lab check or lab simulate.")),
     ];
@@ -141,7 +140,13 @@ internal sealed class RunWatch : IDisposable
         : doubt is not null ? new(property.Name, property.Claim, Standing.NotJudged, doubt.At, doubt.Sentence) { NeedsFreshStart = doubt.At > 0 && CanBeJudged }
         : null;
 
-    private static LiveVerdict Holds(Property property, long through, string sentence) => new(property.Name, property.Claim, Standing.Holds, through, sentence);
+    private static (long Count, string Sentence) EvidenceOf(HistoryWatch history) => (
+        history.Judged,
+        (history.Judged == 0 ? "No operation that it is about has succeeded yet." : $"Judged on {Counted.Of(history.Judged, "successful operation")}.")
+        + (history.LeftOut == 0 ? "" : $" It promises nothing for {Counted.Of(history.LeftOut, "other")}."));
+
+    private static LiveVerdict Unbroken(Property property, long through, (long Count, string Sentence) evidence) =>
+        evidence.Count == 0 ? Idle(property, evidence.Sentence) : new(property.Name, property.Claim, Standing.Holds, through, evidence.Sentence);
 
     private static LiveVerdict Idle(Property property, string sentence) => new(property.Name, property.Claim, Standing.Idle, 0, sentence);
 }

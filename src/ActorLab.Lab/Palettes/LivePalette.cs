@@ -78,7 +78,7 @@ internal static class LivePalette
         var (plan, asked) = (PlanOf(lab, c.Text("scenario")), TraceRing.Now);
         var statuses = await lab.Statuses(stopped).ConfigureAwait(false);
         var gap = statuses.SelectMany(status => status.Answer?.Roles ?? []).FirstOrDefault(role => role.Scenario == plan.Name && role.FeedGap is not null)?.FeedGap;
-        await lab.Live.Judge.CatchUp(isUrgent: true).WaitAsync(stopped).ConfigureAwait(false);
+        await lab.Live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
         var verdicts = lab.Live.Judge.Find(plan)?.Verdicts(asked, gap) ?? [];
         if (verdicts.Count == 0)
         {

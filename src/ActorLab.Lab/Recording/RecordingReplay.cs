@@ -49,7 +49,8 @@ internal static class RecordingReplay
     /// <returns>The exit code.</returns>
     private static int Judge(RecordedLine.Start start, ConformanceResult result, IRenderer renderer)
     {
-        if (HistoryJudge.OnCluster(Lab.Known, start.Scenario, start.Parameters) is not { } judge)
+        if (HistoryJudge.OnCluster(Lab.Known, start.Scenario, start.Parameters) is not { } judge
+            || judge.IsCoveredBy(result.Verdicts.Select(verdict => verdict.Property)))
         {
             return result.Passed ? ExitCode.Success : ExitCode.Failed;
         }
@@ -63,9 +64,13 @@ internal static class RecordingReplay
         {
             renderer.Show(new Output.Line([Cell.Warn($"{judge.Property.Name} is not judged: {doubt}")]));
         }
-        else if (judge is IsolationJudge)
+        else if (judged.Judged == 0)
         {
-            renderer.Show(new Output.Line([Cell.Good(judge.Property.Claim)]));
+            renderer.Show(new Output.Line([$"{judge.Property.Name} is not judged: no operation that it is about succeeded."]));
+        }
+        else if (judged.Judged is { } count)
+        {
+            renderer.Show(new Output.Line([Cell.Good(judge.Property.Claim), $" Judged on {Counted.Of(count, "successful operation")}."]));
         }
 
         return !result.Passed || judged.Fault is not null ? ExitCode.Failed : judged.Doubt is null ? ExitCode.Success : StageCommand.NotShown;

@@ -1,6 +1,7 @@
 using ActorLab.Algorithms.AtomicCommit;
 using ActorLab.Algorithms.Transactions;
 using ActorLab.Core;
+using ActorLab.Core.Entities;
 using Timer = ActorLab.Core.Timer;
 
 namespace ActorLab.Tests.Transactions;
@@ -23,6 +24,9 @@ internal sealed class ScriptedStore
     public long SkewOfN2 { get; set; }
 
     public bool IsN2CutOff { get; set; }
+
+    /// <summary>What the judge of a cluster would have seen.</summary>
+    public TxGraph Graph { get; private set; } = new();
 
     public RangeState RangeOf(string name) => (RangeState)_states[KeyRange.Kind.At(name)];
 
@@ -73,7 +77,10 @@ internal sealed class ScriptedStore
     {
         var (role, shown) = (KeyRange.Kind.Has(where) ? Range : Coordinator, _now + (where == CoordinatorOn(2) ? SkewOfN2 : 0));
         var context = new TurnContext(where, null!, () => new ClockInterval(shown - Bound, shown + Bound));
-        var step = role.Take(_states.GetValueOrDefault(where) ?? role.Boot(role.EmptyDisk, context).State, input, context);
+        var before = _states.GetValueOrDefault(where) ?? role.Boot(role.EmptyDisk, context).State;
+        var step = role.Take(before, input, context);
+        var posted = input is Input.Deliver(var from, TxMessage message) ? new Input.Deliver(from, new Letter<TxMessage>(from, where, message, 0)) : input;
+        Graph = Graph.After(new Happening(where, posted, before, step.State, step.Effects));
         _states[where] = step.State;
         foreach (var effect in step.Effects)
         {

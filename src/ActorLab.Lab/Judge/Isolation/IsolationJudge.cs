@@ -30,20 +30,28 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
 
     public override HistoryJudgement JudgePartial(History history) => Judge(history, isPartial: true);
 
-    public override HistoryWatch Follow(TimeSpan timePerSearch) => new(new IsolationJudge(guarantee, timePerSearch).Property, _ => null);
+    public override HistoryWatch Follow(TimeSpan timePerSearch) => new(new IsolationJudge(guarantee, timePerSearch).Property, _ => null)
+    {
+        Covers = operation => guarantee.TxnOf is not { } txnOf || txnOf(operation) is not null,
+    };
 
     private HistoryJudgement Judge(History history, bool isPartial)
     {
         try
         {
+            var mayHaveWritten = history.Operations.Count(one => one.Outcome != Outcome.Failed);
             history = Translate(history);
+            var leavesOut = history.Operations.Count(one => one.Outcome != Outcome.Failed) < mayHaveWritten;
             var result = IsolationChecker.Check(history, _options);
             return result.Holds[guarantee.Level] switch
             {
-                true => new HistoryJudgement(null),
+                _ when !history.Operations.Any(one => one.Outcome == Outcome.Ok) => new HistoryJudgement(null) { Judged = 0 },
+                true => new HistoryJudgement(null) { Judged = history.Operations.Count(one => one.Outcome == Outcome.Ok) },
                 null => new HistoryJudgement(null, result.Reason),
                 _ when isPartial && result.Anomalies.Any(anomaly => anomaly.Name == Anomaly.GarbageRead) =>
                     new HistoryJudgement(null, "A transaction read a value whose write is not in the recording, which may be incomplete."),
+                _ when leavesOut && result.Anomalies.Any(anomaly => anomaly.Name == Anomaly.GarbageRead) =>
+                    new HistoryJudgement(null, "A transaction read a value whose write may be among the operations that the judge leaves out."),
                 _ => new HistoryJudgement(EarliestFault(history, result)),
             };
         }

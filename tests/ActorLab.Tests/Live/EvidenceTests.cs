@@ -1,0 +1,50 @@
+using ActorLab.Algorithms.ByzantineGenerals;
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Simulation;
+
+namespace ActorLab.Tests.Live;
+
+/// <summary>An invariant on a cluster says what it was judged on, and is not green without any of it.</summary>
+public sealed class EvidenceTests
+{
+    [Theory]
+    [InlineData("web", "Answers Are Right", "There has been no answer yet.")]
+    [InlineData("quorum", "No Stale Read", "There has been no answer yet.")]
+    [InlineData("tickets", "No Ticket Twice", "There has been no answer yet.")]
+    [InlineData("commit-wait", "External Consistency", "There has been no answer yet.")]
+    public void A_claim_about_answers_needs_one(string family, string name, string before)
+    {
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new("", time: 2, quiet: 1));
+        var property = scenario.Properties.OfType<Property.Always>().Single(one => one.Name == name);
+
+        Assert.Equal((0, before), new InvariantWatch(scenario, new LiveForm()).EvidenceFor(property));
+        Assert.Matches(@"^Judged on \d+ answers?\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
+    }
+
+    [Fact]
+    public void Generals_within_the_bound_are_judged_on_their_battles()
+    {
+        var scenario = CampProperties.Counting(CampScenario.Family.With(("nodes", 4), ("orders", 3)));
+        var watch = Follow(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(30), Quiet = TimeSpan.FromSeconds(10) }, GeneralsLive.Form);
+
+        Assert.Equal((3, "Judged on 3 complete battles."), watch.EvidenceFor((Property.Always)scenario.Properties[0]));
+    }
+
+    [Fact]
+    public void One_traitor_among_three_breaks_IC2_beyond_the_bound()
+    {
+        var scenario = CampProperties.Counting(CampScenario.Family.With(("nodes", 3), ("orders", 14)));
+        var watch = Follow(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(60) }, GeneralsLive.Form);
+
+        Assert.Contains("beyond the bound. The paper promises nothing", watch.BreachOf(scenario.Properties[1])?.Sentence, StringComparison.Ordinal);
+    }
+
+    private static InvariantWatch Follow(Scenario scenario, SimulationOptions options, LiveForm form)
+    {
+        var watch = new InvariantWatch(scenario, form);
+        Simulator.Run(scenario, options with { Properties = [], Watch = turn => watch.Happens(new FollowedTurn(1, null!, turn.AsHappening(), 0), isUp: true) });
+        return watch;
+    }
+}
