@@ -15,13 +15,15 @@ internal static class Undecided
         result.Violation is not null ? []
         : result.Ending == Ending.OutsideAssumption
             ? [$"Nothing was judged: after {Seconds(result.VirtualTime)} it was no longer true that {scenario.Assumption!.Claim}. Try another --seed."]
-        : [.. result.Verdicts.Where(verdict => verdict.Doubt is not null).Select(verdict => Sentence(verdict.Property, verdict.Doubt!))];
+        : [.. result.Verdicts.Where(verdict => verdict.Doubt is not null).Select(verdict => Sentence(verdict.Property, verdict.Doubt!)),
+            .. result.Verdicts.Where(verdict => verdict.IsVacuous).Select(verdict => NoEvidence(verdict.Property))];
 
     /// <summary>Of many runs. Those that left the scenario's assumption count only where all did.</summary>
     public static Seq<string> Of(Scenario scenario, SimulationSummary summary) =>
         summary.Runs > 0 && summary.Outside == summary.Runs
             ? [$"Nothing was judged: in no run did it stay true that {scenario.Assumption!.Claim}. Try another --seed, or more --runs."]
             : [.. summary.Doubts.Select(doubt => Sentence(doubt.Property, doubt.Reason, $" in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed}")),
+                .. summary.WithoutEvidence.Select(NoEvidence),
                 .. summary.Estimates.Select(EstimateText.UndecidedOf).OfType<string>()];
 
     /// <summary>
@@ -38,6 +40,9 @@ internal static class Undecided
 
     private static string Sentence(string property, string reason, string where = "") =>
         $"{property} was not judged{where}: {char.ToLowerInvariant(reason[0])}{reason[1..].TrimEnd('.')}. A shorter --time leaves less to judge.";
+
+    private static string NoEvidence(string property) =>
+        $"{property} was not judged: no operation that it is about succeeded. Try a longer --time, or fewer --faults.";
 
     private static string Seconds(TimeSpan time) => $"{time.TotalSeconds.ToString("F2", CultureInfo.InvariantCulture)} s";
 }

@@ -12,6 +12,7 @@ internal sealed class Judge
     private readonly bool[] _reached;
     private readonly bool[] _held; // at the end, of those that are judged then only
     private readonly bool[] _broken;
+    private readonly bool[] _isVacuous; // a judge of histories had no successful operation to look at
     private readonly string?[] _doubts; // why a judge of histories came to no end
     private readonly Promise?[] _promises;
     private readonly Assumption? _assumption;
@@ -33,6 +34,7 @@ internal sealed class Judge
         _reached = new bool[_properties.Count];
         _held = new bool[_properties.Count];
         _broken = new bool[_properties.Count];
+        _isVacuous = new bool[_properties.Count];
         _doubts = new string?[_properties.Count];
     }
 
@@ -40,7 +42,7 @@ internal sealed class Judge
     public bool IsOutside { get; private set; }
 
     public Seq<Verdict> Verdicts(Violation? violation) =>
-        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation)) { Doubt = _doubts[i] }).ToSeq();
+        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation)) { Doubt = _doubts[i], IsVacuous = _isVacuous[i] }).ToSeq();
 
     /// <summary>Whether <see cref="Evaluate"/> may have anything to do after these changes.</summary>
     public bool Reads(ulong changed) => _assumption is not null || (_readByAny & changed) != 0;
@@ -102,7 +104,8 @@ internal sealed class Judge
 
             var judged = claim.Judge(history);
             _doubts[i] = judged.Doubt;
-            _held[i] = judged.Doubt is null;
+            _isVacuous[i] = judged is { Fault: null, Doubt: null } && (judged.Judged ?? history.Operations.Count(one => one.Outcome == Outcome.Ok)) == 0;
+            _held[i] = judged.Doubt is null && !_isVacuous[i];
             if (judged.Fault is { } fault)
             {
                 _broken[i] = true;

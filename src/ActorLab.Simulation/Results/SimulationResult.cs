@@ -39,6 +39,9 @@ public sealed record Verdict(string Property, Finding Finding)
     /// Why its judge came to no end, as a sentence; null where it did, and where it was not asked, as for a run without a quiet part.
     /// </summary>
     public string? Doubt { get; init; }
+
+    /// <summary>Whether it is about operations, and none of them succeeded.</summary>
+    public bool IsVacuous { get; init; }
 }
 
 /// <summary>A claim that a run broke.</summary>

@@ -139,7 +139,8 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
     }
 
     /// <summary>
-    /// The runs in which all was well, as a sentence; else the first failure, how to see it again, and its end.
+    /// The runs in which all was well, as a sentence; else the first failure, how to see it again, and its end. It passes even if
+    /// nothing was judged, so tests use <see cref="RequireHolds"/>.
     /// </summary>
     /// <param name="reproduce">The command that runs one seed again: <c>{seed}</c> stands for it.</param>
     /// <exception cref="SimulationFailedException">A run failed, or a claim about all of them does not hold.</exception>
@@ -195,6 +196,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
                 Completed = (Completed ?? 0) + result.History.Operations.Count(operation => operation.CompletedAt is not null);
             }
 
+            Succeeded += result.History.Operations.Count(operation => operation.Outcome == Outcome.Ok);
             Crashes += result.Counts.Crashes;
             Partitions += result.Counts.Partitions;
             foreach (var verdict in result.Verdicts)

@@ -58,7 +58,7 @@ public sealed class OtherWorkTests
         var summary = Simulator.RunMany(
             Scenario(CommitOptions.Default, writes: 2),
             new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(8), Quiet = TimeSpan.FromSeconds(4), Faults = FaultMixes.Restless }, Seeds.Of(20));
-        Assert.Empty(summary.Failures);
+        summary.RequireHolds(Seeds.Reproduce(nameof(OtherWorkTests)));
         Assert.InRange(summary.RunsThatReached("All Commit"), 1, 20);
     }
 

@@ -14,7 +14,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     {
         var (scenario, options) = MutantMatrix.RunsOf(CommitScenario.Family, CommitMutants.All[0].Simulate);
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(200));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(SimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(SimulationTests))));
     }
 
     [Fact]
@@ -23,7 +23,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         var (scenario, options) = MutantMatrix.RunsOf(CommitScenario.Family, new SimulatorSetting(
             "participants=4 coordinators=2 apart=0 legs=3 accounts=2", FaultOptions.All, 10, 4, 2));
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(100));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(SimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(SimulationTests))));
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     {
         var scenario = GeneralsScenario.Of(new GeneralsOptions(7, M: 2, Traitors: 2, placement));
         var summary = Simulator.RunMany(scenario, new SimulationOptions(), Seeds.Of(50));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(SimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(SimulationTests))));
     }
 
     [Theory]
@@ -31,7 +31,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
             traitors[GeneralsProperties.Traitors(result.World)] = true;
             return null;
         });
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(SimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(SimulationTests))));
         Assert.Equal((0, summary.Runs), (summary.Outside, summary.RunsThatHeld("IC2")));
         Assert.Equal([0, 1], traitors.Keys.Order());
     }

@@ -60,7 +60,7 @@ public sealed class StrategyTests(ITestOutputHelper output)
             foreach (var traitor in (NodeId[])[nodes[0], nodes[3]])
             {
                 var scenario = GeneralsScenario.Of(nodes, 1, signed, Map.Of((traitor, Strategy.Of(kind))), "attack", seed: 3);
-                Simulator.RunMany(scenario, new SimulationOptions(), Seeds.Of(5)).RequireAllWell(Seeds.Reproduce(nameof(StrategyTests)));
+                Simulator.RunMany(scenario, new SimulationOptions(), Seeds.Of(5)).RequireHolds(Seeds.Reproduce(nameof(StrategyTests)));
             }
         }
     }

@@ -50,7 +50,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     private void Run(Scenario scenario, string family, int seeds, FaultOptions faults)
     {
         var summary = Simulator.RunMany(scenario, Options(scenario, family, faults), Seeds.Of(seeds));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce($"ChandyLamport.{nameof(SimulationTests)}")));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce($"ChandyLamport.{nameof(SimulationTests)}")));
         if (Seeds.All)
         {
             Assert.Equal(seeds, summary.RunsThatReached(SnapshotProperties.MoneyInFlight));

@@ -34,13 +34,13 @@ public sealed class BoundTests
     [InlineData("hybrid", "nodes=3 skew=400 offset=500")]
     [InlineData("truetime", "masters=5 wrong=2 daemons=3")]
     public void It_survives_every_fault(string family, string values) =>
-        Simulate(family, new(values, FaultOptions.All, time: 10), Seeds.Of(5)).RequireAllWell(Seeds.Reproduce(nameof(BoundTests)));
+        Simulate(family, new(values, FaultOptions.All, time: 10), Seeds.Of(5)).RequireHolds(Seeds.Reproduce(nameof(BoundTests)));
 
     [Fact]
     public void A_hundred_thousand_transactions_within_the_bound_are_in_order()
     {
         var summary = Simulate("commit-wait", new("nodes=5 bound=7 skew=7", FaultOptions.All, time: 10, quiet: 0.5), Seeds.Of(55));
-        summary.RequireAllWell(Seeds.Reproduce(nameof(BoundTests)));
+        summary.RequireHolds(Seeds.Reproduce(nameof(BoundTests)));
         Assert.True(!Seeds.All || summary.Completed >= 100_000, $"{summary}");
     }
 

@@ -23,6 +23,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
                 Clients = AlgorithmIndex.Family("crdt").Load(scenario)! with { Until = TimeSpan.FromSeconds(3) },
             },
             Seeds.Of(300));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce($"Crdt.{nameof(SimulationTests)}")));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce($"Crdt.{nameof(SimulationTests)}")));
     }
 }

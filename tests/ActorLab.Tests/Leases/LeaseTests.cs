@@ -22,8 +22,9 @@ public sealed class LeaseTests
     [Fact]
     public void On_Raft_it_survives_every_fault()
     {
-        var (scenario, options) = MutantMatrix.RunsOf(LeaseScenario.Family, new SimulatorSetting("raft=1", FaultOptions.All, time: 14, quiet: 8));
-        Simulator.RunMany(scenario, options, Seeds.Of(5)).RequireAllWell(Seeds.Reproduce(nameof(LeaseTests)));
+        var outlastingLeases = FaultOptions.All with { PauseEvery = TimeSpan.FromSeconds(1), PauseFor = Wait.Millis(20, 4_000) };
+        var (scenario, options) = MutantMatrix.RunsOf(LeaseScenario.Family, new SimulatorSetting("raft=1", outlastingLeases, time: 14, quiet: 8));
+        Simulator.RunMany(scenario, options, Seeds.Of(100)).RequireHolds(Seeds.Reproduce(nameof(LeaseTests)));
     }
 
     [Fact]
@@ -31,7 +32,8 @@ public sealed class LeaseTests
     {
         var (scenario, options) = MutantMatrix.RunsOf(LeaseScenario.Family, new SimulatorSetting("clients=3", FaultOptions.Storm, time: 12, quiet: 4));
         var alone = new Property.Always("One Holder", "Leases do not overlap.", world => !LeaseProperties.TwoHolders.Reached(world));
-        Simulator.RunMany(scenario with { Properties = scenario.Properties.Add(alone) }, options, Seeds.Of(20)).RequireAllWell(Seeds.Reproduce(nameof(LeaseTests)));
+        Simulator.RunMany(scenario, options with { Properties = options.Properties!.Value.Add(alone) }, Seeds.Of(20))
+            .RequireHolds(Seeds.Reproduce(nameof(LeaseTests)), LeaseProperties.TwoHolders.Name);
     }
 
     [Fact]

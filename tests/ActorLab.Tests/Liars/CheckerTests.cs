@@ -9,6 +9,7 @@ public sealed class CheckerTests
 {
     [Theory]
     [InlineData("pbft-model", "", 3_876)]
+    [InlineData("pbft-model", "period=1 reduce=1", 2_482)] // reaches a stable checkpoint
     [InlineData("pbft-model", "strategy=6 reduce=1", 27_020)]
     [InlineData("pbft-model", "strategy=1 views=1 reduce=1", 1_651)]
     [InlineData("pbft-model", "views=1 reduce=1 finish=0", 57_424)]

@@ -15,7 +15,8 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData("strategy=4")]
     [InlineData("strategy=5")]
     [InlineData("strategy=6 first=2")]
-    public void Pbft_survives_a_traitor_on_top_of_every_other_fault(string values) => Survives("pbft", new(values, FaultOptions.All, time: 10, quiet: 6), 1);
+    public void Pbft_survives_a_traitor_on_top_of_every_other_fault(string values) =>
+        Survives("pbft", new(values, FaultOptions.All, time: 9, quiet: 6), 15);
 
     [Fact]
     public void Protocol_B_survives_one_traitor_among_six() => Survives("ben-or-byzantine", new("ones=-1", FaultMixes.Overtaking), 100);
@@ -23,7 +24,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData("lying-raft")]
     [InlineData("lying-paxos")]
-    public void Silence_is_only_a_crash(string family) => Survives(family, new("clients=1 strategy=1", time: 2, quiet: 1), 2);
+    public void Silence_is_only_a_crash(string family) => Survives(family, new("clients=1 strategy=1", time: 2, quiet: 1), 20);
 
     [Theory]
     [InlineData("lying-raft", "clients=1 strategy=4", Mutant.Linearizability)]
@@ -39,6 +40,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
     private void Survives(string family, SimulatorSetting setting, int seeds)
     {
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), setting);
-        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(seeds)).RequireAllWell(Seeds.Reproduce("Liars.SimulationTests")));
+        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(seeds)).RequireHolds(Seeds.Reproduce("Liars.SimulationTests")));
     }
 }

@@ -9,6 +9,15 @@ namespace ActorLab.Tests.MultiPaxos;
 /// <summary>Every fault there is, with clients whose histories are judged, and what must come true in the quiet part.</summary>
 public sealed class SimulationTests(ITestOutputHelper output)
 {
+    /// <summary>A gap takes several commands in flight when the leader is replaced.</summary>
+    [Fact]
+    public void Busy_clients_leave_gaps_that_the_next_leader_fills()
+    {
+        var setting = new SimulatorSetting("operations=0", FaultOptions.All with { Loss = 0.2 }, time: 7, quiet: 4, users: 4);
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(MultiPaxosScenario.Name), setting);
+        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(30)).RequireHolds(Seeds.Reproduce("MultiPaxos.SimulationTests")));
+    }
+
     [Theory]
     [InlineData("", 200)]
     [InlineData("apart=1 leaders=2 learners=2", 100)]
@@ -27,7 +36,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
             Properties = [.. scenario.Properties, .. family.Promises(arguments), LinearizabilityJudge.OfStore.Property],
         };
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(seeds));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce("MultiPaxos.SimulationTests")));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce("MultiPaxos.SimulationTests"), "A Gap Is Filled"));
         if (Seeds.All)
         {
             Assert.Equal(seeds, summary.RunsThatReached("A Command Is Chosen"));

@@ -17,15 +17,15 @@ public sealed class SimulationTests(ITestOutputHelper output)
     public void Every_fault_there_is_leaves_all_claims_standing() => Run(MutexScenario.Family, "nodes=4 lossy=1", FaultOptions.All, runs: 50);
 
     [Fact]
-    public void Lamport_survives_every_fault() => Run(LamportScenario.Family, "lossy=1", FaultOptions.All, runs: 5);
+    public void Lamport_survives_every_fault() => Run(LamportScenario.Family, "lossy=1", FaultOptions.All, runs: 100);
 
     [Fact]
-    public void Maekawa_survives_every_fault_on_seven_nodes() => Run(MaekawaScenario.Family, "lossy=1", FaultOptions.All, runs: 5);
+    public void Maekawa_survives_every_fault_on_seven_nodes() => Run(MaekawaScenario.Family, "lossy=1", FaultOptions.All, runs: 100);
 
     private void Run(ScenarioFamily family, string values, FaultOptions faults, int runs)
     {
         var (scenario, options) = MutantMatrix.RunsOf(family, new SimulatorSetting(values, faults, time: 8, quiet: 4));
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(runs));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(SimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(SimulationTests))));
     }
 }

@@ -35,6 +35,6 @@ public sealed class HostTests
     {
         var (scenario, options) = MutantMatrix.RunsOf(family, setting);
         options = options with { Properties = options.Properties!.Value.Where(property => property is not Property.Sometimes).ToSeq() };
-        Simulator.RunMany(scenario, options, Seeds.Of(2)).RequireAllWell(Seeds.Reproduce("HostTests"));
+        Simulator.RunMany(scenario, options, Seeds.Of(2)).RequireHolds(Seeds.Reproduce("HostTests"));
     }
 }

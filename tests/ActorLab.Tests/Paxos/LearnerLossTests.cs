@@ -111,7 +111,7 @@ public sealed class LearnerLossTests(ITestOutputHelper output)
         var scenario = family.Build(arguments);
         var options = family.OptionsFor(scenario, arguments, FaultMixes.Brutal, TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(3));
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(300));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(LearnerLossTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(LearnerLossTests))));
         if (Seeds.All)
         {
             Assert.InRange(summary.RunsThatReached("A Value Is Chosen"), 120, 300);

@@ -35,6 +35,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
     private void Run(string family, SimulatorSetting setting)
     {
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), setting);
-        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(5)).RequireAllWell(Seeds.Reproduce("Quorum.SimulationTests")));
+        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(5)).RequireHolds(Seeds.Reproduce("Quorum.SimulationTests")));
     }
 }

@@ -171,7 +171,7 @@ public sealed class CourseLabTests(ITestOutputHelper output)
     {
         var scenario = RaftScenario.Of(servers, raft);
         var summary = Simulator.RunMany(scenario, with(RaftRuns.Stormy(scenario)), Seeds.Of(seeds), RaftRuns.VerifyHistory);
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(CourseLabTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(CourseLabTests))));
         if (Seeds.All)
         {
             Assert.True(summary.RunsThatReached(RaftProperties.EntryCommitted.Name) > seeds / 2, summary.ToString());

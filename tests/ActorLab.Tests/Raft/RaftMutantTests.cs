@@ -62,9 +62,9 @@ public sealed class RaftMutantTests(ITestOutputHelper output)
     [Fact]
     public void The_right_server_passes_where_mutants_are_caught()
     {
-        Assert.Empty(Run(FaultMixes.FewReached, (members, options) => new RaftServer(members, options)).Failures);
-        Assert.Empty(Run(FaultMixes.Blinking, (members, options) => new RaftServer(members, options)).Failures);
-        Assert.Empty(Run(FaultMixes.CutOff, (members, options) => new RaftServer(members, options), 10, Many).Failures);
+        Run(FaultMixes.FewReached, (members, options) => new RaftServer(members, options)).RequireHolds(Seeds.Reproduce(nameof(RaftMutantTests)));
+        Run(FaultMixes.Blinking, (members, options) => new RaftServer(members, options)).RequireHolds(Seeds.Reproduce(nameof(RaftMutantTests)));
+        Run(FaultMixes.CutOff, (members, options) => new RaftServer(members, options), 10, Many).RequireHolds(Seeds.Reproduce(nameof(RaftMutantTests)));
     }
 
     private SimulationSummary Run(

@@ -14,7 +14,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
     {
         var scenario = RaftScenario.Of(servers, RaftOptions.Default);
         var summary = Simulator.RunMany(scenario, RaftRuns.Stormy(scenario), Seeds.Of(500), RaftRuns.Verify);
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(RaftSimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(RaftSimulationTests))));
         if (Seeds.All)
         {
             Assert.True(summary.RunsThatReached(RaftProperties.EntryCommitted.Name) == 500, summary.ToString());
@@ -34,7 +34,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
         var scenario = RaftScenario.Of(servers, RaftRuns.Nervous);
         var summary = Simulator.RunMany(
             scenario, RaftRuns.Stormy(scenario) with { Faults = FaultMixes.Brutal }, Seeds.Of(100), RaftRuns.VerifyHistory);
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(RaftSimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(RaftSimulationTests))));
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
     {
         var scenario = RaftScenario.Of(servers, RaftOptions.Default);
         var summary = Simulator.RunMany(scenario, RaftRuns.Stormy(scenario), Seeds.Of(20), RaftRuns.Verify);
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(RaftSimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(RaftSimulationTests)), servers == 1 ? [RaftProperties.LeaderReplaced.Name] : []));
     }
 
     [Fact]
@@ -59,6 +59,6 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
             Network = new NetworkOptions { Reorder = true, Tail = 0.1, TailDelay = Wait.Millis(2, 400) },
         };
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(100), RaftRuns.VerifyHistory);
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(RaftSimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(RaftSimulationTests))));
     }
 }

@@ -21,7 +21,7 @@ public sealed class RaftWholeTests(ITestOutputHelper output)
     {
         var scenario = WholeScenario(Whole, (members, options) => new RaftServer(members, options));
         var summary = Simulator.RunMany(scenario, Options(scenario), Seeds.Of(300), RaftRuns.VerifyHistory);
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(RaftWholeTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(RaftWholeTests))));
         if (Seeds.All)
         {
             Assert.True(summary.RunsThatReached(RaftProperties.SnapshotInstalled.Name) > 100, summary.ToString());

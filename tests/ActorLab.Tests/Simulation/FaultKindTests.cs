@@ -63,7 +63,7 @@ public sealed class FaultKindTests
             Interlocked.Add(ref happened, count(result));
             return result.FindingOf(RaftProperties.EntryCommitted.Name) == Finding.Reached ? RaftRuns.VerifyHistory(result) : "nothing was committed";
         });
-        summary.RequireAllWell(Seeds.Reproduce(nameof(FaultKindTests)));
+        summary.RequireHolds(Seeds.Reproduce(nameof(FaultKindTests)), RaftProperties.LeaderReplaced.Name); // a leader outlasts many of them
         Assert.True(happened > 0, $"{name} never struck");
     }
 

@@ -33,7 +33,7 @@ public sealed class GuestSimulationTests(ITestOutputHelper output)
     public void Two_hundred_seeds_of_every_fault_break_no_property()
     {
         var summary = Simulator.RunMany(AskedOften(PaxosScenario.Of(Three)), Stormy, Seeds.Of(200));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(GuestSimulationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(GuestSimulationTests))));
         if (Seeds.All)
         {
             Assert.InRange(summary.RunsThatReached("A Value Is Chosen"), 100, 200);

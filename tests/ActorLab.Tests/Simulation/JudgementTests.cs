@@ -126,7 +126,7 @@ public sealed class JudgementTests
             [
                 new Property.Always("Short", "Nobody hears 3.", world => !Listener(world).Heard.Contains(3)),
                 new Property.Sometimes("Early", "2 is heard.", world => Listener(world).Heard.Contains(2)),
-                new Property.OfHistory("Polite", "Nobody asks.", _ => new HistoryJudgement(null)),
+                new Property.OfHistory("Polite", "Nobody asks.", _ => new HistoryJudgement(null) { Judged = 1 }),
             ],
         };
         var result = Simulator.Run(scenario, new SimulationOptions());
@@ -171,7 +171,7 @@ public sealed class JudgementTests
             Properties =
             [
                 new Property.Temporal("Late", "100 is heard.", new Formula.Eventually(new Formula.Now("", world => Listener(world).Heard.Count >= 100))),
-                new Property.OfHistory("Polite", "Nobody asks.", _ => new HistoryJudgement(null)),
+                new Property.OfHistory("Polite", "Nobody asks.", _ => new HistoryJudgement(null) { Judged = 1 }),
                 new Property.OfHistory("Hard", "Nobody knows.", _ => new HistoryJudgement(null, "It takes too long.")),
                 new Property.Always("Calm", "All is well.", _ => true),
             ],
@@ -198,7 +198,7 @@ public sealed class JudgementTests
         var judged = 0;
         var scenario = Toys.Conversation() with
         {
-            Properties = [new Property.OfHistory("Hard", "Nobody knows.", _ => new HistoryJudgement(null, Interlocked.Increment(ref judged) == 1 ? null : "It takes too long."))],
+            Properties = [new Property.OfHistory("Hard", "Nobody knows.", _ => new HistoryJudgement(null, Interlocked.Increment(ref judged) == 1 ? null : "It takes too long.") { Judged = 1 })],
         };
         var many = Simulator.RunMany(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromMilliseconds(20) }, [1, 2, 3]);
         Assert.Equal("held in 1, not judged in 2", SimulateView.CellOf(scenario.Properties[0], many).Text);
@@ -212,7 +212,7 @@ public sealed class JudgementTests
             result => result.Seed >= 2 ? "not liked" : null);
         Assert.Equal(2, summary.Failed);
         Assert.Equal([2, 3], summary.Failures.Select(failure => failure.Seed));
-        var error = Assert.Throws<SimulationFailedException>(() => summary.RequireAllWell("run --seed {seed}"));
+        var error = Assert.Throws<SimulationFailedException>(() => summary.RequireHolds("run --seed {seed}"));
         Assert.Contains("2 of 3 runs failed. Seed 2: not liked", error.Message, StringComparison.Ordinal);
         Assert.Contains("run --seed 2", error.Message, StringComparison.Ordinal);
         Assert.Contains("Say { Number = 10 }", error.Message, StringComparison.Ordinal);

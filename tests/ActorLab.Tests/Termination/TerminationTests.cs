@@ -61,7 +61,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
         Assert.NotEmpty(caught);
         Assert.All(caught, failure => Assert.Equal(TerminationProperties.NoFalseDetection, failure.Property));
         var (right, sameRuns) = MutantMatrix.RunsOf(TerminationScenario.Family, setting);
-        output.WriteLine(Simulator.RunMany(right, sameRuns, Seeds.Of(300)).RequireAllWell(Seeds.Reproduce($"Termination.{nameof(TerminationTests)}")));
+        output.WriteLine(Simulator.RunMany(right, sameRuns, Seeds.Of(300)).RequireHolds(Seeds.Reproduce($"Termination.{nameof(TerminationTests)}")));
     }
 
     [Theory]
@@ -76,7 +76,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
         var options = known.OptionsFor(scenario, arguments, faults, TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(6));
         var summary = Simulator.RunMany(
             scenario, options with { Clients = options.Clients! with { Until = TimeSpan.FromSeconds(4) } }, Seeds.Of(seeds));
-        output.WriteLine(summary.RequireAllWell(Seeds.Reproduce(nameof(TerminationTests))));
+        output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(TerminationTests))));
         if (Seeds.All)
         {
             Assert.Equal(seeds, summary.RunsThatReached("The End Is Found"));

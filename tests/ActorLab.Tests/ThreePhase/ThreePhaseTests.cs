@@ -33,7 +33,7 @@ public sealed class ThreePhaseTests
     public void Concurrent_transfers_survive_frequent_crashes()
     {
         var (scenario, options) = MutantMatrix.RunsOf(ThreePhaseScenario.Family, new SimulatorSetting("sites=4", ThreePhaseMutants.Crashes, time: 8, quiet: 3));
-        Simulator.RunMany(scenario, options, Seeds.Of(20)).RequireAllWell(Seeds.Reproduce(nameof(ThreePhaseTests)));
+        Simulator.RunMany(scenario, options, Seeds.Of(20)).RequireHolds(Seeds.Reproduce(nameof(ThreePhaseTests)));
     }
 
     [Fact]

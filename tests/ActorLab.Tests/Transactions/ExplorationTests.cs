@@ -33,7 +33,7 @@ public sealed class ExplorationTests(ITestOutputHelper output)
     {
         var faults = level == 5 ? FaultMixes.CutOff : FaultOptions.All; // All of them include clocks beyond their bound.
         var (scenario, options) = MutantMatrix.RunsOf(TxScenario.Family, new($"level={level} nodes=3 moves=2", faults, time: 14, quiet: 9));
-        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(1)).RequireAllWell(Seeds.Reproduce(nameof(ExplorationTests))));
+        output.WriteLine(Simulator.RunMany(scenario, options, Seeds.Of(20)).RequireHolds(Seeds.Reproduce(nameof(ExplorationTests))));
     }
 
     private static Scenario Checked(string values) =>

@@ -19,8 +19,8 @@ public sealed class WebTests
     [Fact]
     public void It_survives_every_fault()
     {
-        var (scenario, options) = MutantMatrix.RunsOf(WebScenario.Family, new("nodes=5", FaultOptions.All, time: 10, quiet: 3));
-        Simulator.RunMany(scenario, options, Seeds.Of(3)).RequireAllWell(Seeds.Reproduce(nameof(WebTests)));
+        var (scenario, options) = MutantMatrix.RunsOf(WebScenario.Family, new("nodes=5", FaultOptions.All, time: 6, quiet: 3));
+        Simulator.RunMany(scenario, options, Seeds.Of(100)).RequireHolds(Seeds.Reproduce(nameof(WebTests)));
     }
 
     [Fact]

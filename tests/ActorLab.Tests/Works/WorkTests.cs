@@ -36,7 +36,7 @@ public sealed class WorkTests
             Faults = new FaultOptions { CrashEvery = TimeSpan.FromMilliseconds(100), PauseEvery = TimeSpan.FromMilliseconds(100) },
         };
         var summary = Simulator.RunMany(Miner.Of(3, bits: 14), options, Seeds.Of(300));
-        summary.RequireAllWell(Seeds.Reproduce(nameof(WorkTests)));
+        summary.RequireHolds(Seeds.Reproduce(nameof(WorkTests)));
         Assert.True(!Seeds.All || summary.RunsThatReached("Race") is > 0 and < 150, $"{summary}");
 
         var run = Enumerable.Range(1, 300)

@@ -30,6 +30,6 @@ public sealed class LockTests
     {
         var options = new SimulationOptions { Faults = new FaultOptions { CrashEvery = TimeSpan.FromSeconds(1) } };
         Simulator.RunMany(LockScenario.Family.With(("clients", 5)), options, Seeds.Of(200))
-            .RequireAllWell(Seeds.Reproduce(nameof(The_properties_hold_in_simulated_runs_with_crashes)));
+            .RequireHolds(Seeds.Reproduce(nameof(The_properties_hold_in_simulated_runs_with_crashes)));
     }
 }

@@ -1,0 +1,64 @@
+using ActorLab.Core;
+
+namespace ActorLab.Simulation;
+
+/// <content>Whether runs without a failure have shown anything.</content>
+public sealed partial class SimulationSummary
+{
+    /// <summary>Operations that succeeded in the runs of this process.</summary>
+    private long Succeeded { get; set; }
+
+    /// <summary>The claims about histories for which no run had a successful operation.</summary>
+    public IEnumerable<string> WithoutEvidence => Runs > 0 && Failed == 0
+        ? Properties.OfType<Property.OfHistory>().Select(property => property.Name)
+            .Where(name => RunsThatHeld(name) == 0 && Doubts.All(doubt => doubt.Property != name))
+        : [];
+
+    private Seq<Property> Properties => options.Properties ?? scenario.Properties;
+
+    /// <summary>
+    /// Like <see cref="RequireAllWell"/>, and the runs must be evidence: no judge gave up, every property was judged in some run, every
+    /// <see cref="Property.Sometimes"/> was reached, and if clients asked for anything, something succeeded.
+    /// </summary>
+    /// <param name="reproduce">The command that runs one seed again: <c>{seed}</c> stands for it.</param>
+    /// <param name="excused">Properties that these runs are not meant to reach or to judge.</param>
+    /// <returns>What was run, as a sentence.</returns>
+    /// <exception cref="SimulationFailedException">A run failed, or the runs leave something undecided.</exception>
+    public string RequireHolds(string reproduce, params string[] excused)
+    {
+        var all = RequireAllWell(reproduce);
+        var gaps = Gaps(excused).ToList();
+        return gaps.Count == 0 ? all : throw new SimulationFailedException($"{scenario.Name} is undecided: {string.Join("; ", gaps)}.\n{all}");
+    }
+
+    private IEnumerable<string> Gaps(string[] excused)
+    {
+        if (Runs == Outside)
+        {
+            yield return Runs == 0 ? "nothing ran" : $"in no run did it stay true that {scenario.Assumption!.Claim}";
+            yield break;
+        }
+
+        if (Completed is not null && Succeeded == 0)
+        {
+            yield return "no operation succeeded";
+        }
+
+        foreach (var property in Properties.Where(property => !excused.Contains(property.Name)))
+        {
+            if (GapOf(property) is { } gap)
+            {
+                yield return $"{property.Name} {gap}";
+            }
+        }
+    }
+
+    private string? GapOf(Property property) => property switch
+    {
+        _ when Doubts.FirstOrDefault(doubt => doubt.Property == property.Name) is { } doubt =>
+            $"was not judged in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed} ({doubt.Reason.TrimEnd('.')})",
+        Property.Sometimes => RunsThatReached(property.Name) == 0 ? "was never reached" : null,
+        Property.OfRuns => Estimates.Single(estimate => estimate.Property == property).Holds is null ? "needs more runs" : null,
+        _ => RunsThatHeld(property.Name) == 0 ? "was judged in no run" : null,
+    };
+}
