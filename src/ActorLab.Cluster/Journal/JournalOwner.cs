@@ -12,8 +12,10 @@ namespace ActorLab.Cluster;
 public sealed record JournalOwner(string Lab, string Node)
 {
     /// <summary>Names the owner in the file, unless it names one already.</summary>
+    /// <param name="journal">The file.</param>
+    /// <param name="isShared">Whether it is that of the entities, whose rows belong to no node.</param>
     /// <returns>Who has it, if that is somebody else, such as <c>node n2</c>; else null.</returns>
-    internal string? Claim(SqliteConnection journal)
+    internal string? Claim(SqliteConnection journal, bool isShared = false)
     {
         using var command = journal.CreateCommand();
         command.CommandText = "CREATE TABLE IF NOT EXISTS owner (lab TEXT NOT NULL, node TEXT NOT NULL); SELECT lab, node FROM owner";
@@ -27,7 +29,7 @@ public sealed record JournalOwner(string Lab, string Node)
             }
         }
 
-        if (Stranger(journal) is { } node)
+        if (!isShared && Stranger(journal) is { } node)
         {
             return $"node {node}";
         }

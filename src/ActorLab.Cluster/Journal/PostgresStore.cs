@@ -135,7 +135,7 @@ public static class PostgresStore
 
     internal static string Quote(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
-    private static void Do(string connection, Action<NpgsqlConnection> work)
+    internal static void Do(string connection, Action<NpgsqlConnection> work)
     {
         try
         {

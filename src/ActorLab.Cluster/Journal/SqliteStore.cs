@@ -22,8 +22,9 @@ public static class SqliteStore
     /// <summary>How long a statement waits for others that keep the file locked.</summary>
     internal static readonly TimeSpan BusyTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>On macOS a sync ends in the cache of the drive unless it is asked to write that out too; elsewhere these change nothing.</summary>
-    internal const string PowerFailure = "PRAGMA fullfsync = ON; PRAGMA checkpoint_fullfsync = ON;";
+    /// <summary>For each connection. On macOS a sync ends in the cache of the drive unless fullfsync asks to write that out too.</summary>
+    internal static readonly string Pragmas =
+        $"PRAGMA busy_timeout = {(int)BusyTimeout.TotalMilliseconds}; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; PRAGMA checkpoint_fullfsync = ON;";
 
     /// <summary>
     /// The tables of Akka.Persistence.Sql's default mapping, with no index but the one that finds a role's events. Those that
@@ -75,7 +76,7 @@ public static class SqliteStore
                 var handle = ((SqliteConnection)connection).Handle!;
                 if (!prepared.TryGetValue(handle, out _))
                 {
-                    Prepare(connection, pragmas);
+                    Run(connection, $"{Pragmas} {pragmas}");
                     prepared.AddOrUpdate(handle, handle);
                 }
             });
@@ -94,44 +95,20 @@ public static class SqliteStore
     {
         advice ??= LostDisk.Advice(owner.Node, "");
         var path = Path.Combine(folder, FileName);
-        if (incarnation > 0 && new FileInfo(path) is not { Exists: true, Length: > 0 })
+        if (incarnation > 0 && !SqliteFile.HasData(path))
         {
-            throw new NodeRefusal(Lost(path, owner.Node, File.Exists(path) ? "empty" : "missing", incarnation, advice));
+            throw new NodeRefusal(Lost(path, owner.Node, SqliteFile.HowLost(path), incarnation, advice));
         }
 
-        if (WriteAheadLog.DamageOf($"{path}-wal") is { } damage)
+        SqliteFile.Check(path, ConnectionString(folder), Claim, advice);
+
+        void Claim(SqliteConnection connection)
         {
-            throw new NodeRefusal(Damaged(path, advice, damage));
-        }
-
-        try
-        {
-            using var connection = new SqliteConnection(ConnectionString(folder));
-            connection.Open();
-            Prepare(connection, "PRAGMA journal_mode = WAL;");
-            using var command = connection.CreateCommand();
-
-            // quick_check does not compare indexes with their tables, and a role finds its events by the index alone.
-            command.CommandText = "PRAGMA integrity_check(1)";
-            var answer = command.ExecuteScalar() as string;
-            if (answer != "ok")
-            {
-                throw new NodeRefusal(Damaged(path, advice, answer ?? "no answer"));
-            }
-
-            Prepare(connection, Tables);
+            Run(connection, Tables);
             if (owner.Claim(connection) is { } other)
             {
                 throw new NodeRefusal(Foreign(path, owner.Node, other, advice));
             }
-        }
-        catch (SqliteException e) when (DiskTroubles.Of(e) == DiskTrouble.Damaged)
-        {
-            throw new NodeRefusal(Damaged(path, advice, e.Message), e);
-        }
-        catch (SqliteException e)
-        {
-            throw new NodeRefusal($"The journal {path} cannot be opened: {e.Message} Check that this user may write there and that the disk has room.", e);
         }
     }
 
@@ -142,19 +119,16 @@ public static class SqliteStore
     private static string Foreign(string path, string node, string other, string advice) =>
         $"The journal {path} belongs to {other}, and with it {node} would forget what it promised. Put back the file of {node}. {advice}";
 
-    private static string Damaged(string path, string advice, string what) =>
-        $"The journal {path} is damaged ({what}). Restore a copy. {advice}";
-
     private static string ConnectionString(string folder) => new SqliteConnectionStringBuilder
     {
         DataSource = Path.Combine(folder, FileName),
         Pooling = true,
     }.ToString();
 
-    private static void Prepare(IDbConnection connection, string pragmas)
+    private static void Run(IDbConnection connection, string statements)
     {
         using var command = connection.CreateCommand();
-        command.CommandText = $"PRAGMA busy_timeout = {(int)BusyTimeout.TotalMilliseconds}; PRAGMA synchronous = FULL; {PowerFailure} {pragmas}";
+        command.CommandText = statements;
         command.ExecuteNonQuery();
     }
 }

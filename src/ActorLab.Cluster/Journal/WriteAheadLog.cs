@@ -26,12 +26,20 @@ internal static class WriteAheadLog
     /// <exception cref="IOException">It cannot be read.</exception>
     public static string? DamageOf(string path)
     {
-        if (!File.Exists(path))
+        try
+        {
+            // Other nodes may be writing the log of the shared journal, and the last to close it deletes it.
+            using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            return DamageOf(file);
+        }
+        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
             return null;
         }
+    }
 
-        using var file = File.OpenRead(path);
+    private static string? DamageOf(FileStream file)
+    {
         var header = new byte[HeaderBytes];
         if (file.ReadAtLeast(header, HeaderBytes, throwOnEndOfStream: false) < HeaderBytes)
         {

@@ -34,6 +34,9 @@ public sealed record ScenarioSetup(Scenario Scenario, ScenarioPlan Plan)
 
     /// <summary>Where its sharded entities are kept; null if it has none.</summary>
     internal EntityDatabase? Entities { get; init; }
+
+    /// <summary>A lab creates that database before it asks for the scenario. Only a node without a lab has to do it itself.</summary>
+    internal bool CreatesEntities { get; init; }
 }
 
 /// <summary>A scenario on one node: its roles, and the doors to them.</summary>
@@ -141,6 +144,7 @@ public sealed class HostedScenario : IDisposable
             throw new NodeRefusal($"{Name} has sharded entities, which need node processes that were started with {ShardingSetup.Setting} = on.");
         }
 
+        database.Check(_setup.CreatesEntities);
         ShardedHost.Of(system).Start(_here);
         return new ShardedScenario(_here, Plan, Scenario.ShardedKinds, database);
     }

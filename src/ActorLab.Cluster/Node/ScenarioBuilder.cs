@@ -38,6 +38,7 @@ internal sealed class ScenarioBuilder(NodeConfig config, ScenarioCatalogue catal
                 Started = entry.Started,
                 Stopped = entry.Stopped,
                 Entities = scenario.ShardedKinds.IsEmpty ? null : EntityDatabase.Of(config),
+                CreatesEntities = config.ParentPid == 0 || config.LabId == "",
             };
         }
         catch (FormatException e)

@@ -35,7 +35,7 @@ internal sealed class SqlEntityStore(EntityDatabase database, string prefix, Typ
         }
 
         var disk = row[6] as byte[];
-        return disk is not null && Checksum(disk) != row.GetInt64(5)
+        return (disk is null ? null : Checksum(disk)) != row[5] as long?
             ? throw new DamagedDisk($"the checksum of {prefix}{key} is wrong")
             : new(
                 new Owner(row.GetInt64(0), new NodeId(row.GetString(1)), row.GetInt64(2)),

@@ -78,7 +78,7 @@ public sealed class LabContext : IAsyncDisposable
         faults = new FaultPlans(
             supervisor, nodes.Apply, edit => log.Information("Faults: {What}; cut: {Cuts}; {Rules} rules for links", edit.What, edit.Plan.Cuts.ToString(), edit.Plan.Links.Count));
         var striker = new FaultStriker(supervisor, faults);
-        board = new ScenarioBoard(folder, supervisor, hocon.Config, nodes.Run);
+        board = new ScenarioBoard(folder, supervisor, hocon.Config, nodes.Run) { Postgres = options.Postgres };
         foreach (var name in options.Run)
         {
             var before = folder.Run.Disks.FirstOrDefault(disk => disk.Name == name);

@@ -35,6 +35,9 @@ public sealed class ScenarioBoard
     /// <summary>What was asked for.</summary>
     public ScenarioPlans Current => _plan.Current;
 
+    /// <summary>The connection string of a lab that keeps its disks in PostgreSQL.</summary>
+    internal string? Postgres { get; init; }
+
     public bool Runs(string name) => Current.Scenarios.Any(plan => plan.Name == name);
 
     /// <exception cref="CommandFailed">It does not run; the sentence says how to start it.</exception>
@@ -57,7 +60,7 @@ public sealed class ScenarioBoard
     public ScenarioPlan Start(string name, IReadOnlyDictionary<string, int> parameters, bool fresh)
     {
         var scenario = RequireBuilds(name, parameters);
-        ShardedLab.Require(name, fresh, _hocon, _folder);
+        ShardedLab.Require(name, fresh, _hocon, _folder, Postgres);
         lock (_plan.Gate)
         {
             if (Runs(name))

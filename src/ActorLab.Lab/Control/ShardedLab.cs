@@ -13,8 +13,9 @@ internal static class ShardedLab
             ? options with { Settings = new Dictionary<string, string>(options.Settings) { [ShardingSetup.Setting] = "on" } }
             : options;
 
+    /// <summary>Checks the shared journal, and creates it for a scenario that begins with empty disks.</summary>
     /// <exception cref="BadInput">The scenario is sharded, and this lab lacks something for that.</exception>
-    public static void Require(string name, bool fresh, Config hocon, DataFolder folder)
+    public static void Require(string name, bool fresh, Config hocon, DataFolder folder, string? postgres)
     {
         if (!IsSharded(name))
         {
@@ -26,13 +27,19 @@ internal static class ShardedLab
             throw new BadInput($"{name} needs cluster sharding and a split-brain resolver, and this lab started without them: use lab up --run {name}.");
         }
 
-        var journal = Path.Combine(folder.Root, ShardingSetup.JournalFile);
-        switch (folder.Run.Shape.Store)
+        if (folder.Run.Shape.Store == "memory")
         {
-            case "memory":
-                throw new BadInput($"{name} needs a journal that every node reaches: use --store sqlite or --store postgres.");
-            case "sqlite" when !File.Exists(journal) && !fresh && folder.Run.Disks.Any(disk => disk.Name == name):
-                throw new BadInput($"{name} ran here before, but its journal {journal} is missing: restore it, or start over with --fresh.");
+            throw new BadInput($"{name} needs a journal that every node reaches: use --store sqlite or --store postgres.");
+        }
+
+        try
+        {
+            var journal = postgres is null ? EntityDatabase.InSqlite(folder.Root, folder.Run.LabId) : EntityDatabase.InPostgres(postgres, folder.Run.LabId);
+            journal.Check(mayCreate: fresh || folder.Run.Disks.All(disk => disk.Name != name));
+        }
+        catch (NodeRefusal e)
+        {
+            throw new BadInput(e.Message);
         }
     }
 

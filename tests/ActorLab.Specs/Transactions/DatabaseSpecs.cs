@@ -13,7 +13,7 @@ public sealed class DatabaseSpecs
     public void A_shared_file_refuses_an_earlier_epoch()
     {
         var folder = LabProcess.NewFolder();
-        RequireFencing(EntityDatabase.InSqlite(Path.Combine(folder, ShardingSetup.JournalFile)));
+        RequireFencing(EntityDatabase.InSqlite(folder, "lab1"));
         Directory.Delete(folder, recursive: true);
     }
 
@@ -21,7 +21,7 @@ public sealed class DatabaseSpecs
     public async Task PostgreSQL_refuses_an_earlier_epoch_and_has_its_known_anomalies()
     {
         await using var server = await PostgresServer.Start();
-        RequireFencing(EntityDatabase.InPostgres(server.Connection, "shared"));
+        RequireFencing(EntityDatabase.InPostgres(server.Connection, "lab1"));
 
         var start = OwnProgram.StartInfo("experiment", "isolation", "--against=postgres", "--json");
         start.Environment[PostgresStore.Variable] = server.Connection;
@@ -36,6 +36,9 @@ public sealed class DatabaseSpecs
 
     private static void RequireFencing(EntityDatabase database)
     {
+        Assert.Contains("sharded entities were kept there", Assert.Throws<NodeRefusal>(() => database.Check(mayCreate: false)).Message, StringComparison.Ordinal);
+        database.Check(mayCreate: true);
+        database.Check(mayCreate: false);
         using var former = new SqlEntityStore(database, "", typeof(RegionDisk));
         using var later = new SqlEntityStore(database, "", typeof(RegionDisk));
         var winner = new Owner(2, new NodeId("n2"), 1);
