@@ -30,6 +30,9 @@ internal sealed class ClusterView(LabNode node, IReadOnlyDictionary<NodeId, Akka
             new JournalStatus(node.Roles.Sum(role => role.Commits), node.Roles.Sum(role => role.DurableTurns)));
     }
 
+    /// <summary>Akka ignores it if this node is in a cluster already.</summary>
+    public void Found() => Cluster.Join(Cluster.SelfAddress);
+
     public void Leave() => Cluster.Leave(Cluster.SelfAddress);
 
     /// <returns>False when the lab has no such node.</returns>
@@ -58,6 +61,8 @@ internal sealed class ClusterView(LabNode node, IReadOnlyDictionary<NodeId, Akka
         !state.Unreachable.Contains(member),
         [.. member.Roles]);
 
-    private string NameOf(AkkaAddress address) =>
+    private string NameOf(AkkaAddress address) => NameOf(address, peers);
+
+    internal static string NameOf(AkkaAddress address, IReadOnlyDictionary<NodeId, AkkaAddress> peers) =>
         peers.Where(peer => peer.Value.Equals(address)).Select(peer => peer.Key.Name).FirstOrDefault() ?? address.ToString();
 }

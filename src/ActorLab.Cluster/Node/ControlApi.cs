@@ -42,6 +42,7 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
             return Json(new { leaving = node.Node.Name }, StatusCodes.Status202Accepted);
         });
         routes.MapPost("/cluster/down", PostDown);
+        routes.MapPost("/cluster/found", PostFound);
         new GateApi(node).Map(routes);
         foreach (var entry in builder.Catalogue.Entries)
         {
@@ -246,6 +247,18 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
     }
 
     private static string Names(IEnumerable<string> names) => string.Join(", ", names.DefaultIfEmpty("nothing"));
+
+    /// <summary>The incarnation keeps a late request from reaching the node's next process.</summary>
+    private IResult PostFound(long incarnation = 0)
+    {
+        if (!node.Started || incarnation != node.Incarnation)
+        {
+            return Refusal(StatusCodes.Status409Conflict, $"{node.Node} is not running in incarnation {incarnation}: take it from /status.");
+        }
+
+        cluster.Found();
+        return Json(new { founding = node.Node.Name }, StatusCodes.Status202Accepted);
+    }
 
     private async Task<IResult> PostDown(HttpRequest request)
     {

@@ -21,6 +21,7 @@ internal static class NodeHost
         Config hocon,
         LabNode node,
         IReadOnlyDictionary<NodeId, AkkaAddress> peers,
+        Downing downing,
         string token,
         ILogger log)
     {
@@ -48,7 +49,7 @@ internal static class NodeHost
         web.WebHost.UseSockets(options => options.UnsafePreferInlineScheduling = true);
         var clients = config.ClientPort > 0 ? builder.Catalogue.ClientApi : null;
         clients?.AddServices(web.Services, node, config, token);
-        web.Services.AddAkka(NodeSystem.Name, (akka, _) => Configure(akka, config, hocon, node, log));
+        web.Services.AddAkka(NodeSystem.Name, (akka, _) => Configure(akka, config, hocon, node, log, system => downing.Watch(system, peers)));
 
         NodeMetrics.AddTo(web.Services);
         var app = web.Build();
@@ -75,7 +76,7 @@ internal static class NodeHost
         await stopping.Task.ConfigureAwait(false);
     }
 
-    private static void Configure(AkkaConfigurationBuilder akka, NodeConfig config, Config hocon, LabNode node, ILogger log)
+    private static void Configure(AkkaConfigurationBuilder akka, NodeConfig config, Config hocon, LabNode node, ILogger log, Action<Akka.Actor.ActorSystem> beforeJoining)
     {
         akka.AddHocon(hocon, HoconAddMode.Prepend);
         akka.AddSetup(new NodeLoggerSetup(log));
@@ -99,6 +100,7 @@ internal static class NodeHost
         akka.AddStartup(async (system, _) =>
         {
             await node.StartAsync(system).ConfigureAwait(false);
+            beforeJoining(system);
             AkkaCluster.Get(system).JoinSeedNodes(NodeSystem.Seeds(config, tls));
         });
     }

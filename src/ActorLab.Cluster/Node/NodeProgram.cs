@@ -81,8 +81,15 @@ public static class NodeProgram
                 limits);
             sink.Log = node.Log;
             using var collector = IdleCollector.Start();
-            await using var app = NodeHost.Build(config, builder, hocon, node, peers, token, log);
-            return await Serve(config, app, node, log, stopped).ConfigureAwait(false);
+            var downing = new Downing(ShardingSetup.HasResolver(hocon));
+            await using var app = NodeHost.Build(config, builder, hocon, node, peers, downing, token, log);
+            var exit = await Serve(config, app, node, log, stopped).ConfigureAwait(false);
+            if (downing.Verdict is { } verdict)
+            {
+                await System.Console.Error.WriteLineAsync($"{config.Name}{verdict}").ConfigureAwait(false);
+            }
+
+            return exit;
         }
         catch (Exception e) when (Sentence(e, config) is { } sentence)
         {

@@ -21,6 +21,10 @@ public static class ShardingSetup
         var other => throw new NodeRefusal($"The setting {Setting} is on or off, not \"{SafeText.Shorten(other ?? "", 40)}\"."),
     };
 
+    /// <summary>Whether Akka's split-brain resolver is active, as it is with sharding unless a setting says otherwise.</summary>
+    internal static bool HasResolver(Config hocon) =>
+        hocon.GetString("akka.cluster.downing-provider-class", "")?.Contains("SplitBrainResolver", StringComparison.Ordinal) == true;
+
     /// <summary>The lab's defaults with the resolver switched on, and with sharding's serializers, which other labs need not load.</summary>
     internal static Config Over(Config defaults) => ConfigurationFactory
         .ParseString("akka.cluster.downing-provider-class = \"Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster\"")

@@ -52,6 +52,11 @@ internal static class StatusCommand
                 ScenarioBoard.Text(scenario.Parameters),
                 !scenario.HasLeaders ? Cell.Dim("has none") : scenario.Leader is null ? Cell.Warn("none now") : Cell.Good(scenario.Leader),
             })]));
+        foreach (var trouble in report.Nodes.Select(node => node.Trouble).OfType<string>().Distinct())
+        {
+            renderer.Show(new Output.Line([Cell.Bad(trouble)]));
+        }
+
         if (report.Cuts.Count > 0)
         {
             renderer.Show(new Output.Line([Cell.Warn($"cut: {string.Join(", ", report.Cuts)}")]));

@@ -50,6 +50,9 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>The nodes' settings.</summary>
     internal NodeLimits Limits { get; private init; } = null!;
 
+    /// <summary>Whether Akka's split-brain resolver ends nodes.</summary>
+    internal bool HasResolver { get; private init; }
+
     internal LabMachines Machines { get; private set; } = null!;
 
     /// <summary>Where operations go.</summary>
@@ -98,6 +101,7 @@ public sealed class LabContext : IAsyncDisposable
             Player = new FaultPlayer(striker, log),
             Log = log,
             Limits = hocon.Limits,
+            HasResolver = ShardingSetup.HasResolver(hocon.Config),
         };
         lab.Machines = new LabMachines(lab, token.Text);
         supervisor.Elsewhere = lab.Machines.Start;

@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using ActorLab.Core;
+
 namespace ActorLab.Lab;
 
 /// <summary>What <c>lab status</c> shows and <c>GET /lab</c> answers.</summary>
@@ -30,7 +32,10 @@ public sealed record LabReport(
             ScenariosOf(lab, await leaders.ConfigureAwait(false)),
             [.. lab.Faults.Current.Cuts.Select(cut => cut.ToString())],
             [.. statuses.Select(status => new NodeReport(
-                status.Node.Name, status.Node.Life, status.Node.Pid, status.Answer?.ClusterStatus, status.Answer?.UptimeSeconds))])
+                status.Node.Name, status.Node.Life, status.Node.Pid, status.Answer?.ClusterStatus, status.Answer?.UptimeSeconds)
+            {
+                Trouble = status.Node.EndedBecause is { } because ? $"{because}." : null,
+            })])
         {
             StopSeconds = lab.Supervisor.StopLimit.TotalSeconds,
             Version = LabVersion.Running,
@@ -58,4 +63,9 @@ public sealed record ScenarioReport(string Name, IReadOnlyDictionary<string, int
 /// <param name="Member">Its own view of its place in the Akka cluster; null when it does not answer.</param>
 /// <param name="UptimeSeconds">Null when it does not answer.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeReport(string Name, NodeLife Life, int? Pid, string? Member, double? UptimeSeconds);
+public sealed record NodeReport(string Name, NodeLife Life, int? Pid, string? Member, double? UptimeSeconds)
+{
+    /// <summary>Why the Akka cluster or the lab ended its process, or why a role there cannot work; null if neither is so.</summary>
+    [JsonInclude]
+    internal string? Trouble { get; init; }
+}

@@ -87,6 +87,10 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     public Task Leave(string node, CancellationToken stopped) =>
         Change(node, HttpMethod.Post, "cluster/leave", new { }, stopped);
 
+    /// <summary>Lets this incarnation of the node found an Akka cluster.</summary>
+    internal Task Found(string node, long incarnation, CancellationToken stopped) =>
+        Change(node, HttpMethod.Post, $"cluster/found?incarnation={incarnation}", new { }, stopped);
+
     /// <summary>Lets one node declare another one gone from the Akka cluster.</summary>
     public Task Down(string asked, string node, CancellationToken stopped) =>
         Change(asked, HttpMethod.Post, "cluster/down", new DownCall(node), stopped);

@@ -62,28 +62,8 @@ public sealed class LaunchSequence(LabContext lab)
         }
     }
 
-    /// <summary>Notes which processes have become members of the cluster, so that no later start founds a second one.</summary>
-    public static async Task WatchJoins(LabContext lab, CancellationToken stopped)
-    {
-        while (!stopped.IsCancellationRequested)
-        {
-            await Task.Delay(TimeSpan.FromSeconds(1), stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            foreach (var node in lab.Supervisor.Nodes.Where(n => n.Life == NodeLife.Running && !lab.Setup.HasJoined(n)))
-            {
-                try
-                {
-                    if ((await lab.Nodes.Status(node.Name, stopped).ConfigureAwait(false)).ClusterStatus == "Up")
-                    {
-                        lab.Setup.Joined(node);
-                    }
-                }
-                catch (Exception e) when (e is NodeSilent or OperationCanceledException)
-                {
-                    // It is still starting, or the lab is ending.
-                }
-            }
-        }
-    }
+    /// <summary>Runs until it is stopped: sees to it that the running nodes are in one Akka cluster, and never in two.</summary>
+    public static Task WatchJoins(LabContext lab, CancellationToken stopped) => new ClusterKeeper(lab).Run(stopped);
 
     /// <returns>The node that ended, or null when all is well.</returns>
     private async Task<NodeInfo?> WaitUntilReady(Action<LaunchProgress> show, CancellationToken stopped)

@@ -167,7 +167,7 @@ public static class Launcher
 
         if (view is TerminalView terminal)
         {
-            view.Line($"Try: {string.Join(", ", FirstCommands(lab.Options.Run))}, node kill n1, partition isolate n2, help. exit ends the lab.", Tone.Dim);
+            view.Line($"Try: {string.Join(", ", Suggestions.For(lab.Options, lab.HasResolver))}, help. exit ends the lab.", Tone.Dim);
             var address = new PbmAddress("127.0.0.1", port);
             terminal.Prompt = PbmPrompt.TextFor(address);
             await PbmPrompt.Run(address, token, signals.Token).ConfigureAwait(false);
@@ -182,16 +182,11 @@ public static class Launcher
         }
         else
         {
-            view.Line($"Commands: pbm 127.0.0.1:{port} {FirstCommands(lab.Options.Run)[^1]}. Ctrl-C, SIGTERM or lab down --port {port} ends the lab.");
+            view.Line($"Commands: pbm 127.0.0.1:{port} {Suggestions.Status(lab.Options)}. Ctrl-C, SIGTERM or lab down --port {port} ends the lab.");
         }
 
         await Task.Delay(Timeout.Infinite, signals.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
-
-    /// <summary>What to begin with, the status last.</summary>
-    internal static IReadOnlyList<string> FirstCommands(IEnumerable<string> run) => run.Select(AlgorithmIndex.FindForm).OfType<LabScenario>().FirstOrDefault() is { } first
-        ? [first.FirstCommand, $"{first.Name} status"]
-        : ["scenario list"];
 
     /// <summary>The last line that it printed tells why, unless a signal from outside ended it.</summary>
     private static void TellEnd(ILaunchView view, Logger log, UnexpectedEnd end, string? orderedCrash, bool restart)
@@ -203,10 +198,10 @@ public static class Launcher
             return;
         }
 
-        var why = end.ExitCode == killed
-            ? "was killed from outside"
-            : $"exited unexpectedly (exit code {end.ExitCode}){NodeProcess.ReasonIn(end.LastLines)}";
-        Tell(view, log, $"{end.Node} {why}{(restart ? "" : $"; node start {end.Node} starts it again")}", Tone.Bad);
+        var why = end.Because ?? (end.ExitCode == killed
+            ? $"{end.Node} was killed from outside"
+            : $"{end.Node} exited unexpectedly (exit code {end.ExitCode}){NodeProcess.ReasonIn(end.LastLines)}");
+        Tell(view, log, $"{why}{(restart ? "" : $"; node start {end.Node} starts it again")}", Tone.Bad);
     }
 
     private static void Tell(ILaunchView view, Logger log, string sentence, Tone tone)

@@ -37,6 +37,11 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
 
     public bool HasJoined(NodeInfo node) => _joined.GetValueOrDefault(node.Name) == node.Starts;
 
+    /// <summary>Notes that a process is told to found the cluster. No other one may be, as long as it lives.</summary>
+    internal void Appoint(NodeInfo node) => _founders[node.Name] = node.Starts;
+
+    internal bool IsFounder(NodeInfo node) => _founders.GetValueOrDefault(node.Name) == node.Starts;
+
     /// <summary>Writes the configuration of a node, and says how to start it.</summary>
     /// <exception cref="BadInput">The node's folder cannot be written, or its disk is full.</exception>
     public ProcessStartInfo Prepare(string node, IReadOnlyList<NodeInfo> nodes, ScenarioPlans run, FaultPlan plan)
@@ -67,7 +72,10 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
     internal NodeConfig Configure(string node, IReadOnlyList<NodeInfo> nodes, ScenarioPlans run, FaultPlan plan)
     {
         var own = nodes.First(n => n.Name == node);
-        var mayFound = MayFound(own, nodes);
+        var isFirst = !nodes.Any(other => other.Life is NodeLife.Running or NodeLife.Paused or NodeLife.Unreachable);
+
+        // Once another node runs, only the ClusterKeeper can tell that no cluster exists.
+        var mayFound = isFirst && Founding.MayFound(node, [.. nodes.Select(other => other.Name)], plan);
         var config = new NodeConfig
         {
             Name = node,
@@ -91,24 +99,11 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
             ParentPid = Environment.ProcessId,
             FaultPlan = FaultPlanJson.Of(plan),
             MayFoundCluster = mayFound,
-            StartsFirst = !nodes.Any(other => other.Life is NodeLife.Running or NodeLife.Paused or NodeLife.Unreachable),
+            StartsFirst = isFirst,
             Hocon = options.Hocon,
             Settings = options.Settings,
         };
-        if (mayFound)
-        {
-            _founders[node] = own.Starts + 1;
-        }
-
+        _founders[node] = mayFound ? own.Starts + 1 : 0;
         return config;
     }
-
-    /// <summary>
-    /// A node may found the cluster while no other one is in it or may found it. A second founder, on a machine so busy that
-    /// the first one answers late, would make two clusters of one.
-    /// </summary>
-    private bool MayFound(NodeInfo own, IReadOnlyList<NodeInfo> nodes) => !nodes.Any(other =>
-        other.Name != own.Name
-        && other.Life is NodeLife.Running or NodeLife.Paused or NodeLife.Unreachable
-        && (HasJoined(other) || _founders.GetValueOrDefault(other.Name) == other.Starts));
 }

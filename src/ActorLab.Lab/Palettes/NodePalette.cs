@@ -87,6 +87,11 @@ internal static class NodePalette
                 ports[node.Name].ClientPort is > 0 and var client ? client : "",
                 node.LastEnd,
             }));
+        foreach (var because in lab.Supervisor.Nodes.Select(node => node.EndedBecause).OfType<string>())
+        {
+            c.Line($"{because}.", Tone.Warn);
+        }
+
         MachineCommands.List(lab, c);
         return Task.CompletedTask;
     }

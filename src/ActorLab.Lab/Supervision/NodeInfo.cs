@@ -34,6 +34,9 @@ public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffs
 
     /// <summary>Of its last process; null while that lives, and before the first.</summary>
     public int? ExitCode { get; init; }
+
+    /// <summary>Who ended its last process and why, as a sentence; null unless that was the Akka cluster or the lab itself.</summary>
+    internal string? EndedBecause { get; init; }
 }
 
 /// <summary>A process ended that nobody had asked to.</summary>
@@ -41,4 +44,8 @@ public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffs
 /// <param name="ExitCode">128 + signal where a signal ended it.</param>
 /// <param name="LastLines">What it printed last.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record UnexpectedEnd(string Node, int ExitCode, IReadOnlyList<string> LastLines);
+public sealed record UnexpectedEnd(string Node, int ExitCode, IReadOnlyList<string> LastLines)
+{
+    /// <inheritdoc cref="NodeInfo.EndedBecause"/>
+    internal string? Because { get; init; }
+}

@@ -13,8 +13,8 @@ public sealed class NodeProcess : INodeProcess
     private readonly Process _process;
     private readonly Queue<string> _last = new();
 
-    /// <summary>Why the node refused to start; kept apart, for its log comes by another pipe and would push it out.</summary>
-    private string? _refusal;
+    /// <summary>Why the node refused to start or had to end; kept apart, because its log comes by another pipe and would push it out.</summary>
+    private string? _lastWord;
 
     /// <param name="process">Started, with its standard streams in pipes.</param>
     /// <param name="output">Gets what the process prints; closed at its end.</param>
@@ -50,7 +50,7 @@ public sealed class NodeProcess : INodeProcess
         {
             lock (_last)
             {
-                return _refusal is null ? [.. _last] : [_refusal, .. _last];
+                return _lastWord is null ? [.. _last] : [_lastWord, .. _last];
             }
         }
     }
@@ -129,6 +129,12 @@ public sealed class NodeProcess : INodeProcess
         return reason is null ? "" : $": {SafeText.Shorten(reason, 1_000)}";
     }
 
+    /// <summary>The sentence with which a process ended because it was marked as down; null if it ended otherwise.</summary>
+    internal static string? DowningIn(IReadOnlyList<string> lines) => lines.FirstOrDefault(IsDowning);
+
+    private static bool IsDowning(string line) =>
+        line.Contains(Downing.ByResolver, StringComparison.Ordinal) || line.Contains(Downing.ByMember, StringComparison.Ordinal);
+
     private async Task<int> Watch(StreamWriter output, Action<int> ended)
     {
         var gate = new SemaphoreSlim(1);
@@ -154,7 +160,7 @@ public sealed class NodeProcess : INodeProcess
         {
             lock (_last)
             {
-                _refusal = line.Contains(NodeProgram.RefusalWords, StringComparison.Ordinal) ? line : _refusal;
+                _lastWord = line.Contains(NodeProgram.RefusalWords, StringComparison.Ordinal) || IsDowning(line) ? line : _lastWord;
                 _last.Enqueue(line);
                 if (_last.Count > KeptLines)
                 {

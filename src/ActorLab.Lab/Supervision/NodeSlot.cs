@@ -19,15 +19,15 @@ internal sealed class NodeSlot(string name)
         null => new NodeInfo(name, NodeLife.Stopped, null, null, 0, null),
         { Alive: true, Reachable: false } => new NodeInfo(name, NodeLife.Unreachable, null, null, _starts, null),
         { Alive: true } p => new NodeInfo(name, p.Paused ? NodeLife.Paused : NodeLife.Running, p.Pid, p.Started, _starts, null),
-        { } p => new NodeInfo(name, p.EndExpected ? NodeLife.Stopped : NodeLife.Failed, null, null, _starts, NodeProcess.EndOf(p.Exited.Result))
-        {
-            Refused = p.Exited.Result == NodeProgram.Refused,
-            ExitCode = p.Exited.Result,
-        },
+        { } p => Ended(p),
     };
+
+    /// <summary>Set by the lab before it ends the present process on its own account.</summary>
+    public string? EndsBecause { get; set; }
 
     public void Started(INodeProcess process)
     {
+        EndsBecause = null;
         Process = process;
         _starts++;
     }
@@ -41,5 +41,19 @@ internal sealed class NodeSlot(string name)
 
         _restarts.Enqueue(now);
         return _restarts.Count <= Supervisor.MaxRestarts;
+    }
+
+    private NodeInfo Ended(INodeProcess process)
+    {
+        var because = EndsBecause ?? (process.EndExpected ? null : NodeProcess.DowningIn(process.LastLines));
+
+        // "n1 was ended by X: reason" is "ended by X" in a list.
+        var how = because?.Split(':')[0].Replace($"{name} was ", "", StringComparison.Ordinal) ?? NodeProcess.EndOf(process.Exited.Result);
+        return new NodeInfo(name, process.EndExpected && because is null ? NodeLife.Stopped : NodeLife.Failed, null, null, _starts, how)
+        {
+            Refused = process.Exited.Result == NodeProgram.Refused,
+            ExitCode = process.Exited.Result,
+            EndedBecause = because,
+        };
     }
 }

@@ -10,17 +10,10 @@ namespace ActorLab.Lab;
 /// stays down; one that ended by itself is reported, and started again only when that was asked for.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Supervisor : IAsyncDisposable
+public sealed partial class Supervisor : IAsyncDisposable
 {
-    /// <summary>A node that ends so often within <see cref="RestartWindow"/> is left down.</summary>
-    public const int MaxRestarts = 5;
-
-    public static readonly TimeSpan RestartWindow = TimeSpan.FromMinutes(1);
-
     /// <summary>Of what a node printed: so much twice, in the present file and the one before.</summary>
     private const long MaxOutputBytes = 4 * 1024 * 1024;
-
-    private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(1);
 
     /// <summary>One start at a time: what a node is told depends on who runs already.</summary>
     private readonly SemaphoreSlim _launching = new(1);
@@ -231,53 +224,6 @@ public sealed class Supervisor : IAsyncDisposable
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new BadInput($"{node} was not started: its output cannot be saved ({e.Message}). {DataFolder.Remedy}");
-        }
-    }
-
-    private async Task Watch(NodeSlot slot, INodeProcess process)
-    {
-        var code = await process.Exited.ConfigureAwait(false);
-        if (process.EndExpected || _ending.IsCancellationRequested)
-        {
-            return;
-        }
-
-        EndedUnexpectedly?.Invoke(new UnexpectedEnd(slot.Name, code, process.LastLines));
-        if (RestartFailed)
-        {
-            await StartAgain(slot, process).ConfigureAwait(false);
-        }
-    }
-
-    private async Task StartAgain(NodeSlot slot, INodeProcess ended)
-    {
-        try
-        {
-            await Task.Delay(RestartPause, _ending.Token).ConfigureAwait(false);
-            await Locked(slot.Name, async _ =>
-            {
-                if (!ReferenceEquals(slot.Process, ended))
-                {
-                    return; // a command was quicker
-                }
-
-                if (!slot.MayRestart(DateTimeOffset.Now))
-                {
-                    Restarted?.Invoke(slot.Name, $"{slot.Name} ended {MaxRestarts} times within a minute and stays down; node start {slot.Name} tries again");
-                    return;
-                }
-
-                await Launch(slot).ConfigureAwait(false);
-                Restarted?.Invoke(slot.Name, $"{slot.Name} was started again, as --restart asks");
-            }).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException)
-        {
-            // The lab is ending.
-        }
-        catch (Exception e)
-        {
-            Restarted?.Invoke(slot.Name, $"{slot.Name} could not be started again: {e.Message}");
         }
     }
 

@@ -11,7 +11,7 @@ public sealed class ShardingSpecs
     private int _unknown;
 
     [Fact]
-    public async Task Ranges_survive_a_kill_a_rebalance_and_a_cut()
+    public async Task Ranges_survive_a_kill_a_rebalance_a_cut_and_the_end_of_the_cluster()
     {
         // The failure detector gets slack, so that a busy node is not downed. Dead ones are downed after that, which is the slow part.
         await using var lab = await LabProcess.Start("--nodes=3", "--run=tx", "--settings=akka.cluster.failure-detector.acceptable-heartbeat-pause=6s");
@@ -25,7 +25,18 @@ public sealed class ShardingSpecs
         await LoadUntilRangesAreOn(lab, "n1", "n2");
         await lab.Until(async () => (await lab.NodePids()).Count == 2, Limit, "the minority has shut itself down");
 
-        var counts = Regex.Matches(await Do(lab, "tx run scan --node n2"), @" = (\d+)").Select(match => int.Parse(match.Groups[1].Value)).ToList();
+        await lab.Until(
+            async () => (await Do(lab, "node list")).Contains("n3 was ended by the split-brain resolver: it lost contact with n1, n2, and its side had only 1 of 3", StringComparison.Ordinal),
+            Limit, "the lab says why n3 ended");
+
+        // Two nodes start while the last member cannot answer, and then that one dies.
+        foreach (var line in (string[])["partition heal", "node pause n1", "node kill n2", "node start n2,n3"])
+        {
+            await Do(lab, line);
+        }
+
+        await lab.Pbm("node kill n1"); // on a slow machine the lab has ended it already
+        var counts = Regex.Matches(await Do(lab, "tx run scan --node n2 --timeout 60s"), @" = (\d+)").Select(match => int.Parse(match.Groups[1].Value)).ToList();
         Assert.Equal([counts[0], counts[0], counts[0]], counts);
         Assert.InRange(counts[0], _acknowledged, _acknowledged + _unknown);
     }

@@ -1,0 +1,33 @@
+using System.Text.RegularExpressions;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The commands that <c>lab up</c> suggests. They can be typed in order, name only nodes that run, and leave the lab serving.</summary>
+internal static partial class Suggestions
+{
+    public static IEnumerable<string> For(UpOptions options, bool hasResolver)
+    {
+        var nodes = NodeId.Range(options.Shape.Nodes).Select(node => node.Name).Except(options.Without).ToList();
+        var first = FirstOf(options)?.FirstCommand;
+        var fits = !string.IsNullOrEmpty(first) && NodeName().Matches(first).All(name => nodes.Contains(name.Value));
+        return [.. fits ? [first!] : Seq<string>.Empty, Status(options), .. Faults(nodes, hasResolver, mayRestart: options.Shape.Store != "memory")];
+    }
+
+    public static string Status(UpOptions options) => FirstOf(options) is { } first ? $"{first.Name} status" : "scenario list";
+
+    /// <summary>The resolver ends every node that is not in a majority, so it gets one fault at a time, and none among two nodes.</summary>
+    private static Seq<string> Faults(List<string> nodes, bool hasResolver, bool mayRestart) => (nodes, hasResolver) switch
+    {
+        ([var one, var other, _, ..], false) => [$"node kill {one}", $"partition isolate {other}"],
+        ([var one, _, _, ..], true) => mayRestart ? [$"node kill {one}", $"node start {one}"] : [$"node kill {one}"],
+        ([_, var other], false) => [$"partition isolate {other}", "partition heal"],
+        ([.., var last], _) when mayRestart => [$"node restart {last}"],
+        _ => ["node list"],
+    };
+
+    private static LabScenario? FirstOf(UpOptions options) => options.Run.Select(AlgorithmIndex.FindForm).OfType<LabScenario>().FirstOrDefault();
+
+    [GeneratedRegex(@"\bn[1-9]\b")]
+    private static partial Regex NodeName();
+}
