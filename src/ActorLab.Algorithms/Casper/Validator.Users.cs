@@ -26,15 +26,16 @@ public partial class Validator : IServes<ValidatorState, StakeCommand, StakeMess
 
             case StakeCommand.VoteTwice(var surround):
                 var votes = ConflictingVotes(state.Registry.Target, surround);
-                turn.Tell(_peers, new NewTransactions([.. votes.Select(vote => vote.SignedBy(signer))]));
+                state = Offend(state, new NewTransactions([.. votes.Select(vote => vote.SignedBy(signer))]), turn);
                 turn.Answer(invoke.Operation, new Report([.. votes.Select(vote => $"{vote}")]));
-                return state with { Disk = state.Disk with { HasCheated = true } };
+                return state;
 
             case StakeCommand.Forge:
-                var block = new StakeBlock(state.Tree.Best.Last, SlotOf(turn), Self, ForgedReward, []).SignedBy(signer);
-                turn.Tell(_peers, new NewBlocks([block]));
+                // Peers ignore a block whose parent they lack, and the head may be on a branch that they never see.
+                var block = new StakeBlock(state.Finalized.Hash, SlotOf(turn), Self, ForgedReward, []).SignedBy(signer);
+                state = Offend(state, new NewBlocks([block]), turn);
                 turn.Answer(invoke.Operation, new Report($"{Self} signs block {block.Hash}, which pays it {ForgedReward} instead of {StakeRules.Reward}"));
-                return state with { Disk = state.Disk with { HasCheated = true } };
+                return state;
 
             case StakeCommand.Behave(var conduct):
                 turn.Answer(invoke.Operation, new Report($"{Self}'s conduct is now {StakeReports.NameOf(conduct)}"));
@@ -57,7 +58,13 @@ public partial class Validator : IServes<ValidatorState, StakeCommand, StakeMess
         var signed = request.SignedBy(signer);
         turn.Tell(_peers, new NewTransactions([signed]));
         turn.Answer(invoke.Operation, new Report($"{effect} two dynasties after a block includes this"));
-        return Keep(state, signed);
+        return Keep(state with { Disk = state.Disk with { Request = signed } }, signed);
+    }
+
+    private ValidatorState Offend(ValidatorState state, StakeMessage offence, Turn<StakeMessage> turn)
+    {
+        turn.Tell(_peers, offence);
+        return state with { Disk = state.Disk with { HasCheated = true, Offence = offence } };
     }
 
     /// <summary>The commandments only look at heights, so invented checkpoints will do.</summary>

@@ -28,7 +28,7 @@ public partial class Validator(StakeRules rules, Signer signer) : IRole<Validato
         turn.Start(_sync);
         AwaitNextSlot(turn);
         var state = disk.Blocks.Aggregate(new ValidatorState(disk, rules.Genesis, rules.Genesis.Head.Value.Registry.Finalized), Follow);
-        return disk.LastVote is { } vote ? Keep(state, vote) : state;
+        return new[] { disk.LastVote, disk.Request }.OfType<StakeTransaction>().Aggregate(state, Keep);
     }
 
     public ValidatorState Receive(ValidatorState state, Address sender, StakeMessage message, Turn<StakeMessage> turn)
@@ -70,6 +70,11 @@ public partial class Validator(StakeRules rules, Signer signer) : IRole<Validato
         {
             turn.Start(_sync);
             turn.Tell(_peers, new Status(state.Tree.Locator(), hidesBranches ? [] : [.. state.Pool.Values]));
+            if (state.Disk.Offence is { } offence && rules.Options.Slashes && state.Tree[state.Finalized.Hash].Value.Registry.DepositOf(Self) > 0)
+            {
+                turn.Tell(_peers, offence);
+            }
+
             return state;
         }
 
@@ -175,7 +180,8 @@ public partial class Validator(StakeRules rules, Signer signer) : IRole<Validato
             return Keep(state, new TwoVotes(conflicting, vote));
         }
 
-        var votes = earlier.Set(vote.Target.Epoch, vote);
-        return state with { Seen = state.Seen.Set(vote.Validator, votes.Count > RememberedVotes ? votes.Remove(votes.Keys.First()) : votes) };
+        // Room is made first, so that even a very late vote is there when its double arrives.
+        var votes = earlier.Count < RememberedVotes || earlier.ContainsKey(vote.Target.Epoch) ? earlier : earlier.Remove(earlier.Keys.First());
+        return state with { Seen = state.Seen.Set(vote.Validator, votes.Set(vote.Target.Epoch, vote)) };
     }
 }

@@ -21,8 +21,14 @@ public enum Conduct
 /// <param name="LastVote">Enough to keep both commandments, since sources never fall and targets always rise.</param>
 /// <param name="Conduct">As a user set it.</param>
 /// <param name="HasCheated">Whether a user has ever made it break a rule.</param>
-public sealed record ValidatorDisk(Seq<StakeBlock> Blocks, Vote? LastVote, Conduct Conduct, bool HasCheated) : IDeltaDisk<ValidatorDisk, ValidatorDisk>
+public sealed partial record ValidatorDisk(Seq<StakeBlock> Blocks, Vote? LastVote, Conduct Conduct, bool HasCheated) : IDeltaDisk<ValidatorDisk, ValidatorDisk>
 {
+    /// <summary>Its own deposit or withdrawal. It goes back into the pool after a restart, unless it is final.</summary>
+    internal StakeTransaction? Request { get; init; }
+
+    /// <summary>The last offence that a user ordered. It is sent again until it is punished, so that no cut hides it.</summary>
+    internal StakeMessage? Offence { get; init; }
+
     public ValidatorDisk DeltaSince(ValidatorDisk earlier) => this with { Blocks = Blocks.Skip(earlier.Blocks.Count) };
 
     public ValidatorDisk Apply(ValidatorDisk delta) => delta with { Blocks = Blocks.AddRange(delta.Blocks) };

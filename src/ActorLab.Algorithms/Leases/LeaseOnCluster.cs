@@ -61,6 +61,11 @@ internal static class LeaseOnCluster
         if (body["writes"] is not JsonArray { Count: > 0 } writes)
         {
             output.Line((string?)body["reply"] ?? "nobody has written the file yet");
+            if (body["token"] is not null)
+            {
+                output.Line("If its node restarts, nobody renews the lease, and it runs out.", Tone.Dim);
+            }
+
             return;
         }
 

@@ -86,7 +86,7 @@ public partial class LockClient
         }
 
         turn.Start(Timer.Fixed(DelayTimer, save.Delay));
-        turn.Answer(operation, $"the lease is valid: {turn.Self.Node} will write with token {state.Known.Token}");
+        turn.Answer(operation, $"the lease is valid: {turn.Self.Node} will write with token {state.Known.Token}, unless it restarts first");
         return state with { Pending = write with { Operation = null } };
     }
 

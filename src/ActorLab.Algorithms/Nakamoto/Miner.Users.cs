@@ -27,7 +27,7 @@ public partial class Miner : IServes<MinerState, ChainCommand, ChainMessage>
             case ChainCommand.Auto(var isOn):
                 turn.Cancel(SearchOf(state, 0, turn));
                 turn.Answer(invoke.Operation, new Report(isOn ? "mining" : "paused"));
-                return Search(state with { IsAuto = isOn }, turn);
+                return Search(state with { IsAuto = isOn, Disk = state.Disk with { IsAuto = isOn } }, turn);
 
             default: // The rest only read.
                 turn.Answer(invoke.Operation, ChainReports.For(command, state, Wallet.Accounts));
@@ -44,7 +44,9 @@ public partial class Miner : IServes<MinerState, ChainCommand, ChainMessage>
         }
 
         var coins = string.Join(", ", payment.Inputs.Select(coin => coin.Name));
-        turn.Answer(operation, new Report($"in the mempool: {payment}, spending {coins} with {payment.Change} in change"));
+        turn.Answer(operation, new Report(
+            $"in the mempool: {payment}, spending {coins} with {payment.Change} in change",
+            "Until a block includes it, it is lost if every node that has heard of it restarts."));
         return Collect(state, [payment], turn.Self, turn);
     }
 

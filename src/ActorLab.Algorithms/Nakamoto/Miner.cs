@@ -34,7 +34,7 @@ public partial class Miner(MinerSetup setup) : IRole<MinerState, MinerDisk, Chai
         turn.Start(_sync);
         var chain = disk.Blocks.Aggregate(Rules.Genesis, (known, block) => known.Add(block));
         chain = chain.SwitchTo(Choose(chain.Tree, disk.Blocks));
-        return Search(new MinerState(disk, chain, new Mempool([], chain.Coins), setup.IsAuto), turn);
+        return Search(new MinerState(disk, chain, new Mempool([], chain.Coins), disk.IsAuto ?? setup.IsAuto), turn);
     }
 
     public MinerState Receive(MinerState state, Address sender, ChainMessage message, Turn<ChainMessage> turn)
@@ -152,7 +152,7 @@ public partial class Miner(MinerSetup setup) : IRole<MinerState, MinerDisk, Chai
         }
 
         turn.Tell(setup.Peers.Where(peer => peer != sender), new NewBlocks([added.Last]));
-        return Follow(state with { Chain = chain, Disk = new MinerDisk(state.Disk.Blocks.AddRange(added)) }, Choose(chain.Tree, added), turn);
+        return Follow(state with { Chain = chain, Disk = state.Disk with { Blocks = state.Disk.Blocks.AddRange(added) } }, Choose(chain.Tree, added), turn);
     }
 
     private Hash Choose(BlockTree<Block> tree, Seq<Block> arrivals) =>

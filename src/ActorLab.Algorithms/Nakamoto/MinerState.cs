@@ -4,11 +4,14 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.Nakamoto;
 
 /// <summary>The valid blocks in the order of their arrival. The tree and the coins are rebuilt from them.</summary>
-public sealed record MinerDisk(Seq<Block> Blocks) : IDeltaDisk<MinerDisk, MinerDisk>
+public sealed partial record MinerDisk(Seq<Block> Blocks) : IDeltaDisk<MinerDisk, MinerDisk>
 {
-    public MinerDisk DeltaSince(MinerDisk earlier) => new(Blocks.Skip(earlier.Blocks.Count));
+    /// <summary>Whether it mines without being asked, as a user last set it; null if none has.</summary>
+    internal bool? IsAuto { get; init; }
 
-    public MinerDisk Apply(MinerDisk delta) => new(Blocks.AddRange(delta.Blocks));
+    public MinerDisk DeltaSince(MinerDisk earlier) => this with { Blocks = Blocks.Skip(earlier.Blocks.Count) };
+
+    public MinerDisk Apply(MinerDisk delta) => delta with { Blocks = Blocks.AddRange(delta.Blocks) };
 }
 
 /// <summary>The tree of blocks, weighted by total work, and the unspent coins at its head.</summary>
@@ -54,7 +57,7 @@ public sealed record Reorganisation(int Fork, int Dropped, int Adopted, Seq<Paym
 /// <summary>A user who waits for this node to find a block.</summary>
 public sealed record MiningOrder(long Operation, int Padding);
 
-/// <summary>What a miner knows. Only the blocks survive a crash.</summary>
+/// <summary>What a miner knows. Of its payments, only those in blocks survive a crash.</summary>
 public sealed record MinerState(MinerDisk Disk, Chain Chain, Mempool Mempool, bool IsAuto) : IOnDisk<MinerDisk>
 {
     public Seq<MiningOrder> Orders { get; init; }

@@ -59,8 +59,9 @@ public partial class TxCoordinator
         }
 
         var vote = new CommitMessage.Vote(session.Id, true, "");
+        state = state.Seen(stamps.At);
         state = InProtocol(
-            state.Seen(stamps.At) with { Disk = state.Disk with { Stamps = state.Disk.Stamps.Set(session.Id, stamps) } },
+            state with { Disk = state.Disk with { Stamps = state.Disk.Stamps.Set(session.Id, stamps) } },
             turn,
             (log, inner) => log.Open[session.Id].Participants.Aggregate(log, (next, range) => Protocol.Receive(next, CommitPlaces.ParticipantOn(range), vote, inner)));
         Invariant.Require(state.Disk.Log.Committed.ContainsKey(session.Id), "a unanimous vote commits");
@@ -122,7 +123,9 @@ public partial class TxCoordinator
         return state with
         {
             Votings = after.Open,
-            Disk = ReferenceEquals(after.Disk, state.Disk.Log) ? state.Disk : new(after.Disk, after.Disk.Committed.Keys.ToMap(id => id, id => stamps[id])),
+            Disk = ReferenceEquals(after.Disk, state.Disk.Log)
+                ? state.Disk
+                : state.Disk with { Log = after.Disk, Stamps = after.Disk.Committed.Keys.ToMap(id => id, id => stamps[id]) },
         };
     }
 

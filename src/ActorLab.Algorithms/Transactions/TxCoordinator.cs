@@ -30,7 +30,8 @@ public partial class TxCoordinator(Map<string, KeySpan> ranges) : IRole<TxState,
 
     public bool KeepsTime => true;
 
-    public TxState Boot(TxDisk disk, Turn<TxMessage> turn) => InProtocol(new TxState(disk), turn, (_, inner) => Protocol.Boot(disk.Log, inner));
+    public TxState Boot(TxDisk disk, Turn<TxMessage> turn) =>
+        InProtocol(new TxState(disk) { Latest = disk.Ceiling }, turn, (_, inner) => Protocol.Boot(disk.Log, inner));
 
     public TxState Serve(TxState state, Invoke invoke, TxCommand command, Turn<TxMessage> turn) =>
         Take(state, new Call(Address.Outside, invoke.Operation, invoke.Limit * ShareOfLimit ?? DefaultLimit, []), command, turn);
@@ -110,7 +111,7 @@ public partial class TxCoordinator(Map<string, KeySpan> ranges) : IRole<TxState,
         TxCommand.Execute(var name, var statement) => state.Named(name) switch
         {
             null when state.Ended.LastOrDefault(ended => ended.Name == name).How is { } how => $"Session {name} has ended: it {how}.",
-            null => $"{here} has no session {name}: open it with tx begin {name}, or use --node to ask the node where it began.",
+            null => $"{here} has no session {name}: open it with tx begin {name}, or use --node to ask the node where it began. A restart aborts a node's sessions.",
             { Call: not null } when statement is not Statement.Abort => $"Session {name} is still busy with its last statement: wait, or use tx abort {name}.",
             _ => null,
         },
@@ -139,7 +140,7 @@ public partial class TxCoordinator(Map<string, KeySpan> ranges) : IRole<TxState,
 
         var summary = call.Statements switch
         {
-            [] => $"{session.Name} began at {session.Level.Name()}",
+            [] => $"{session.Name} began at {session.Level.Name()}; a restart of {turn.Self.Node} aborts it",
             [Statement.Read] => call.Rows.IsEmpty ? "no keys" : "",
             _ => "done",
         };
@@ -155,7 +156,7 @@ public partial class TxCoordinator(Map<string, KeySpan> ranges) : IRole<TxState,
         Statement.Change change => Proceed(
             state, session with { Call = session.Call! with { Parts = [.. Divide(KeySpan.Of(change.Key)).Select(part => part with { Statement = change })] } }, turn),
         Statement.Read(var keys) => Proceed(
-            state,
+            session.Level == TxLevel.ReadCommitted ? state.Seen(Now(state, turn)) : state,
             session with
             {
                 Snapshot = session.Level == TxLevel.ReadCommitted ? Math.Max(session.Snapshot, Now(state, turn)) : session.Snapshot,

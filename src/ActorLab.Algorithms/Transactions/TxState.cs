@@ -5,12 +5,19 @@ namespace ActorLab.Algorithms.Transactions;
 
 /// <param name="Log">Two-phase commit's own log.</param>
 /// <param name="Stamps">The timestamps of the commits in it.</param>
-public sealed record TxDisk(CoordinatorDisk Log, Map<TransactionId, Stamps> Stamps);
+public sealed partial record TxDisk(CoordinatorDisk Log, Map<TransactionId, Stamps> Stamps)
+{
+    /// <summary>No timestamp that this node has used is higher. It begins here after a restart, whatever its clock says.</summary>
+    internal long Ceiling { get; init; }
+}
 
 /// <summary>What a coordinator knows. A crash aborts its open sessions.</summary>
 /// <param name="Disk">The part that survives a crash.</param>
 public sealed record TxState(TxDisk Disk) : IOnDisk<TxDisk>
 {
+    /// <summary>In microseconds. The ceiling rises in steps, so that it costs few writes; a step is shorter than a restart.</summary>
+    private const long CeilingStep = 100_000;
+
     /// <summary>How many transactions have begun since the boot.</summary>
     public int Begun { get; init; }
 
@@ -28,7 +35,11 @@ public sealed record TxState(TxDisk Disk) : IOnDisk<TxDisk>
 
     public TxState With(Session session) => this with { Sessions = Sessions.Set(session.Id, session) };
 
-    public TxState Seen(long timestamp) => this with { Latest = Math.Max(Latest, timestamp) };
+    public TxState Seen(long timestamp) => timestamp <= Latest ? this : this with
+    {
+        Latest = timestamp,
+        Disk = timestamp <= Disk.Ceiling ? Disk : Disk with { Ceiling = ((timestamp / CeilingStep) + 1) * CeilingStep },
+    };
 }
 
 /// <summary>An open transaction.</summary>

@@ -41,7 +41,9 @@ public static class TurncoatForms
             Argument, $"node:strategy, separated by commas; strategies: {string.Join(", ", names)}", 256, Example: $"n1:{names[0]}");
         return new OperationKind(Command, "Turns nodes into traitors, until they restart or are made loyal.", [traitors], role, Parse)
         {
-            AskedOfAll = given => $"now {string.Join(", ", Parse(given).Strategies.Values)}",
+            AskedOfAll = given => Parse(given).Strategies.Values.ToList() is var chosen && chosen.All(name => name == TraitorStrategy.Loyal)
+                ? $"now {TraitorStrategy.Loyal}"
+                : $"now {string.Join(", ", chosen)}, until a restart",
             Targets = given => Parse(given).Strategies.Keys.ToSet(),
         };
 

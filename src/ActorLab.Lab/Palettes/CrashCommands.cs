@@ -28,6 +28,7 @@ internal static class CrashCommands
                 await lab.Nodes.CrashAt(node, scenario.Name, new CrashPoint(moment.Role, moment.Note, moment.AfterDisk), stopped).ConfigureAwait(false);
                 lab.Supervisor.Lives.OrderCrash(node, $"{node} crashed as ordered ({scenario.Name} crash-after {moment.Name}); {scenario.Name} recover restarts it");
                 c.Line(Cell.Strong(node), $" will crash {moment.When}: {scenario.FirstCommand} --node {node}");
+                c.Line($"This order ends if {node} or {scenario.Name} is restarted first.", Tone.Dim);
             },
         },
         new Command("recover", "Restarts the nodes that are down from their disks.")

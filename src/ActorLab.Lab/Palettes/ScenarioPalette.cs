@@ -113,6 +113,11 @@ internal static class ScenarioPalette
             {
                 var where = roles.Count == 0 ? started.Select(status => status.Node.Name) : roles.Select(role => role.Address);
                 c.Say(Cell.Good($"{plan.Name} runs: {string.Join(", ", where)}"));
+                if (AlgorithmIndex.FindForm(plan.Name)?.IsDurable == false)
+                {
+                    c.Line("Its data is only in memory, and is lost when no running node has it.", Tone.Dim);
+                }
+
                 return;
             }
 

@@ -58,6 +58,23 @@ public sealed class PaperTests
         Assert.InRange(Registry.Balances[N1], 900, 950);
     }
 
+    [Theory]
+    [InlineData("a double vote")]
+    [InlineData("a surround vote")]
+    [InlineData("an invalid block")]
+    public void Neither_a_cut_nor_a_restart_hides_an_offence(string offence)
+    {
+        BehindACutAndBeforeARestart(N1, offence == "an invalid block" ? new StakeCommand.Forge() : new StakeCommand.VoteTwice(offence == "a surround vote"));
+        Await(() => Registry.DepositOf(N1) == 0);
+    }
+
+    [Fact]
+    public void Neither_a_cut_nor_a_restart_loses_a_deposit()
+    {
+        BehindACutAndBeforeARestart(N3, new StakeCommand.Join(1000));
+        Await(() => Registry.Members.ContainsKey(N3));
+    }
+
     [Fact]
     public void Section_3_joining_takes_two_dynasties()
     {
@@ -118,6 +135,17 @@ public sealed class PaperTests
     private static bool IsProof(Evidence evidence) => Rules.IsAuthentic(evidence, Rules.Genesis, Rules.Genesis.Head.Hash);
 
     private void Ask(NodeId node, StakeCommand command) => _run.Operate(Validator.At(node), new Invoke(++_operations, command));
+
+    private void BehindACutAndBeforeARestart(NodeId node, StakeCommand command)
+    {
+        _run.Strike(new FaultAction.Cut(Partition.Isolate(Options.Nodes, node)));
+        _run.RunFor(TimeSpan.FromSeconds(3)); // long enough for a branch of its own
+        Ask(node, command);
+        _run.RunFor(TimeSpan.FromSeconds(1));
+        _run.Strike(new FaultAction.Crash(node));
+        _run.Strike(new FaultAction.Restart(node));
+        _run.Strike(new FaultAction.Heal());
+    }
 
     private void Await(Func<bool> condition) => Assert.True(_run.RunUntil(_ => condition(), TimeSpan.FromSeconds(10)) && _run.Violation is null, $"{_run.Violation}");
 }

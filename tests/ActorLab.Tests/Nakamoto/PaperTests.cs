@@ -116,6 +116,19 @@ public sealed class PaperTests
         });
     }
 
+    [Fact]
+    public void A_restart_keeps_what_a_user_said_about_mining()
+    {
+        foreach (var isOn in (bool[])[true, false])
+        {
+            Ask(N1, new Auto(isOn));
+            _run.Strike(new FaultAction.Crash(N1));
+            _run.Strike(new FaultAction.Restart(N1));
+            _run.RunFor(TimeSpan.FromMilliseconds(100));
+            Assert.Equal(isOn, On(N1).IsAuto);
+        }
+    }
+
     private MinerState On(NodeId node) => (MinerState)_run.World.StateAt(Miner.At(node));
 
     private void Ask(NodeId node, params ChainCommand[] commands)

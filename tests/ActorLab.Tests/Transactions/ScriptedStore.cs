@@ -42,6 +42,8 @@ internal sealed class ScriptedStore
     /// <summary>To a range, a move is a crash and a boot.</summary>
     public void Move(string range) => Take(KeyRange.Kind.At(range), new Input.Boot(RangeOf(range).Disk));
 
+    public void Restart(int node) => Deliver(CoordinatorOn(node), new Input.Boot(Coordinator.ReadDisk(Coordinator.WriteDisk(NodeOf(node).Disk))));
+
     public void Pass(double seconds)
     {
         var end = _now + (long)(seconds * 1e6);

@@ -21,6 +21,32 @@ public sealed class SessionTests
         Assert.Equal("Session a has ended: it committed.", _store.Do("a", "scan").Text);
     }
 
+    [Fact]
+    public void A_restart_keeps_a_commit_that_was_made_while_the_clock_was_ahead()
+    {
+        _store.Run("write kim old", node: 2);
+        _store.SkewOfN2 = 1_800_000_000;
+        _store.Run("write kim new", node: 2);
+        _store.SkewOfN2 = 0;
+        _store.Restart(2);
+        Assert.Equal("kim = new", _store.Run("read kim", node: 2).Text);
+    }
+
+    [Theory]
+    [InlineData(TxLevel.ReadCommitted)]
+    [InlineData(TxLevel.Serializable)]
+    public void A_restart_keeps_what_a_node_has_only_read(TxLevel level)
+    {
+        _store.SkewOfN2 = -900_000;
+        _store.Run("write kim new");
+        _store.Begin("early", TxLevel.ReadCommitted, node: 2);
+        _store.SkewOfN2 = 1_000;
+        Assert.Equal("kim = new", (level == TxLevel.ReadCommitted ? _store.Do("early", "read kim", node: 2) : _store.Run("read kim", node: 2)).Text);
+        _store.SkewOfN2 = -900_000;
+        _store.Restart(2);
+        Assert.Equal("kim = new", _store.Run("read kim", node: 2).Text);
+    }
+
     [Theory]
     [InlineData(TxLevel.None, "alice = 5")]
     [InlineData(TxLevel.ReadUncommitted, "alice = nil")]
