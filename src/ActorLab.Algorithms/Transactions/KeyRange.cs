@@ -138,8 +138,7 @@ public partial class KeyRange(Set<NodeId> nodes) : IRole<RangeState, RangeDisk, 
         var value = change is Statement.Add add ? Sum(before, add.Amount) : ((Statement.Write)change).Value;
         var why = newest is not null && LosesTo(newest, request) ? $"{newest.Writer} changed {key} after its snapshot, and the first committer wins"
             : value is null && change is Statement.Add ? $"adding to {key} does not give a 64-bit whole number"
-            : held is null && newest is null && disk.Versions.Count + disk.Locks.Keys.Count(other => !disk.Versions.ContainsKey(other)) >= MaxKeys
-                ? $"the range of {key} is full with {MaxKeys} keys"
+            : value is not null && !TakesRoom(disk, key) && IsFull(disk) ? $"the range of {key} is full with {MaxKeys} keys"
             : null;
         if (why is not null)
         {
@@ -153,6 +152,12 @@ public partial class KeyRange(Set<NodeId> nodes) : IRole<RangeState, RangeDisk, 
                 : disk with { Locks = disk.Locks.Set(key, new WriteLock(id, request.Step, value)) },
             new Written(id, request.Step, new Row(key, value)));
     }
+
+    /// <summary>A deleted key does not, although its versions stay while a dead node may need them: <see cref="MaxOldEntries"/> bounds those.</summary>
+    private static bool TakesRoom(RangeDisk disk, string key) => disk.Newest(key)?.Value is not null || disk.Locks.Find(key)?.Value is not null;
+
+    private static bool IsFull(RangeDisk disk) =>
+        disk.Versions.Count + disk.Locks.Count >= MaxKeys && disk.Versions.Keys.Union(disk.Locks.Keys).Count(key => TakesRoom(disk, key)) >= MaxKeys;
 
     /// <summary>Votes with the read-write conflicts seen here. A cycle may span ranges, so only the coordinator can judge them.</summary>
     private (RangeDisk, Response) Prepare(RangeDisk disk, Request request, VoteRequest<Work> vote, Turn<TxMessage> turn)

@@ -47,6 +47,21 @@ public sealed class SessionTests
         Assert.Equal("kim = new", _store.Run("read kim", node: 2).Text);
     }
 
+    [Fact]
+    public void A_deleted_key_makes_room_although_a_node_is_silent()
+    {
+        _store.IsN2CutOff = true;
+        foreach (var keys in Enumerable.Range(0, KeyRange.MaxKeys).Chunk(50))
+        {
+            Assert.Equal("committed", _store.Run(string.Join("; ", keys.Select(key => $"write a{key} v"))).Text);
+        }
+
+        Assert.Contains("is full", _store.Run("write fresh 1").Text, StringComparison.Ordinal);
+        Assert.Equal("committed", _store.Run("delete a0; delete absent").Text);
+        Assert.Equal("committed", _store.Run("write fresh 1").Text);
+        Assert.Contains("is full", _store.Run("write a0 again").Text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(TxLevel.None, "alice = 5")]
     [InlineData(TxLevel.ReadUncommitted, "alice = nil")]
