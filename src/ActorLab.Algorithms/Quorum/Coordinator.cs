@@ -44,9 +44,9 @@ public class Coordinator(Ring ring, bool repairs)
 
     public CoordinatorState Receive(CoordinatorState state, Address sender, QuorumMessage message, Turn<QuorumMessage> turn) => message switch
     {
-        Holds(var id, var copy) when state.Awaiting(id, sender.Node) is { Phase: not RequestPhase.Store } request =>
+        Holds(var id, var copy) when state.Awaiting(id, sender.Node) is { Phase: RequestPhase.Query or RequestPhase.Repair } request =>
             Advance(state, request.After(sender.Node, copy), turn),
-        Stored(var id) when state.Awaiting(id, sender.Node) is { Phase: RequestPhase.Store } request =>
+        Stored(var id) when state.Awaiting(id, sender.Node) is { Phase: RequestPhase.Store or RequestPhase.Hint } request =>
             Advance(state, request with { Replied = request.Replied.Add(sender.Node) }, turn),
         _ => state, // A repeated reply, or one from a phase that is over.
     };
@@ -57,6 +57,14 @@ public class Coordinator(Ring ring, bool repairs)
         if (request.Phase == RequestPhase.Repair)
         {
             return Close(state, request, turn);
+        }
+
+        if (request.Phase == RequestPhase.Hint)
+        {
+            // The user's limit no longer applies: this ends when no stand-in is left to ask.
+            request = WithStandIns(request with { Retries = request.Retries + 1 }, turn);
+            turn.Start(TimerOf(request));
+            return AwaitSilentHomes(Ask(state, request, turn), request, turn);
         }
 
         if (request.Left <= RetryAfter)
@@ -88,6 +96,8 @@ public class Coordinator(Ring ring, bool repairs)
         {
             case RequestPhase.Repair:
                 return RepairThoseBehind(state, request, turn);
+            case RequestPhase.Hint:
+                return AwaitSilentHomes(state, request, turn);
             case var _ when !HasQuorum(request):
                 return state.With(request);
             case RequestPhase.Query when request.IsWrite:
@@ -98,7 +108,9 @@ public class Coordinator(Ring ring, bool repairs)
                 return Ask(state, request with { Phase = RequestPhase.Store, Replied = request.Replied.Except(request.Behind), Behind = [] }, turn);
             default:
                 turn.Answer(request.Id.Operation, new QuorumReply(request.Newest, request.Replied, request.IsWrite));
-                return repairs && request.Phase == RequestPhase.Query ? RepairThoseBehind(state, request, turn) : Close(state, request, turn);
+                return request.Phase == RequestPhase.Store && request.Command.Level.Sloppy
+                    ? AwaitSilentHomes(state, request with { Phase = RequestPhase.Hint, Left = null }, turn)
+                    : repairs && request.Phase == RequestPhase.Query ? RepairThoseBehind(state, request, turn) : Close(state, request, turn);
         }
     }
 
@@ -127,8 +139,7 @@ public class Coordinator(Ring ring, bool repairs)
     private QuorumRequest WithStandIns(QuorumRequest request, Turn<QuorumMessage> turn)
     {
         var asked = request.Asked;
-        var silent = asked.Values.ToSet().Except(request.Replied.Select(node => request.Asked[node]));
-        foreach (var (home, standIn) in silent.Zip(ring.PreferenceList(request.Command.Key).Skip(asked.Count)))
+        foreach (var (home, standIn) in request.SilentHomes.Zip(ring.PreferenceList(request.Command.Key).Skip(asked.Count)))
         {
             turn.Note($"{standIn} stands in for {home}");
             asked = asked.Set(standIn, home);
@@ -136,6 +147,10 @@ public class Coordinator(Ring ring, bool repairs)
 
         return request with { Asked = asked };
     }
+
+    /// <summary>W replies answer the user, but Dynamo keeps N copies. Without this, a silent home is owed nothing when the others suffice.</summary>
+    private CoordinatorState AwaitSilentHomes(CoordinatorState state, QuorumRequest request, Turn<QuorumMessage> turn) =>
+        request.SilentHomes.IsEmpty || request.Asked.Count == ring.Nodes.Count ? Close(state, request, turn) : state.With(request);
 
     private void GiveUp(QuorumRequest request, Turn<QuorumMessage> turn)
     {

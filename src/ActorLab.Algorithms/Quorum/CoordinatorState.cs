@@ -13,6 +13,9 @@ public enum RequestPhase : byte
 
     /// <summary>The read is answered. Replies that are still to come may show a replica that is behind.</summary>
     Repair,
+
+    /// <summary>A sloppy write is answered. Each home that stays silent still gets a stand-in.</summary>
+    Hint,
 }
 
 /// <summary>An operation in progress.</summary>
@@ -34,6 +37,9 @@ public sealed record QuorumRequest(RequestId Id, QuorumCommand Command, Map<Node
     public Set<NodeId> Behind { get; init; }
 
     public int Retries { get; init; }
+
+    /// <summary>The homes for which neither they nor a stand-in have replied in this phase.</summary>
+    internal Set<NodeId> SilentHomes => Asked.Values.ToSet().Except(Replied.Select(node => Asked[node]));
 
     public bool IsWrite => Command.Value is not null;
 

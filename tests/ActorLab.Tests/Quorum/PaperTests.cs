@@ -41,6 +41,18 @@ public sealed class PaperTests
         Assert.Empty(run.Replicas[2].Forget().Expire("handoff").Effects);
     }
 
+    [Theory]
+    [InlineData(3, "new new old new -")]
+    [InlineData(4, "new new old - new")] // The first stand-in is silent too.
+    public void Dynamo_4_6_a_silent_home_gets_a_stand_in_although_the_others_are_a_quorum(int standIn, string values)
+    {
+        var run = new QuorumRun(3, standIns: 2);
+        Assert.Equal("answered", run.Put("new", Majority with { Sloppy = true }, [0, 1, standIn]));
+        Assert.Equal(values, run.Values);
+        run.HandOff(standIn);
+        Assert.Equal("new new new - -", run.Values);
+    }
+
     [Fact]
     public void A_delta_over_several_changes_includes_deletions()
     {
