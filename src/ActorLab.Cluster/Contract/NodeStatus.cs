@@ -75,13 +75,25 @@ public sealed record LinkFaultStatus(long Version, IReadOnlyList<RuleCount> Rule
 /// <param name="To">The other end.</param>
 /// <param name="Seen">Messages that it concerned.</param>
 /// <param name="Hit">Those of them that it struck.</param>
-public sealed record RuleCount(string Rule, string To, long Seen, long Hit);
+public sealed record RuleCount(string Rule, string To, long Seen, long Hit)
+{
+    /// <summary>The sender of letters to sharded entities, which meet the rules on arrival; null for what leaves this node.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? From { get; init; }
+}
 
 /// <param name="To">The other end.</param>
 /// <param name="Waiting">Messages that wait.</param>
 /// <param name="Bytes">Of them.</param>
 /// <param name="NoRoom">Messages that were lost because too many waited.</param>
-public sealed record LineStatus(string To, int Waiting, long Bytes, long NoRoom);
+public sealed record LineStatus(string To, int Waiting, long Bytes, long NoRoom)
+{
+    /// <inheritdoc cref="RuleCount.From"/>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? From { get; init; }
+}
 
 /// <summary>What <c>GET /scenarios/{scenario}/roles/{role}/state</c> answers: the durable state, never what is ahead of the disk.</summary>
 /// <param name="Address">Such as <c>n1/server</c>.</param>

@@ -113,7 +113,7 @@ public sealed class LinkControl
 
     private void ObeyRules(FaultPlan plan)
     {
-        var hasRules = _peers.Keys.Any(peer => peer != _here && !plan.RulesFor(_here, peer).IsEmpty);
+        var hasRules = _peers.Keys.Any(peer => peer != _here && !(plan.RulesFor(_here, peer).IsEmpty && plan.RulesFor(peer, _here).IsEmpty));
         if (hasRules)
         {
             var lines = _lines ?? new LinkLines(_here, _peers.Keys, () => Plan);

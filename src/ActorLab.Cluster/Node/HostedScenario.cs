@@ -109,7 +109,7 @@ public sealed class HostedScenario : IDisposable
     internal void Start(RoleHost host, Func<long> firstIncarnation, Random seeds)
     {
         _system = host.System;
-        var sharded = Scenario.ShardedKinds.IsEmpty ? null : StartSharding(host.System);
+        var sharded = Scenario.ShardedKinds.IsEmpty ? null : StartSharding(host);
         _recording = host.Record(_setup.Recording);
         var roles = Placements.Zip(Roles, (placement, hosted) => SetupOf(placement, hosted, host, firstIncarnation, new Random(seeds.Next())))
             .ToList();
@@ -137,16 +137,16 @@ public sealed class HostedScenario : IDisposable
         Dispose();
     }
 
-    private ShardedScenario StartSharding(ActorSystem system)
+    private ShardedScenario StartSharding(RoleHost host)
     {
-        if (_setup.Entities is not { } database || !ShardingSetup.IsOn(system.Settings.Config))
+        if (_setup.Entities is not { } database || !ShardingSetup.IsOn(host.System.Settings.Config))
         {
             throw new NodeRefusal($"{Name} has sharded entities, which need node processes that were started with {ShardingSetup.Setting} = on.");
         }
 
         database.Check(_setup.CreatesEntities);
-        ShardedHost.Of(system).Start(_here);
-        return new ShardedScenario(_here, Plan, Scenario.ShardedKinds, database);
+        ShardedHost.Of(host.System).Start(_here);
+        return new ShardedScenario(_here, Plan, Scenario.ShardedKinds, database, host.Links, host.Trace.Of(Name));
     }
 
     private RoleSetup SetupOf(Placement placement, HostedRole hosted, RoleHost host, Func<long> firstIncarnation, Random random)

@@ -106,7 +106,7 @@ internal sealed class RolePost
         }
     }
 
-    /// <summary>To the shared journal, or to an entity. Sharding picks the link, so cuts affect a letter but rules for links do not.</summary>
+    /// <summary>To the shared journal, or to an entity. Sharding picks the link, so its rules strike on arrival: see <see cref="EntityActor"/>.</summary>
     private int SendSharded(HostedKind kind, RoleEnvelope envelope)
     {
         if (!kind.Kind.Kind.Has(envelope.Target))

@@ -19,6 +19,10 @@ internal sealed class EntityActor(NodeId here) : UntypedActor
         {
             Deliver(letter);
         }
+        else if (message is OutgoingFrame passed && _host is { } host)
+        {
+            HandOver(FrameCodec.Read(passed.Bytes, _directory), host.Region, host.Eviction.Target);
+        }
         else if (message is Terminated)
         {
             Context.Stop(Self); // The scenario has stopped.
@@ -38,8 +42,22 @@ internal sealed class EntityActor(NodeId here) : UntypedActor
         var region = new Address(here, hosted.Kind.Kind.RegionRole);
         _host ??= (Context.Watch(hosted.Region), RoleEnvelope.FromHost(region, hosted.Kind.Eviction(EntityKind.KeyOf(entity))));
         var read = FrameCodec.Read(letter.Frame, _directory);
-        hosted.Region.Tell(read is RoleEnvelope envelope ? envelope with { Target = region } : read);
+        if (read is not RoleEnvelope envelope || hosted.Scenario.Links.Lines?.FindArrivals(envelope.Sender.Node) is not { } line)
+        {
+            HandOver(read, hosted.Region, region);
+            return;
+        }
+
+        // The line sends the frame back to this actor, as often and as late as the rules say.
+        var name = MessageNames.Of(envelope.Message);
+        if (line.Send(Self, letter.Frame, hosted.Scenario.Plan.Name, name).LostTo is { } fate)
+        {
+            hosted.Scenario.Trace.Record(TraceRing.Now, TraceKind.Note, region, $"never gets a {name} from {envelope.Sender}: {fate}");
+        }
     }
+
+    private static void HandOver(object read, IActorRef actor, Address region) =>
+        actor.Tell(read is RoleEnvelope envelope ? envelope with { Target = region } : read);
 }
 
 /// <summary>A frame on its way to an entity, wherever that lives.</summary>

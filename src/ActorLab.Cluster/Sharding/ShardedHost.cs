@@ -31,7 +31,7 @@ internal sealed class ShardedHost(ActorSystem system) : IExtension
             var region = directory.ActorOf(label, address)!;
             var store = new SqlEntityStore(scenario.Database, $"{scenario.Plan.Disks}/{kind.Kind.Name}:", kind.DiskType);
             var journal = Props.Create(() => new SharedJournal(kind, store, address, region)).WithDispatcher("akka.io.pinned-dispatcher");
-            var hosted = new HostedKind(kind, directory.Find(label, address)!, region, supervisor.ActorOf(journal, kind.Kind.JournalRole));
+            var hosted = new HostedKind(scenario, kind, directory.Find(label, address)!, region, supervisor.ActorOf(journal, kind.Kind.JournalRole));
             directory.Add(label, hosted.AnyRegion, hosted.Binding, region);
             return hosted;
         })];
@@ -63,10 +63,10 @@ internal sealed class ShardedHost(ActorSystem system) : IExtension
     }
 }
 
-internal sealed record ShardedScenario(NodeId Here, ScenarioPlan Plan, Seq<ShardedKind> Kinds, EntityDatabase Database);
+internal sealed record ShardedScenario(NodeId Here, ScenarioPlan Plan, Seq<ShardedKind> Kinds, EntityDatabase Database, LinkControl Links, ScenarioTrace Trace);
 
 /// <summary>The region and the journal of one kind on this node.</summary>
-internal sealed record HostedKind(ShardedKind Kind, RoleBinding Binding, IActorRef Region, IActorRef Journal)
+internal sealed record HostedKind(ShardedScenario Scenario, ShardedKind Kind, RoleBinding Binding, IActorRef Region, IActorRef Journal)
 {
     /// <summary>The target of a frame whose sender does not know which node will get it.</summary>
     public Address AnyRegion { get; } = Address.Outside with { Role = Kind.Kind.RegionRole };

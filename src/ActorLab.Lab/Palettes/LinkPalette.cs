@@ -134,7 +134,7 @@ internal static class LinkPalette
         {
             foreach (var line in answer?.Lines.Where(line => line.Waiting > 0 || line.NoRoom > 0) ?? [])
             {
-                c.Line($"{node.Name}>{line.To}: {line.Waiting} messages are queued ({line.Bytes} bytes); {line.NoRoom} were dropped because the queue was full");
+                c.Line($"{line.From ?? node.Name}>{line.To}: {line.Waiting} messages are queued ({line.Bytes} bytes); {line.NoRoom} were dropped because the queue was full");
             }
         }
 

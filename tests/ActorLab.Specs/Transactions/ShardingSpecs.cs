@@ -17,6 +17,13 @@ public sealed class ShardingSpecs
         await using var lab = await LabProcess.Start("--nodes=3", "--run=tx", "--settings=akka.cluster.failure-detector.acceptable-heartbeat-pause=6s");
         await LoadUntilRangesAreOn(lab, "n1", "n2", "n3");
 
+        await Do(lab, "link drop --scenario tx --message Request");
+        Assert.Contains("did not answer in time", (await lab.Pbm("tx run scan --node n1 --timeout 3s")).Output, StringComparison.Ordinal);
+        await Do(lab, "link clear");
+        await Do(lab, "link delay 20ms --scenario tx");
+        await Do(lab, "tx run scan --node n1");
+        await Do(lab, "link clear");
+
         await Task.WhenAll(Increment(lab), Do(lab, "node kill n2"));
         await Do(lab, "node start n2");
         await LoadUntilRangesAreOn(lab, "n1", "n2", "n3");
