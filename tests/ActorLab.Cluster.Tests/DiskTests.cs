@@ -150,6 +150,7 @@ public sealed class DiskTests
                 if (result.Outcome != Outcome.Ok)
                 {
                     Assert.Equal(Outcome.Unknown, result.Outcome);
+                    Assert.Contains("is full", result.Reason, StringComparison.Ordinal);
                     break;
                 }
 

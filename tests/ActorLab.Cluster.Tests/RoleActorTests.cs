@@ -101,6 +101,10 @@ public sealed class RoleActorTests
         await Eventually.True(() => cluster["n1"].Toy().Role(ToyRole.Name)!.Incarnation == 2, "the role boots again");
         Assert.Equal(Outcome.Ok, (await cluster.Put("n1", "after")).Outcome);
         Assert.Equal(["kept", "after"], cluster.State("n1").Disk.Kept);
+
+        var role = cluster["n1"].Toy().Role(ToyRole.Name)!;
+        Assert.Null(role.Trouble);
+        await Eventually.True(() => role.Broke is null, "a role that has recovered no longer shows its crash");
     }
 
     [Fact]

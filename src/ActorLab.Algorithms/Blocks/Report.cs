@@ -36,7 +36,7 @@ public sealed record Report(params Seq<string> Lines)
     internal static StatusForm Status(string summary, string role, params Seq<string> facts) => new(summary, role, (output, nodes, _) => output.Table(
         ["node", "state", .. facts],
         nodes.Select(node => (Cell[])
-            [Cell.Strong(node.Node), node.Halt is { } why ? Cell.Bad(why) : node.Life, .. facts.Select(fact => CellOf(node.Facts?[fact]))])));
+            [Cell.Strong(node.Node), node.Halt is null ? node.Life : Cell.Bad("halted"), .. facts.Select(fact => CellOf(node.Facts?[fact]))])));
 
     private static Cell CellOf(JsonNode? fact) => fact is JsonValue value && value.TryGetValue<long>(out var number) ? number : new Cell($"{fact}");
 

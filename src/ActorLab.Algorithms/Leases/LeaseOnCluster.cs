@@ -86,5 +86,5 @@ internal static class LeaseOnCluster
                 Cell.Strong(node.Node), node.Life, (string?)facts["lock"], (string?)facts["holder"], (long)facts["token"]!,
                 (string?)node.Roles.Find(RaftServer.RoleName)?["role"],
             }
-            : [Cell.Strong(node.Node), node.Halt is { } why ? Cell.Bad(why) : node.Life, "", "", "", ""]));
+            : [Cell.Strong(node.Node), node.Halt is null ? node.Life : Cell.Bad("halted"), "", "", "", ""]));
 }

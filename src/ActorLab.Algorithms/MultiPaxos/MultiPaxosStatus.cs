@@ -28,11 +28,6 @@ internal static class MultiPaxosStatus
                 Number(node, MultiPaxosPlaces.LearnerRole, "log"),
                 Number(node, MultiPaxosPlaces.LearnerRole, "keys"),
             }));
-        foreach (var node in nodes.Where(node => node.Halt is not null))
-        {
-            c.Line(Cell.Strong(node.Node), Cell.Bad(" is halted: "), node.Halt!);
-        }
-
         c.Say(leader is null
             ? Cell.Warn("no leader: no proposer can reach a majority of acceptors, or phase 1 is still running")
             : Cell.Good($"{leader.Node} leads in round {leader.Term}"));

@@ -32,7 +32,7 @@ internal static class MutexShow
                 Cell.Strong(node.Node), node.Life, PhaseOf((string)facts["phase"]!), (long)facts["request"]!, (string?)facts["waits for"],
                 (string?)facts["defers"], (long)facts["to do"]!,
             }
-            : [Cell.Strong(node.Node), node.Halt is { } why ? Cell.Bad(why) : node.Life, "", "", "", "", ""]));
+            : [Cell.Strong(node.Node), node.Halt is null ? node.Life : Cell.Bad("halted"), "", "", "", "", ""]));
 
     private static Cell PhaseOf(string phase) => phase switch
     {

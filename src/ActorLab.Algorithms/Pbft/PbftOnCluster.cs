@@ -67,11 +67,6 @@ internal static class PbftOnCluster
             .. Numbers.Select(Cell (name) => node.Facts?[name] is { } number ? (long)number : ""),
             (string?)node.Facts?["lastBatch"],
         ]));
-        foreach (var node in nodes.Where(node => node.Halt is not null))
-        {
-            output.Line(Cell.Strong(node.Node), Cell.Bad(" is halted: "), node.Halt!);
-        }
-
         output.Say(primary is null
             ? Cell.Warn("no primary: a new view takes a waiting request and a quorum")
             : Cell.Good($"{primary.Node} is the primary of view {primary.Term}"));

@@ -68,5 +68,5 @@ internal static class QuorumOnCluster
         ["node", "state", Column.Right("keys"), Column.Right("hinted"), "copies"],
         nodes.Select(node => node.Facts is { } facts
             ? new Cell[] { Cell.Strong(node.Node), node.Life, (long)facts["keys"]!, (long)facts["hinted"]!, (string?)facts["copies"] }
-            : [Cell.Strong(node.Node), node.Halt is { } why ? Cell.Bad(why) : node.Life, "", "", ""]));
+            : [Cell.Strong(node.Node), node.Halt is null ? node.Life : Cell.Bad("halted"), "", "", ""]));
 }

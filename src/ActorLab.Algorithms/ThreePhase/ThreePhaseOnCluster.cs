@@ -60,5 +60,5 @@ internal static class ThreePhaseOnCluster
         ["node", "state", "accounts", Column.Right("in doubt"), "transactions"],
         nodes.Select(node => node.Facts is { } facts
             ? new Cell[] { Cell.Strong(node.Node), node.Life, (string?)facts["accounts"], (long)facts["in doubt"]!, (string?)facts["transactions"] }
-            : [Cell.Strong(node.Node), node.Halt is { } why ? Cell.Bad(why) : node.Life, "", "", ""]));
+            : [Cell.Strong(node.Node), node.Halt is null ? node.Life : Cell.Bad("halted"), "", "", ""]));
 }

@@ -50,5 +50,5 @@ internal static class TicketsOnCluster
         ["node", "state", Column.Right("dispensers"), "keys"],
         nodes.Select(node => node.Facts is { } facts
             ? new Cell[] { Cell.Strong(node.Node), node.Life, (long)facts["dispensers"]!, (string?)facts["keys"] }
-            : [Cell.Strong(node.Node), node.Halt is { } why ? Cell.Bad(why) : node.Life, "", ""]));
+            : [Cell.Strong(node.Node), node.Halt is null ? node.Life : Cell.Bad("halted"), "", ""]));
 }

@@ -79,7 +79,7 @@ internal static class TxOnCluster
 
         foreach (var node in nodes.Where(node => node.Facts is null || node.Halt is not null))
         {
-            output.Line($"{node.Node}: {node.Halt ?? (node.IsRunning ? "no answer" : node.Life.Text)}", Tone.Warn);
+            output.Line($"{node.Node}: {(node.Halt is not null ? "halted" : node.IsRunning ? "no answer" : node.Life.Text)}", Tone.Warn);
         }
 
         List<(string Node, JsonObject Row)> Show(string role, string fact, string whenEmpty)

@@ -46,8 +46,13 @@ public sealed record MemberStatus(string Node, string Address, string Status, bo
 /// <param name="HaltReason">A sentence; null while it is not halted.</param>
 public sealed record RoleStatus(string Scenario, string Address, long Incarnation, bool Running, bool Halted, string? HaltReason)
 {
-    /// <summary>Why it crashed last and booted again, though its process did not; null while it never did.</summary>
+    /// <summary>Why it crashed last and booted again, though its process did not; null once it has recovered.</summary>
     public string? Broke { get; init; }
+
+    /// <summary>Why it cannot work now, as a sentence: it is halted, boots again, or waits for the shared journal. Null if it can.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Trouble { get; init; }
 
     /// <summary>Why its turns no longer reach the live verdict; null while they do.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -56,11 +56,14 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
             running.Plan.Label,
             Short(CaptionOf(running.Roles, states.Select(one => entry.Live.Caption(one.State)))),
             states.Where(one => one.Role == entry.Leading?.Role).Select(one => TermLed(entry, one.State)).FirstOrDefault(),
-            running.Roles.Select(role => role.HaltReason ?? role.Broke).OfType<string>().Select(why => SafeText.Shorten(why, 400)).FirstOrDefault(),
+            TroubleOf(running) is { } trouble ? SafeText.Shorten(trouble, 400) : null,
             running.Feed?.Gap,
             isSame ? null : [.. rows.Where((_, place) => place < MaxRows).Select(Bounded)],
             running.Activity.Take(entry.Live));
     }
+
+    private static string? TroubleOf(HostedScenario running) =>
+        running.Trouble ?? running.Roles.Where(role => role.Broke is not null).Select(role => $"{role.Address} runs again after: {role.Broke}").FirstOrDefault();
 
     private static string CaptionOf(IReadOnlyList<HostedRole> roles, IEnumerable<string?> captions) =>
         roles.FirstOrDefault(role => !role.Running) is { } down ? down.HaltReason is null ? "recovering" : "halted"

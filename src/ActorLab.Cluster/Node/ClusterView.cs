@@ -51,6 +51,7 @@ internal sealed class ClusterView(LabNode node, IReadOnlyDictionary<NodeId, Akka
         scenario.Name, role.Address.ToString(), role.Incarnation, role.Running, role.HaltReason is not null, role.HaltReason)
     {
         Broke = role.Broke,
+        Trouble = role.Trouble,
         FeedGap = scenario.Feed?.Gap,
     };
 

@@ -71,10 +71,10 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
 
     private IResult Ready()
     {
-        var down = node.Roles.FirstOrDefault(role => !role.Running);
+        var down = node.Roles.FirstOrDefault(role => !role.Running || role.Trouble is not null);
         return !node.Started ? NotStarted()
             : down is null ? Json(new { status = "ready" })
-            : Refusal(StatusCodes.Status503ServiceUnavailable, down.HaltReason ?? $"{down.Address} is reading its disk.");
+            : Refusal(StatusCodes.Status503ServiceUnavailable, down.Trouble ?? $"{down.Address} is reading its disk.");
     }
 
     private IResult NotStarted() => Refusal(StatusCodes.Status503ServiceUnavailable, $"{node.Node} is starting.");

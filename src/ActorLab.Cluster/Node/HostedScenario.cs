@@ -90,6 +90,9 @@ public sealed class HostedScenario : IDisposable
 
     internal FeedWriter? Feed { get; }
 
+    /// <summary>Why one of its roles here cannot work now; null if all can.</summary>
+    internal string? Trouble => Roles.Select(role => role.Trouble).FirstOrDefault(trouble => trouble is not null);
+
     private IEnumerable<Placement> Placements => Scenario.Placements.Where(placement => placement.Address.Node == _here);
 
     /// <summary>The role of this name on this node; null when there is none.</summary>
@@ -146,7 +149,7 @@ public sealed class HostedScenario : IDisposable
 
         database.Check(_setup.CreatesEntities);
         ShardedHost.Of(host.System).Start(_here);
-        return new ShardedScenario(_here, Plan, Scenario.ShardedKinds, database, host.Links, host.Trace.Of(Name));
+        return new ShardedScenario(_here, Plan, Scenario.ShardedKinds, database, host.Links, host.Trace.Of(Name), Roles);
     }
 
     private RoleSetup SetupOf(Placement placement, HostedRole hosted, RoleHost host, Func<long> firstIncarnation, Random random)

@@ -20,6 +20,11 @@ public static class Operation
             role, number => MessageFor(running, entry, new OperationRequest(role, number, command, limit)), limit, stopped,
             reads: entry.Reads?.Invoke(command) == true).ConfigureAwait(false);
         running.Activity.Ended(command, result, began);
+        if (result.Outcome != Outcome.Ok && running.Trouble is { } trouble && !result.Reason.Contains(trouble, StringComparison.Ordinal))
+        {
+            result = result with { Reason = $"{result.Reason} {trouble}" };
+        }
+
         var answer = Answer(entry, result);
         return answer.Status == StatusCodes.Status200OK && before is not null && entry.FinalAnswerTo(command) is { } final
             ? await End(running.Role(role)!, now => final(ReliableLinks.RoleState(before), ReliableLinks.RoleState(now)), limit - Stopwatch.GetElapsedTime(began), stopped).ConfigureAwait(false)

@@ -124,7 +124,7 @@ internal sealed class OperationDoor : IDisposable
     /// <summary>The role lost its memory: it will never report on what it had taken.</summary>
     public void Forget() => Forget("crashed and restarted before it answered");
 
-    private void Forget(string what)
+    private void Forget(string what, string why = "")
     {
         foreach (var number in _taken.Keys)
         {
@@ -132,7 +132,7 @@ internal sealed class OperationDoor : IDisposable
             {
                 Leave();
                 operation.Complete(new OperationResult(
-                    Outcome.Unknown, null, $"{_role} {what}: it is unknown whether the operation took effect."));
+                    Outcome.Unknown, null, $"{_role} {what}: it is unknown whether the operation took effect. {why}".TrimEnd()));
             }
         }
     }
@@ -141,7 +141,7 @@ internal sealed class OperationDoor : IDisposable
     public void Close(string reason)
     {
         Volatile.Write(ref _closed, reason);
-        Forget();
+        Forget("halted before it answered", reason);
         Drain(reason);
     }
 

@@ -20,8 +20,14 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
     /// <summary>Why the role stopped for good; null while it did not.</summary>
     public string? HaltReason => _phase.HaltReason;
 
-    /// <summary>Why it crashed last in this process, though the process did not; null while it never did.</summary>
+    /// <summary>Why it crashed, though the process did not; null once it has run again for some seconds.</summary>
     public string? Broke { get; private set; }
+
+    /// <summary>Why it runs and yet cannot work: its entities' journal takes nothing. Null while that works.</summary>
+    internal string? Stalled { get; set; }
+
+    /// <summary>Why it cannot work now, as a sentence; null if it can.</summary>
+    internal string? Trouble => HaltReason ?? Stalled ?? (!Running && Broke is { } why ? $"{address} failed and boots again: {why}" : null);
 
     /// <summary>Whether it halted because what it had kept cannot be read.</summary>
     public bool Damaged => _phase.Damaged;
@@ -69,6 +75,8 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
     }
 
     internal void Breaks(string reason) => Broke = reason;
+
+    internal void HasRecovered() => Broke = null;
 
     internal void Halts(string reason, bool damaged)
     {

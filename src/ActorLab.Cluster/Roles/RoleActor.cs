@@ -12,7 +12,9 @@ namespace ActorLab.Cluster;
 internal sealed partial class RoleActor : UntypedActor, IWithTimers
 {
     private const int OperationsAtOnce = 256;
-    private static readonly TimeSpan CalmAfter = TimeSpan.FromSeconds(30);
+
+    /// <summary>A role that has run so long since it crashed has recovered. Its boot alone proves nothing: it may break on the same input again.</summary>
+    private static readonly TimeSpan CalmAfter = TimeSpan.FromSeconds(5);
 
     /// <summary>A timer that is due, but has no room before the disk has written, is looked at again after so long.</summary>
     private static readonly TimeSpan NoRoomPause = TimeSpan.FromMilliseconds(20);
@@ -30,7 +32,6 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
     private long _writeBegan;
     private bool _running;
     private bool _halted;
-    private TimeSpan _bootedAt;
     private TimeSpan _restartAfter;
 
     public RoleActor(RoleSetup setup)
@@ -90,6 +91,10 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
                 break;
             case OpenDisk:
                 OnOpenDisk();
+                break;
+            case Calm:
+                _restartAfter = _setup.Limits.RestartAfter;
+                _setup.Hosted.HasRecovered();
                 break;
             case GateCommand command when _gate is not null:
                 OnGate(command, _gate);
@@ -153,7 +158,11 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
     {
         _engine.Boot(disk, incarnation);
         _running = true;
-        _bootedAt = Now;
+        if (_setup.Hosted.Broke is not null)
+        {
+            Timers.StartSingleTimer(Calm.Instance, Calm.Instance, CalmAfter);
+        }
+
         _log.Info("{Role} runs: incarnation {Incarnation}", _setup.Self, incarnation);
         _setup.Hosted.Runs(incarnation);
         var self = Self;
@@ -257,11 +266,7 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
     {
         _setup.Hosted.Breaks(reason);
         Discard(reason);
-        if (Now - _bootedAt > CalmAfter)
-        {
-            _restartAfter = _setup.Limits.RestartAfter;
-        }
-
+        _setup.Door.Forget();
         Timers.StartSingleTimer(OpenDisk.Instance, OpenDisk.Instance, _restartAfter);
         var most = _setup.Limits.RestartAtMost;
         _restartAfter = _restartAfter * 2 < most ? _restartAfter * 2 : most;
@@ -287,7 +292,6 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
         _alarm.Off();
         _engine.Crash(reason);
         Unsettle(reason);
-        _setup.Door.Forget();
     }
 
     /// <summary>Begin, or begin again.</summary>
@@ -299,6 +303,11 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
     private sealed class OperationsWait : INoSerializationVerificationNeeded
     {
         public static readonly OperationsWait Instance = new();
+    }
+
+    private sealed class Calm : INoSerializationVerificationNeeded
+    {
+        public static readonly Calm Instance = new();
     }
 
     private sealed class TimerDue : INoSerializationVerificationNeeded

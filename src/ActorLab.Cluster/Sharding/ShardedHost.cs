@@ -29,8 +29,9 @@ internal sealed class ShardedHost(ActorSystem system) : IExtension
         {
             var address = new Address(scenario.Here, kind.Kind.RegionRole);
             var region = directory.ActorOf(label, address)!;
+            var role = scenario.Roles.First(one => one.Address == address);
             var store = new SqlEntityStore(scenario.Database, $"{scenario.Plan.Disks}/{kind.Kind.Name}:", kind.DiskType);
-            var journal = Props.Create(() => new SharedJournal(kind, store, address, region)).WithDispatcher("akka.io.pinned-dispatcher");
+            var journal = Props.Create(() => new SharedJournal(kind, store, role, region)).WithDispatcher("akka.io.pinned-dispatcher");
             var hosted = new HostedKind(scenario, kind, directory.Find(label, address)!, region, supervisor.ActorOf(journal, kind.Kind.JournalRole));
             directory.Add(label, hosted.AnyRegion, hosted.Binding, region);
             return hosted;
@@ -63,7 +64,9 @@ internal sealed class ShardedHost(ActorSystem system) : IExtension
     }
 }
 
-internal sealed record ShardedScenario(NodeId Here, ScenarioPlan Plan, Seq<ShardedKind> Kinds, EntityDatabase Database, LinkControl Links, ScenarioTrace Trace);
+internal sealed record ShardedScenario(
+    NodeId Here, ScenarioPlan Plan, Seq<ShardedKind> Kinds, EntityDatabase Database, LinkControl Links, ScenarioTrace Trace,
+    IReadOnlyList<HostedRole> Roles);
 
 /// <summary>The region and the journal of one kind on this node.</summary>
 internal sealed record HostedKind(ShardedScenario Scenario, ShardedKind Kind, RoleBinding Binding, IActorRef Region, IActorRef Journal)

@@ -39,7 +39,7 @@ public sealed record Excerpt(
 /// <param name="Life">What becomes of its process, for people.</param>
 /// <param name="IsRunning">Whether its process runs.</param>
 /// <param name="Facts">What the inspector says of the role, of several the first; null where it did not answer.</param>
-/// <param name="Halt">Why a role there runs no more though its process does; null where all do.</param>
+/// <param name="Halt">Why a role there runs no more though its process does; null where all do. The lab prints it below the status.</param>
 public sealed record RoleReport(string Node, Cell Life, bool IsRunning, JsonObject? Facts, string? Halt)
 {
     /// <summary>What the inspectors say of all roles that were asked; those that did not answer, or are not there, are missing.</summary>

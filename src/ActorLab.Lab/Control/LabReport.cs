@@ -34,7 +34,7 @@ public sealed record LabReport(
             [.. statuses.Select(status => new NodeReport(
                 status.Node.Name, status.Node.Life, status.Node.Pid, status.Answer?.ClusterStatus, status.Answer?.UptimeSeconds)
             {
-                Trouble = status.Node.EndedBecause is { } because ? $"{because}." : null,
+                Trouble = status.Node.EndedBecause is { } because ? $"{because}." : status.Answer?.Roles.Select(role => role.Trouble).FirstOrDefault(why => why is not null),
             })])
         {
             StopSeconds = lab.Supervisor.StopLimit.TotalSeconds,

@@ -17,6 +17,8 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
     private const int MaxWaiting = 256;
     private const string Palette = "users";
 
+    private static readonly string Crowded = $"Some commands were not sent, because {MaxWaiting} were waiting.";
+
     private readonly ConcurrentDictionary<string, Load> _loads = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, long> _numbers = new(StringComparer.Ordinal);
 
@@ -49,13 +51,18 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
             do
             {
                 waiting.RemoveAll(task => task.IsCompleted);
+                if (waiting.Count < MaxWaiting / 2 && load.Status.Remark == Crowded)
+                {
+                    load.Status = new LoadStatus(rate);
+                }
+
                 var due = (long)Math.Round(Stopwatch.GetElapsedTime(began).TotalSeconds * rate);
                 for (sent = Math.Max(sent, due - rate); sent <= due; sent++)
                 {
                     var number = _numbers.AddOrUpdate(plan.Name, 0, (_, last) => last + 1);
                     if (waiting.Count == MaxWaiting)
                     {
-                        load.Status = new LoadStatus(rate, $"Some commands were not sent, because {MaxWaiting} were waiting.");
+                        load.Status = new LoadStatus(rate, Crowded);
                     }
                     else if (nodes[(int)(number % nodes.Count)] is var node && lab.Supervisor[node.Name].Life == NodeLife.Running)
                     {

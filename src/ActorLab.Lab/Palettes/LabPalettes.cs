@@ -15,7 +15,7 @@ public static class LabPalettes
         LinkPalette.For(lab),
         FaultPalette.For(lab),
         ScenarioPalette.For(lab),
-        .. AlgorithmIndex.Forms.Select(scenario => ScenarioPalette.Of(lab, scenario)),
+        .. AlgorithmIndex.Forms.Select(scenario => RoleTroubles.NamedIn(ScenarioPalette.Of(lab, scenario), lab)),
         TracePalette.For(lab),
         LogPalette.For(lab),
         ClocksPalette.For(lab),

@@ -175,6 +175,7 @@ internal static class ScenarioPalette
 
     private static Cell StateOf(RoleStatus role) => role.Halted ? Cell.Bad($"halted: {role.HaltReason}")
         : role.Broke is { } why ? Cell.Warn($"{(role.Running ? "runs again" : "boots again")}: {why}")
+        : role.Trouble is { } trouble ? Cell.Bad($"waits: {trouble}")
         : role.Running ? Cell.Good("runs")
         : Cell.Warn("recovers");
 

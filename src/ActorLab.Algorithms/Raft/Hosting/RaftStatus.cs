@@ -18,11 +18,6 @@ public static class RaftStatus
     {
         var members = MembersOf(servers, leader?.Node);
         c.Table(Columns, servers.Select(server => Row(server, leader?.Node, members)));
-        foreach (var server in servers.Where(server => server.Halt is not null))
-        {
-            c.Line(Cell.Strong(server.Node), Cell.Bad(" is halted: "), server.Halt ?? "");
-        }
-
         c.Say(leader is null
             ? Cell.Warn("no leader: no majority of nodes can reach each other, or an election is in progress")
             : Cell.Good($"{leader.Node} leads term {leader.Term}"));
