@@ -64,6 +64,7 @@ internal static class CrdtCommands
                     .Between(TimeSpan.FromMilliseconds(10), Consistency.MostTimeout).Or(Consistency.DefaultTimeout),
             ],
             Example = $"crdt {type} {example}",
+            GoesOn = "An update that has reached its replica stays, and still spreads to the others.",
             Handler = (c, stopped) =>
             {
                 var verb = c.Text("verb");

@@ -31,9 +31,10 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
     public async Task<int> Run(PbmOptions options, CancellationToken stopped)
     {
         var renderer = Renderers.For(io, options.Json);
+        string? goesOn = null;
         try
         {
-            var (exit, outputs) = await Start(options, stopped).ConfigureAwait(false);
+            (var exit, var outputs, goesOn) = await Start(options, stopped).ConfigureAwait(false);
             await foreach (var output in outputs.WithCancellation(stopped).ConfigureAwait(false))
             {
                 renderer.Show(output);
@@ -51,7 +52,7 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
-            return End(renderer, "Stopped.", ExitCode.Failed);
+            return End(renderer, goesOn is null ? "Stopped." : $"Stopped waiting. {goesOn}", ExitCode.Failed);
         }
     }
 
@@ -63,7 +64,7 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         return exit;
     }
 
-    private async Task<(int Exit, IAsyncEnumerable<Output> Outputs)> Start(PbmOptions options, CancellationToken stopped)
+    private async Task<(int Exit, IAsyncEnumerable<Output> Outputs, string? GoesOn)> Start(PbmOptions options, CancellationToken stopped)
     {
         if (options.Help && options.Command.Count == 0)
         {
@@ -74,7 +75,8 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         var asksForHelp = options.Help || options.Command.Take(2).Contains("help");
         if (!asksForHelp)
         {
-            return (ExitCode.Failed, client.Execute(FileArguments.Read(CommandLine.Parse(options.Command, palettes), palettes), stopped));
+            var call = FileArguments.Read(CommandLine.Parse(options.Command, palettes), palettes);
+            return (ExitCode.Failed, client.Execute(call, stopped), palettes.Find(call.Palette, call.Command).Command.GoesOn);
         }
         if (words.Count == 0)
         {
@@ -100,6 +102,6 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         return _palettes;
     }
 
-    private static (int Exit, IAsyncEnumerable<Output> Outputs) Help(IEnumerable<Output> help) =>
-        (ExitCode.Success, help.Append(new Output.Exit(ExitCode.Success)).ToAsyncEnumerable());
+    private static (int Exit, IAsyncEnumerable<Output> Outputs, string? GoesOn) Help(IEnumerable<Output> help) =>
+        (ExitCode.Success, help.Append(new Output.Exit(ExitCode.Success)).ToAsyncEnumerable(), null);
 }

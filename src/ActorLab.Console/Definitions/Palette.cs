@@ -41,6 +41,10 @@ public sealed record Command(string Name, string Description)
     /// <summary>An interactive prompt keeps this command running, and prints its lines between the user's commands.</summary>
     public bool RunsAtPrompt { get; init; }
 
+    /// <summary>A sentence on what goes on in the lab when a user interrupts the command; null if that stops all of its work.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? GoesOn { get; init; }
+
     /// <summary>Set on the host; never sent, so null in the definitions that a client fetched.</summary>
     [JsonIgnore]
     public CommandHandler? Handler { get; init; }

@@ -40,12 +40,14 @@ internal static class ClusterPalette
         {
             Parameters = [Parameter.Node("node", "who leaves")],
             Example = "cluster leave n5",
+            GoesOn = "The node still leaves: cluster show has the members.",
             Handler = LabPalettes.OrFailed((c, stopped) => Departure.Leave(lab, c, stopped)),
         },
         new Command("down", "Marks a node as down so that the others continue without it; its process exits when it finds out.")
         {
             Parameters = [Parameter.Node("node", "the node to mark as down")],
             Example = "cluster down n5",
+            GoesOn = "The node may still be marked as down: cluster show has the members.",
             Handler = LabPalettes.OrFailed((c, stopped) => Departure.Down(lab, c, stopped)),
         },
     ]);

@@ -34,6 +34,7 @@ internal static class CrashCommands
         new Command("recover", "Restarts the nodes that are down from their disks.")
         {
             Example = $"{scenario.Name} recover",
+            GoesOn = "The nodes still start: node list shows how far they are.",
             Handler = (c, stopped) => Recover(lab, scenario, c, stopped),
         },
     ];

@@ -16,6 +16,7 @@ internal static class ElectCommand
         {
             Parameters = [Parameter.Node("node", "who stands")],
             Example = $"{scenario.Name} elect n2",
+            GoesOn = $"The election goes on: {scenario.Name} status shows its outcome.",
             Handler = async (c, stopped) =>
             {
                 var node = lab.Asked(c.Node("node"));

@@ -53,6 +53,7 @@ internal static class FormCommands
                 Parameter.Flag("fresh", "start with empty disks, as a new placement requires"),
             ],
             Example = $"{scenario.Name} place --{scenario.Places[0]} n1,n2 --{scenario.Places[^1]} n1,n2,n3 --fresh",
+            GoesOn = ScenarioPalette.StillStarts,
             Handler = LabPalettes.OrFailed((c, stopped) => ScenarioPalette.Start(
                 lab, scenario.Name,
                 scenario.Places.Where(c.Has).ToDictionary(kind => kind, kind => ScenarioRequest.NumberOf(c.Nodes(kind))),

@@ -47,6 +47,7 @@ internal static class LivePalette
         {
             Parameters = [Parameter.Choice("mutant", "which", [.. LiveMutants.All.Select(one => one.Name)])],
             Example = $"live break {LiveMutants.All.FirstOrDefault().Name}",
+            GoesOn = "The load has ended, but the mutant keeps running: scenario list shows its name, and scenario stop ends it.",
             Handler = LabPalettes.OrFailed((c, stopped) => LiveMutants.Break(lab, c.Text("mutant"), c, stopped)),
         },
         new Command("plan", "Prints the lab's faults so far, with their times, as a plan for fault run.")

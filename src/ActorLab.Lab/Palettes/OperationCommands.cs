@@ -7,6 +7,9 @@ namespace ActorLab.Lab;
 /// <summary>The commands for the operations that a scenario declares.</summary>
 internal static class OperationCommands
 {
+    /// <summary>A role cannot be told to take an operation back.</summary>
+    private const string GoesOn = "The operation goes on in the lab until it ends, and may still take effect.";
+
     /// <param name="lab">The lab.</param>
     /// <param name="scenario">Whose operation it is.</param>
     /// <param name="kind">The operation.</param>
@@ -15,6 +18,7 @@ internal static class OperationCommands
         {
             Parameters = [.. kind.Parameters.Select((parameter, place) => ParameterOf(parameter, place))],
             Example = ExampleOf(scenario, kind),
+            GoesOn = GoesOn,
             Handler = (c, stopped) => AskAll(lab, scenario, kind, said, c, stopped),
         }
         : new(kind.Name, Sentence(kind.Summary))
@@ -27,6 +31,7 @@ internal static class OperationCommands
                     .Between(TimeSpan.FromMilliseconds(10), KvRequest.MostLimit).Or(kind.Limit ?? KvRequest.DefaultLimit),
             ],
             Example = ExampleOf(scenario, kind),
+            GoesOn = GoesOn,
             Handler = kind.IsDrawn
                 ? (c, stopped) => OperationDiagram.After(() => Operate(lab, scenario, kind, c, stopped), lab, scenario, kind, c, stopped)
                 : (c, stopped) => Operate(lab, scenario, kind, c, stopped),

@@ -7,6 +7,8 @@ namespace ActorLab.Lab;
 /// <summary><c>scenario</c>: what the nodes run; and the palette of each scenario.</summary>
 internal static class ScenarioPalette
 {
+    internal const string StillStarts = "The scenario still starts: scenario stop ends it.";
+
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
@@ -26,6 +28,7 @@ internal static class ScenarioPalette
                 Parameter.Flag("fresh", "begin with empty disks"),
             ],
             Example = "scenario start raft",
+            GoesOn = StillStarts,
             Handler = LabPalettes.OrFailed((c, stopped) =>
                 Start(lab, NameOf(c), Parameters(NameOf(c), c.TextOrNull("set")), c.Flag("fresh"), c, stopped)),
         },
@@ -33,6 +36,7 @@ internal static class ScenarioPalette
         {
             Parameters = [Parameter.Text("name", "which", 100)],
             Example = "scenario stop raft",
+            GoesOn = "The scenario still stops.",
             Handler = LabPalettes.OrFailed((c, stopped) => Stop(lab, c, stopped)),
         },
         new Command("show", "Shows where a scenario's roles run, and their state.")

@@ -169,6 +169,21 @@ public class PromptTests
         Assert.Equal(ExitCode.Success, await running.WaitAsync(TimeSpan.FromSeconds(20)));
     }
 
+    [Fact]
+    public async Task Ctrl_C_says_what_goes_on_in_the_lab()
+    {
+        await using var lab = await TestLab.Start();
+        using var client = new PbmClient(lab.Address, () => lab.Token);
+        using var interrupt = new CancellationTokenSource();
+        var (output, errors) = (new WatchedWriter(), new WatchedWriter());
+        var running = new PbmSession(client, new PbmIo(TextReader.Null, output, errors)).Run(new PbmOptions { Command = ["echo", "launch"] }, interrupt.Token);
+
+        await TestLab.Until(() => output.Text == "launched\n", "the command has begun");
+        await interrupt.CancelAsync();
+        Assert.Equal(ExitCode.Failed, await running);
+        Assert.Equal("Stopped waiting. The rocket flies on.\n", errors.Text);
+    }
+
     /// <summary>A terminal whose keys are typed by the test; arrows and the like are written as symbols.</summary>
     private sealed class FakeTerminal : ITerminal
     {

@@ -41,6 +41,15 @@ internal static class TestPalettes
                 await Task.Delay(Timeout.Infinite, stopped);
             },
         },
+        new Command("launch", "Begins what outlasts it.")
+        {
+            GoesOn = "The rocket flies on.",
+            Handler = (c, stopped) =>
+            {
+                c.Line("launched");
+                return Task.Delay(Timeout.Infinite, stopped);
+            },
+        },
         new Command("hasty", "Has a time limit that it does not keep.")
         {
             TimeLimit = TimeSpan.FromMilliseconds(20),
