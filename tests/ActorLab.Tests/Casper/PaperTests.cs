@@ -25,7 +25,7 @@ public sealed class PaperTests
 
     private Registry Registry => State.Registry;
 
-    [Fact]
+    [PublishedFact]
     public void The_vote_pairs_of_the_vectors_come_out() => Assert.All(Nakamoto.VectorTests.Cases("ffg_votes"), one =>
     {
         var kept = new List<Vote>();

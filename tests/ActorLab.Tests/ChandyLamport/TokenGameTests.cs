@@ -6,21 +6,26 @@ using ActorLab.Lab;
 
 namespace ActorLab.Tests.ChandyLamport;
 
-/// <summary>Games of tokens: see tests/vectors/chandy_lamport.</summary>
+/// <summary>Games of tokens.</summary>
 public sealed class TokenGameTests : IDisposable
 {
-    private const string Vectors = "vectors/chandy_lamport/token_games.json";
+    private static readonly string OwnGames = Path.Combine(AppContext.BaseDirectory, "token-games.json");
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("lab-games-");
 
     public void Dispose() => _folder.Delete(recursive: true);
 
+    [PublishedFact]
+    public void Each_game_of_the_vectors_records_exactly_its_states() => AssertRecorded(Published.PathOf("chandy_lamport/token_games.json"));
+
     [Fact]
-    public void Each_game_of_the_vectors_records_exactly_its_states()
+    public void So_does_the_game_of_the_manual() => AssertRecorded(OwnGames);
+
+    private static void AssertRecorded(string games)
     {
-        var wanted = JsonDocument.Parse(File.ReadAllText(Vectors)).RootElement.GetProperty("cases").EnumerateArray().ToList();
-        var played = JsonDocument.Parse(ReplayGameCommand.Play(Vectors)).RootElement.GetProperty("cases").EnumerateArray().ToList();
-        Assert.Equal(4, wanted.Count);
+        var wanted = JsonDocument.Parse(File.ReadAllText(games)).RootElement.GetProperty("cases").EnumerateArray().ToList();
+        var played = JsonDocument.Parse(ReplayGameCommand.Play(games)).RootElement.GetProperty("cases").EnumerateArray().ToList();
+        Assert.NotEmpty(wanted);
         Assert.Equal(wanted.Count, played.Count);
         foreach (var (want, play) in wanted.Zip(played))
         {
@@ -39,9 +44,9 @@ public sealed class TokenGameTests : IDisposable
     public void A_game_is_read_however_it_was_saved_and_refused_where_it_is_no_text()
     {
         var file = Path.Combine(_folder.FullName, "game.json");
-        var text = File.ReadAllText(Vectors);
+        var text = File.ReadAllText(OwnGames);
         File.WriteAllText(file, text, System.Text.Encoding.Unicode);
-        Assert.Equal(ReplayGameCommand.Play(Vectors), ReplayGameCommand.Play(file));
+        Assert.Equal(ReplayGameCommand.Play(OwnGames), ReplayGameCommand.Play(file));
         File.WriteAllText(file, "{\n\"é\": 1}", System.Text.Encoding.Latin1);
         Assert.Contains("Line 2: this is not valid UTF-8", Assert.Throws<BadInput>(() => ReplayGameCommand.Play(file)).Message, StringComparison.Ordinal);
     }

@@ -4,16 +4,15 @@ using CsCheck;
 
 namespace ActorLab.Tests.Clocks;
 
-/// <summary>Lamport's and vector clocks as values. Sources are in tests/vectors/clocks.</summary>
+/// <summary>Lamport's and vector clocks as values. Sources are in tests/vectors.</summary>
 public sealed class ClockTests
 {
     private static readonly Gen<VectorClock> Clocks = Gen.Select(Gen.Int[0, 2].Select(i => "abc"[i].ToString()), Gen.Long[0, 3])
         .List[0, 6].Select(ticks => new VectorClock(ticks.Aggregate(Map<string, long>.Empty, (all, one) => all.Set(one.Item1, one.Item2))));
 
-    private static readonly JsonElement Vectors =
-        JsonDocument.Parse(File.ReadAllText("vectors/clocks/vector_clocks.json")).RootElement.GetProperty("riak_dt_vclock");
+    private static JsonElement Vectors => JsonDocument.Parse(Published.Read("clocks/vector_clocks.json")).RootElement.GetProperty("riak_dt_vclock");
 
-    [Fact]
+    [PublishedFact]
     public void Clocks_merge_as_the_vectors_say()
     {
         var cases = Vectors.GetProperty("merge").EnumerateArray().ToList();
@@ -23,7 +22,7 @@ public sealed class ClockTests
             one.GetProperty("in").EnumerateArray().Select(ClockOf).Aggregate(VectorClock.Zero, (all, clock) => all.Merge(clock))));
     }
 
-    [Fact]
+    [PublishedFact]
     public void Clocks_descend_as_the_vectors_say()
     {
         var cases = Vectors.GetProperty("descends").EnumerateArray().ToList();

@@ -8,11 +8,11 @@ namespace ActorLab.Tests.Clocks;
 /// <summary>Hybrid clocks, TrueTime and commit wait against tests/vectors/clocks.</summary>
 public sealed class PhysicalVectorTests
 {
-    [Fact]
+    [PublishedFact]
     public void A_hybrid_clock_takes_the_same_steps_as_CockroachDB()
     {
         var clock = default(HybridClock);
-        foreach (var step in Cases("hlc_cockroach", "steps"))
+        foreach (var step in CasesIn(Published.Read("clocks/hlc_cockroach.json"), "steps"))
         {
             clock = clock.Tick((long)step["phys"]!); // the vectors tick before a receive too
             clock = step["in"] is { } sent ? clock.Receive(Stamp(sent), (long)step["phys"]!) : clock;
@@ -22,8 +22,8 @@ public sealed class PhysicalVectorTests
         static HybridClock Stamp(JsonNode pair) => new((long)pair[0]!, (long)pair[1]!);
     }
 
-    [Fact]
-    public void A_timestamp_beyond_the_maximum_offset_is_refused() => Assert.All(Cases("hlc_limits", "max_offset_check"), one =>
+    [PublishedFact]
+    public void A_timestamp_beyond_the_maximum_offset_is_refused() => Assert.All(CasesIn(Published.Read("clocks/hlc_limits.json"), "max_offset_check"), one =>
         Assert.NotEqual((bool)one["accepted"]!, new HybridClock((long)one["remote_ms"]!, 0).IsTooFarAhead((long)one["now_ms"]!, (long)one["max_offset_ms"]!)));
 
     [Fact]
@@ -95,6 +95,7 @@ public sealed class PhysicalVectorTests
 
     private static ClockInterval Around(long time, long epsilon) => new(time - epsilon, time + epsilon);
 
-    private static IEnumerable<JsonNode> Cases(string file, string list) =>
-        JsonNode.Parse(File.ReadAllText($"vectors/clocks/{file}.json"))![list]!.AsArray().OfType<JsonNode>();
+    private static IEnumerable<JsonNode> Cases(string file, string list) => CasesIn(File.ReadAllText($"vectors/clocks/{file}.json"), list);
+
+    private static IEnumerable<JsonNode> CasesIn(string json, string list) => JsonNode.Parse(json)![list]!.AsArray().OfType<JsonNode>();
 }

@@ -5,22 +5,22 @@ using Akka.DistributedData;
 
 namespace ActorLab.Tests.Crdt;
 
-/// <summary>The scenarios of Akka.NET's own test of its OR-Set. The source is in tests/vectors/crdt.</summary>
+/// <summary>The scenarios of Akka.NET's own test of its OR-Set.</summary>
 public sealed class ORSetVectorTests
 {
     private static readonly Writers Writers = new(NodeId.Range(2));
 
-    private static readonly List<JsonElement> Scenarios =
-        [.. JsonDocument.Parse(File.ReadAllText("vectors/crdt/orset_akka.json")).RootElement.GetProperty("orset").EnumerateArray()];
+    private static List<JsonElement> Scenarios =>
+        [.. JsonDocument.Parse(Published.Read("crdt/orset_akka.json")).RootElement.GetProperty("orset").EnumerateArray()];
 
-    [Fact]
+    [PublishedFact]
     public void Replicas_that_were_apart_merge_as_the_first_says()
     {
         var one = Scenarios[0];
         AssertMerge(one.GetProperty("merge_both_ways"), Play(ORSet<string>.Empty, one.GetProperty("c1")), Play(ORSet<string>.Empty, one.GetProperty("c2")));
     }
 
-    [Fact]
+    [PublishedFact]
     public void Replicas_with_a_common_past_merge_as_the_second_says()
     {
         var one = Scenarios[1];
@@ -30,7 +30,7 @@ public sealed class ORSetVectorTests
         AssertMerge(one.GetProperty("merge_c2_c3_both_ways"), c2, Play(c1, one.GetProperty("c3_from_c1")));
     }
 
-    [Fact]
+    [PublishedFact]
     public void These_are_all() => Assert.Equal(2, Scenarios.Count);
 
     private static ORSet<string> Play(ORSet<string> from, JsonElement operations) => operations.EnumerateArray().Aggregate(from, (set, operation) =>

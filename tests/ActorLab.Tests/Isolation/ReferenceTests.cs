@@ -18,6 +18,12 @@ public sealed class ReferenceTests
         {
             var history = Sloppy(new Random(seed), registers);
             var result = IsolationChecker.Check(history);
+            if (history.Operations.All(operation => operation.Outcome != Outcome.Ok))
+            {
+                Assert.All(result.Holds.Values, Assert.Null);
+                continue;
+            }
+
             foreach (var level in IsolationLevel.All.Skip(1))
             {
                 if (new BruteForce(history, level).Allows() != result.Holds[level])

@@ -5,17 +5,22 @@ using ActorLab.Lab;
 
 namespace ActorLab.Tests.Isolation;
 
-/// <summary>Histories whose verdicts others have labelled: see tests/vectors/isolation.</summary>
+/// <summary>Histories whose verdicts others have labelled: see tests/vectors.</summary>
 public sealed class VectorTests : IDisposable
 {
+    private const string SmallHistories = "vectors/isolation/small_histories.jsonl";
+
     private readonly string _file = Path.GetTempFileName();
 
     public void Dispose() => File.Delete(_file);
 
-    [Theory]
-    [InlineData("elle_histories.jsonl", 25)]
-    [InlineData("small_histories.jsonl", 87)]
-    public void Every_level_and_anomaly_is_as_labelled(string file, int count)
+    [Fact]
+    public void Every_level_and_anomaly_is_as_labelled() => AssertLabels(SmallHistories, 87);
+
+    [PublishedFact]
+    public void So_it_is_in_the_histories_of_Elle() => AssertLabels(Published.PathOf("isolation/elle_histories.jsonl"), 25);
+
+    private void AssertLabels(string file, int count)
     {
         var vectors = Vectors(file).Where(vector => (string?)vector["id"] != "g039").ToList();
         Assert.Equal(count, vectors.Count);
@@ -32,15 +37,15 @@ public sealed class VectorTests : IDisposable
     [Fact]
     public void The_label_of_g039_overlooks_an_intermediate_read()
     {
-        var result = Judge(Vectors("small_histories.jsonl").Single(vector => (string?)vector["id"] == "g039"));
+        var result = Judge(Vectors(SmallHistories).Single(vector => (string?)vector["id"] == "g039"));
         Assert.Equal("read-uncommitted", result.Strongest);
         Assert.Equal(("G1b", "T5 wrote x = 4 and then wrote x = 5, yet T3 read x = 4."), (result.Anomalies[0].Name, result.Anomalies[0].Summary));
     }
 
-    [Fact]
+    [PublishedFact]
     public void The_outcomes_of_Hermitage_rule_out_the_levels_that_prevent_them()
     {
-        var cases = JsonNode.Parse(File.ReadAllText(PathOf("hermitage.json")))!["cases"]!.AsArray();
+        var cases = JsonNode.Parse(Published.Read("isolation/hermitage.json"))!["cases"]!.AsArray();
         Assert.Equal(7, cases.Count);
         foreach (var (schedule, outcome) in cases.SelectMany(one => one!["anomaly_if"]!.AsArray().Select(outcome => (one, outcome!))))
         {
@@ -53,9 +58,7 @@ public sealed class VectorTests : IDisposable
         }
     }
 
-    private static string PathOf(string file) => Path.Combine(AppContext.BaseDirectory, "vectors", "isolation", file);
-
-    private static IEnumerable<JsonNode> Vectors(string file) => File.ReadLines(PathOf(file)).Select(line => JsonNode.Parse(line)!);
+    private static IEnumerable<JsonNode> Vectors(string file) => File.ReadLines(file).Select(line => JsonNode.Parse(line)!);
 
     private IsolationResult Judge(JsonNode vector)
     {

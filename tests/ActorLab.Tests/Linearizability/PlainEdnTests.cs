@@ -63,7 +63,7 @@ public sealed class PlainEdnTests
         try
         {
             reader.Begin();
-            return $"{reader.Event().Take("get")}, {window.Length} bytes left in line {window.Line}";
+            return $"{reader.Event().Take(isTransaction: true)}, {window.Length} bytes left in line {window.Line}";
         }
         catch (FormatException error)
         {

@@ -52,7 +52,7 @@ public sealed class PlainJsonTests
         var window = new TextWindow(new MemoryStream(bytes));
         try
         {
-            return $"{read(new JsonReader(window, atoms)).Take("get")}, {window.Length} bytes left in line {window.Line}";
+            return $"{read(new JsonReader(window, atoms)).Take(isTransaction: true)}, {window.Length} bytes left in line {window.Line}";
         }
         catch (FormatException error)
         {

@@ -25,6 +25,12 @@ public sealed class ReferenceTests
             }
 
             var result = LinearizabilityChecker.Check(history, model);
+            if (result.LacksEvidence)
+            {
+                Assert.Equal(result.Ignored, history.Operations.Count(operation => operation.Outcome == Outcome.Ok));
+                continue;
+            }
+
             var expected = NaiveJudge.IsLinearizable(history, LiveObject.Of(name));
             Assert.True(
                 expected == (result.Verdict == LinearizabilityVerdict.Linearizable),

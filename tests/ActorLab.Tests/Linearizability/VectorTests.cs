@@ -8,7 +8,6 @@ namespace ActorLab.Tests.Linearizability;
 public sealed class VectorTests
 {
     private static readonly string Vectors = Path.Combine(AppContext.BaseDirectory, "vectors", "linearizability");
-    private static readonly string Folder = Path.Combine(Vectors, "porcupine");
 
     public static TheoryData<string, string, string, string> Forms()
     {
@@ -38,16 +37,17 @@ public sealed class VectorTests
         Assert.StartsWith(says, history.Remarks.Count > 0 ? history.Remarks[0] : "", StringComparison.Ordinal);
     }
 
-    [Fact]
+    [PublishedFact]
     public void Every_verdict_of_porcupine_comes_out()
     {
-        var lines = File.ReadAllLines(Path.Combine(Folder, "verdicts.tsv")).Skip(1).Select(line => line.Split('\t')).ToList();
+        var folder = Published.PathOf("linearizability/porcupine");
+        var lines = File.ReadAllLines(Path.Combine(folder, "verdicts.tsv")).Skip(1).Select(line => line.Split('\t')).ToList();
         Assert.Equal(62, lines.Count);
         Assert.Equal(2, lines.Select(line => line[1]).Distinct().Count());
         foreach (var line in lines)
         {
             var model = line[0].StartsWith("kv/", StringComparison.Ordinal) ? "kv" : "cas-register";
-            var history = HistoryFile.Load(Path.Combine(Folder, line[0]), model);
+            var history = HistoryFile.Load(Path.Combine(folder, line[0]), model);
             var result = LinearizabilityChecker.Check(history, HistoryFile.ModelNamed(model));
             Assert.True(
                 line[1] == (result.Verdict == LinearizabilityVerdict.Linearizable ? "true" : "false"), $"{line[0]}: {result.Verdict}");

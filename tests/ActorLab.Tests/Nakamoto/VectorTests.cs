@@ -5,10 +5,10 @@ using ActorLab.Core;
 
 namespace ActorLab.Tests.Nakamoto;
 
-/// <summary>Against Bitcoin's own blocks and the paper's table, from tests/vectors/chains.</summary>
+/// <summary>Against Bitcoin's own blocks and the paper's table: see tests/vectors.</summary>
 public sealed class VectorTests
 {
-    [Fact]
+    [PublishedFact]
     public void Real_headers_hash_and_validate() => Assert.All(Cases("headers"), one =>
     {
         var header = Header.Parse((string)one["hex"]!);
@@ -18,7 +18,7 @@ public sealed class VectorTests
         Assert.Equal((bool)one["pow_valid"]!, Difficulty.Bitcoin.Refusal(header) is null);
     });
 
-    [Fact]
+    [PublishedFact]
     public void The_search_finds_the_real_nonces() => Assert.All(Cases("headers").Where(one => (bool)one["pow_valid"]!), one =>
     {
         var header = Header.Parse((string)one["hex"]!);
@@ -33,7 +33,7 @@ public sealed class VectorTests
         Assert.Equal(header with { Time = 8, Nonce = 0 }, ((NonceSearch)new NonceSearch(BlockOf(header), 100).Continue()).Block.Header);
     }
 
-    [Fact]
+    [PublishedFact]
     public void Merkle_roots_and_branches_match() => Assert.All(Cases("merkle"), one =>
     {
         var root = one["txids"] is JsonArray ids
@@ -42,16 +42,16 @@ public sealed class VectorTests
         Assert.Equal((bool?)one["valid"] ?? true, root == HashOf(one["merkle_root"]));
     });
 
-    [Fact]
+    [PublishedFact]
     public void Bits_expand_to_their_targets() => Assert.All(Cases("targets"), one => Assert.Equal(
         (string?)one["target"], Difficulty.Bitcoin.Allows(Bits(one["bits"])) ? Hash.FromNumber(Difficulty.TargetOf(Bits(one["bits"]))).Hex : null));
 
-    [Fact]
+    [PublishedFact]
     public void Targets_adapt_as_they_did() => Assert.All(Cases("retarget"), one => Assert.Equal(
         Bits(one["next_bits"]), Difficulty.Bitcoin.Retarget(Bits(one["bits"]), TimeSpan.FromSeconds((long)one["last_time"]! - (long)one["first_time"]!))));
 
     /// <summary>The branches' targets are grafted onto the lab's genesis and put on a miner's disk, whose proofs it does not check again.</summary>
-    [Fact]
+    [PublishedFact]
     public void The_miner_follows_the_most_work() => Assert.All(Cases("heaviest"), one =>
     {
         var miner = new ChainScenario(NodeId.Range(1), Difficulty.Bitcoin with { Period = int.MaxValue }) { IsAuto = false }.MinerOn(new NodeId("n1"));
@@ -73,12 +73,13 @@ public sealed class VectorTests
     });
 
     [Fact]
-    public void The_table_of_section_11_comes_out() => Assert.All(Cases("nakamoto"), one => Assert.Equal(
+    public void The_table_of_section_11_comes_out() => Assert.All(CasesIn(File.ReadAllText("vectors/chains/nakamoto.json")), one => Assert.Equal(
         $"{one["p"] ?? one["z_below_0.001"]}",
         one["z"] is { } z ? FormattableString.Invariant($"{Odds.Poisson((double)one["q"]!, (int)z):F7}") : $"{Odds.Enough(Odds.Poisson, (double)one["q"]!, 0.001)}"));
 
-    internal static IEnumerable<JsonNode> Cases(string file) =>
-        JsonNode.Parse(File.ReadAllText($"vectors/chains/{file}.json"))!["cases"]!.AsArray().OfType<JsonNode>();
+    internal static IEnumerable<JsonNode> Cases(string file) => CasesIn(Published.Read($"chains/{file}.json"));
+
+    private static IEnumerable<JsonNode> CasesIn(string json) => JsonNode.Parse(json)!["cases"]!.AsArray().OfType<JsonNode>();
 
     private static Block BlockOf(Header header, string miner = "n1") => new(header, new Coinbase(miner, 1, 0, []), []);
 

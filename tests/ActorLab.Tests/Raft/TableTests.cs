@@ -4,13 +4,12 @@ using ActorLab.Core;
 
 namespace ActorLab.Tests.Raft;
 
-/// <summary>The tables of others: etcd's tests of the paper, and Figure 7. Sources are in tests/vectors/raft.</summary>
+/// <summary>The tables of others: etcd's tests of the paper, and Figure 7. Sources are in tests/vectors.</summary>
 public sealed class TableTests
 {
-    private static readonly JsonElement Etcd = Read("etcd_tables.json");
-    private static readonly JsonElement Figure7 = Read("figure7.json");
+    private static readonly JsonElement Figure7 = JsonDocument.Parse(File.ReadAllText("vectors/raft/figure7.json")).RootElement;
 
-    [Fact]
+    [PublishedFact]
     public void Section_5_4_1_voter()
     {
         foreach (var row in Table("voter("))
@@ -22,7 +21,7 @@ public sealed class TableTests
         }
     }
 
-    [Fact]
+    [PublishedFact]
     public void Section_5_2_election_in_one_round()
     {
         foreach (var row in Table("election_one_round"))
@@ -37,7 +36,7 @@ public sealed class TableTests
         }
     }
 
-    [Fact]
+    [PublishedFact]
     public void Section_5_2_follower_vote()
     {
         foreach (var row in Table("follower_vote"))
@@ -50,7 +49,7 @@ public sealed class TableTests
         }
     }
 
-    [Fact]
+    [PublishedFact]
     public void Section_5_3_follower_append()
     {
         foreach (var row in Table("follower_append"))
@@ -62,7 +61,7 @@ public sealed class TableTests
         }
     }
 
-    [Fact]
+    [PublishedFact]
     public void Section_5_3_follower_check_append()
     {
         foreach (var row in Table("follower_check_append"))
@@ -73,7 +72,7 @@ public sealed class TableTests
         }
     }
 
-    [Fact]
+    [PublishedFact]
     public void Section_5_4_2_leader_commits_entries_of_its_own_term_only()
     {
         foreach (var row in Table("leader_commit_current_term_only"))
@@ -126,14 +125,11 @@ public sealed class TableTests
 
     private static JsonElement[] Table(string name)
     {
-        var rows = Etcd.EnumerateObject().Single(table => table.Name.StartsWith(name, StringComparison.Ordinal))
-            .Value.EnumerateArray().ToArray();
+        var rows = JsonDocument.Parse(Published.Read("raft/etcd_tables.json")).RootElement.EnumerateObject()
+            .Single(table => table.Name.StartsWith(name, StringComparison.Ordinal)).Value.EnumerateArray().ToArray();
         Assert.NotEmpty(rows);
         return rows;
     }
 
     private static long[] Longs(JsonElement list) => list.EnumerateArray().Select(item => item.GetInt64()).ToArray();
-
-    private static JsonElement Read(string file) => JsonDocument.Parse(
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "vectors", "raft", file))).RootElement;
 }

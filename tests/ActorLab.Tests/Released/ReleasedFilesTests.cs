@@ -7,19 +7,39 @@ public sealed class ReleasedFilesTests : IDisposable
 {
     private static readonly string Files = Path.Combine(Said.Folder, "files");
 
+    /// <summary>These are test data of other projects, so they are read from there.</summary>
+    private static readonly Dictionary<string, string> Borrowed = new()
+    {
+        ["history-jepsen-good.log"] = "linearizability/porcupine/jepsen/etcd_002.log",
+        ["history-jepsen-bad.log"] = "linearizability/porcupine/jepsen/etcd_000.log",
+        ["token-games.json"] = "chandy_lamport/token_games.json",
+    };
+
     private readonly string _work = Directory.CreateTempSubdirectory("released-").FullName;
 
-    public static TheoryData<string> Names => [.. All().Select(one => one.Id)];
+    public static TheoryData<string> Names => [.. All().Select(one => one.Id).Except(Borrowed.Keys)];
 
     public void Dispose() => Directory.Delete(_work, recursive: true);
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Opens(string name)
+    public Task Opens(string name) => AssertOpens(name, Files);
+
+    [PublishedFact]
+    public async Task So_do_the_files_of_other_projects()
+    {
+        foreach (var (name, source) in Borrowed)
+        {
+            File.Copy(Published.PathOf(source), Path.Combine(_work, name));
+            await AssertOpens(name, _work);
+        }
+    }
+
+    private async Task AssertOpens(string name, string folder)
     {
         var file = All().First(one => one.Id == name);
         var (exit, _, said) = await Said.By([.. file.Command.Select(word =>
-            word.Replace("{files}", Files, StringComparison.Ordinal).Replace("{work}", _work, StringComparison.Ordinal))]);
+            word.Replace("{files}", folder, StringComparison.Ordinal).Replace("{work}", _work, StringComparison.Ordinal))]);
 
         var missing = file.Lines.FirstOrDefault(line => !Has(line));
         var isTold = file.Story is { } story && story.All(Has) && exit is 0 or 1 or 3;

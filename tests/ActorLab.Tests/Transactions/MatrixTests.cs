@@ -11,7 +11,7 @@ public sealed class MatrixTests
     [Fact]
     public async Task Each_level_allows_exactly_the_anomalies_of_the_textbook()
     {
-        var plays = await IsolationExperiment.Play(new Sessions(), AnomalyCase.All, LabSessions.Levels, new ExperimentOutput(_ => { }), CancellationToken.None);
+        var plays = await Play();
         Assert.Equal(
             ["XXXXXXXXXXX", "-XXXXXXXXXX", "-----XXXXXX", "--------XXX", "-----------", "-----------"],
             plays.GroupBy(play => play.Level, (_, row) => string.Concat(row.Select(play => play.Case.Occurred(play) ? 'X' : '-'))));
@@ -19,12 +19,20 @@ public sealed class MatrixTests
         // The judge knows nothing about the cases, and must agree with them.
         Assert.All(plays.Where(play => play.Case.Occurred(play)), play => Assert.False(AnomalyView.Judge(play).Holds[IsolationLevel.Serializable]));
         Assert.All(plays.Where(play => play.Level == "serializable"), play => Assert.True(AnomalyView.Judge(play).Holds[IsolationLevel.Serializable]));
+    }
 
-        var hermitage = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "vectors", "isolation", "hermitage.json")))!;
+    [PublishedFact]
+    public async Task The_levels_of_PostgreSQL_prevent_what_Hermitage_lists()
+    {
+        var plays = await Play();
+        var hermitage = JsonNode.Parse(Published.Read("isolation/hermitage.json"))!;
         Assert.All(
             hermitage["cases"]!.AsArray().Join(plays.Where(play => PostgresSessions.Levels.Contains(play.Level)), known => $"{known!["id"]}", play => play.Case.Code, ValueTuple.Create),
             pair => Assert.NotEqual(pair.Item1!["prevented_by"]!.AsArray().GetValues<string>().Contains(pair.Item2.Level), pair.Item2.Case.Occurred(pair.Item2)));
     }
+
+    private static Task<List<PlayedCase>> Play() =>
+        IsolationExperiment.Play(new Sessions(), AnomalyCase.All, LabSessions.Levels, new ExperimentOutput(_ => { }), CancellationToken.None);
 
     private sealed class Sessions : ISessionDatabase
     {
