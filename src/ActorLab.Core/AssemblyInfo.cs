@@ -1,3 +1,5 @@
 using System.Runtime.CompilerServices;
 
 [assembly: InternalsVisibleTo("ActorLab.Tests")]
+[assembly: InternalsVisibleTo("ActorLab.Checking")]
+[assembly: InternalsVisibleTo("lab")]

@@ -115,7 +115,7 @@ public sealed partial class SimulationRun
         {
             return input.Take(role);
         }
-        catch (Exception error)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             var failed = RecordTurn(role, input, null);
             Break(error.GetType().Name, RoleCode.Tell(error, role.Binding, input.AsInput()), failed, role.Address, error);

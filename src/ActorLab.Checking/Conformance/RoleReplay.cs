@@ -261,7 +261,7 @@ internal sealed class RoleReplay(Placement placement, bool comparesStates = true
         {
             return Differs(turn, name, $"{ReplayWords.WordsOf(input)}: {differ.Message}", input, before);
         }
-        catch (Exception error)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             var came = $"{error.GetType().Name}: {error.Message}";
             return came == turn.Error

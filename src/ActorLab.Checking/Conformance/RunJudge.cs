@@ -45,7 +45,7 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
                 _ => null,
             };
         }
-        catch (Exception error)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             return new RecordedVerdict(property, VerdictKind.Violated, turn, $"{error.GetType().Name}: {error.Message}");
         }

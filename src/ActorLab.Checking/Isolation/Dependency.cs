@@ -30,6 +30,9 @@ public readonly record struct Dependency(int From, int To, DependencyKind Kind, 
     /// <summary>No read shows this order: the search found that the opposite order leads to a cycle too.</summary>
     public bool IsInferred { get; init; }
 
+    /// <summary>The read that proves the order of the two versions; null if the steps show it themselves, or no read does.</summary>
+    internal Citation? Witness { get; init; }
+
     /// <summary>The usual abbreviation of the kind.</summary>
     public string Label => Kind switch
     {
@@ -47,7 +50,15 @@ public readonly record struct Dependency(int From, int To, DependencyKind Kind, 
         {
             DependencyKind.Session => $"{from} finished before the same process began {to}",
             DependencyKind.RealTime => $"{from} finished before {to} began",
-            _ => $"{from} {Earlier} before {to} {Later}{(IsInferred ? " (the opposite order also leads to a cycle)" : "")}",
+            _ => $"{from} {Earlier} before {to} {Later}{Proof}",
         };
     }
+
+    private string Proof => Witness switch
+    {
+        null => IsInferred ? " (the opposite order also leads to a cycle)" : "",
+        _ when Kind == DependencyKind.ReadWrite => $", because {Witness} too",
+        { Positions.Count: 1 } => $", because {Witness}, which lacks {TxnStep.Short(Later!.Value)}",
+        _ => $", because {Witness}",
+    };
 }

@@ -14,6 +14,7 @@ internal sealed class Evidence
     private readonly HistoryOperation[] _operations;
     private readonly bool[] _isCommitted;
     private readonly bool _hasRealTime;
+    private readonly bool _hasSessions;
     private readonly bool _hasRegisters;
 
     /// <exception cref="UnjudgeableHistory">See <see cref="IsolationChecker.Check"/>.</exception>
@@ -32,12 +33,17 @@ internal sealed class Evidence
         _hasRegisters = keys.Exists(key => key is RegisterVersions { IsWritten: true });
         ByCompletion = [.. Enumerable.Range(0, Transactions).Where(IsCommitted)];
         Array.Sort(Array.ConvertAll(ByCompletion, txn => _operations[txn].CompletedAt ?? long.MaxValue), ByCompletion);
-        _hasRealTime = options.HasRealTime;
+        (_hasRealTime, _hasSessions) = (options.HasRealTime, options.HasSessions);
     }
 
     public int Transactions => _operations.Length;
 
     public int Nodes { get; private set; }
+
+    /// <summary>How many transactions are known to have committed and did something.</summary>
+    public int Judged => _operations.Count(operation => operation is { Outcome: Outcome.Ok, Reply: Txn { Steps.IsEmpty: false } });
+
+    public int LeftOut => Enumerable.Range(0, Transactions).Count(txn => !IsCommitted(txn) && !IsAborted(txn));
 
     /// <summary>The dependencies through data.</summary>
     public List<Dependency> Edges { get; }
@@ -76,7 +82,7 @@ internal sealed class Evidence
         {
             AddTimeline(edges, byCompletion, DependencyKind.RealTime);
         }
-        else if (order != TxnOrder.None)
+        else if (order != TxnOrder.None && _hasSessions)
         {
             foreach (var session in byCompletion.GroupBy(txn => _operations[txn].Client))
             {

@@ -25,23 +25,28 @@ public sealed class IsolationChecker
     {
         var watch = Stopwatch.StartNew();
         var checker = new IsolationChecker(history, options ?? new IsolationOptions());
-        checker.Infer();
-        var reason = checker.Search();
-        var anomalies = IsolationLevel.All.SelectMany(level => checker._anomalies.Where(anomaly => anomaly.RulesOut == level));
-        var untimed = checker.ReopenUntimed(history);
-        reason ??= untimed.IsEmpty ? null : $"Without real-time order between processes, {string.Join(" and ", untimed)} cannot be confirmed.";
-        return new IsolationResult(checker._holds, [.. anomalies], reason, watch.Elapsed) { Untimed = untimed };
-    }
-
-    /// <summary>The order within each process can rule out a real-time level, but confirms it only if there is just one process.</summary>
-    private Seq<IsolationLevel> ReopenUntimed(History history)
-    {
-        if (_options.HasRealTime || history.Operations.All(operation => operation.Client == history.Operations[0].Client))
+        var (judged, leftOut) = (checker._evidence.Judged, checker._evidence.LeftOut);
+        if (judged == 0)
         {
-            return [];
+            const string Reason = "No transaction is known to have committed a step, so there is nothing to judge.";
+            return new IsolationResult(checker._holds, [], Reason, watch.Elapsed) { LeftOut = leftOut };
         }
 
-        var levels = IsolationLevel.All.Where(level => level.Order == TxnOrder.RealTime && _holds[level] == true).ToSeq();
+        checker.Infer();
+        var reason = checker.Search();
+        var witnesses = new Witnesses(history, checker._options);
+        var anomalies = IsolationLevel.All.SelectMany(level => checker._anomalies.Where(anomaly => anomaly.RulesOut == level)).Select(witnesses.AddTo);
+        var unordered = checker.ReopenUnordered();
+        var missing = string.Join(" and ", unordered.Select(level => level.Order == TxnOrder.Session ? "processes" : "real-time order").Distinct());
+        reason ??= unordered.IsEmpty ? null : $"Without {missing}, these cannot be confirmed: {string.Join(", ", unordered)}.";
+        return new IsolationResult(checker._holds, [.. anomalies], reason, watch.Elapsed) { Untimed = unordered, Judged = judged, LeftOut = leftOut };
+    }
+
+    /// <summary>A level whose order the history lacks can be ruled out by a weaker one, but only a stronger one can confirm it.</summary>
+    private Seq<IsolationLevel> ReopenUnordered()
+    {
+        var confirmed = IsolationLevel.All.Where(level => _holds[level] == true && HasOrder(level.Order)).ToList();
+        var levels = IsolationLevel.All.Where(level => _holds[level] == true && !confirmed.Exists(stronger => stronger.Implies(level))).ToSeq();
         foreach (var level in levels)
         {
             _holds[level] = null;
@@ -49,6 +54,13 @@ public sealed class IsolationChecker
 
         return levels;
     }
+
+    private bool HasOrder(TxnOrder order) => order switch
+    {
+        TxnOrder.RealTime => _options.HasRealTime,
+        TxnOrder.Session => _options.HasSessions,
+        _ => true,
+    };
 
     private void Infer()
     {
@@ -115,10 +127,10 @@ public sealed class IsolationChecker
         {
             foreach (var level in Open())
             {
-                var search = searches.GetValueOrDefault(level) ?? (searches[level] = new VersionSearch(_evidence, level));
+                var search = searches.GetValueOrDefault(level) ?? (searches[level] = new VersionSearch(_evidence, Known(level)));
                 if (search.Run(turn, () => Interruption() is not null) is { } holds)
                 {
-                    Settle(level, holds);
+                    Settle(holds ? level : Known(level), holds);
                     refuted.AddRange(holds ? [] : [level]);
                 }
             }
@@ -135,6 +147,10 @@ public sealed class IsolationChecker
             : watch.Elapsed >= _options.TimeLimit ? "The search for a version order reached its time limit."
             : null;
     }
+
+    /// <summary>The level without the orders that the history lacks, so that no anomaly is blamed on them.</summary>
+    private IsolationLevel Known(IsolationLevel level) => HasOrder(level.Order) ? level
+        : IsolationLevel.All.Last(weaker => level.Implies(weaker) && weaker.Order < level.Order && HasOrder(weaker.Order));
 
     /// <summary>Real time leaves the fewest orders to try, so its levels come first.</summary>
     private IEnumerable<IsolationLevel> Open() => IsolationLevel.All.Reverse().OrderByDescending(level => level.Order).Where(level => _holds[level] is null);

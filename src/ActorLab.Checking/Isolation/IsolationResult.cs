@@ -10,8 +10,11 @@ public sealed record IsolationOptions
     /// <summary>The value of a register before the first write, by key. Lists start empty.</summary>
     public Func<string, string?> Initial { get; init; } = _ => null;
 
-    /// <summary>False if the times of different clients cannot be compared.</summary>
+    /// <summary>False if the times of different clients cannot be compared. No real-time level is confirmed then.</summary>
     public bool HasRealTime { get; init; } = true;
+
+    /// <summary>False if the history does not say which client ran a transaction.</summary>
+    internal bool HasSessions { get; init; } = true;
 
     /// <summary>Limits the search for a version order. Inference takes linear time and always finishes.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromMinutes(1);
@@ -26,7 +29,13 @@ public sealed record IsolationOptions
 /// <param name="Elapsed">Wall-clock time.</param>
 public sealed record IsolationResult(IReadOnlyDictionary<IsolationLevel, bool?> Holds, Seq<Anomaly> Anomalies, string? Reason, TimeSpan Elapsed)
 {
-    /// <summary>The levels that are undecided only because the history has no real time. <see cref="Strongest"/> skips them.</summary>
+    /// <summary>How many transactions committed with at least one step. If there is none, no level is decided.</summary>
+    public int Judged { get; init; }
+
+    /// <summary>How many transactions of unknown outcome were left out, because nobody read what they wrote.</summary>
+    internal int LeftOut { get; init; }
+
+    /// <summary>The levels that are undecided only because the history has no real time, or no clients. <see cref="Strongest"/> skips them.</summary>
     public Seq<IsolationLevel> Untimed { get; init; }
 
     /// <summary>
@@ -56,6 +65,9 @@ public sealed record Anomaly(string Name, IsolationLevel RulesOut, string Summar
 
     /// <summary>None if reads alone show the anomaly. Two if it hinges on the unknown order of two writes: one for each order.</summary>
     public Seq<Seq<Dependency>> Cycles { get; init; }
+
+    /// <summary>The steps that the summary refers to.</summary>
+    internal Seq<Citation> Cited { get; init; }
 
     /// <summary>What explanations call a transaction: T1 is the first of the history.</summary>
     public static string NameOf(int transaction) => $"T{transaction + 1}";

@@ -47,6 +47,9 @@ internal sealed class KeyAccess
 
     public Dependency Before(KeyAccess later, DependencyKind kind) => new(Txn, later.Txn, kind, Step, later.Step);
 
+    /// <param name="positions">The elements of a list read that matter.</param>
+    public Citation Cite(params ReadOnlySpan<int> positions) => new(Txn, Step, Seq.Of(positions));
+
     public override string ToString() => $"{Anomaly.NameOf(Txn)} {Step}";
 }
 

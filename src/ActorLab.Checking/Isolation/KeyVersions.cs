@@ -53,34 +53,35 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
         return writes;
     }
 
-    /// <summary>The write of a value that was read; null if there is none.</summary>
-    protected KeyAccess? Resolve(KeyAccess read, string? value, Dictionary<string, KeyAccess> writes)
+    /// <summary>The write of a value that was read; null if there is none. The position is that of the value in a list.</summary>
+    protected KeyAccess? Resolve(KeyAccess read, string? value, Dictionary<string, KeyAccess> writes, int position = 0)
     {
         if (value is null || !writes.TryGetValue(value, out var write))
         {
-            Report(Anomaly.GarbageRead, IsolationLevel.ReadUncommitted, $"{read}, but no transaction wrote {SafeText.Shorten(value ?? "nil", 40)} to that key.");
+            Report(Anomaly.GarbageRead, IsolationLevel.ReadUncommitted, $"{read.Cite(position)}, but no transaction wrote {TxnStep.Short(value)} to that key.");
             return null;
         }
 
         evidence.Observe(write.Txn);
         if (evidence.IsAborted(write.Txn))
         {
-            Report("G1a", IsolationLevel.ReadCommitted, $"{write} and aborted, yet {read}.", "aborted read");
+            Report("G1a", IsolationLevel.ReadCommitted, $"{write} and aborted, yet {read.Cite(position)}.", "aborted read");
         }
 
         return write;
     }
 
-    protected void CheckNotFromFuture(KeyAccess read, KeyAccess? write)
+    protected void CheckNotFromFuture(KeyAccess read, KeyAccess? write, int position = 0)
     {
         if (write?.Txn == read.Txn && write.Number > read.Number)
         {
-            Report("future-read", IsolationLevel.ReadCommitted, $"{read}, and only then {write.Step}.");
+            Report("future-read", IsolationLevel.ReadCommitted, $"{read.Cite(position)}, and only then {Again(write)}.");
         }
     }
 
-    protected void ReportInternal(KeyAccess earlier, KeyAccess read) => Report(
-        "internal", IsolationLevel.SnapshotIsolation, $"{earlier} and then {read.Step}, which its own steps do not explain.",
+    /// <summary>The position is that of the first element of a list that is not as expected.</summary>
+    protected void ReportInternal(KeyAccess earlier, KeyAccess read, int position = 0) => Report(
+        "internal", IsolationLevel.SnapshotIsolation, $"{earlier.Cite(position)} and then {Again(read, position)}, which its own steps do not explain.",
         read.PreviousWrite is null ? "non-repeatable read" : null);
 
     /// <summary>Makes each read depend on the write that it saw.</summary>
@@ -93,7 +94,7 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
                 Add(write, read, DependencyKind.WriteRead);
                 if (write.FinalWrite != write)
                 {
-                    Report("G1b", IsolationLevel.ReadCommitted, $"{write} and then {write.FinalWrite!.Step}, yet {read}.", "intermediate read");
+                    Report("G1b", IsolationLevel.ReadCommitted, $"{write} and then {Again(write.FinalWrite!)}, yet {read}.", "intermediate read");
                 }
             }
         }
@@ -119,7 +120,7 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
         {
             Report(
                 "lost-update", IsolationLevel.SnapshotIsolation,
-                $"{one} and {one.FinalWrite!.Step}; {other} and {other.FinalWrite!.Step}. Both committed, though they started from the same version.");
+                $"{one} and {Again(one.FinalWrite!)}; {other} and {Again(other.FinalWrite!)}. Both committed, though they started from the same version.");
         }
     }
 
@@ -179,10 +180,22 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
     {
         if (!evidence.Has(name))
         {
-            var involved = summary.GetArguments().OfType<KeyAccess>().Select(access => access.Txn).Distinct().Order();
-            evidence.Anomalies.Add(new Anomaly(name, rulesOut, FormattableString.Invariant(summary), [.. involved]) { CommonName = commonName });
+            var cited = summary.GetArguments().Select(part => (part as KeyAccess)?.Cite() ?? (part as Nameless)?.Cited ?? part).OfType<Citation>().ToSeq();
+            evidence.Anomalies.Add(new Anomaly(name, rulesOut, FormattableString.Invariant(summary), [.. cited.Select(one => one.Transaction).Distinct().Order()])
+            {
+                CommonName = commonName,
+                Cited = cited,
+            });
         }
     }
 
+    /// <summary>In a summary, a further step of the transaction that was just named.</summary>
+    protected static object Again(KeyAccess access, params ReadOnlySpan<int> positions) => new Nameless(access.Cite(positions));
+
     private void AddAntiDependencies(KeyAccess read, List<KeyAccess> laterWrites) => laterWrites.ForEach(write => Add(read, write, DependencyKind.ReadWrite));
+
+    private sealed record Nameless(Citation Cited)
+    {
+        public override string ToString() => Cited.Step.ToString(Cited.Positions);
+    }
 }

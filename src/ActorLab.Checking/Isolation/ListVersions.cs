@@ -27,7 +27,8 @@ internal sealed class ListVersions(Evidence evidence, List<KeyAccess> accesses) 
             read.Source = appends.IsEmpty ? null : appends[^1];
             if (common < elements.Length)
             {
-                Report("incompatible-order", IsolationLevel.ReadCommitted, $"{read} and {longest}: the lists disagree at element {common + 1}.");
+                Report(
+                    "incompatible-order", IsolationLevel.ReadCommitted, $"{read.Cite(common)} and {longest.Cite(common)}: the lists disagree at element {common + 1}.");
             }
             else if (appends.IsEmpty || read.Source is not null)
             {
@@ -68,23 +69,24 @@ internal sealed class ListVersions(Evidence evidence, List<KeyAccess> accesses) 
     private KeyAccess?[] AppendsOf(KeyAccess read, Dictionary<string, KeyAccess> writes)
     {
         var appends = new KeyAccess?[read.Step.Elements.Count];
-        var seen = new HashSet<KeyAccess>(appends.Length);
+        var seen = new Dictionary<KeyAccess, int>(appends.Length);
         KeyAccess? aborted = null;
         for (var i = 0; i < appends.Length; i++)
         {
-            if ((appends[i] = Resolve(read, read.Step.Elements[i], writes)) is not { } append)
+            if ((appends[i] = Resolve(read, read.Step.Elements[i], writes, i)) is not { } append)
             {
                 continue;
             }
 
-            if (!seen.Add(append))
+            if (!seen.TryAdd(append, i))
             {
-                Report("duplicate-elements", IsolationLevel.ReadUncommitted, $"{append} once, yet {read}, which has it twice.");
+                Report("duplicate-elements", IsolationLevel.ReadUncommitted, $"{append} once, yet {read.Cite(seen[append], i)}, which has it twice.");
             }
 
-            if (append.PreviousWrite is { } previous && !seen.Contains(previous))
+            if (append.PreviousWrite is { } previous && !seen.ContainsKey(previous) && !Evidence.Has("incompatible-order"))
             {
-                Report("incompatible-order", IsolationLevel.ReadCommitted, $"{previous} and then {append.Step}, yet {read}.");
+                var late = read.Step.Elements.Span.IndexOf(previous.Step.Value!);
+                Report("incompatible-order", IsolationLevel.ReadCommitted, $"{previous} and then {Again(append)}, yet {read.Cite(i, Math.Max(i, late))}.");
             }
 
             if (Evidence.IsAborted(append.Txn))
@@ -93,7 +95,7 @@ internal sealed class ListVersions(Evidence evidence, List<KeyAccess> accesses) 
             }
             else if (aborted is not null)
             {
-                Report("dirty-update", IsolationLevel.ReadCommitted, $"{aborted} and aborted, yet {append} on top of that: {read}.");
+                Report("dirty-update", IsolationLevel.ReadCommitted, $"{aborted} and aborted, yet {append} on top of that: {read.Cite(seen[aborted], i)}.");
             }
         }
 
@@ -103,9 +105,9 @@ internal sealed class ListVersions(Evidence evidence, List<KeyAccess> accesses) 
     /// <summary>A read is the transaction's previous read, if any, followed by its appends since.</summary>
     private void CheckOwnSteps(KeyAccess read, ReadOnlySpan<KeyAccess?> appends)
     {
-        foreach (var append in read.FinalWrite?.Number > read.Number ? appends : [])
+        for (var i = 0; read.FinalWrite?.Number > read.Number && i < appends.Length; i++)
         {
-            CheckNotFromFuture(read, append);
+            CheckNotFromFuture(read, appends[i], i);
         }
 
         var rest = read.Step.Elements.Span;
@@ -117,7 +119,7 @@ internal sealed class ListVersions(Evidence evidence, List<KeyAccess> accesses) 
 
         if (earlier is not null && !(earlier.IsRead && rest.SequenceEqual(earlier.Step.Elements.Span)))
         {
-            ReportInternal(earlier, read);
+            ReportInternal(earlier, read, earlier.IsRead ? rest.CommonPrefixLength(earlier.Step.Elements.Span) : rest.Length - 1);
         }
     }
 }

@@ -24,7 +24,8 @@ internal static class Refutation
             _ => "",
         };
         var anomaly = shape.ToAnomaly(level.Order, summary, cycles);
-        return anomaly with { Transactions = [.. anomaly.Transactions.Union([one.First.Txn, one.Last.Txn, other.First.Txn, other.Last.Txn]).Order()] };
+        Seq<Citation> writes = [one.First.Cite(), one.Last.Cite(), other.First.Cite(), other.Last.Cite()];
+        return anomaly with { Transactions = [.. anomaly.Transactions.Union(writes.Select(write => write.Transaction)).Order()], Cited = writes };
     }
 
     private static string Describe(VersionRun run) =>

@@ -43,7 +43,7 @@ internal sealed class Claims
         {
             return holds(_view);
         }
-        catch (Exception)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             return null;
         }

@@ -70,7 +70,7 @@ internal sealed class StoryJudge
         {
             return Look(holds, world);
         }
-        catch (Exception)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             return null;
         }

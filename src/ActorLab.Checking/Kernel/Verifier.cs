@@ -89,7 +89,7 @@ internal sealed class Verifier
         {
             return predicate.Holds(world) != _isAlways[property];
         }
-        catch (Exception thrown) when (thrown is not NondeterministicPredicate)
+        catch (Exception thrown) when (thrown is not (NondeterministicPredicate or OutOfMemoryException))
         {
             error = $"{thrown.GetType().Name}: {thrown.Message}";
             return true;

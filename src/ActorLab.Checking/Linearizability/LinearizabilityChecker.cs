@@ -19,12 +19,15 @@ public static class LinearizabilityChecker
         var limits = new SearchLimits(options.TimeLimit, options.MemoryBytes, options.Cancellation);
         var (objects, configurations, verdict) = (new List<ObjectJudgement>(), 0L, LinearizabilityVerdict.Linearizable);
         string? reason = null;
+        var (judged, ignored) = (0, 0);
         var parts = Split(history, model);
         using var helpers = new SearchHelpers(parts.Count, options, (part, own) => Judge(history, parts[part], model, own, explains: false));
         for (var part = 0; part < parts.Count; part++)
         {
-            var (judgement, entered) = helpers.Take(part) ?? Judge(history, parts[part], model, limits, explains: true);
+            var (judgement, entered, answers, others) = helpers.Take(part) ?? Judge(history, parts[part], model, limits, explains: true);
             configurations += entered;
+            judged += judgement.Verdict == LinearizabilityVerdict.Unknown ? 0 : answers;
+            ignored += others;
             objects.Add(judgement);
             if (judgement.Verdict == LinearizabilityVerdict.NotLinearizable)
             {
@@ -39,7 +42,13 @@ public static class LinearizabilityChecker
             }
         }
 
-        return new LinearizabilityResult(verdict, objects.ToSeq(), reason, configurations, watch.Elapsed);
+        var result = new LinearizabilityResult(verdict, objects.ToSeq(), reason, configurations, watch.Elapsed) { Judged = judged, Ignored = ignored };
+        return verdict != LinearizabilityVerdict.Linearizable || judged > 0 ? result : result with
+        {
+            Verdict = LinearizabilityVerdict.Unknown,
+            Reason = $"No operation {(ignored > 0 ? "that the model judges " : "")}completed with ok, so there is nothing to judge.",
+            LacksEvidence = true,
+        };
     }
 
     /// <summary>The places of the operations on each object, small objects first: a limit should hit few.</summary>
@@ -105,7 +114,7 @@ public static class LinearizabilityChecker
             SearchEnd.Exhausted when explains => Explain(name, places, calls, specification, search.Furthest, limits),
             _ => new ObjectJudgement(name, LinearizabilityVerdict.Unknown, [], null),
         };
-        return new SearchResult(judgement, search.Configurations);
+        return new SearchResult(judgement, search.Configurations, calls.Returned, operations.Count(one => one.Outcome == Outcome.Ok) - calls.Returned);
     }
 
     /// <summary>

@@ -8,7 +8,7 @@ public enum LinearizabilityVerdict
     Linearizable,
     NotLinearizable,
 
-    /// <summary>A limit was reached before either was certain.</summary>
+    /// <summary>A limit was reached before either was certain, or no operation had an answer to judge.</summary>
     Unknown,
 }
 
@@ -40,6 +40,15 @@ public sealed record LinearizabilityOptions
 public sealed record LinearizabilityResult(
     LinearizabilityVerdict Verdict, Seq<ObjectJudgement> Objects, string? Reason, long Configurations, TimeSpan Elapsed)
 {
+    /// <summary>How many answers were judged: those of the objects that have a verdict, without the ones that the model ignores.</summary>
+    public int Judged { get; init; }
+
+    /// <summary>How many answers the model ignores, such as those of stale reads.</summary>
+    internal int Ignored { get; init; }
+
+    /// <summary>True if the verdict is unknown because there was nothing to judge.</summary>
+    internal bool LacksEvidence { get; init; }
+
     /// <summary>The object that is not linearizable.</summary>
     public ObjectJudgement? Culprit => Objects.FirstOrDefault(one => one.Verdict == LinearizabilityVerdict.NotLinearizable);
 }

@@ -1,7 +1,7 @@
 namespace ActorLab.Checking;
 
-/// <summary>The judgement of one object, and how many configurations its search entered.</summary>
-internal sealed record SearchResult(ObjectJudgement Judgement, int Configurations);
+/// <summary>The judgement of one object, how many configurations its search entered, and how many answers it judged and ignored.</summary>
+internal sealed record SearchResult(ObjectJudgement Judgement, int Configurations, int Judged, int Ignored);
 
 /// <summary>
 /// Threads that search objects from the last one backwards, while the caller goes forwards. They hand over linearizable objects only.

@@ -190,7 +190,7 @@ internal sealed partial class SharedSpace : StateSpace
             {
                 // Not possible here: no step.
             }
-            catch (Exception error)
+            catch (Exception error) when (error is not OutOfMemoryException)
             {
                 _errors.Add(error is InvariantViolation ? error.Message : $"{error.GetType().Name}: {error.Message}");
                 outcomes.Add((LabelNumber(process, "a step", detail, StepKind.Step), _errors.Count - 1, []));

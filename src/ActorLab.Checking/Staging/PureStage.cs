@@ -250,7 +250,7 @@ public sealed class PureStage
         {
             step = role.Take(before, input, context);
         }
-        catch (Exception error) when (error is not StagingFailed)
+        catch (Exception error) when (error is not (StagingFailed or OutOfMemoryException))
         {
             Failure = $"{error.GetType().Name}: {error.Message}";
             return new StoryStep(kind, place, input, before, null, [], Error: Failure);

@@ -2,19 +2,43 @@ using ActorLab.Core;
 
 namespace ActorLab.Console;
 
-/// <summary>"Did you mean": the nearest of the known names, by edit distance.</summary>
+/// <summary>"Did you mean": a known name that means the same, or else the nearest by edit distance.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Suggest
 {
+    /// <summary>What other tools call the same thing. Spelling alone would answer "set" with "get".</summary>
+    private static readonly string[][] Synonyms =
+    [
+        ["put", "set", "write", "insert"],
+        ["get", "read", "fetch"],
+        ["delete", "remove", "del", "rm"],
+        ["status", "show", "list", "ls", "info", "state"],
+        ["kill", "crash"],
+        ["up", "start", "run"],
+        ["down", "stop", "shutdown"],
+        ["heal", "clear", "reset"],
+        ["split", "cut"],
+        ["resume", "continue", "unpause"],
+        ["linearizable", "linearizability", "knossos"],
+        ["isolation", "serializable", "serializability", "elle"],
+        ["--level", "--model", "--consistency-models"],
+        ["--time-limit", "--timeout"],
+        ["--out", "--output"],
+    ];
+
     /// <summary>One sentence or two: the unknown name, the nearest known one if it is near, and all known ones.</summary>
     public static string Unknown(string what, string name, IEnumerable<string> known)
     {
         var names = known.ToList();
-        var nearest = Nearest(name, names);
+        var nearest = Synonym(name, names) ?? Nearest(name, names);
         var mean = nearest is null ? "" : $" Did you mean {nearest}?";
         var list = names.Count == 0 ? "There are none." : $"Known: {string.Join(", ", names)}.";
         return $"Unknown {what} \"{SafeText.Shorten(name, 60)}\".{mean} {list}";
     }
+
+    /// <summary>A known name that means the same; null if there is none.</summary>
+    internal static string? Synonym(string name, IEnumerable<string> known) =>
+        Array.Find(Synonyms, words => words.Contains(name))?.FirstOrDefault(known.Contains);
 
     /// <summary>The nearest name, or null when none is within a third of the typed length (two at least).</summary>
     public static string? Nearest(string name, IEnumerable<string> known)

@@ -16,6 +16,9 @@ public sealed partial class PaletteSet
     /// <summary>What the prompt itself understands: no palette may have such a name.</summary>
     internal static IReadOnlyList<string> PromptWords { get; } = ["help", "exit", "quit", "clear"];
 
+    /// <summary>Commands of the program <c>lab</c> that users also try here.</summary>
+    private static readonly string[] LabWords = ["up", "down", "check", "simulate", "replay", "judge", "mutants", "diagram", "bench", "experiment"];
+
     public PaletteSet(IReadOnlyList<Palette> palettes)
     {
         Palettes = palettes;
@@ -38,15 +41,29 @@ public sealed partial class PaletteSet
     public Palette Find(string palette) =>
         Palettes.FirstOrDefault(p => p.Name == palette)
         ?? Palettes.FirstOrDefault(p => p.Aliases?.Contains(palette, StringComparer.OrdinalIgnoreCase) == true)
-        ?? throw new BadInput(Suggest.Unknown("palette", palette, Palettes.Select(p => p.Name)));
+        ?? throw new BadInput(LabWords.Contains(palette) ? $"Unknown palette \"{palette}\". Did you mean lab {palette}, in the shell?"
+            : Elsewhere("palette", palette) ?? Suggest.Unknown("palette", palette, Palettes.Select(p => p.Name)));
 
     /// <exception cref="BadInput">There is no such palette, or it has no such command.</exception>
     public (Palette Palette, Command Command) Find(string palette, string command)
     {
         var found = Find(palette);
-        return (found, found.Commands.FirstOrDefault(c => c.Name == command)
-            ?? throw new BadInput(Suggest.Unknown($"{palette} command", command, found.Commands.Select(c => c.Name))));
+        if (found.Commands.FirstOrDefault(c => c.Name == command) is { } known)
+        {
+            return (found, known);
+        }
+
+        var (what, names) = ($"{palette} command", found.Commands.Select(c => c.Name).ToList());
+        throw new BadInput(Suggest.Synonym(command, names) is null && Elsewhere(what, command) is { } other
+            ? $"{other} Known: {string.Join(", ", names)}."
+            : Suggest.Unknown(what, command, names));
     }
+
+    /// <summary>A sentence if a word is the command of some palettes; otherwise null.</summary>
+    private string? Elsewhere(string what, string word) =>
+        Palettes.Where(p => p.Commands.Any(c => c.Name == word)).Select(p => $"{p.Name} {word}").ToList() is { Count: > 0 } commands
+            ? $"Unknown {what} \"{word}\". Did you mean {string.Join(" or ", commands)}?"
+            : null;
 
     private static void RequireParameters(Palette palette, Command command)
     {

@@ -222,8 +222,20 @@ internal sealed class CollectionJson : JsonConverterFactory
     /// <exception cref="JsonException">It is no array, or something in it is null: the serializer adds the field's name.</exception>
     private static T[] Items<T>(ref Utf8JsonReader reader, JsonSerializerOptions options)
     {
-        var items = JsonSerializer.Deserialize<T[]>(ref reader, options) ?? throw new JsonException("Expected a list, but found null.");
-        return Array.Exists(items, item => item is null) ? throw new JsonException("Something in a list is null.") : items;
+        T[]? items;
+        try
+        {
+            items = JsonSerializer.Deserialize<T[]>(ref reader, options);
+        }
+        catch (JsonException error)
+        {
+            // Its path starts at this list. The serializer gives a new exception the path that leads here.
+            throw new JsonException(error.Message, error);
+        }
+
+        return items is null ? throw new JsonException("Expected a list, but found null.")
+            : Array.Exists(items, item => item is null) ? throw new JsonException("Something in a list is null.")
+            : items;
     }
 
     private sealed class OfSeq<T> : JsonConverter<Seq<T>>

@@ -81,16 +81,19 @@ public static class JsonShape
     public static string Sentence(Exception error)
     {
         var sentence = error.Message.Split('\n')[0].Split(" Path:")[0].Split(" LineNumber:")[0];
-        var path = (error as JsonException)?.Path ?? "";
+        var path = PathOf(error).TrimStart('.');
         if (error is NotSupportedException)
         {
             return "something in it is of no known kind.";
         }
 
         return sentence.StartsWith("The JSON value could not be converted", StringComparison.Ordinal)
-            ? $"{(path is "" or "$" ? "it" : path)} is {WordOf(sentence)}."
-            : path.Contains('.') ? $"{sentence} ({path})" : sentence;
+            ? $"{Place(path)} is {WordOf(sentence)}."
+            : path.Length > 0 ? $"{sentence} ({path})" : sentence;
     }
+
+    /// <summary>Converters that read a part by themselves wrap its error, and each knows only its own stretch of the path.</summary>
+    private static string PathOf(Exception? error) => error is JsonException { Path: ['$', .. var own] } ? own + PathOf(error.InnerException) : "";
 
     private static string WordOf(string sentence) =>
         Words.FirstOrDefault(known => sentence.Contains(known.Type, StringComparison.Ordinal)).Word ?? "of the wrong type";

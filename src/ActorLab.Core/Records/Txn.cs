@@ -42,13 +42,20 @@ public sealed partial record TxnStep(TxnStepKind Kind, string Key, string? Value
     public static TxnStep Append(string key, string value) => new(TxnStepKind.Append, key, value, default);
 
     /// <summary>In the past tense, such as <c>appended 3 to x</c>. Long values and lists are abridged.</summary>
-    public override string ToString() => Kind switch
+    public override string ToString() => ToString([]);
+
+    /// <param name="cited">Positions in a long list that stay visible, with their neighbours. Without any, its end does.</param>
+    internal string ToString(Seq<int> cited) => Kind switch
     {
         TxnStepKind.Write => $"wrote {Short(Key)} = {Short(Value)}",
         TxnStepKind.Append => $"appended {Short(Value)} to {Short(Key)}",
         _ when Elements.IsEmpty => $"read {Short(Key)} = {Short(Value)}",
-        _ => $"read {Short(Key)} = [{(Elements.Count > MaxElementsShown ? "... " : "")}{string.Join(' ', Elements.TakeLast(MaxElementsShown).Select(Short))}]",
+        _ => $"read {Short(Key)} = [{string.Join(' ', Abridge.Keeping(Elements.Count, Shown(cited), i => Short(Elements[i])))}]",
     };
 
-    private static string Short(string? text) => SafeText.Shorten(text ?? "nil", 40);
+    internal static string Short(string? text) => Abridge.Middle(text ?? "nil", 40);
+
+    private IEnumerable<int> Shown(Seq<int> cited) => cited.IsEmpty || Elements.Count <= MaxElementsShown
+        ? Enumerable.Range(Elements.Count - MaxElementsShown, MaxElementsShown)
+        : cited.SelectMany(position => Enumerable.Range(position - 1, 3)).Append(Elements.Count - 1);
 }

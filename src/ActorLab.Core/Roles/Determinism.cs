@@ -19,7 +19,7 @@ public static class Determinism
             difference = Difference(first, role.Take(before, input, new TurnContext(
                 where, new SameDice(dice), () => first.ClockRead ?? throw new InvalidOperationException("it did not read its clock the first time"))));
         }
-        catch (Exception error)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             difference = $"threw {error.GetType().Name}: {error.Message}";
         }

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using System.CommandLine.Parsing;
+using System.Text.Json;
 using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
@@ -33,9 +33,10 @@ public static class LabCommandLine
     /// <summary>Runs one command line.</summary>
     /// <param name="arguments">As the shell gave them.</param>
     /// <param name="error">Gets the sentence when it is not done.</param>
-    /// <returns>0 when it was done, 1 when it failed, 2 when it made no sense.</returns>
+    /// <returns>0 when it was done, 1 when it failed, 2 when it made no sense, 3 when it could not decide.</returns>
     public static async Task<int> Run(IReadOnlyList<string> arguments, TextWriter error)
     {
+        ParseResult? parsed = null;
         try
         {
             if (arguments is [PbmCommand.Name, ..])
@@ -44,10 +45,10 @@ public static class LabCommandLine
             }
 
             var root = Build(arguments.Count > 0 ? arguments[0] : "");
-            var parsed = root.Parse(arguments.Count == 0 ? ["--help"] : arguments);
+            parsed = root.Parse(arguments.Count == 0 ? ["--help"] : arguments);
             if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
             {
-                return await Fail(error, SentenceOf(parsed), ExitCode.BadInput).ConfigureAwait(false);
+                return await Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), ExitCode.BadInput).ConfigureAwait(false);
             }
 
             // Termination is the commands' own business: `up` has nodes to end first.
@@ -57,9 +58,19 @@ public static class LabCommandLine
                 ProcessTerminationTimeout = null,
             }).ConfigureAwait(false);
         }
+        catch (Exception e) when (IsOutOfMemory(e) && arguments is not ["up" or "join" or "node", ..])
+        {
+            var reason = $"Not decided: the memory ran out. This process may use {GC.GetGCMemoryInfo().TotalAvailableMemoryBytes >> 20:N0} MiB; give it more, or less to do.";
+            if (arguments.Contains("--json"))
+            {
+                System.Console.Out.WriteLine(JsonSerializer.Serialize(new { Verdict = "unknown", Reason = reason, Exit = JudgeCommand.Undecided }, OutputJson.Options));
+            }
+
+            return await Fail(error, reason, JudgeCommand.Undecided).ConfigureAwait(false);
+        }
         catch (Exception e) when (e is BadInput or NoCodecException)
         {
-            return await Fail(error, e.Message, ExitCode.BadInput).ConfigureAwait(false);
+            return await Fail(error, (parsed is null ? null : Refusals.WrongFile(parsed)) ?? e.Message, ExitCode.BadInput).ConfigureAwait(false);
         }
         catch (CommandFailed e)
         {
@@ -90,6 +101,10 @@ public static class LabCommandLine
         return $"{error.TypeName} cannot be made: {error.InnerException?.GetType().Name}: {error.InnerException?.Message}";
     }
 
+    /// <summary>Parallel loops, sorts and type initializers wrap what they catch.</summary>
+    private static bool IsOutOfMemory(Exception? error) => error is OutOfMemoryException
+        || (error is AggregateException all ? all.InnerExceptions.Any(IsOutOfMemory) : error is not null && IsOutOfMemory(error.InnerException));
+
     private static bool IsBrokenPipe(IOException error) =>
         error.HResult == 32 || error.Message.Contains("Broken pipe", StringComparison.Ordinal);
 
@@ -103,8 +118,8 @@ public static class LabCommandLine
             + "  lab check paxos --lossy     every reachable world of Paxos\n"
             + "  lab simulate raft --faults all --runs 100\n\n"
             + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, replay), a failing history (judge) or a\n"
-            + "surviving mutant. 3 means undecided: a bound was hit (check), time ran out (judge), the run was interrupted (simulate, mutants),\n"
-            + "or the violation did not recur (replay --on-cluster). Each command's --help says more.");
+            + "surviving mutant. 3 means undecided: a bound was hit (check), time or evidence was lacking (judge), the run was interrupted (simulate,\n"
+            + "mutants), the violation did not recur (replay --on-cluster), or the memory ran out. Each command's --help says more.");
         foreach (var command in Commands.TryGetValue(first, out var only) ? [only] : Commands.Values.ToArray())
         {
             root.Subcommands.Add(command());
@@ -118,32 +133,4 @@ public static class LabCommandLine
         await error.WriteLineAsync(SafeText.Escape(sentence)).ConfigureAwait(false);
         return code;
     }
-
-    /// <summary>One sentence for the first thing that is wrong, with the nearest known name where a name is.</summary>
-    private static string SentenceOf(ParseResult parsed)
-    {
-        var command = parsed.CommandResult.Command;
-        if (parsed.UnmatchedTokens.Count > 0)
-        {
-            var unknown = parsed.UnmatchedTokens[0];
-            return unknown.StartsWith('-')
-                ? Suggest.Unknown($"switch of lab {NameOf(command)}".TrimEnd(), unknown.Split('=')[0], SwitchesOf(command))
-                : command is RootCommand
-                    ? Suggest.Unknown("command", unknown, command.Subcommands.Where(c => !c.Hidden).Select(c => c.Name))
-                    : $"lab {NameOf(command)} cannot use \"{SafeText.Shorten(unknown, 60)}\": "
-                        + $"see lab {NameOf(command)} --help.";
-        }
-
-        var own = parsed.Errors[0].Message.Replace('\n', ' ');
-        return parsed.Errors[0].SymbolResult is OptionResult { Tokens.Count: 0 } option && own.Contains("Required argument", StringComparison.Ordinal)
-            ? $"{option.Option.Name} needs a value: {option.Option.Description}."
-            : own;
-    }
-
-    private static string NameOf(Command command) =>
-        string.Join(' ', command.Parents.OfType<Command>().Where(parent => parent is not RootCommand).Append(command)
-            .Where(known => known is not RootCommand).Select(known => known.Name));
-
-    private static IEnumerable<string> SwitchesOf(Command command) =>
-        command.Options.Where(option => !option.Hidden).Select(option => option.Name);
 }

@@ -73,6 +73,12 @@ internal static class UpCommand
             throw new BadInput($"There is no file {Path.GetFullPath(hocon)}, which --hocon names.");
         }
 
+        // Any JSON is valid HOCON, so nothing later would refuse it.
+        if (FileKind.Mismatch(hocon, Hocon.Name) is { } mismatch)
+        {
+            throw new BadInput(mismatch);
+        }
+
         var (store, postgres) = StoreOf(parsed.GetRequiredValue(Store));
         if (parsed.GetRequiredValue(Restart) && store == "memory")
         {

@@ -99,14 +99,16 @@ internal sealed class EventFields
         }
     }
 
-    /// <param name="defaultFunction">Stands in for a missing <c>f</c>; null if it is required.</param>
+    /// <param name="isTransaction">Then <c>f</c> and <c>process</c> may be missing, as for Elle.</param>
     /// <exception cref="FormatException">Something is missing, or there twice.</exception>
-    public HistoryLine Take(string? defaultFunction)
+    public HistoryLine Take(bool isTransaction)
     {
+        var process = _process?.Text ?? (isTransaction ? HistoryLine.NoProcess : null);
+        var function = _function?.Text ?? (isTransaction ? "txn" : null);
         var others = _others.Count == 0 ? None : new Edn.Map([.. _others]);
         return others.Fields.Length > 1 && Edn.Map.Twice(others.Fields) is { } twice
             ? throw Twice(twice)
-            : new HistoryLine(_line, Word(_process?.Text, "process"), Word(_type?.Text, "type"), Word(_function?.Text ?? defaultFunction, "f"), others)
+            : new HistoryLine(_line, Word(process, "process"), Word(_type?.Text, "type"), Word(function, "f"), others)
             {
                 Key = _key,
                 Value = _value,

@@ -125,7 +125,7 @@ public static class HistoryFile
             using var text = new Utf8Stream(File.OpenRead(path), MostBytes);
             var history = parse(text);
             return history.History.Operations.IsEmpty
-                ? throw new BadInput($"{name} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, or objects in JSON.")
+                ? throw new BadInput($"{name} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, objects in JSON, or lines such as w(1,1,0,0).")
                 : history with { Reading = watch.Elapsed };
         }
         catch (FormatException error)
@@ -138,7 +138,7 @@ public static class HistoryFile
         }
     }
 
-    private static bool IsRegister(HistoryModel model) => model == ValueModel.Register || model == ValueModel.CasRegister;
+    internal static bool IsRegister(HistoryModel model) => model == ValueModel.Register || model == ValueModel.CasRegister;
 
     internal static string TypeOf(HistoryOperation operation, bool isEnd) =>
         !isEnd ? "invoke" : operation.Outcome switch { Outcome.Ok => "ok", Outcome.Failed => "fail", _ => "info" };

@@ -129,7 +129,7 @@ internal sealed class HistoryPage
             label = $"{label[..at]}{label[(at + 1 + key.Length)..]}";
         }
 
-        return SafeText.Shorten(SafeText.Escape(label), Broken?.Operation == i ? MostLettersOfFault : MostLetters);
+        return Broken?.Operation == i ? Abridge.Middle(SafeText.Escape(label), MostLettersOfFault) : SafeText.Shorten(SafeText.Escape(label), MostLetters);
     }
 
     private static int WidthOf(string number, string label) =>
@@ -146,7 +146,7 @@ internal sealed class HistoryPage
         if (Broken is { } broken)
         {
             Add($"<p>The numbers are an order of the {(broken.IsLongest ? "longest linearizable prefix" : "longest linearizable prefix that was found")}"
-                + $", which leaves <b>{Text(broken.State)}</b>. In red, fitting no order: <b>{Text(_judged.Describe(broken.Operation))}</b>.</p>");
+                + $", which leaves <b>{Text(_judged.State)}</b>. In red, fitting no order: <b>{Text(_judged.Describe(broken.Operation))}</b>.</p>");
         }
         else if (_judged.Result.Verdict == LinearizabilityVerdict.Linearizable)
         {
@@ -157,6 +157,7 @@ internal sealed class HistoryPage
             Add($"<p>{Text(_judged.Result.Reason ?? "")}</p>");
         }
 
+        Add($"<p>{Text(string.Join(' ', [$"{_judged.Coverage}.", .. _judged.Remarks]))}</p>");
         var all = $"{Counted.Of(_judged.Operations.Count, "operation")}{(_judged.Objects == 1 ? "" : $" on {Counted.Of(_judged.Objects, "key")}")}";
         if (_judged.Result.Culprit?.Object is { Length: > 0 } key)
         {

@@ -60,6 +60,8 @@ internal sealed class HistoryReader(IWords words)
         return new FileHistory(new History(Seq.ToSeq<HistoryOperation>(_operations!)), _lines) { Remarks = _remarks };
     }
 
+    public static FormatException TooMany(int line) => new($"Line {line}: there are more than {MostOperations:N0} operations.");
+
     private void Found(bool areKeyed, string choice)
     {
         words.AreKeyed = areKeyed;
@@ -102,7 +104,7 @@ internal sealed class HistoryReader(IWords words)
 
         if (_operations.Count == MostOperations)
         {
-            throw new FormatException($"Line {read.Line}: there are more than {MostOperations:N0} operations.");
+            throw TooMany(read.Line);
         }
 
         client.Open(read.Op, new Call(_operations.Count, at, read, words.CommandOf(read)));
@@ -113,7 +115,9 @@ internal sealed class HistoryReader(IWords words)
     {
         if (!_clients.TryGetValue(read.Process, out var client) || client.Close(read.Op) is not { Asked: var asked, Command: var command } call)
         {
-            throw new FormatException($"Line {read.Line}: process {read.Process} has no open operation that could be {read.Type}.");
+            throw new FormatException(
+                $"Line {read.Line}: process {read.Process} has no open operation that could be {read.Type}."
+                + (at == 0 ? " Linearizability depends on when operations began, so completions alone cannot be judged." : ""));
         }
 
         if (asked.F != read.F)
@@ -225,6 +229,9 @@ internal sealed record FileHistory(History History, IReadOnlyList<int> Lines)
 
     /// <summary>False if the file does not say when operations began.</summary>
     public bool HasRealTime { get; init; } = true;
+
+    /// <summary>False if the file does not say who ran the operations.</summary>
+    public bool HasProcesses { get; init; } = true;
 
     /// <summary>How long it took to read the file.</summary>
     public TimeSpan Reading { get; init; }

@@ -11,6 +11,9 @@ namespace ActorLab.Lab;
 /// <param name="Others">What has no property here, by name.</param>
 internal sealed record HistoryLine(int Line, string Process, string Type, string F, Edn.Map Others)
 {
+    /// <summary>The process of an event that names none.</summary>
+    public const string NoProcess = "(none)";
+
     public Edn? Key { get; init; }
 
     public Edn? Value { get; init; }
@@ -30,21 +33,22 @@ internal sealed record HistoryLine(int Line, string Process, string Type, string
 /// <summary>The formats in which histories come.</summary>
 internal static class HistoryText
 {
-    public static readonly string[] Formats = ["auto", "jepsen", "edn", "json"];
+    public static readonly string[] Formats = ["auto", "jepsen", "edn", "json", "steps"];
 
     /// <summary>The events, each read when it is asked for.</summary>
     /// <param name="utf8">The text.</param>
     /// <param name="format">One of <see cref="Formats"/>.</param>
-    /// <param name="defaultFunction">Stands in for a missing <c>f</c>; null if it is required.</param>
+    /// <param name="areTransactions">Then an event needs neither <c>f</c> nor <c>process</c>.</param>
     /// <exception cref="FormatException">A sentence with the line.</exception>
-    public static IEnumerable<HistoryLine> Read(Stream utf8, string format, string? defaultFunction = null)
+    public static IEnumerable<HistoryLine> Read(Stream utf8, string format, bool areTransactions = false)
     {
         var (text, atoms) = (new TextWindow(utf8), new Atoms());
         return (format == "auto" ? FormatOf(text) : format) switch
         {
             "jepsen" => Log(text, atoms),
-            "edn" => EdnMaps(text, atoms, defaultFunction),
-            _ => JsonObjects(text, atoms, defaultFunction),
+            "steps" => StepLines.Read(text, atoms),
+            "edn" => EdnMaps(text, atoms, areTransactions),
+            _ => JsonObjects(text, atoms, areTransactions),
         };
     }
 
@@ -69,6 +73,7 @@ internal static class HistoryText
                 _ => "jepsen", // [main] INFO ..
             },
             '(' => "edn",
+            'r' or 'w' when text[1] == '(' => "steps",
             _ => "jepsen",
         };
     }
@@ -92,7 +97,7 @@ internal static class HistoryText
     }
 
     /// <summary>Maps one after the other, or in a vector or a list.</summary>
-    private static IEnumerable<HistoryLine> EdnMaps(TextWindow text, Atoms atoms, string? defaultFunction)
+    private static IEnumerable<HistoryLine> EdnMaps(TextWindow text, Atoms atoms, bool areTransactions)
     {
         var (reader, opened) = (new EdnReader(text, atoms), 0);
         while (reader.Begin() is var first and >= 0)
@@ -109,7 +114,7 @@ internal static class HistoryText
             }
             else
             {
-                yield return Checked(reader.Event().Take(defaultFunction));
+                yield return Checked(reader.Event().Take(areTransactions));
             }
         }
 
@@ -117,7 +122,7 @@ internal static class HistoryText
     }
 
     /// <summary>Objects one after the other, or in an array.</summary>
-    private static IEnumerable<HistoryLine> JsonObjects(TextWindow text, Atoms atoms, string? defaultFunction)
+    private static IEnumerable<HistoryLine> JsonObjects(TextWindow text, Atoms atoms, bool areTransactions)
     {
         var (reader, opened) = (new JsonReader(text, atoms), 0);
         while (reader.Begin() is var first and >= 0)
@@ -133,7 +138,7 @@ internal static class HistoryText
             var fields = reader.Event();
             if (fields.Message is not { } message)
             {
-                yield return Checked(fields.Take(defaultFunction));
+                yield return Checked(fields.Take(areTransactions));
             }
             else if (new JepsenLog(new TextWindow(new MemoryStream(Encoding.UTF8.GetBytes(message))), atoms).Next() is { } read)
             {

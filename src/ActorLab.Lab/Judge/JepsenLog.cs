@@ -33,9 +33,9 @@ internal sealed class JepsenLog(TextWindow text, Atoms atoms)
     /// <summary>Where in a line an operation begins; -1 where none does. What a nemesis does is none.</summary>
     private static int OperationAt(ReadOnlySpan<byte> line)
     {
-        if (IsOperation(line))
+        if (AfterStamp(line) is var bare && IsOperation(bare))
         {
-            return 0;
+            return line.Length - bare.Length;
         }
 
         var mark = line.IndexOf("jepsen.util"u8);
@@ -45,9 +45,13 @@ internal sealed class JepsenLog(TextWindow text, Atoms atoms)
             return -1;
         }
 
-        var rest = line[mark..].TrimStart("jepsen.utilr"u8).TrimStart(": -"u8);
+        var rest = AfterStamp(line[mark..].TrimStart("jepsen.utilr"u8).TrimStart(": -"u8));
         return IsOperation(rest) ? line.Length - rest.Length : -1;
     }
+
+    /// <summary>Some versions of Jepsen put the time in brackets before the process.</summary>
+    private static ReadOnlySpan<byte> AfterStamp(ReadOnlySpan<byte> line) =>
+        line is [(byte)'[', ..] && line.IndexOf((byte)']') is var end and > 0 ? line[(end + 1)..].TrimStart("\t "u8) : line;
 
     /// <summary>The number of a process, blanks, and a keyword.</summary>
     private static bool IsOperation(ReadOnlySpan<byte> line)

@@ -10,7 +10,7 @@ namespace ActorLab.Lab;
 /// <summary><c>lab judge</c>.</summary>
 internal static class JudgeCommand
 {
-    /// <summary>The exit code when a limit was reached before the verdict was certain.</summary>
+    /// <summary>The exit code when there was nothing to judge, or a limit was reached first.</summary>
     public const int Undecided = 3;
 
     private const string UsualTime = "60s";
@@ -35,7 +35,7 @@ internal static class JudgeCommand
             "linearizable",
             "Whether a history is linearizable: whether each operation can have taken effect at one moment between its call and its return.\n"
             + "Models:\n" + string.Join("\n", HistoryFile.Descriptions.Select(model => $"  {model.Name,-13} {model.Summary}"))
-            + "\nExit code: 0 linearizable, 1 not, 2 bad input, 3 not decided within the limits.");
+            + "\nExit code: 0 linearizable, 1 not, 2 bad input, 3 not decided: nothing to judge, or a limit was reached.");
         linearizable.Arguments.Add(Path);
         foreach (var option in (Option[])[Model, Initial, Format, Keyed, TimeLimit, Html, Json])
         {
@@ -89,7 +89,7 @@ internal static class JudgeCommand
         }
 
         return Show(
-            new Judgement(history, model, result, CommandOf(parsed)), html, parsed.GetRequiredValue(Json),
+            new Judgement(history, model, result, CommandOf(parsed)) { Hint = HintOf(history.History, name, result) }, html, parsed.GetRequiredValue(Json),
             Renderers.For(PbmIo.OfProcess(), json: false));
     }
 
@@ -123,6 +123,30 @@ internal static class JudgeCommand
         }
 
         return CodeOf(judged.Result.Verdict);
+    }
+
+    public static string InitialHint(string initial) =>
+        $"The registers may have started with other values: try --initial {DiagramOutputs.Quoted(SafeText.Shorten(initial, 200))}.";
+
+    /// <summary>Tries the value that the stray operation found as the initial one.</summary>
+    internal static string? HintOf(History history, string modelName, LinearizabilityResult result)
+    {
+        var model = HistoryFile.ModelNamed(modelName);
+        if (!HistoryFile.IsRegister(model) || result.Culprit is not { Broken: { } broken } culprit)
+        {
+            return null;
+        }
+
+        var found = history.Operations[broken.Operation] switch
+        {
+            { Reply: ObjectReply.Value read } => read.Text,
+            { Command: ObjectCommand.CompareAndSet cas } => cas.Expected,
+            _ => null,
+        } ?? "nil";
+        var again = LinearizabilityChecker.Check(
+            new History([.. history.Operations.Where(operation => model.ObjectOf(operation) == culprit.Object)]),
+            HistoryFile.ModelNamed(modelName, found), new LinearizabilityOptions { TimeLimit = TimeSpan.FromSeconds(1) });
+        return again.Verdict == LinearizabilityVerdict.Linearizable ? InitialHint(found) : null;
     }
 
     private static string CommandOf(ParseResult parsed)

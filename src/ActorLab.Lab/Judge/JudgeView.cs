@@ -26,7 +26,7 @@ internal sealed class JudgeView(IRenderer renderer)
             Line(reason);
         }
 
-        foreach (var remark in judged.File.Remarks)
+        foreach (var remark in judged.Remarks)
         {
             Line(Cell.Warn(remark));
         }
@@ -37,7 +37,7 @@ internal sealed class JudgeView(IRenderer renderer)
         }
 
         var of = judged.Objects == 1 ? "" : $" on {Counted.Of(judged.Objects, "object")}";
-        Line($"{judged.Model.Name}: {Counted.Of(judged.Operations.Count, "operation")}{of}, "
+        Line($"{judged.Model.Name}: {Counted.Of(judged.Operations.Count, "operation")}{of}, {judged.Coverage}; "
             + $"{Counted.Of(result.Configurations, "configuration")}, {Milliseconds(result.Elapsed)} ms after {Milliseconds(judged.File.Reading)} ms of reading");
     }
 
@@ -54,8 +54,9 @@ internal sealed class JudgeView(IRenderer renderer)
                 Model = model.Name,
                 Verdict = WordOf(result.Verdict),
                 result.Reason,
-                judged.File.Remarks,
+                judged.Remarks,
                 Operations = judged.Operations.Count,
+                result.Judged,
                 judged.Objects,
                 result.Configurations,
                 Seconds = result.Elapsed.TotalSeconds,
@@ -89,7 +90,7 @@ internal sealed class JudgeView(IRenderer renderer)
             Line($"  {i + 1,5}  {judged.Describe(order[i])}");
         }
 
-        Line($"It leaves {SafeText.Shorten(broken.State, 200)}. This fits neither there nor in any other order:");
+        Line($"It leaves {judged.State}. This fits neither there nor in any other order:");
         Line(Cell.Bad($"         {judged.Describe(broken.Operation)}"));
         if (!broken.Open.IsEmpty)
         {

@@ -11,18 +11,65 @@ namespace ActorLab.Lab;
 /// <param name="Command">The command line that judges it again.</param>
 internal sealed record Judgement(FileHistory File, HistoryModel Model, LinearizabilityResult Result, string Command)
 {
+    private const int MaxLetters = 200;
+
     public Seq<HistoryOperation> Operations => File.History.Operations;
 
     /// <summary>How many objects the history has; those behind the first that is not linearizable are not judged.</summary>
     public int Objects { get; } = ObjectsOf(File.History, Model, Result);
+
+    /// <summary>Another start of the register that gets past the violation, as a sentence; null if there is none.</summary>
+    public string? Hint { get; init; }
+
+    /// <summary>What a reader of the verdict should know, as sentences.</summary>
+    public IReadOnlyList<string> Remarks => [.. File.Remarks, .. new[] { Ignored, Hint }.OfType<string>()];
+
+    /// <summary>Such as <c>5 answers judged, 1 failed, 2 unknown</c>.</summary>
+    public string Coverage
+    {
+        get
+        {
+            var unjudged = CountOf(Outcome.Ok) - Result.Judged;
+            return $"{Counted.Of(Result.Judged, "answer")} judged, {(unjudged > 0 ? $"{unjudged:N0} not judged, " : "")}"
+                + $"{CountOf(Outcome.Failed):N0} failed, {CountOf(Outcome.Unknown):N0} unknown";
+        }
+    }
+
+    /// <summary>The state before the answer that fits no order. A long one keeps the part where the two differ.</summary>
+    public string State => Abridge.Around(Result.Culprit!.Broken!.State, Difference.InState, MaxLetters);
+
+    private string? Ignored => Result.Ignored > 0 ? $"Left out: {Counted.Of(Result.Ignored, "stale read")}, which may see the past." : null;
+
+    /// <summary>Both texts wrap the value in words of their own, so they are aligned by a piece from within it.</summary>
+    private (int InState, int InAnswer) Difference
+    {
+        get
+        {
+            var broken = Result.Culprit!.Broken!;
+            var answer = Model.Describe(Operations[broken.Operation]);
+            const int From = MaxLetters / 4;
+            if (answer.Length < 2 * From)
+            {
+                return (broken.State.Length, 0);
+            }
+
+            var at = broken.State.IndexOf(answer.Substring(From, From), StringComparison.Ordinal);
+            var common = at < 0 ? 0 : broken.State.AsSpan(at).CommonPrefixLength(answer.AsSpan(From));
+            return at < 0 ? (0, 0) : (at + common, From + common);
+        }
+    }
 
     /// <summary>One operation with its client, and the lines of its call and its completion.</summary>
     public string Describe(int place)
     {
         var operation = Operations[place];
         var client = string.IsNullOrEmpty(operation.Client.Role) ? $"process {operation.Client}" : $"{operation.Client}"; // Jepsen's have bare numbers
-        return $"{client}  {SafeText.Shorten(Model.Describe(operation), 200)}  ({LinesOf(operation)})";
+        var text = Model.Describe(operation);
+        var focus = Result.Culprit?.Broken?.Operation == place ? Difference.InAnswer : text.Length;
+        return $"{client}  {Abridge.Around(text, focus, MaxLetters)}  ({LinesOf(operation)})";
     }
+
+    private int CountOf(Outcome outcome) => Operations.Count(operation => operation.Outcome == outcome);
 
     private string LinesOf(HistoryOperation operation)
     {

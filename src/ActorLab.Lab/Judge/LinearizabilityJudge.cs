@@ -55,7 +55,7 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
         var result = LinearizabilityChecker.Check(history, model, limits);
         if (result.Culprit is not { Broken: { } broken } culprit)
         {
-            return new HistoryJudgement(null, result.Verdict == LinearizabilityVerdict.Linearizable ? null : result.Reason ?? "The judge did not finish.")
+            return new HistoryJudgement(null, result.Verdict == LinearizabilityVerdict.Linearizable || result.LacksEvidence ? null : result.Reason ?? "The judge did not finish.")
             {
                 Judged = history.Operations.Count(one => one.Outcome == Outcome.Ok && !MayBeStale(one.Command)),
             };

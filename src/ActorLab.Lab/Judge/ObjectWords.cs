@@ -20,12 +20,19 @@ internal sealed class ObjectWords(HistoryModel model) : IWords
 
     public bool AreKeyed { get; set; }
 
+    /// <summary>The first model that has the functions of all these events; null if there is none.</summary>
+    public static string? ModelFor(IReadOnlyList<HistoryLine> events) =>
+        events.Any(line => line is { F: "scan", Type: "invoke" } || (line.Op.Length > 0 && Functions["kv"].Contains(line.F))) ? KvStoreModel.ModelName
+        : events.Count == 0 ? null
+        : Functions.FirstOrDefault(model => events.All(line => model.Value.Contains(line.F))).Key;
+
     public object CommandOf(HistoryLine asked)
     {
         if (!_functions.Contains(asked.F))
         {
             throw new FormatException(
-                $"Line {asked.Line}: the model {model.Name} has {string.Join(", ", _functions)}, not \"{SafeText.Shorten(asked.F, 40)}\".");
+                $"Line {asked.Line}: the model {model.Name} has {string.Join(", ", _functions)}, not \"{SafeText.Shorten(asked.F, 40)}\"."
+                + (ModelFor([_first ?? asked, asked]) is { } other ? $" Try --model {other}." : ""));
         }
 
         var key = KeyOf(asked) ?? "";

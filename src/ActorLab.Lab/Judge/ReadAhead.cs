@@ -43,35 +43,35 @@ internal static class ReadAhead
 
     private static Exception? Make<T>(IEnumerable<T> items, BlockingCollection<List<T>> batches, CancellationToken stop)
     {
-        var batch = new List<T>(BatchSize);
-        Exception? failure = null;
         try
         {
-            foreach (var item in items)
+            var batch = new List<T>(BatchSize);
+            try
             {
-                batch.Add(item);
-                if (batch.Count == BatchSize)
+                foreach (var item in items)
                 {
-                    batches.Add(batch, stop);
-                    batch = new List<T>(BatchSize);
+                    batch.Add(item);
+                    if (batch.Count == BatchSize)
+                    {
+                        (var full, batch) = (batch, new List<T>(BatchSize));
+                        batches.Add(full, stop);
+                    }
                 }
             }
+            finally
+            {
+                batches.Add(batch, stop);
+            }
+
+            return null;
         }
         catch (Exception error)
         {
-            failure = error;
+            return error; // Also a lack of memory: on this thread it would end the process.
         }
-
-        try
+        finally
         {
-            batches.Add(batch, stop);
+            batches.CompleteAdding();
         }
-        catch (OperationCanceledException)
-        {
-            // Nobody waits for it.
-        }
-
-        batches.CompleteAdding();
-        return failure;
     }
 }

@@ -49,7 +49,7 @@ internal static class FaultPalette
         }
         catch (FormatException e)
         {
-            throw new BadInput(e.Message);
+            throw new BadInput(FileKind.MismatchOfText(text, "--plan") ?? e.Message);
         }
 
         FaultPlanCheck.Of(lab).Require(plan);

@@ -168,7 +168,7 @@ internal sealed class Judge
             _reads[index] = _world.Read;
             return null;
         }
-        catch (Exception error)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             return $"the property itself threw: {error.GetType().Name}: {error.Message}";
         }

@@ -33,7 +33,7 @@ internal sealed class Tally(Property.OfRuns claim)
             Count(result, result.NumberOf(claim));
             return null;
         }
-        catch (Exception error)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             _open++;
             return $"{claim.Name}: the property itself threw: {error.GetType().Name}: {error.Message}";

@@ -55,7 +55,7 @@ public sealed class GeneratedTests
             var report = IsolationCommand.Judge("h", file, options);
             Assert.Equal((3, "strongest level: not decided"), (report.Exit, report.Headline));
             Assert.StartsWith("The search for a version order", report.Result.Reason, StringComparison.Ordinal);
-            Assert.Equal(0, (report with { Level = IsolationLevel.ReadCommitted }).Exit);
+            Assert.Equal(0, (report with { Level = AskedLevel.Named("read-committed") }).Exit);
         });
     }
 

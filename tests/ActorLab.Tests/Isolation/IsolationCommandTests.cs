@@ -11,6 +11,7 @@ public sealed class IsolationCommandTests : IDisposable
     private const string Ok = "\n{:process 0 :type :ok :value ";
     private const string Invoke = "\n{:process 0 :type :invoke :f :txn :value ";
     private const string Untimed = "{:process 1 :type :ok :value [[:w :x 1]]}" + Ok + "[[:r :x nil]]}";
+    private const string NoProcess = "{:type :invoke :value [[:w :x 1]]} {:type :ok :value [[:w :x 1]]} {:type :invoke :value [[:r :x]]} {:type :ok :value [[:r :x 1]]}";
     private const string WriteSkew = """
         {:process 0 :type :ok :value [[:r "<x>" nil] [:append :y 1]]}
         {:process 1 :type :ok :value [[:r :y []] [:append "<x>" 1]]}
@@ -28,9 +29,27 @@ public sealed class IsolationCommandTests : IDisposable
     [InlineData(WriteSkew, "--level strict-serializable", 1)]
     [InlineData(Untimed, "", 0)]
     [InlineData(Untimed, "--level strict-serializable", 3)]
-    [InlineData(Ok + "[[:w :x 1]]}" + Ok + "[[:r :x 1]]}", "--level strict-serializable", 0)]
+    [InlineData(Ok + "[[:w :x 1]]}" + Ok + "[[:r :x 1]]}", "--level strict-serializable", 3)]
+    [InlineData(Ok + "[[:w :x 1]]}" + Ok + "[[:r :x 1]]}", "--level strong-session-serializable", 0)]
+    [InlineData(Invoke + "[[:w :x 1]]}\n{:process 0 :type :fail :value nil}" + Invoke + "[[:r :x nil]]}", "", 3)]
+    [InlineData(Invoke + "[[:w :x 1]]}", "--level read-uncommitted", 3)]
+    [InlineData(Ok + "[]}", "", 3)]
+    [InlineData(Invoke + "[[:r :x]]}" + Ok + "[[:r :x nil]]}", "--level strict-serializable", 0)]
+    [InlineData(NoProcess, "--level strong-session-serializable", 0)]
+    [InlineData("{:type :ok :value [[:w :x 1]]} {:type :ok :value [[:r :x nil]]}", "", 0)]
+    [InlineData("{:type :ok :value [[:w :x 1]]} {:type :ok :value [[:r :x nil]]}", "--level strong-session-serializable", 3)]
+    [InlineData("12:00:00,000{GMT}\tINFO\t[worker 0] jepsen.util: [ 7 ] 0\t:invoke\t:txn\t[[:r 1 nil]]\n[8] 0\t:ok\t:txn\t[[:r 1 nil]]", "", 0)]
+    [InlineData("w(1,1,0,0)\r\nr(1,1,1,1)\r\n\r\nr(2,0,1,1)", "--initial 0", 0)]
+    [InlineData("r(1,0,0,0)\nr(2,0,1,1)\nw(2,1,0,0)\nw(1,1,1,1)", "--initial 0", 1)]
+    [InlineData("w(1,1,0,-1)\nr(1,1,1,1)", "--level read-committed", 1)]
+    [InlineData(WriteSkew, "--level repeatable-read", 1)]
+    [InlineData(WriteSkew, "--level :PL-SI", 0)]
+    [InlineData(WriteSkew, "--level monotonic-atomic-view", 0)]
+    [InlineData(WriteSkew, "--level update-serializable", 3)]
+    [InlineData("w(1,1,0,-1)\nr(1,1,1,1)", "--level cursor-stability", 1)]
+    [InlineData(NoProcess, "--level strong-serializable", 0)]
     [InlineData("0\t:invoke\t:txn\t[[:w 1 2]]\n1\t:invoke\t:txn\t[[:r 1 nil]]\n1\t:ok\t:txn\t[[:r 1 2]]", "", 0)]
-    [InlineData("#jepsen.history.Op{:process 0 :type :invoke :f :txn :value [[:w 1 2]]}\n{:process :nemesis :type :info :f :kill}", "", 0)]
+    [InlineData("#jepsen.history.Op{:process 0 :type :invoke :f :txn :value [[:w 1 2]]}\n{:process :nemesis :type :info :f :kill}" + Ok + "[[:w 1 2]]}", "", 0)]
     [InlineData("""{"process":0,"type":"ok","value":[["r","x",7],["r","y",null]]}""", "--initial x=7", 0)]
     [InlineData("""{"process":0,"type":"ok","value":[["r","x",7],["r","y",null]]}""", "--initial 7", 1)]
     [InlineData("""{"process":0,"type":"ok","value":[["r","x",7],["r","y",[]]]}""", "--initial 7", 0)]
@@ -49,6 +68,9 @@ public sealed class IsolationCommandTests : IDisposable
     [InlineData(Ok + "[[:w :x 1]]}" + Ok + "[[:w :x 1]]}", "", "Line 3: T2 wrote x = 1, as T1 already had.")]
     [InlineData(Ok + "[[:w :x 1]]}", "--initial 1", "Line 2: T1 wrote x = 1, which looks like the initial state.")]
     [InlineData(Ok + "[[:w :x 1]]}" + Ok + "[[:r :x [1]]]}", "", "Line 3: T2 read x = [1] and T1 wrote x = 1, but a key must be either")]
+    [InlineData(NoProcess + Invoke + "[]}", "", "Line 2: only one of this event and that of line 1 has a process")]
+    [InlineData("w(1,1,0,0)\nr(1,1,1)", "", "Line 2: a step is r(key,value,session,txn) or w(key,value,session,txn), not \"r(1,1,1)\".")]
+    [InlineData(WriteSkew, "--model serializable", "Did you mean --level?")]
     [InlineData(WriteSkew, "--level serialisable", "serializable")]
     [InlineData(WriteSkew, "--initial x=1,x=2", "--initial takes one value")]
     public async Task Bad_input_is_refused_with_its_line(string text, string options, string sentence)

@@ -94,11 +94,13 @@ public sealed class SimulateCommandTests
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"At\": \"00:00:02\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0] has \"At\" twice.")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"heal\", \"do\": \"heal\"}}]}", "schedule[0].action has \"do\" twice.")]
     [InlineData("{\"cuts\": [], \"cuts\": [\"n1>n2\"]}", "it has \"cuts\" twice.")]
-    [InlineData("{\"schedule\": [null]}", "Something in a list is null. ($.schedule)")]
-    [InlineData("{\"messages\": [null]}", "Something in a list is null. ($.messages)")]
-    [InlineData("{\"messages\": null}", "Expected a list, but found null. ($.messages)")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"messages\", \"rules\": [null]}}]}", "null. ($[0].action.rules)")]
-    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": \"n1\", \"losses\": [null]}}]}", "null. ($[0].action.losses)")]
+    [InlineData("{\"schedule\": [null]}", "Something in a list is null. (schedule)")]
+    [InlineData("{\"messages\": [null]}", "Something in a list is null. (messages)")]
+    [InlineData("{\"links\": [{\"do\": \"drop\", \"probability\": null}]}", "read: links[0].probability is not a number.")]
+    [InlineData("{\"cuts\": [\"n1>n2\", \"n1\"]}", "(cuts[1])")]
+    [InlineData("{\"messages\": null}", "Expected a list, but found null. (messages)")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"messages\", \"rules\": [null]}}]}", "null. (schedule[0].action.rules)")]
+    [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": \"n1\", \"losses\": [null]}}]}", "null. (schedule[0].action.losses)")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"powerCut\", \"losses\": [{\"role\": \"n1/server\", \"written\": -1}]}}]}", "a negative count of what n1/server wrote")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": \"n1\", \"losses\": [{\"role\": \"n1/srv\", \"written\": 1}]}}]}", "names n1/srv, and raft has no such role")]
     [InlineData("{\"schedule\": [{\"at\": \"00:00:50\", \"action\": {\"do\": \"heal\"}}]}", "has a fault at 50s, but the run is quiet from 50s to its end at 1m")]
@@ -261,7 +263,7 @@ public sealed class SimulateCommandTests
         await Replays(text[..(text.Length / 2)], 2, "is not a complete run of this lab: it ends unexpectedly in line ");
         await Replays(text.Replace("\"turns\":", "\"tunrs\": 1, \"turns\":", StringComparison.Ordinal), 2, "it has the unknown field \"tunrs\"; known: ");
         await Replays(text.Replace("\"time\": \"00:00:01\"", "\"time\": \"-00:00:01\"", StringComparison.Ordinal), 2, "is not a run of this lab");
-        await Replays(text.Replace("\"turns\":", "\"decisions\": {\"faults\": [null]}, \"turns\":", StringComparison.Ordinal), 2, "null. ($.decisions.faults)");
+        await Replays(text.Replace("\"turns\":", "\"decisions\": {\"faults\": [null]}, \"turns\":", StringComparison.Ordinal), 2, "null. (decisions.faults)");
         await Replays(
             text.Replace("\"turns\":", "\"decisions\": {\"faults\": [{\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}, \"turns\":", StringComparison.Ordinal),
             2, "before the run begins");

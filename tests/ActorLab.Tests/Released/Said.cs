@@ -13,9 +13,12 @@ public static partial class Said
     public static string Folder { get; } = Path.Combine(AppContext.BaseDirectory, "released");
 
     /// <returns>The exit code, and what was said, also with single blanks.</returns>
-    public static async Task<(int Exit, string Text, string Plain)> By(params string[] arguments)
+    public static Task<(int Exit, string Text, string Plain)> By(params string[] arguments) => By(OwnProgram.StartInfo(arguments));
+
+    /// <inheritdoc cref="By(string[])"/>
+    public static async Task<(int Exit, string Text, string Plain)> By(ProcessStartInfo start)
     {
-        using var process = Process.Start(OwnProgram.StartInfo(arguments))!;
+        using var process = Process.Start(start)!;
         process.StandardInput.Close();
         var (text, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync().WaitAsync(Limit);

@@ -212,7 +212,7 @@ internal sealed partial class Turns(Scenario scenario)
             step = scenario.Placements[place].Role.Take(
                 before < 0 ? null : States[before], input, new TurnContext(AddressOf(place), choices, _clock.Begin()));
         }
-        catch (Exception error)
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
             return outcome with
             {

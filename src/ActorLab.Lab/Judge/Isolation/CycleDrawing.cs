@@ -94,5 +94,5 @@ internal sealed class CycleDrawing
             .Append($"<text {place}>{Fit($"{number}. {edge.Label} {edge.Earlier?.Key}", 18)}</text></g>");
     }
 
-    private static string Fit(string text, int letters) => IsolationPage.Text(SafeText.Shorten(SafeText.Escape(text), letters));
+    private static string Fit(string text, int letters) => IsolationPage.Text(Abridge.Middle(SafeText.Escape(text), letters));
 }

@@ -21,7 +21,7 @@ internal static class IsolationCommand
         var command = new Command(
             "isolation",
             "Which isolation levels a history of transactions over lists or registers rules out, and why.\n"
-            + $"Levels: {string.Join(", ", IsolationLevel.All)}.\n"
+            + $"Levels: {string.Join(", ", IsolationLevel.All)}; or Elle's name of a level.\n"
             + "Exit code: 0 the level holds (without --level: no anomaly), 1 it is ruled out, 2 bad input, 3 not decided.")
         {
             JudgeCommand.Path, Level, Initial, JudgeCommand.Format, JudgeCommand.TimeLimit, Html, JudgeCommand.Json,
@@ -31,11 +31,12 @@ internal static class IsolationCommand
     }
 
     /// <exception cref="BadInput">The history cannot be judged.</exception>
-    public static IsolationReport Judge(string path, FileHistory file, IsolationOptions options)
+    public static IsolationReport Judge(string path, FileHistory file, IsolationOptions options, AskedLevel? level = null)
     {
         try
         {
-            return new IsolationReport(file, IsolationChecker.Check(file.History, options with { HasRealTime = file.HasRealTime }), options.Level);
+            options = options with { Level = level?.Stronger, HasRealTime = file.HasRealTime, HasSessions = file.HasProcesses };
+            return new IsolationReport(file, IsolationChecker.Check(file.History, options), level);
         }
         catch (UnjudgeableHistory error)
         {
@@ -46,9 +47,9 @@ internal static class IsolationCommand
 
     private static int Run(ParseResult parsed)
     {
+        var level = parsed.GetRequiredValue(Level) is not "all" and var name ? AskedLevel.Named(name) : null;
         var options = new IsolationOptions
         {
-            Level = LevelOf(parsed.GetRequiredValue(Level)),
             Initial = InitialOf(parsed.GetRequiredValue(Initial)),
             TimeLimit = JudgeCommand.TimeLimitOf(parsed),
         };
@@ -62,7 +63,7 @@ internal static class IsolationCommand
         FirstCollection.PostponeFor(path);
         var file = TxnFile.Load(path, parsed.GetRequiredValue(JudgeCommand.Format));
         using var signals = new StopSignals();
-        var report = Judge(path, file, options with { Cancellation = signals.Token });
+        var report = Judge(path, file, options with { Cancellation = signals.Token }, level);
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
         IsolationView.Show(report, renderer);
         if (html is not null)
@@ -91,10 +92,6 @@ internal static class IsolationCommand
             return new Output.Error(error.Message);
         }
     }
-
-    private static IsolationLevel? LevelOf(string name) => name == "all" ? null
-        : IsolationLevel.All.FirstOrDefault(level => level.Name == name)
-        ?? throw new BadInput(Suggest.Unknown("level", name, IsolationLevel.All.Select(level => level.Name)));
 
     private static Func<string, string?> InitialOf(string text)
     {

@@ -22,7 +22,7 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         Properties = scenario.Properties.Add(new Property.Always(Property.Name, Property.Claim, world =>
         {
             var result = IsolationChecker.Check(Translate(world.Observed(Transactions)), _options);
-            return result.Holds[guarantee.Level] ?? throw new InvalidOperationException(result.Reason);
+            return result.Judged == 0 || (result.Holds[guarantee.Level] ?? throw new InvalidOperationException(result.Reason));
         })),
     };
 
@@ -45,7 +45,7 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
             var result = IsolationChecker.Check(history, _options);
             return result.Holds[guarantee.Level] switch
             {
-                _ when !history.Operations.Any(one => one.Outcome == Outcome.Ok) => new HistoryJudgement(null) { Judged = 0 },
+                _ when result.Judged == 0 => new HistoryJudgement(null) { Judged = 0 },
                 true => new HistoryJudgement(null) { Judged = history.Operations.Count(one => one.Outcome == Outcome.Ok) },
                 null => new HistoryJudgement(null, result.Reason),
                 _ when isPartial && result.Anomalies.Any(anomaly => anomaly.Name == Anomaly.GarbageRead) =>

@@ -49,7 +49,7 @@ internal static class IsolationPage
                     .Append($"<ol>{Items(IsolationReport.StepsOf(anomaly.Cycles[i]))}</ol>");
             }
 
-            page.Append($"<ul class=\"note\">{Items(IsolationReport.Abridged(anomaly.Transactions, report.Describe))}</ul>\n");
+            page.Append($"<ul class=\"note\">{Items(report.Describe(anomaly))}</ul>\n");
         }
 
         return page.Append(report.Relevant.Any(anomaly => !anomaly.Cycles.IsEmpty) ? Legend : "").Append("</html>\n").ToString();

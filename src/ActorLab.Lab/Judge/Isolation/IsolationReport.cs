@@ -8,13 +8,13 @@ namespace ActorLab.Lab;
 /// <param name="File">The history.</param>
 /// <param name="Result">The verdicts.</param>
 /// <param name="Level">The level that was asked for; null for all.</param>
-internal sealed record IsolationReport(FileHistory File, IsolationResult Result, IsolationLevel? Level)
+internal sealed record IsolationReport(FileHistory File, IsolationResult Result, AskedLevel? Level)
 {
     /// <summary>Longer cycles are abridged, except in JSON.</summary>
     public const int MaxShown = 24;
 
     /// <summary>Null if the question was not decided. Without a level, a history passes if it has no anomaly at all.</summary>
-    public bool? Passes => Level is not null ? Result.Holds[Level]
+    public bool? Passes => Level is not null ? Level.HoldsIn(Result)
         : Result.Strongest is null ? null
         : Result.Holds[IsolationLevel.StrictSerializable] != false;
 
@@ -23,12 +23,20 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
     public string Headline => Level is null ? $"strongest level: {Result.Strongest ?? WordOf(null)}" : $"{Level}: {WordOf(Passes)}";
 
     /// <summary>The anomalies that bear on the question.</summary>
-    public IEnumerable<Anomaly> Relevant => Result.Anomalies.Where(anomaly => Level?.Implies(anomaly.RulesOut) ?? true);
+    public IEnumerable<Anomaly> Relevant => Result.Anomalies.Where(anomaly => Level?.Stronger.Implies(anomaly.RulesOut) ?? true);
 
-    public IEnumerable<string> Remarks => Result.Reason is { } reason ? File.Remarks.Prepend(reason) : File.Remarks;
+    /// <summary>What a reader of the verdict should know, apart from why it is undecided.</summary>
+    public IReadOnlyList<string> Notes => field ??= [.. File.Remarks, .. new[] { Level?.Remark, Gap, InitialHint.Of(File.History, Result) }.OfType<string>()];
+
+    public IEnumerable<string> Remarks => Result.Reason is { } reason ? Notes.Prepend(reason) : Notes;
 
     public string Totals => $"{Counted.Of(File.History.Operations.Count, "transaction")}: "
-        + $"{CountOf(Outcome.Ok):N0} committed, {CountOf(Outcome.Failed):N0} aborted, {CountOf(Outcome.Unknown):N0} unknown";
+        + $"{CountOf(Outcome.Ok):N0} committed, {CountOf(Outcome.Failed):N0} aborted, {CountOf(Outcome.Unknown):N0} unknown"
+        + (Result.LeftOut > 0 ? $", of which {Result.LeftOut:N0} left out because no read shows them" : "");
+
+    private string? Gap => Result.Judged > 0 && !File.History.Operations.Any(one => one.Reply is Txn txn && txn.Steps.Any(step => step.Kind == TxnStepKind.Read))
+        ? "No committed transaction read anything, so no anomaly could have shown."
+        : null;
 
     public static string WordOf(bool? holds) => holds switch { true => "holds", false => "ruled out", null => "not decided" };
 
@@ -61,7 +69,29 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
             + operation.Outcome switch { Outcome.Failed => ", aborted", Outcome.Unknown => ", outcome unknown", _ => "" };
     }
 
-    public string Describe(int txn) => $"{Anomaly.NameOf(txn)} ({OriginOf(txn)}): {string.Join(", ", Abridged(StepsOf(txn), step => step.ToString()))}";
+    /// <summary>A line for each transaction of an anomaly. Whatever is abridged keeps what the summary and the dependencies shown refer to.</summary>
+    public IEnumerable<string> Describe(Anomaly anomaly, bool isAbridged = true)
+    {
+        var edges = anomaly.Cycles.SelectMany(cycle => isAbridged ? cycle.Take(MaxShown) : cycle).ToList();
+        var cited = anomaly.Cited.Concat(edges.SelectMany(CitedBy)).ToLookup(one => one.Transaction);
+        var named = edges.SelectMany(edge => new[] { edge.From, edge.To }).ToHashSet();
+        var shown = anomaly.Transactions.Where(txn => cited.Contains(txn) || named.Contains(txn)).ToList();
+        var rest = anomaly.Transactions.Count - shown.Count;
+        return shown.Select(txn => Describe(txn, cited[txn])).Concat(rest > 0 ? [$"and {rest:N0} more"] : []);
+    }
+
+    private static IEnumerable<Citation> CitedBy(Dependency edge) => edge is { Earlier: { } earlier, Later: { } later }
+        ? new[] { new Citation(edge.From, earlier, []), new Citation(edge.To, later, []), edge.Witness }.OfType<Citation>()
+        : [];
+
+    private string Describe(int txn, IEnumerable<Citation> cited)
+    {
+        var steps = StepsOf(txn);
+        var positions = cited.ToLookup(one => one.Step, one => one.Positions, (IEqualityComparer<TxnStep>)ReferenceEqualityComparer.Instance);
+        var kept = Enumerable.Range(0, steps.Count).Where(i => i < MaxShown || positions.Contains(steps[i]));
+        var texts = Abridge.Keeping(steps.Count, kept, i => steps[i].ToString([.. positions[steps[i]].SelectMany(some => some)]));
+        return $"{Anomaly.NameOf(txn)} ({OriginOf(txn)}): {string.Join(", ", texts)}{(steps.Count > MaxShown ? $" ({steps.Count:N0} steps in all)" : "")}";
+    }
 
     private int CountOf(Outcome outcome) => File.History.Operations.Count(operation => operation.Outcome == outcome);
 }

@@ -51,7 +51,7 @@ internal static class IsolationView
                 anomaly.CommonName,
                 RulesOut = anomaly.RulesOut.Name,
                 anomaly.Summary,
-                Transactions = anomaly.Transactions.Select(report.Describe),
+                Transactions = report.Describe(anomaly, isAbridged: false),
                 Cycles = anomaly.Cycles.Select(cycle => cycle.Select(edge => new
                 {
                     From = Anomaly.NameOf(edge.From),
@@ -59,11 +59,14 @@ internal static class IsolationView
                     Kind = edge.Label,
                     edge.Earlier?.Key,
                     Text = edge.ToString(),
+                    Witness = edge.Witness is { } read ? Anomaly.NameOf(read.Transaction) : null,
                 })),
             }),
             report.Result.Reason,
-            report.File.Remarks,
+            Remarks = report.Notes,
             Transactions = report.File.History.Operations.Count,
+            report.Result.Judged,
+            report.Result.LeftOut,
             Seconds = report.Result.Elapsed.TotalSeconds,
             SecondsOfReading = report.File.Reading.TotalSeconds,
             report.Exit,
@@ -72,7 +75,7 @@ internal static class IsolationView
 
     private static IEnumerable<string> Explain(IsolationReport report, Anomaly anomaly)
     {
-        List<string> lines = [.. IsolationReport.Abridged(anomaly.Transactions, report.Describe), anomaly.Summary];
+        List<string> lines = [.. report.Describe(anomaly), anomaly.Summary];
         for (var i = 0; i < anomaly.Cycles.Count; i++)
         {
             lines.AddRange(IsolationReport.CaseOf(anomaly, i) is { } heading ? [heading] : []);

@@ -9,7 +9,7 @@ internal static class TxnFile
 {
     /// <exception cref="BadInput">The file is missing or damaged.</exception>
     public static FileHistory Load(string path, string format = "auto") =>
-        HistoryFile.Read(path, text => Read(ReadAhead.Of(HistoryText.Read(text, format, defaultFunction: "txn"))));
+        HistoryFile.Read(path, text => Read(ReadAhead.Of(HistoryText.Read(text, format, areTransactions: true))));
 
     /// <summary>Writes one line of JSON for each invocation and completion.</summary>
     public static void Save(string path, History history)
@@ -38,11 +38,15 @@ internal static class TxnFile
     {
         HistoryLine? first = null;
         var history = new HistoryReader(new TxnWords()).Read(WithInvocations());
-        return first?.Type == "invoke" ? history : history with
+        var (hasRealTime, hasProcesses) = (first?.Type == "invoke", first?.Process != HistoryLine.NoProcess);
+        var remark = (hasRealTime, hasProcesses) switch
         {
-            HasRealTime = false,
-            Remarks = [.. history.Remarks, "The history has no invocations, so real-time order is known only within each process."],
+            (true, true) => null,
+            (true, false) => "The history names no processes, so each completion belongs to the invocation before it.",
+            (false, true) => "The history has no invocations, so only the order within each process is known.",
+            _ => "The history has neither invocations nor processes, so the order of its lines means nothing.",
         };
+        return remark is null ? history : history with { HasRealTime = hasRealTime, HasProcesses = hasProcesses, Remarks = [.. history.Remarks, remark] };
 
         // Elle also accepts histories that consist of completions alone.
         IEnumerable<HistoryLine> WithInvocations()
@@ -50,6 +54,11 @@ internal static class TxnFile
             foreach (var line in events.Where(line => !line.IsOfNemesis))
             {
                 first ??= line;
+                if ((line.Process == HistoryLine.NoProcess) != (first.Process == HistoryLine.NoProcess))
+                {
+                    throw new FormatException($"Line {line.Line}: only one of this event and that of line {first.Line} has a process: all have one, or none has.");
+                }
+
                 if (first.Type != "invoke")
                 {
                     yield return line.Type == "invoke"

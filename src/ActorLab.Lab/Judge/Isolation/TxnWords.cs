@@ -51,6 +51,11 @@ internal sealed class TxnWords : IWords
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static TxnStep StepOf(HistoryLine line, Edn step)
     {
+        if (step is Edn.Vector { Items: [{ Text: "r" or "read" }, { Text: { } read }] })
+        {
+            return TxnStep.Read(read); // Elle takes the missing value for nil.
+        }
+
         if (step is not Edn.Vector { Items: [var function, { Text: { } key }, var value] })
         {
             throw Wrong(line, $"a step is [function key value], not {Shown(step)}");
