@@ -36,7 +36,7 @@ public sealed class LabCommands : CommandHandlerActor
     {
         foreach (var command in palette.Commands)
         {
-            Process(command.Name, (_, arguments) =>
+            Process(command.Name, (request, arguments) =>
             {
                 var values = command.Parameters
                     .Select(parameter => (parameter.Name, Values: (IReadOnlyList<string>)[.. arguments.ArgumentValues(parameter.Name)]))
