@@ -1,11 +1,12 @@
 # Five nodes, a console and PostgreSQL, each in its own container. See docs/machines.md.
 #
 #   mkdir -p .secrets && chmod 700 .secrets
-#   head -c 32 /dev/urandom | base64 | tr -dc 'A-Za-z0-9' > .secrets/postgres
+#   [ -s .secrets/postgres ] || head -c 32 /dev/urandom | base64 | tr -dc 'A-Za-z0-9' > .secrets/postgres
 #   echo "postgres:5432:lab:lab:$(cat .secrets/postgres)" > .secrets/pgpass && chmod 600 .secrets/*
-#   docker compose up --build --detach
+#   docker compose up --build --wait
 #   docker compose exec lab pbm raft status
 #
+# An existing password is kept: the database takes it only once, and docker-compose.single.yml shares its volume.
 # No port is published. Addresses are fixed because a node must come back where its peers know it.
 x-lab: &lab
   build:
@@ -36,6 +37,11 @@ services:
       n3: { condition: service_started }
       n4: { condition: service_started }
       n5: { condition: service_started }
+    healthcheck:
+      test: [CMD-SHELL, "lab status --data /data --json | grep -q '\"state\":\"ready\"'"]
+      interval: 5s
+      timeout: 20s
+      start_period: 3m
     networks: { lab: { ipv4_address: 172.29.110.10 } }
     volumes: ["console:/data", "codes:/codes"]
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text;
 using ActorLab.Console;
 using ActorLab.Specs.Pages;
@@ -10,9 +11,9 @@ namespace ActorLab.Specs.Machines;
 /// <summary>The compose file without Docker: a namespace stands for each container, and a folder for each volume.</summary>
 public sealed class ComposeSpecs(ITestOutputHelper output)
 {
-    private readonly Dictionary<string, Service> _services = new DeserializerBuilder()
-        .WithNamingConvention(UnderscoredNamingConvention.Instance).IgnoreUnmatchedProperties().Build()
-        .Deserialize<ComposeFile>(File.ReadAllText(Path.Combine(PageSpecs.Root, "docker-compose.yml"))).Services;
+    private static readonly string[] Files = [.. Directory.GetFiles(PageSpecs.Root, "docker-compose*.yml")];
+
+    private readonly Dictionary<string, Service> _services = ServicesOf(Path.Combine(PageSpecs.Root, "docker-compose.yml"));
 
     [Fact]
     public void Each_node_has_its_own_container_and_no_port_is_published()
@@ -22,6 +23,35 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
         Assert.Distinct(_services.Values.Select(service => service.Volumes[0]));
         Assert.All(_services.Values, service => Assert.Empty(service.Ports));
         Assert.All(_services.Where(one => one.Key[0] == 'n'), node => Assert.Equal(["join", _services["lab"].Address, $"--name={node.Key}"], node.Value.Command[..3]));
+    }
+
+    [ShellFact]
+    public async Task The_steps_at_the_top_of_each_file_keep_the_password_that_the_database_has()
+    {
+        var folder = LabProcess.NewFolder();
+        var secrets = new HashSet<string>();
+        foreach (var file in Files.Concat(Files))
+        {
+            var steps = File.ReadLines(file).Where(line => line.StartsWith("#   ", StringComparison.Ordinal) && line.Contains(".secrets", StringComparison.Ordinal));
+            Assert.Equal(0, await Shell(folder, string.Join('\n', steps.Select(step => step[1..]))));
+            secrets.Add(await File.ReadAllTextAsync(Path.Combine(folder, ".secrets", "pgpass")));
+        }
+
+        Directory.Delete(folder, recursive: true);
+        Assert.Matches(@"^postgres:5432:lab:lab:\w{20,}$", Assert.Single(secrets));
+    }
+
+    [ShellFact]
+    public async Task The_health_checks_ask_the_database_over_TCP_and_pass_only_while_the_lab_serves()
+    {
+        var files = Files.Select(ServicesOf).ToList();
+        Assert.All(files, services => Assert.Contains("-h", services["postgres"].Healthcheck.Test));
+        await using var lab = await LabProcess.Start("--nodes=1", "--run=none");
+        var check = Assert.Single(files.Select(services => services["lab"].Healthcheck.Test[1]).Distinct()).Replace("/data", lab.Folder);
+
+        Assert.Equal(0, await Shell(lab.Folder, check));
+        await lab.End();
+        Assert.Equal(1, await Shell(lab.Folder, check));
     }
 
     [ComposeFact]
@@ -53,6 +83,25 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
             string.Join(' ', _services[name].Command)
                 .Replace("Host=postgres", $"Host={_services["postgres"].Address}").Replace("=/run/secrets", $"={network.Folder}"),
             (command, mount) => command.Replace($"={mount[1]}", $"={Directory.CreateDirectory(Path.Combine(network.Folder, "volumes", mount[0])).FullName}")));
+    }
+
+    private static Dictionary<string, Service> ServicesOf(string file) => new DeserializerBuilder()
+        .WithNamingConvention(UnderscoredNamingConvention.Instance).IgnoreUnmatchedProperties().Build()
+        .Deserialize<ComposeFile>(File.ReadAllText(file)).Services;
+
+    /// <summary>Runs a script with <c>lab</c> on its path, and returns the exit code.</summary>
+    private static async Task<int> Shell(string folder, string script)
+    {
+        var start = new ProcessStartInfo("sh", ["-ec", script]) { WorkingDirectory = folder };
+        start.Environment["PATH"] = $"{AppContext.BaseDirectory}:{start.Environment["PATH"]}";
+        using var shell = Process.Start(start)!;
+        await shell.WaitForExitAsync().WaitAsync(LabProcess.StartLimit);
+        return shell.ExitCode;
+    }
+
+    private sealed class ShellFactAttribute : FactAttribute
+    {
+        public ShellFactAttribute() => Skip = OperatingSystem.IsWindows() ? "The scripts in the compose files need sh." : null;
     }
 
     private sealed class ComposeFactAttribute : NetworkFactAttribute
@@ -98,8 +147,16 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
 
         public string[] Ports { get; init; } = [];
 
-        public Dictionary<string, Dictionary<string, string>> Networks { get; init; } = [];
+        public Healthcheck Healthcheck { get; init; } = new();
 
-        public string Address => Networks["lab"]["ipv4_address"];
+        /// <summary>A list of names, or a map with addresses.</summary>
+        public object? Networks { get; init; }
+
+        public string Address => (string)((IDictionary<object, object>)((IDictionary<object, object>)Networks!)["lab"])["ipv4_address"];
+    }
+
+    private sealed class Healthcheck
+    {
+        public string[] Test { get; init; } = [];
     }
 }
