@@ -20,6 +20,7 @@ internal sealed class CentralLog : IAsyncDisposable
     private readonly Task _polling;
     private long _count;
     private long _exported;
+    private long _exportBegan;
 
     public CentralLog(LabContext lab)
     {
@@ -57,6 +58,9 @@ internal sealed class CentralLog : IAsyncDisposable
         {
             await Feed().ConfigureAwait(false);
             Export?.Dispose();
+
+            // An endpoint that took nothing was probably the wrong one: its lines are left for the next.
+            _exportBegan = _exported = Export?.Deliveries is { Accepted: 0, Partial: 0 } ? _exportBegan : _exported;
             Export = endpoint is null ? null : new OtlpExport(endpoint, _lab.Folder.Run.LabId);
         }
         finally

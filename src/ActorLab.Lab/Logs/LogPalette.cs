@@ -95,9 +95,15 @@ internal static class LogPalette
         }
 
         c.Line(logs.Export is { } running ? $"exporting to {running.Endpoint}" : "the export is off");
-        if (export?.Deliveries is { } sent && sent.Accepted + sent.Failed > 0)
+        if (export?.Deliveries is { } sent && sent.Accepted + sent.Partial + sent.Failed > 0)
         {
             c.Line($"{Counted.Of(sent.Accepted, "batch", "batches")} accepted, {sent.Failed} lost");
+            if (sent.Partial > 0)
+            {
+                var reason = sent.Rejection == "" ? "" : $": {sent.Rejection}";
+                c.Line($"The collector rejected {Counted.Of(sent.Rejected, "record")} of {Counted.Of(sent.Partial, "other batch", "other batches")}{reason}", Tone.Warn);
+            }
+
             if (sent.Error is { } error && logs.Export is not null)
             {
                 throw new CommandFailed($"The last batch was lost ({error}): check that a collector takes OTLP over HTTP there.");

@@ -10,7 +10,7 @@ namespace ActorLab.Lab;
 /// first line to its last. A span's parent is the span of the latest line that happened before it.
 /// </summary>
 /// <param name="endpoint">The collector's base URL, ending in a slash.</param>
-/// <param name="labId">Keeps the traces of different labs apart.</param>
+/// <param name="labId">Keeps the nodes and traces of different labs apart.</param>
 internal sealed class OtlpExport(Uri endpoint, string labId) : IDisposable
 {
     /// <summary>Nothing marks the end of a request, so its lines are gathered for this many rounds. Later ones join the same trace as new spans.</summary>
@@ -74,5 +74,5 @@ internal sealed class OtlpExport(Uri endpoint, string labId) : IDisposable
         lines.ForEach(line => NodeOf(line).Log(line, spans[(line.Node, line.Source)]));
     }
 
-    private OtlpNode NodeOf(LogLine line) => _nodes.GetValueOrDefault(line.Node) ?? (_nodes[line.Node] = new OtlpNode(line.Node, endpoint, Deliveries));
+    private OtlpNode NodeOf(LogLine line) => _nodes.GetValueOrDefault(line.Node) ?? (_nodes[line.Node] = new OtlpNode(labId, line.Node, endpoint, Deliveries));
 }

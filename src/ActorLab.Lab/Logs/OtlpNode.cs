@@ -21,9 +21,9 @@ internal sealed class OtlpNode : IDisposable
     private readonly TracerProvider _traces;
     private readonly ILoggerFactory _logs;
 
-    public OtlpNode(string node, Uri endpoint, HttpMessageHandler handler)
+    public OtlpNode(string labId, string node, Uri endpoint, HttpMessageHandler handler)
     {
-        var resource = ResourceBuilder.CreateDefault().AddService("actorlab", serviceInstanceId: node);
+        var resource = ResourceBuilder.CreateDefault().AddService("actorlab", serviceNamespace: labId, serviceInstanceId: node);
         _source = new ActivitySource($"ActorLab.{node}");
         _traces = Sdk.CreateTracerProviderBuilder().SetResourceBuilder(resource).AddSource(_source.Name).SetSampler(new AlwaysOnSampler())
             .AddProcessor(new BatchActivityExportProcessor(new OtlpTraceExporter(OptionsFor("v1/traces")), MaxQueued, DelayMillis)).Build();

@@ -57,7 +57,9 @@ public sealed class ClocksAndLogsSpecs
     {
         var url = await collector.Start();
         await Says(lab, "log export", "the export is off");
-        await Says(lab, $"log export {url}", "exporting");
+        await Says(lab, $"log export {url}/mistyped", "exporting");
+        await Eventually(lab, "log export", "The last batch was lost");
+        await Says(lab, $"log export {url}", "exporting"); // gets the whole backlog
         await Patience.AwaitAssert(
             () =>
             {
@@ -66,6 +68,7 @@ public sealed class ClocksAndLogsSpecs
                 var balancer = Assert.Single(collector.Spans, span => span.Id == server.Parent);
                 Assert.Equal(("web/server", "web/balancer", server.Trace, true), (server.Name, balancer.Name, balancer.Trace, balancer.Parent.IsEmpty));
                 Assert.Contains(collector.Logs, log => log.Body.StartsWith("n2 started", StringComparison.Ordinal) && log.Span.IsEmpty);
+                Assert.Equal(lab.Run.LabId, collector.Resource.GetValueOrDefault("service.namespace"));
             },
             LabProcess.StartLimit);
 

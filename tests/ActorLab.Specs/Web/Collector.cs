@@ -27,6 +27,11 @@ internal sealed class Collector : IAsyncDisposable
                     break;
                 case "/v1/logs":
                     records.ForEach(log => Logs.Enqueue((Field(Field(log, 5), 1).ToStringUtf8(), Field(log, 10))));
+                    foreach (var attribute in Fields(request, 1).SelectMany(resource => Fields(Field(resource, 1), 1)))
+                    {
+                        Resource[Field(attribute, 1).ToStringUtf8()] = Field(Field(attribute, 2), 1).ToStringUtf8();
+                    }
+
                     break;
                 default:
                     context.Response.StatusCode = 404;
@@ -38,6 +43,9 @@ internal sealed class Collector : IAsyncDisposable
     public ConcurrentQueue<(string Name, ByteString Trace, ByteString Id, ByteString Parent)> Spans { get; } = [];
 
     public ConcurrentQueue<(string Body, ByteString Span)> Logs { get; } = [];
+
+    /// <summary>The attributes of whoever sent logs last.</summary>
+    public ConcurrentDictionary<string, string> Resource { get; } = [];
 
     /// <returns>Its base URL.</returns>
     public async Task<string> Start()
