@@ -30,9 +30,10 @@ internal sealed class SocketConnection(AkkaAddress local, AkkaAddress remote, St
     private int _unsentBytes;
 
     /// <summary>Sends and receives until either end closes the connection.</summary>
-    public async Task Run()
+    /// <param name="patience">How long the peer may take over its first frame. Akka's throttler would wait for it for ever.</param>
+    public async Task Run(TimeSpan patience)
     {
-        var first = await Task.WhenAny(Send(), Receive()).ConfigureAwait(false);
+        var first = await Task.WhenAny(Send(), Receive(patience)).ConfigureAwait(false);
         _unsent.Writer.TryComplete();
         await stream.DisposeAsync().ConfigureAwait(false);
         await first.ConfigureAwait(false);
@@ -77,16 +78,17 @@ internal sealed class SocketConnection(AkkaAddress local, AkkaAddress remote, St
         }
     }
 
-    private async Task Receive()
+    private async Task Receive(TimeSpan patience)
     {
         var akka = await ReadHandlerSource.Task.ConfigureAwait(false);
         try
         {
             var input = new BufferedStream(stream, ReadBufferBytes);
             var header = new byte[HeaderBytes];
-            while (true)
+            using var firstFrame = new CancellationTokenSource(patience);
+            for (var deadline = firstFrame.Token; ; deadline = CancellationToken.None)
             {
-                await input.ReadExactlyAsync(header).ConfigureAwait(false);
+                await input.ReadExactlyAsync(header, deadline).ConfigureAwait(false);
                 var length = BinaryPrimitives.ReadUInt32LittleEndian(header);
                 if (length > maxFrame)
                 {
@@ -94,7 +96,7 @@ internal sealed class SocketConnection(AkkaAddress local, AkkaAddress remote, St
                 }
 
                 var payload = GC.AllocateUninitializedArray<byte>((int)length);
-                await input.ReadExactlyAsync(payload).ConfigureAwait(false);
+                await input.ReadExactlyAsync(payload, deadline).ConfigureAwait(false);
                 await RunQueue.Enter();
                 akka.Notify(new InboundPayload(UnsafeByteOperations.UnsafeWrap(payload)));
             }

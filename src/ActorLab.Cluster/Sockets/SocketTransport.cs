@@ -143,7 +143,7 @@ internal sealed class SocketTransport : Transport
     {
         try
         {
-            await connection.Run().ConfigureAwait(false);
+            await connection.Run(_timeout).ConfigureAwait(false);
         }
         catch (Exception error)
         {
