@@ -17,8 +17,9 @@ public static class PostgresStore
     public const string Variable = "ACTORLAB_POSTGRES";
 
     private const string JournalTable = "journal";
+    private const string LabOptions = "-c synchronous_commit=on -c client_min_messages=warning";
 
-    /// <summary>A connection string in the form of libpq's keywords or of Npgsql, with what the lab insists on.</summary>
+    /// <summary>A connection string in the form of libpq's keywords or of Npgsql, with the lab's defaults for what it leaves open.</summary>
     /// <exception cref="FormatException">It is none; the sentence does not repeat it.</exception>
     public static string Checked(string text)
     {
@@ -31,8 +32,7 @@ public static class PostgresStore
             }
 
             connection.ApplicationName ??= "actorlab";
-            connection.Options = "-c synchronous_commit=on -c client_min_messages=warning";
-            connection.Timeout = 5;
+            AddDefaults(connection);
             return connection.ToString();
         }
         catch (Exception e) when (e is ArgumentException or KeyNotFoundException)
@@ -113,6 +113,26 @@ public static class PostgresStore
         }
 
         return LabHocon.FromPairs(settings);
+    }
+
+    /// <summary>The user's options come last, so they win. If they switch syncing off, <see cref="RequireSync"/> refuses.</summary>
+    private static void AddDefaults(NpgsqlConnectionStringBuilder connection)
+    {
+        if (connection.Options?.StartsWith(LabOptions, StringComparison.Ordinal) != true)
+        {
+            connection.Options = $"{LabOptions} {connection.Options}".TrimEnd();
+        }
+
+        if (!connection.ShouldSerialize("Timeout"))
+        {
+            connection.Timeout = 5;
+        }
+
+        // Npgsql tries Kerberos first, and complains on standard error where its library is missing, as in .NET's images.
+        if (!connection.ShouldSerialize("GSS Encryption Mode") && Environment.GetEnvironmentVariable("PGGSSENCMODE") is null)
+        {
+            connection.GssEncryptionMode = GssEncryptionMode.Disable;
+        }
     }
 
     /// <summary>

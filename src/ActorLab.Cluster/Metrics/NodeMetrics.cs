@@ -14,6 +14,7 @@ internal sealed class NodeMetrics
 
     private readonly LabNode _node;
     private readonly ScenarioCatalogue _catalogue;
+    private readonly FewWords _words = new();
 
     public NodeMetrics(LabNode node, ScenarioCatalogue catalogue, IMeterFactory meters)
     {
@@ -28,7 +29,7 @@ internal sealed class NodeMetrics
         meter.CreateObservableCounter("actorlab.links.redials", () => _node.Started ? _node.Links.Redials : 0, "{redial}", "Reconnections to a peer whose link was silent although not cut.");
         meter.CreateObservableGauge("actorlab.role.running", () => ByRole(role => role.Running ? 1 : 0), description: "1 while the role runs, 0 while it is down or halted.");
         meter.CreateObservableGauge("actorlab.role.fact", Facts, description: "Numeric values in a role's state, such as its term and its commit index.");
-        meter.CreateObservableGauge("actorlab.role.word", Words, description: "1 for each text value in a role's state, such as leader.");
+        meter.CreateObservableGauge("actorlab.role.word", Words, description: "1 for each word in a role's state that is one of few, such as leader.");
     }
 
     public static void AddTo(IServiceCollection services) => services.AddOpenTelemetry()
@@ -46,7 +47,7 @@ internal sealed class NodeMetrics
         .Select(fact => new Measurement<double>(fact.Number!.Value, [.. of.Tags, new("fact", fact.Key)])));
 
     private IEnumerable<Measurement<long>> Words() => Inspected().SelectMany(of => of.Facts
-        .Where(fact => fact.Value is string)
+        .Where(fact => fact.Value is string word && _words.Admits(of.Scenario, of.Role, fact.Key, word))
         .Select(fact => new Measurement<long>(1, [.. of.Tags, new("fact", fact.Key), new("is", fact.Value)])));
 
     private static double? AsNumber(object? value) => value switch
@@ -58,14 +59,14 @@ internal sealed class NodeMetrics
         _ => null,
     };
 
-    private IEnumerable<(KeyValuePair<string, object?>[] Tags, IReadOnlyDictionary<string, object?> Facts)> Inspected()
+    private IEnumerable<(string Scenario, string Role, KeyValuePair<string, object?>[] Tags, IReadOnlyDictionary<string, object?> Facts)> Inspected()
     {
         foreach (var of in Roles())
         {
             if (of.Role.DurableState is { } state
                 && _catalogue.Find(of.Scenario.Name).FactsOf(of.Role.Address.Role, state) is { } facts)
             {
-                yield return (Tags(of), facts);
+                yield return (of.Scenario.Name, of.Role.Address.Role, Tags(of), facts);
             }
         }
     }

@@ -13,6 +13,9 @@ internal static class NodeRuntime
     {
         var start = OwnProgram.StartInfo("node", $"--config={configFile}");
         start.Environment.TryAdd("DOTNET_gcConcurrent", "1");
+
+        // .NET listens for debuggers and tracers on three files in the temporary folder, which a killed process leaves behind.
+        start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0");
         return start;
     }
 }
