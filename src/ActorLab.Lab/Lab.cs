@@ -31,6 +31,7 @@ public static class Lab
         }
 
         _given = algorithms;
+        ConsoleEncoding.UseUtf8();
         var program = Assembly.GetEntryAssembly();
         if ((MistakeIn(program) ?? AlgorithmNames.WhyNot(algorithms, AlgorithmIndex.Reserved)) is { } mistake)
         {

@@ -41,6 +41,14 @@ public sealed class NodeFolderTests
     }
 
     [Fact]
+    public void What_Finder_leaves_is_no_reason_to_refuse()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(Path.Combine(folder.Path, ".DS_Store"), "view settings");
+        NodeFolder.Open(Config(folder)).Dispose();
+    }
+
+    [Fact]
     public void What_a_launcher_puts_there_first_is_no_reason_to_refuse()
     {
         using var folder = new TemporaryFolder();

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorLab.Console;
 
 namespace ActorLab.Cluster;
 
@@ -92,7 +93,7 @@ public sealed class NodeFolder : IDisposable
         var file = System.IO.Path.Combine(path, MarkerFile);
         if (!File.Exists(file))
         {
-            var strange = Directory.EnumerateFileSystemEntries(path).Select(System.IO.Path.GetFileName)
+            var strange = Litter.Besides(path).Select(System.IO.Path.GetFileName)
                 .FirstOrDefault(name => !Harmless.Contains(name) && name?.StartsWith("node.id.", StringComparison.Ordinal) != true);
             if (strange is not null)
             {

@@ -7,6 +7,7 @@ public static class PbmProgram
     /// <summary>Runs in this process's terminal; Ctrl-C stops the command that runs.</summary>
     public static async Task<int> Run(string[] args)
     {
+        ConsoleEncoding.UseUtf8();
         using var stop = new CancellationTokenSource();
         System.Console.CancelKeyPress += (_, key) =>
         {

@@ -166,7 +166,7 @@ public sealed partial class DataFolder : IDisposable
     {
         try
         {
-            return Directory.EnumerateFileSystemEntries(root).Any(entry => Path.GetFileName(entry) != LabFiles.Lock);
+            return Litter.Besides(root).Any(entry => Path.GetFileName(entry) != LabFiles.Lock);
         }
         catch (UnauthorizedAccessException e)
         {

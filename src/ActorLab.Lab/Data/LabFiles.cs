@@ -48,7 +48,7 @@ internal static partial class LabFiles
         };
 
     private static string? Other(string folder, Func<string, bool> isOwn) =>
-        Directory.Exists(folder) ? Directory.EnumerateFileSystemEntries(folder).Order(StringComparer.Ordinal).FirstOrDefault(path => !isOwn(path)) : null;
+        Directory.Exists(folder) ? Litter.Besides(folder).Order(StringComparer.Ordinal).FirstOrDefault(path => !isOwn(path)) : null;
 
     /// <summary>Users name the traces that they save, so these are known by how they begin.</summary>
     private static bool IsTrace(string path)

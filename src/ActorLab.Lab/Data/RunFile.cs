@@ -87,7 +87,7 @@ public sealed record RunFile
     {
         try
         {
-            using var file = File.OpenRead(Path.Combine(folder, Name));
+            using var file = new FileStream(Path.Combine(folder, Name), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
             var read = JsonSerializer.Deserialize<RunFile>(file, Json);
             return read is { Lab: Mark, Format: 2, Shape: not null, Disks: not null } ? read : null;
         }

@@ -23,7 +23,7 @@ internal static class WholeFile
                 write(stream);
             }
 
-            File.Move(half, path, overwrite: true);
+            Replace(half, path);
             isWhole = true;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -80,6 +80,23 @@ internal static class WholeFile
         }
 
         Remove(trial);
+    }
+
+    /// <summary>Windows may refuse to replace a file that somebody is reading. Readers are quick, so it is tried again for a second.</summary>
+    private static void Replace(string half, string path)
+    {
+        for (var triesLeft = OperatingSystem.IsWindows() ? 50 : 0; ; triesLeft--)
+        {
+            try
+            {
+                File.Move(half, path, overwrite: true);
+                return;
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException && triesLeft > 0)
+            {
+                Thread.Sleep(20);
+            }
+        }
     }
 
     private static void Remove(string half)

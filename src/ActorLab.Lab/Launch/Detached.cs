@@ -18,6 +18,7 @@ public static class Detached
             start.Environment[PostgresStore.Variable] = database;
         }
 
+        WindowsHandles.KeepStandardStreamsFromChildren();
         using var process = Process.Start(start)!;
         process.StandardInput.Close();
         await using var stop = signals.Token.Register(() => End(process));

@@ -36,7 +36,9 @@ internal static class NodePalette
         OnNodes(lab, "stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {Durations.Format(lab.Supervisor.StopLimit)}.", async (c, node) =>
         {
             var ended = await lab.Supervisor.Stop(node).ConfigureAwait(false);
-            c.Line(Cell.Strong(node), ended ? " stopped" : $" did not stop within {Durations.Format(lab.Supervisor.StopLimit)} and was killed");
+            c.Line(Cell.Strong(node), ended ? " stopped"
+                : !Posix.HasSignals ? " was killed: Windows cannot ask a process to stop"
+                : $" did not stop within {Durations.Format(lab.Supervisor.StopLimit)} and was killed");
         }),
         OnNodes(lab, "start", "Starts stopped nodes from their data.", (c, node) => Start(lab, c, node, lab.Supervisor.Start)),
         OnNodes(lab, "restart", "Stops nodes gracefully and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart)),

@@ -149,8 +149,11 @@ public sealed class NodeProcess : INodeProcess
         }
 
         await _process.WaitForExitAsync().ConfigureAwait(false);
-        ended(_process.ExitCode);
-        return _process.ExitCode;
+
+        // Process.Kill on Windows ends a process with -1. The rest of the lab knows a kill by the code that SIGKILL gives.
+        var code = _process.ExitCode == -1 ? 128 + 9 : _process.ExitCode;
+        ended(code);
+        return code;
     }
 
     /// <summary>A pipe that nobody reads fills up, and then whoever writes to it stands still.</summary>

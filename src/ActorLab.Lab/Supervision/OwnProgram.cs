@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace ActorLab.Lab;
 
@@ -26,6 +27,8 @@ public static class OwnProgram
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardOutputEncoding = OperatingSystem.IsWindows() ? Encoding.UTF8 : null,
+            StandardErrorEncoding = OperatingSystem.IsWindows() ? Encoding.UTF8 : null,
             CreateNoWindow = true,
         };
         foreach (var argument in first.Concat(arguments))

@@ -129,6 +129,24 @@ public sealed class DataFolderTests : IDisposable
         Assert.True(File.Exists(Path.Combine(_root, "n2", "journal.db")));
     }
 
+    [Theory]
+    [InlineData(".DS_Store")]
+    [InlineData("Thumbs.db")]
+    [InlineData("desktop.ini")]
+    public void What_a_file_manager_leaves_blocks_neither_a_first_start_nor_a_fresh_one(string litter)
+    {
+        File.WriteAllText(Path.Combine(_root, litter), "view settings");
+        Open().Dispose();
+        foreach (var folder in (string[])["n1", "n1/logs", "n1/clocks", "traces", "output", "turns"])
+        {
+            File.WriteAllText(Path.Combine(Directory.CreateDirectory(Path.Combine(_root, folder)).FullName, litter), "view settings");
+        }
+
+        Open(fresh: true).Dispose();
+
+        Assert.Empty(Directory.GetDirectories(_root));
+    }
+
     [Fact]
     public void Fresh_knows_all_that_labs_write()
     {

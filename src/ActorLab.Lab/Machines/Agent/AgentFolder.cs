@@ -20,7 +20,7 @@ internal sealed class AgentFolder : IDisposable
         try
         {
             LabToken.CreatePrivateDirectory(_root);
-            if (!File.Exists(lockFile) && Directory.EnumerateFileSystemEntries(_root).Any())
+            if (!File.Exists(lockFile) && Litter.Besides(_root).Any())
             {
                 throw new BadInput($"The folder {_root} holds files that lab join did not make: name an empty or a new folder with --data.");
             }

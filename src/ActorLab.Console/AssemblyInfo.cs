@@ -1,0 +1,4 @@
+using System.Runtime.CompilerServices;
+
+[assembly: InternalsVisibleTo("ActorLab.Cluster")]
+[assembly: InternalsVisibleTo("lab")]
