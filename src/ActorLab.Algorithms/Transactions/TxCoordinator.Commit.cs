@@ -59,9 +59,8 @@ public partial class TxCoordinator
         }
 
         var vote = new CommitMessage.Vote(session.Id, true, "");
-        state = state.Seen(stamps.At);
         state = InProtocol(
-            state with { Disk = state.Disk with { Stamps = state.Disk.Stamps.Set(session.Id, stamps) } },
+            state.Seen(stamps.At) with { Disk = state.Disk with { Stamps = state.Disk.Stamps.Set(session.Id, stamps) } },
             turn,
             (log, inner) => log.Open[session.Id].Participants.Aggregate(log, (next, range) => Protocol.Receive(next, CommitPlaces.ParticipantOn(range), vote, inner)));
         Invariant.Require(state.Disk.Log.Committed.ContainsKey(session.Id), "a unanimous vote commits");
@@ -85,6 +84,7 @@ public partial class TxCoordinator
         if (summary is not null)
         {
             Respond(session.Call, new TxReply(session.Id, summary, session.Call!.Rows), "", turn);
+            state = state.Answered();
         }
         else if (session is { Level: TxLevel.None, Touched.IsEmpty: false } && session.Call?.Caller == Address.Outside)
         {

@@ -145,7 +145,7 @@ public partial class TxCoordinator(Map<string, KeySpan> ranges) : IRole<TxState,
             _ => "done",
         };
         Respond(call, new TxReply(session.Id, summary, call.Rows), "", turn);
-        return state.With(Timed(session, null, turn));
+        return state.Answered().With(Timed(session, null, turn));
     }
 
     private TxState Start(TxState state, Session session, Statement statement, Turn<TxMessage> turn) => statement switch

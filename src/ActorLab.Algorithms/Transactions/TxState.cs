@@ -7,7 +7,7 @@ namespace ActorLab.Algorithms.Transactions;
 /// <param name="Stamps">The timestamps of the commits in it.</param>
 public sealed partial record TxDisk(CoordinatorDisk Log, Map<TransactionId, Stamps> Stamps)
 {
-    /// <summary>No timestamp that this node has used is higher. It begins here after a restart, whatever its clock says.</summary>
+    /// <summary>No answer of this node rests on a higher timestamp. It begins here after a restart, whatever its clock says.</summary>
     internal long Ceiling { get; init; }
 }
 
@@ -35,11 +35,10 @@ public sealed record TxState(TxDisk Disk) : IOnDisk<TxDisk>
 
     public TxState With(Session session) => this with { Sessions = Sessions.Set(session.Id, session) };
 
-    public TxState Seen(long timestamp) => timestamp <= Latest ? this : this with
-    {
-        Latest = timestamp,
-        Disk = timestamp <= Disk.Ceiling ? Disk : Disk with { Ceiling = ((timestamp / CeilingStep) + 1) * CeilingStep },
-    };
+    public TxState Seen(long timestamp) => this with { Latest = Math.Max(Latest, timestamp) };
+
+    /// <summary>A user gets an answer in this turn, so no restart may take this node's snapshots back before it.</summary>
+    internal TxState Answered() => Latest <= Disk.Ceiling ? this : this with { Disk = Disk with { Ceiling = ((Latest / CeilingStep) + 1) * CeilingStep } };
 }
 
 /// <summary>An open transaction.</summary>
