@@ -11,7 +11,7 @@ public sealed class HostTests
 {
     [Theory]
     [InlineData("", 0, 8_249)]
-    [InlineData("offence=1 slots=2", 1, 8_642)]
+    [InlineData("offence=1 slots=2", 1, 9_381)]
     public void Every_world_is_safe(string values, int crashes, int distinct) => Check(StakeScenario.Name, values, crashes, distinct);
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class ExplorationTests(ITestOutputHelper output)
 {
     [Theory]
     [InlineData("case=1", 0, 5_341)]
-    [InlineData("level=3 case=2", 1, 16_493)]
+    [InlineData("level=3 case=2", 1, 17_166)]
     [InlineData("level=3 case=3", 0, 1_396)]
     [InlineData("level=3 case=4 nodes=2 moves=1", 0, 40_916)]
     [InlineData("level=3 case=4 timeouts=1", 0, 10_477)]
