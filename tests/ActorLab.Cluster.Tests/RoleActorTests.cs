@@ -140,6 +140,25 @@ public sealed class RoleActorTests
     }
 
     [Fact]
+    public async Task A_role_that_a_full_drive_halted_goes_on_when_there_is_room()
+    {
+        var (count, isFull) = (0, false);
+        await using var cluster = await ToyCluster.Start(
+            ["n1"], null, nextIncarnation: () => Volatile.Read(ref isFull) ? throw new IOException("No space left on device", 28) : ++count,
+            hasRoom: () => !Volatile.Read(ref isFull));
+        await cluster.Put("n1", "kept");
+        Volatile.Write(ref isFull, true);
+        cluster.Tell("n1", new ToyMessage.Break());
+        var role = cluster["n1"].Toy().Role(ToyRole.Name)!;
+        await Eventually.True(() => role.HaltReason is not null, "the role halts");
+
+        Volatile.Write(ref isFull, false);
+        await Eventually.True(() => role.Trouble is null, "the role goes on");
+        Assert.Equal(Outcome.Ok, (await cluster.Put("n1", "after")).Outcome);
+        Assert.Equal(["kept", "after"], cluster.State("n1").Disk.Kept);
+    }
+
+    [Fact]
     public async Task A_disk_too_full_for_the_next_incarnation_halts_the_role()
     {
         var count = 0;

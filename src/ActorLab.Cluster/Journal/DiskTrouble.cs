@@ -43,6 +43,19 @@ internal static class DiskTroubles
         _ => Of(failure.InnerException),
     };
 
+    /// <summary>Whether the drive of a folder has enough room for a role to get somewhere. False if that cannot be found out.</summary>
+    public static bool HasRoom(string folder)
+    {
+        try
+        {
+            return new DriveInfo(folder).AvailableFreeSpace >= 1 << 20;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>The part of a failure that tells its trouble: around it stands what failed for that reason, such as to roll back.</summary>
     public static Exception CauseOf(Exception failure) => failure switch
     {

@@ -183,6 +183,7 @@ public sealed class HostedScenario : IDisposable
             host.Works)
         {
             Activity = Activity,
+            HasRoom = host.HasRoom,
             ReadClock = () => host.Clock.Read(Name),
             Log = (text, reading) => host.Log.Note($"{Name}/{placement.Address.Role}", text, clock, reading),
             Feed = Feed is null ? null : new RoleFeed(Feed, Scenario.Placements.ToList().IndexOf(placement), placement.Role),
@@ -196,6 +197,9 @@ internal sealed record RoleHost(
     Func<long> NextIncarnation, Func<RecordingPlan?, NodeRecording?> Record, Action EndProcess,
     string? ClockFolder, NodeClock Clock, EventLog Log)
 {
+    /// <inheritdoc cref="NodeSetup.HasRoom"/>
+    public Func<bool> HasRoom { get; init; } = () => true;
+
     /// <summary>Computes for the roles of all scenarios.</summary>
     public WorkBench Works { get; } = new(Limits.WorkShare);
 

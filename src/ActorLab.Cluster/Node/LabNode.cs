@@ -40,6 +40,9 @@ public sealed record NodeSetup
 
     /// <summary>Of the roles' dice and timers; null for one that nobody chose.</summary>
     public int? Seed { get; init; }
+
+    /// <summary>Whether the drive of the node's folder has room. Roles that halted for lack of it go on when it has.</summary>
+    internal Func<bool> HasRoom { get; init; } = () => true;
 }
 
 /// <summary>A recording to be made.</summary>
@@ -139,7 +142,10 @@ public sealed class LabNode : IDisposable
         await links.ApplyAsync(_setup.FaultPlan).ConfigureAwait(false);
         _incarnation = FirstIncarnation();
         var host = new RoleHost(
-            system, _setup.Peers, links, Trace, _limits, NextIncarnation, plan => Record(system, plan), _setup.EndProcess, _setup.ClockFolder, Clock, Log);
+            system, _setup.Peers, links, Trace, _limits, NextIncarnation, plan => Record(system, plan), _setup.EndProcess, _setup.ClockFolder, Clock, Log)
+        {
+            HasRoom = _setup.HasRoom,
+        };
         var (here, peers, each, redialAfter, heard) = (Node, _setup.Peers, _limits.ProbeEach, _limits.RedialAfter, _heard);
         system.ActorOf(Props.Create(() => new LinkProbe(here, peers, each, redialAfter, heard, links)), LinkProbe.ActorName);
         await _one.WaitAsync().ConfigureAwait(false);

@@ -76,6 +76,7 @@ public static class NodeProgram
                     FaultPlan = plan,
                     NextIncarnation = folder.NextIncarnation,
                     ClockFolder = Path.Combine(folder.Path, "clocks"),
+                    HasRoom = () => DiskTroubles.HasRoom(folder.Path),
                     LogFolder = LogFiles.FolderIn(folder.Path),
                 },
                 limits);

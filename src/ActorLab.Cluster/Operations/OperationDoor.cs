@@ -145,6 +145,9 @@ internal sealed class OperationDoor : IDisposable
         Drain(reason);
     }
 
+    /// <summary>The role is about to boot again, so operations wait for it.</summary>
+    public void Reopen() => Volatile.Write(ref _closed, null);
+
     /// <summary>As <see cref="Close"/>, but no boot of the role opens the door again.</summary>
     /// <param name="who">Such as <c>this node</c>.</param>
     public void Stop(string who)

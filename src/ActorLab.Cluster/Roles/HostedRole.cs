@@ -76,6 +76,8 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
 
     internal void Breaks(string reason) => Broke = reason;
 
+    internal void Resumes() => _phase = _phase with { HaltReason = null };
+
     internal void HasRecovered() => Broke = null;
 
     internal void Halts(string reason, bool damaged)

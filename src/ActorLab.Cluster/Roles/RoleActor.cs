@@ -58,6 +58,11 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
     {
         if (_halted)
         {
+            if (message is LookForRoom)
+            {
+                OnLookForRoom();
+            }
+
             (message as GateCommand)?.Answer(_setup.Hosted.HaltReason);
             return;
         }
@@ -248,9 +253,7 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
         switch (DiskTroubles.Of(cause))
         {
             case DiskTrouble.Full:
-                Halt(
-                    $"The disk of {_setup.Self} is full, so it stopped; what it acknowledged is kept. Make room and restart the node. ({DiskTroubles.CauseOf(cause).Message})",
-                    damaged: false);
+                OnDiskFull(cause);
                 break;
             case DiskTrouble.Damaged:
                 Halt(DiskTroubles.Sentence(_setup.Self, cause, _setup.LostDiskAdvice), damaged: true);

@@ -179,6 +179,9 @@ internal sealed record RoleSetup(
     string LostDiskAdvice,
     WorkBench Works)
 {
+    /// <inheritdoc cref="NodeSetup.HasRoom"/>
+    public Func<bool> HasRoom { get; init; } = () => true;
+
     /// <summary>Samples its messages and highlights for the live page.</summary>
     public required ActivitySampler Activity { get; init; }
 

@@ -33,6 +33,7 @@ internal sealed class ToyCluster : IAsyncDisposable
     /// <param name="nextIncarnation">Null: counted from 1.</param>
     /// <param name="recordings">A folder for recordings; null for none.</param>
     /// <param name="scenario">What runs; null for <see cref="ToyRole"/>.</param>
+    /// <param name="hasRoom">Whether the drive has room; null for always.</param>
     public static async Task<ToyCluster> Start(
         string[] nodes,
         string? folder,
@@ -41,7 +42,8 @@ internal sealed class ToyCluster : IAsyncDisposable
         Dictionary<string, string>? settings = null,
         Func<long>? nextIncarnation = null,
         string? recordings = null,
-        Scenario? scenario = null)
+        Scenario? scenario = null,
+        Func<bool>? hasRoom = null)
     {
         if (recordings is not null)
         {
@@ -74,6 +76,7 @@ internal sealed class ToyCluster : IAsyncDisposable
                 Peers = peers,
                 FaultPlan = plan ?? FaultPlan.None,
                 NextIncarnation = nextIncarnation,
+                HasRoom = hasRoom ?? (() => true),
             });
             cluster._nodes[name] = (system, node, gate);
         }
