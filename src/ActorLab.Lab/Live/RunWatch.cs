@@ -60,19 +60,21 @@ internal sealed class RunWatch : IDisposable
     public long Advance(bool isUrgent)
     {
         var now = _lab.Machines.Horizon;
+        List<LiveVerdict> verdicts;
         try
         {
             Read(now);
             _histories.ForEach(history => history.Judge(isUrgent));
+            verdicts = Judged();
         }
         catch (Exception error)
         {
             // A damaged file or a property that throws costs the verdict, never the lab.
             _run.Take(_through, new FeedEntry.Gap($"The judge failed ({error.Message})."));
             _through = now;
+            verdicts = Judged();
         }
 
-        var verdicts = Judged();
         foreach (var broken in verdicts.Where(verdict => verdict.Standing == Standing.Broken))
         {
             _scenes.GetOrAdd(broken.Name, _ => Recent.Around(broken.At));
