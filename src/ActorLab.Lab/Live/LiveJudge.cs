@@ -36,9 +36,18 @@ internal sealed class LiveJudge(LabContext lab, CancellationToken ended) : IDisp
     public async Task KeepUp()
     {
         using var timer = new PeriodicTimer(Unwatched);
+        var collectedAt = 0L;
         while (await timer.WaitForNextTickAsync(ended).ConfigureAwait(false))
         {
             await CatchUp().ConfigureAwait(false);
+
+            // Recent turns live long enough to reach the old generation, where .NET would let hundreds of megabytes of them pile up.
+            var followed = _watches.Values.Sum(watch => watch.Recent.Added);
+            if (Math.Abs(followed - collectedAt) > RecentTurns.MaxTurns / 2)
+            {
+                collectedAt = followed;
+                GC.Collect(2, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            }
         }
     }
 
