@@ -115,12 +115,13 @@ public static class PostgresStore
         return LabHocon.FromPairs(settings);
     }
 
-    /// <summary>The user's options come last, so they win. If they switch syncing off, <see cref="RequireSync"/> refuses.</summary>
+    /// <summary>The user's options come last, so they win, unless they switch syncing off.</summary>
     private static void AddDefaults(NpgsqlConnectionStringBuilder connection)
     {
         if (connection.Options?.StartsWith(LabOptions, StringComparison.Ordinal) != true)
         {
-            connection.Options = $"{LabOptions} {connection.Options}".TrimEnd();
+            connection.Options = $"{LabOptions} {connection.Options}".TrimEnd()
+                .Replace("synchronous_commit=off", "synchronous_commit=on", StringComparison.OrdinalIgnoreCase);
         }
 
         if (!connection.ShouldSerialize("Timeout"))

@@ -105,7 +105,7 @@ public sealed class PostgresSpecs
         await using var database = await PostgresServer.Start();
         var asked = PostgresStore.Checked(database.Connection);
         PostgresStore.Check(asked);
-        Assert.Contains("synchronous_commit off", Refusal(PostgresStore.Checked($"{database.Connection};Options=-c synchronous_commit=off")), StringComparison.Ordinal);
+        PostgresStore.Check(PostgresStore.Checked($"{database.Connection};Options=-c synchronous_commit=off")); // the lab switches it on
         await Do("alter role lab set synchronous_commit = off");
         PostgresStore.Check(asked); // the options of a connection come before those of its role
         foreach (var open in (Action<string>[])[PostgresStore.Check, connection => PostgresStore.Open(connection, "actorlab_x_n1", 0)])
