@@ -149,7 +149,9 @@ public sealed partial class SimulationRun
     }
 
     /// <summary>What came of the run so far.</summary>
-    public SimulationResult Result() => new()
+    public SimulationResult Result() => Result(History);
+
+    private SimulationResult Result(History history) => new()
     {
         Scenario = _scenario.Name,
         Seed = _options.Seed,
@@ -157,8 +159,8 @@ public sealed partial class SimulationRun
         VirtualTime = Now,
         TraceHash = _recorder.Hash(_places.Roles.Select(role => role.State)),
         Trace = _recorder.Events,
-        History = History,
-        Verdicts = _judge.Verdicts(_violation),
+        History = history,
+        Verdicts = _judge.Verdicts(_violation, history),
         Violation = _violation,
         Ending = _violation is not null ? Ending.Violation
             : _judge.IsOutside ? Ending.OutsideAssumption

@@ -40,8 +40,10 @@ public sealed class Bank(Set<NodeId> nodes) : IRole<BankState, NoDisk, TxMessage
     public static Seq<Statement> Transfer(string from, string to, int amount) =>
         [.. new Statement.Add[] { new(from, -amount), new(to, amount) }.OrderBy(add => add.Key, StringComparer.Ordinal)];
 
-    public static bool IsBalanced(Seq<Row> rows) => rows.Where(row => row.Key.EndsWith(Suffix, StringComparison.Ordinal))
+    public static bool IsBalanced(Seq<Row> rows) => rows.Where(IsAccount)
         .Sum(row => long.TryParse(row.Value, CultureInfo.InvariantCulture, out var balance) ? (decimal)balance : 0) == 0;
+
+    internal static bool IsAccount(Row row) => row.Key.EndsWith(Suffix, StringComparison.Ordinal);
 
     public BankState Boot(NoDisk disk, Turn<TxMessage> turn) => new(0, null, 0, default, 0);
 

@@ -48,7 +48,7 @@ internal sealed record TxGraph
             return this with { Reading = Reading.RemoveAll(Reading.Keys.Where(id => id.Coordinator == turn.Where.Node)) };
         }
 
-        var graph = TxLedger.ReadIn(turn, before) is var (reader, keys, _) ? Read(reader, keys) : this;
+        var graph = TxLedger.ReadIn(turn, before) is var (reader, keys, rows) ? Read(reader, keys, rows) : this;
         foreach (var ended in before.Sessions.Values.Where(session => !after.Sessions.ContainsKey(session.Id)))
         {
             var (stamps, reads) = (after.Disk.Stamps.Find(ended.Id), graph.Reading.Find(ended.Id));
@@ -70,10 +70,10 @@ internal sealed record TxGraph
         _ => null,
     } is { Summary: TxCoordinator.Committed } said && said.Transaction == id);
 
-    private TxGraph Read(Session reader, KeySpan keys) => this with
+    private TxGraph Read(Session reader, KeySpan keys, Seq<Row> rows) => this with
     {
         Reading = Reading.Set(reader.Id, Reading.Find(reader.Id).Add(new SnapshotRead(keys, reader.Snapshot, reader.Writes.Keys.Where(keys.Contains).ToSet()))),
-        Audits = Audits + (TxLedger.EndsAudit(reader) ? 1 : 0),
+        Audits = Audits + (TxLedger.EndsAudit(reader) && reader.Call!.Rows.Concat(rows).Any(Bank.IsAccount) ? 1 : 0),
     };
 
     private TxGraph Commit(CommittedTx newest)

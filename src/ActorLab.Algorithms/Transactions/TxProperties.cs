@@ -68,8 +68,12 @@ public static class TxProperties
     };
 
     /// <summary>For <see cref="LiveForm.Explain"/>.</summary>
-    internal static string? Explain(string property, IWorld world) =>
-        property == Mutant.Isolation ? world.Observed(Graph).Cycle : world.Observed(Ledger).Breaches.Find(property);
+    internal static string? Explain(string property, IWorld world) => (property, world.Observed(Ledger).Breaches.Find(property)) switch
+    {
+        (Mutant.Isolation, _) => world.Observed(Graph).Cycle,
+        (ExternalConsistency, { } evidence) => $"{evidence}. That is to be expected if a clock is off beyond the bound",
+        var (_, evidence) => evidence,
+    };
 
     private static Coverage? CoverageOf(string property) => property switch
     {
@@ -113,7 +117,8 @@ public static class TxProperties
         _ => false,
     };
 
-    private static Property.Always Unbroken(string name, string claim) => new(name, claim, world => !world.Observed(Ledger).Breaches.ContainsKey(name));
+    private static Property.Always Unbroken(string name, string claim) =>
+        new(name, claim, world => !world.Observed(Ledger).Breaches.ContainsKey(name)) { Covers = Coverage.Answers };
 
     private static IEnumerable<RangeState> Ranges(IWorld world) => world.Running<RegionState<RangeState, RangeDisk, TxMessage>>()
         .SelectMany(region => region.State.Slots.Values).Select(slot => slot.Resident?.State).OfType<RangeState>();

@@ -18,7 +18,11 @@ public sealed record ConformanceDifference(TurnName Turn, string What)
 /// </param>
 /// <param name="Turn">The first turn after which it was violated or reached.</param>
 /// <param name="Error">What the property itself threw there.</param>
-public sealed record RecordedVerdict(Property Property, VerdictKind Kind, TurnName? Turn, string? Error);
+public sealed record RecordedVerdict(Property Property, VerdictKind Kind, TurnName? Turn, string? Error)
+{
+    /// <summary>For an invariant with a <see cref="Coverage"/>, what it was judged on.</summary>
+    internal string? Evidence { get; init; }
+}
 
 /// <summary>What came of a replay of recordings.</summary>
 /// <param name="Turns">Turns that came out the same.</param>
@@ -32,6 +36,9 @@ public sealed record ConformanceResult(
     long Turns, long Lost, ConformanceDifference? Difference, ConformanceDifference? Failure, Seq<RecordedVerdict> Verdicts,
     History History, Seq<string> Remarks)
 {
+    /// <summary>The last world of the run.</summary>
+    internal IWorld? World { get; init; }
+
     /// <summary>
     /// Of the turns that came out the same, those at the end of a recording that stopped before it said whether a disk kept them:
     /// they are left out, too.

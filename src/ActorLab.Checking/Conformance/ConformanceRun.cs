@@ -49,6 +49,7 @@ internal sealed class ConformanceRun
         return new ConformanceResult(
             _turns, _lost, _difference, _failure, _judge.Verdicts, _history.ToHistory(), [])
         {
+            World = _world,
             Open = _open,
             Events = _picture?.Events ?? default,
             Violated = Violated(),

@@ -22,17 +22,9 @@ internal sealed class InvariantWatch(Scenario scenario, LiveForm form)
     public Since? DoubtOf(Property property) => _doubts.GetValueOrDefault(property);
 
     /// <summary>How much a property has been judged on, and a sentence that says so.</summary>
-    public (long Count, string Sentence) EvidenceFor(Property.Always property)
-    {
-        if (property.Covers is not { } covers)
-        {
-            return (Looks, $"Judged after each of {Looks:N0} turns.");
-        }
-
-        var count = _world.CountOf(covers);
-        var judged = count == 0 ? $"There has been no {covers.Noun} yet." : $"Judged on {Counted.Of(count, covers.Noun)}.";
-        return (count, $"{judged} {covers.LeftOut(_world)}".TrimEnd());
-    }
+    public (long Count, string Sentence) EvidenceFor(Property.Always property) => property.Covers is { } covers
+        ? (_world.CountOf(covers), _world.SentenceOf(covers))
+        : (Looks, $"Judged after each of {Looks:N0} turns.");
 
     public long MeasureBytes() => _world.MeasureBytes();
 

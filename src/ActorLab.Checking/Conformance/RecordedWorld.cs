@@ -61,6 +61,10 @@ internal sealed class RecordedWorld : IWorld
     /// <summary>How many of the things that an invariant is about there have been.</summary>
     public long CountOf(Coverage coverage) => coverage.Count?.Invoke(this) ?? _answers;
 
+    /// <summary>How many of them were judged, and what was left out.</summary>
+    public string SentenceOf(Coverage coverage) =>
+        $"{(CountOf(coverage) is > 0 and var count ? $"Judged on {Counted.Of(count, coverage.Noun)}." : $"No {coverage.Noun} has been judged yet.")} {coverage.LeftOut(this)}".TrimEnd();
+
     /// <summary>See <see cref="Observer.Forget"/>.</summary>
     public void Forget()
     {

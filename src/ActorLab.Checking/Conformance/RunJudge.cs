@@ -32,7 +32,10 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
             Property.Always => VerdictKind.Holds,
             _ => VerdictKind.NeverReached,
         },
-        null, null)).ToSeq();
+        null, null)
+    {
+        Evidence = _hasLooked && property is Property.Always { Covers: { } coverage } ? world.SentenceOf(coverage) : null,
+    }).ToSeq();
 
     private RecordedVerdict? Decide(Property property, TurnName turn)
     {

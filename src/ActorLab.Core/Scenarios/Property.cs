@@ -58,7 +58,7 @@ public abstract record Property(string Name, string Claim)
     /// <summary>Holds in every reachable world.</summary>
     public sealed record Always(string Name, string Claim, Func<IWorld, bool> Holds) : Property(Name, Claim)
     {
-        /// <summary>What it is about, if that is not every turn. On a cluster it gets no verdict until there is one of those.</summary>
+        /// <summary>What it is about, if that is not every turn. A run without one of those gives it no verdict.</summary>
         public Coverage? Covers { get; init; }
     }
 

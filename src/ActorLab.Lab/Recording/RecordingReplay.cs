@@ -49,10 +49,13 @@ internal static class RecordingReplay
     /// <returns>The exit code.</returns>
     private static int Judge(RecordedLine.Start start, ConformanceResult result, IRenderer renderer)
     {
-        if (HistoryJudge.OnCluster(Lab.Known, start.Scenario, start.Parameters) is not { } judge
-            || judge.IsCoveredBy(result.Verdicts.Select(verdict => verdict.Property)))
+        Explain(start, result, renderer);
+        var judge = HistoryJudge.OnCluster(Lab.Known, start.Scenario, start.Parameters);
+        if (judge is null || judge.IsCoveredBy(result.Verdicts.Select(verdict => verdict.Property)))
         {
-            return result.Passed ? ExitCode.Success : ExitCode.Failed;
+            var leavesAllOut = result.History.Operations.Any(one => one.Outcome == Outcome.Ok)
+                && result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Undecided && verdict.Property.Name == judge?.Property.Name);
+            return !result.Passed ? ExitCode.Failed : leavesAllOut ? StageCommand.NotShown : ExitCode.Success;
         }
 
         var judged = result.IsPartial ? judge.JudgePartial(result.History) : judge.Judge(result.History);
@@ -74,6 +77,18 @@ internal static class RecordingReplay
         }
 
         return !result.Passed || judged.Fault is not null ? ExitCode.Failed : judged.Doubt is null ? ExitCode.Success : StageCommand.NotShown;
+    }
+
+    /// <summary>The algorithm's own words for what users broke, as the live verdict has them.</summary>
+    private static void Explain(RecordedLine.Start start, ConformanceResult result, IRenderer renderer)
+    {
+        foreach (var broken in result.Verdicts.Where(verdict => verdict is { Kind: VerdictKind.Violated, Property: Property.Always { Covers: not null } }))
+        {
+            if (AlgorithmIndex.Catalogue.Find(start.Scenario).Live.Explain(broken.Property.Name, result.World!) is { } why)
+            {
+                renderer.Show(new Output.Line([Cell.Bad($"{broken.Property.Name}: {why}.")]));
+            }
+        }
     }
 
     /// <summary>The story of a run: what <c>lab replay</c> shows of it.</summary>
@@ -201,7 +216,7 @@ internal static class RecordingReplay
     [
         verdict.Property.Name,
         WordOf(verdict.Kind),
-        $"{verdict.Turn}{(verdict.Error is null ? "" : $": {verdict.Error}")}",
+        $"{verdict.Evidence}{verdict.Turn}{(verdict.Error is null ? "" : $": {verdict.Error}")}",
     ];
 
     /// <summary>What a run that ended says of a property.</summary>

@@ -41,8 +41,8 @@ internal sealed class Judge
     /// <summary>Whether what the properties take for granted has been false: nothing is judged then.</summary>
     public bool IsOutside { get; private set; }
 
-    public Seq<Verdict> Verdicts(Violation? violation) =>
-        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation)) { Doubt = _doubts[i], IsVacuous = _isVacuous[i] }).ToSeq();
+    public Seq<Verdict> Verdicts(Violation? violation, History history) =>
+        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation, history)) { Doubt = _doubts[i], IsVacuous = _isVacuous[i] }).ToSeq();
 
     /// <summary>Whether <see cref="Evaluate"/> may have anything to do after these changes.</summary>
     public bool Reads(ulong changed) => _assumption is not null || (_readByAny & changed) != 0;
@@ -133,12 +133,14 @@ internal sealed class Judge
         return first;
     }
 
-    private Finding FindingOf(int index, Violation? violation) => _properties[index] switch
+    private Finding FindingOf(int index, Violation? violation, History history) => _properties[index] switch
     {
         Property.Sometimes or Property.Frequency => _reached[index] ? Finding.Reached : Finding.NotReached,
         var property when _broken[index] || violation?.Property == property.Name => Finding.Violated,
         Property.Temporal or Property.OfHistory when !_held[index] => Finding.NotJudged,
         Property.Mean => Finding.NotJudged,
+        Property.Always { Covers: { } covers } when (covers.Count?.Invoke(_world) ?? history.Operations.Count(one => one.Outcome == Outcome.Ok)) == 0 =>
+            Finding.NotJudged,
         _ when IsOutside => Finding.NotJudged,
         _ => Finding.Held,
     };

@@ -72,7 +72,7 @@ public sealed class GuaranteeTests
     public void Any_state_machine_can_be_judged_for_linearizability()
     {
         var judge = LinearizabilityJudge.Of(HistoryGuarantee.Linearizable.As(new Sum()));
-        Assert.Equal(new HistoryJudgement(null), judge.Judge(new History([Operation(1, 2, 2), Operation(2, 3, 5)])));
+        Assert.Equal(new HistoryJudgement(null) { Judged = 2 }, judge.Judge(new History([Operation(1, 2, 2), Operation(2, 3, 5)])));
         Assert.NotNull(judge.Judge(new History([Operation(1, 2, 2), Operation(2, 3, 3)])).Fault);
     }
 

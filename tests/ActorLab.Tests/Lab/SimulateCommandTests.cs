@@ -383,7 +383,7 @@ public sealed class SimulateCommandTests
         HistoryOperation Put(int i) => new(store, i, new KvCommand.Put("k", $"v{i}"), i, 100, Outcome.Ok, new KvReply.Done());
         HistoryOperation Get(int i) => new(store, 30 + i, new KvCommand.Get("k"), 200 + (2 * i), 201 + (2 * i), Outcome.Ok, new KvReply.Found($"v{i}"));
         var puts = Enumerable.Range(0, 16).Select(Put).ToSeq();
-        Assert.Equal(new HistoryJudgement(null), LinearizabilityJudge.OfStore.Judge(new History(puts.Add(Get(0))), LinearizabilityOptions.Default));
+        Assert.Equal(new HistoryJudgement(null) { Judged = 17 }, LinearizabilityJudge.OfStore.Judge(new History(puts.Add(Get(0))), LinearizabilityOptions.Default));
         var tired = LinearizabilityJudge.OfStore.Judge(new History(puts.Add(Get(0)).Add(Get(1))), LinearizabilityOptions.Default with { MemoryBytes = 0 });
         Assert.Null(tired.Fault);
         Assert.Contains("needs more than 0 MiB", tired.Doubt, StringComparison.Ordinal);

@@ -1,4 +1,5 @@
 using ActorLab.Algorithms.ByzantineGenerals;
+using ActorLab.Algorithms.Transactions;
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
@@ -10,16 +11,18 @@ namespace ActorLab.Tests.Live;
 public sealed class EvidenceTests
 {
     [Theory]
-    [InlineData("web", "Answers Are Right", "There has been no answer yet.")]
-    [InlineData("quorum", "No Stale Read", "There has been no answer yet.")]
-    [InlineData("tickets", "No Ticket Twice", "There has been no answer yet.")]
-    [InlineData("commit-wait", "External Consistency", "There has been no answer yet.")]
-    public void A_claim_about_answers_needs_one(string family, string name, string before)
+    [InlineData("web", "Answers Are Right")]
+    [InlineData("quorum", "No Stale Read")]
+    [InlineData("tickets", "No Ticket Twice")]
+    [InlineData("commit-wait", "External Consistency")]
+    public void A_claim_about_answers_needs_one(string family, string name)
     {
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new("", time: 2, quiet: 1));
         var property = scenario.Properties.OfType<Property.Always>().Single(one => one.Name == name);
 
-        Assert.Equal((0, before), new InvariantWatch(scenario, new LiveForm()).EvidenceFor(property));
+        Assert.Equal((0, "No answer has been judged yet."), new InvariantWatch(scenario, new LiveForm()).EvidenceFor(property));
+        Assert.Equal(Finding.NotJudged, new SimulationRun(scenario, options).Result().FindingOf(name));
+        Assert.Equal(Finding.Held, Simulator.Run(scenario, options).FindingOf(name));
         Assert.Matches(@"^Judged on \d+ answers?\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
     }
 
@@ -39,6 +42,20 @@ public sealed class EvidenceTests
         var watch = Follow(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(60) }, GeneralsLive.Form);
 
         Assert.Contains("beyond the bound. The paper promises nothing", watch.BreachOf(scenario.Properties[1])?.Sentence, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_recorded_run_says_what_it_was_judged_on()
+    {
+        var (scenario, options) = MutantMatrix.RunsOf(TxScenario.Family, new("level=1", time: 1, quiet: 0));
+        var world = new RecordedWorld(scenario = TxProperties.JudgingAll(scenario));
+        var judge = new RunJudge(scenario, world);
+        Simulator.Run(scenario, options with { Properties = [], Watch = turn => world.Happens(turn.AsHappening()) });
+        judge.Look(default!);
+
+        var isolation = judge.Verdicts.Single(verdict => verdict.Property.Name == Mutant.Isolation);
+        Assert.Equal(VerdictKind.Undecided, isolation.Kind);
+        Assert.Matches(@"Not judged: \d+ transactions below read-committed", isolation.Evidence);
     }
 
     private static InvariantWatch Follow(Scenario scenario, SimulationOptions options, LiveForm form)
