@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using ActorLab.Algorithms.KeyValue;
@@ -12,8 +11,6 @@ namespace ActorLab.Lab;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class HistoryFile
 {
-    private const long MostBytes = 512L << 20;
-
     /// <summary>The models whose operations have a file format. The store's is made only on demand, because it starts the serializer.</summary>
     internal static IEnumerable<HistoryModel> Models
     {
@@ -38,7 +35,7 @@ public static class HistoryFile
     {
         null => throw new BadInput(Suggest.Unknown("model", name, Models.Select(model => model.Name))),
         var model when initial == "nil" => model,
-        ValueModel model when IsRegister(model) => model.StartingWith(initial),
+        ValueModel model when Histories.IsRegister(model) => model.StartingWith(initial),
         _ => throw new BadInput($"--initial is for {ValueModel.Register.Name} and {ValueModel.CasRegister.Name}: {name} begins as its model says."),
     };
 
@@ -48,7 +45,7 @@ public static class HistoryFile
     public static void Save(string path, History history)
     {
         var lines = new StringBuilder();
-        foreach (var (place, isEnd) in EventsOf(history))
+        foreach (var (place, isEnd) in Histories.EventsOf(history))
         {
             var operation = history.Operations[place];
             var fields = new Dictionary<string, object?>
@@ -56,7 +53,7 @@ public static class HistoryFile
                 ["time"] = isEnd ? operation.CompletedAt : operation.InvokedAt,
                 ["process"] = operation.Client.ToString(),
                 ["op"] = operation.Number,
-                ["type"] = TypeOf(operation, isEnd),
+                ["type"] = Histories.TypeOf(operation, isEnd),
             };
             var command = operation.Command as KvCommand ?? throw new ArgumentException($"A history file is of the key-value store, not of {operation.Command.GetType().Name}.");
             foreach (var (name, value) in StoreWords.FieldsOf(command).Where(field => !isEnd || field.Name is "f" or "key"))
@@ -105,51 +102,23 @@ public static class HistoryFile
     {
         var known = ModelNamed(model);
         IWords words = known is KvStoreModel ? new StoreWords() : new ObjectWords(known);
-        return Read(path, text => new HistoryReader(words).Read(
-            ReadAhead.Of(HistoryText.Read(text, format)), keyed == KeyedValues.Auto && !IsRegister(known) ? KeyedValues.No : keyed));
+        return Refusing(() => Histories.Load(path, words, Histories.IsRegister(known), format, keyed));
     }
 
-    /// <summary>Opens a file for a parser, and turns what goes wrong into a sentence that names the file.</summary>
-    /// <exception cref="BadInput">The file is missing, damaged, too large or empty.</exception>
-    internal static FileHistory Read(string path, Func<Stream, FileHistory> parse)
+    /// <exception cref="BadInput">The file is missing or damaged.</exception>
+    internal static FileHistory LoadTransactions(string path, string format = "auto") => Refusing(() => TxnFile.Load(path, format));
+
+    private static FileHistory Refusing(Func<FileHistory> load)
     {
-        var name = SafeText.Shorten(path, 200);
         try
         {
-            if (!File.Exists(path))
-            {
-                throw new BadInput(Directory.Exists(path) ? $"{name} is a folder, not a file." : $"There is no file {name}.");
-            }
-
-            var watch = Stopwatch.StartNew();
-            using var text = new Utf8Stream(File.OpenRead(path), MostBytes);
-            var history = parse(text);
-            return history.History.Operations.IsEmpty
-                ? throw new BadInput($"{name} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, objects in JSON, or lines such as w(1,1,0,0).")
-                : history with { Reading = watch.Elapsed };
+            return load();
         }
         catch (FormatException error)
         {
-            throw new BadInput($"{name}: {error.Message}");
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw new BadInput($"{name} cannot be read: {error.Message}");
+            throw new BadInput(error.Message);
         }
     }
-
-    internal static bool IsRegister(HistoryModel model) => model == ValueModel.Register || model == ValueModel.CasRegister;
-
-    internal static string TypeOf(HistoryOperation operation, bool isEnd) =>
-        !isEnd ? "invoke" : operation.Outcome switch { Outcome.Ok => "ok", Outcome.Failed => "fail", _ => "info" };
-
-    /// <summary>Invocations and completions by time; at the same time invocations come first.</summary>
-    internal static IEnumerable<(int Place, bool IsEnd)> EventsOf(History history) => history.Operations
-        .SelectMany((operation, place) => operation.CompletedAt is { } end
-            ? new[] { (At: operation.InvokedAt, IsEnd: false, Place: place), (At: end, IsEnd: true, Place: place) }
-            : [(At: operation.InvokedAt, IsEnd: false, Place: place)])
-        .Order()
-        .Select(one => (one.Place, one.IsEnd));
 
     internal sealed record ModelDescription(string Name, string Summary);
 }

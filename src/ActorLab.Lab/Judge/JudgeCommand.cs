@@ -132,7 +132,7 @@ internal static class JudgeCommand
     internal static string? HintOf(History history, string modelName, LinearizabilityResult result)
     {
         var model = HistoryFile.ModelNamed(modelName);
-        if (!HistoryFile.IsRegister(model) || result.Culprit is not { Broken: { } broken } culprit)
+        if (!Histories.IsRegister(model) || result.Culprit is not { Broken: { } broken } culprit)
         {
             return null;
         }

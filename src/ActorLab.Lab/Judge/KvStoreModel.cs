@@ -10,7 +10,7 @@ namespace ActorLab.Lab;
 /// </summary>
 public sealed class KvStoreModel : StateMachineModel<KvState, KvCommand, KvReply>
 {
-    internal const string ModelName = "kv-store";
+    internal const string ModelName = ObjectWords.StoreModel;
     internal const string ModelSummary = "get, put, append, delete, cas and scan of the lab's own store; no key exists at the start";
 
     public static readonly KvStoreModel Instance = new();

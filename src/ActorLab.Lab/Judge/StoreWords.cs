@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorLab.Algorithms.KeyValue;
+using ActorLab.Checking;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;

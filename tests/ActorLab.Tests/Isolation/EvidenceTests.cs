@@ -97,6 +97,6 @@ public sealed class EvidenceTests : IDisposable
     private IsolationReport Load(string text, AskedLevel? level = null)
     {
         File.WriteAllText(_file, text);
-        return IsolationCommand.Judge(_file, TxnFile.Load(_file), new IsolationOptions(), level);
+        return IsolationCommand.Judge(_file, HistoryFile.LoadTransactions(_file), new IsolationOptions(), level);
     }
 }

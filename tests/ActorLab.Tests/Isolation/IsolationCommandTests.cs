@@ -111,7 +111,7 @@ public sealed class IsolationCommandTests : IDisposable
     private IsolationReport Judge(string text)
     {
         File.WriteAllText(_file, text);
-        return IsolationCommand.Judge(_file, TxnFile.Load(_file), new IsolationOptions());
+        return IsolationCommand.Judge(_file, HistoryFile.LoadTransactions(_file), new IsolationOptions());
     }
 
     private async Task<(int Code, string Error)> Run(string text, string options)

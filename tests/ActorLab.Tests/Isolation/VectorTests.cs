@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Tests.Isolation;
 

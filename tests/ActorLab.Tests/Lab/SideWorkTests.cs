@@ -1,3 +1,4 @@
+using ActorLab.Checking;
 using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;

@@ -1,5 +1,5 @@
 using System.Text;
-using ActorLab.Lab;
+using ActorLab.Checking;
 
 namespace ActorLab.Tests.Linearizability;
 

@@ -61,7 +61,7 @@ internal static class IsolationCommand
 
         var path = parsed.GetRequiredValue(JudgeCommand.Path);
         FirstCollection.PostponeFor(path);
-        var file = TxnFile.Load(path, parsed.GetRequiredValue(JudgeCommand.Format));
+        var file = HistoryFile.LoadTransactions(path, parsed.GetRequiredValue(JudgeCommand.Format));
         using var signals = new StopSignals();
         var report = Judge(path, file, options with { Cancellation = signals.Token }, level);
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);

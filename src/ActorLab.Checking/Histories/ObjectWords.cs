@@ -1,11 +1,13 @@
-using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>The textbook objects.</summary>
 internal sealed class ObjectWords(HistoryModel model) : IWords
 {
+    /// <summary>The model of the lab's own store, which has words of its own.</summary>
+    public const string StoreModel = "kv-store";
+
     private static readonly Dictionary<string, string[]> Functions = new()
     {
         ["register"] = ["read", "write"],
@@ -15,14 +17,16 @@ internal sealed class ObjectWords(HistoryModel model) : IWords
         ["queue"] = ["enqueue", "dequeue"],
     };
 
-    private readonly string[] _functions = Functions[model.Name];
+    private readonly string[] _functions = Functions.GetValueOrDefault(model.Name)
+        ?? throw new ArgumentException($"The model {model.Name} has no file format. These have: {string.Join(", ", Functions.Keys)}.");
+
     private HistoryLine? _first;
 
     public bool AreKeyed { get; set; }
 
     /// <summary>The first model that has the functions of all these events; null if there is none.</summary>
     public static string? ModelFor(IReadOnlyList<HistoryLine> events) =>
-        events.Any(line => line is { F: "scan", Type: "invoke" } || (line.Op.Length > 0 && Functions["kv"].Contains(line.F))) ? KvStoreModel.ModelName
+        events.Any(line => line is { F: "scan", Type: "invoke" } || (line.Op.Length > 0 && Functions["kv"].Contains(line.F))) ? StoreModel
         : events.Count == 0 ? null
         : Functions.FirstOrDefault(model => events.All(line => model.Value.Contains(line.F))).Key;
 

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>
 /// A shortcut for the JSON that programs usually write: an object of unescaped strings, natural numbers, literals and arrays of those,

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>Makes items on a thread of its own while those before them are used.</summary>
 internal static class ReadAhead

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>
 /// Tests of many registers at once write the key beside the value: <c>[7 1]</c> is 1 of register 7, and <c>[7 [1 2]]</c> a comparison

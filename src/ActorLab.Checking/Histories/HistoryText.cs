@@ -1,7 +1,7 @@
 using System.Text;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>One event of a recorded history: a client asks, or hears.</summary>
 /// <param name="Line">In its file, from 1.</param>

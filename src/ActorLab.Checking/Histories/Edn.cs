@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>A value of EDN or JSON, as far as histories have them.</summary>
 internal abstract record Edn

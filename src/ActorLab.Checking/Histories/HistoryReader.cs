@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>Makes a history of recorded events: whose completion belongs to which invocation, and what both mean.</summary>
 /// <param name="words">What the functions mean.</param>

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>What the value of a completion is.</summary>
 internal enum Answer

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>Reads EDN from the front of a window; what is wrong is a sentence with its line.</summary>
 internal sealed partial class EdnReader(TextWindow text, Atoms atoms)

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>
 /// The part of a long text that is looked at, as UTF-8: readers take one event after the other from its front, so that a file of

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>Transactions as Jepsen writes them: <c>[[:append :x 1] [:r :y [2 3]] [:w :z 4]]</c>.</summary>
 internal sealed class TxnWords : IWords

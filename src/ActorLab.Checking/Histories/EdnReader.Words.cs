@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>Words, strings and characters.</summary>
 internal sealed partial class EdnReader

@@ -1,28 +1,27 @@
 using System.Text.Json;
-using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>Histories of transactions in files. docs/isolation.md describes the formats.</summary>
 internal static class TxnFile
 {
-    /// <exception cref="BadInput">The file is missing or damaged.</exception>
+    /// <exception cref="FormatException">The file is missing or damaged.</exception>
     public static FileHistory Load(string path, string format = "auto") =>
-        HistoryFile.Read(path, text => Read(ReadAhead.Of(HistoryText.Read(text, format, areTransactions: true))));
+        Histories.Read(path, text => Read(ReadAhead.Of(HistoryText.Read(text, format, areTransactions: true))));
 
     /// <summary>Writes one line of JSON for each invocation and completion.</summary>
     public static void Save(string path, History history)
     {
         using var file = File.CreateText(path);
-        foreach (var (place, isEnd) in HistoryFile.EventsOf(history))
+        foreach (var (place, isEnd) in Histories.EventsOf(history))
         {
             var operation = history.Operations[place];
             var txn = (Txn)(isEnd && operation.Outcome == Outcome.Ok ? operation.Reply! : operation.Command);
             file.WriteLine(JsonSerializer.Serialize(new
             {
                 process = operation.Client.ToString(),
-                type = HistoryFile.TypeOf(operation, isEnd),
+                type = Histories.TypeOf(operation, isEnd),
                 f = "txn",
                 value = txn.Steps.Select(step => new object?[]
                 {

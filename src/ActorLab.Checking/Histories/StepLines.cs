@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>
 /// The text form of PolySI, Plume and their kin: one step a line, <c>w(key,value,session,txn)</c> or <c>r(key,value,session,txn)</c>.

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <content>
 /// A shortcut for the fields that programs usually write: the name that the last event had in this place, then a word or a string

@@ -1,4 +1,4 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>
 /// What Jepsen prints of an operation, in <c>history.txt</c>, in <c>jepsen.log</c> and on the screen: process, type, function and value,

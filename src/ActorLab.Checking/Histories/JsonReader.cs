@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Checking;
 
 /// <summary>Reads one object of JSON after the other from the front of a window; what is wrong is a sentence with its line.</summary>
 internal sealed class JsonReader(TextWindow text, Atoms atoms)

@@ -1,0 +1,77 @@
+using System.Diagnostics;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Checking;
+
+/// <summary>
+/// Reads the histories that Jepsen, Maelstrom and the lab write: docs/judging.md has the formats. The times of the operations are the places
+/// of their events in the file.
+/// </summary>
+public static class Histories
+{
+    private const long MaxBytes = 512L << 20;
+
+    /// <summary>Reads a history of registers, keys, locks or queues, for <see cref="LinearizabilityChecker"/>.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="model">One of <see cref="HistoryModel.Textbook"/>. It says what the functions in the file mean.</param>
+    /// <exception cref="FormatException">The file is missing, empty or damaged. The message has the line.</exception>
+    /// <exception cref="ArgumentException">The model has no file format.</exception>
+    public static History Load(string path, HistoryModel model) => Load(path, new ObjectWords(model), IsRegister(model), "auto", KeyedValues.Auto).History;
+
+    /// <summary>Reads a history of transactions, for <see cref="IsolationChecker"/>.</summary>
+    /// <param name="path">The file.</param>
+    /// <exception cref="FormatException">The file is missing, empty or damaged, or does not say when transactions began or who ran them.</exception>
+    public static History LoadTransactions(string path) => TxnFile.Load(path) is { HasRealTime: true, HasProcesses: true } file
+        ? file.History
+        : throw new FormatException($"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation judges such a file.");
+
+    internal static FileHistory Load(string path, IWords words, bool mayBeKeyed, string format, string keyed) => Read(
+        path, text => new HistoryReader(words).Read(
+            ReadAhead.Of(HistoryText.Read(text, format)), keyed == KeyedValues.Auto && !mayBeKeyed ? KeyedValues.No : keyed));
+
+    /// <summary>Opens a file for a parser, and turns what goes wrong into a sentence that names the file.</summary>
+    /// <exception cref="FormatException">The file is missing, damaged, too large or empty.</exception>
+    internal static FileHistory Read(string path, Func<Stream, FileHistory> parse)
+    {
+        var name = SafeText.Shorten(path, 200);
+        if (!File.Exists(path))
+        {
+            throw new FormatException(Directory.Exists(path) ? $"{name} is a folder, not a file." : $"There is no file {name}.");
+        }
+
+        var watch = Stopwatch.StartNew();
+        FileHistory history;
+        try
+        {
+            using var text = new Utf8Stream(File.OpenRead(path), MaxBytes);
+            history = parse(text);
+        }
+        catch (FormatException error)
+        {
+            throw new FormatException($"{name}: {error.Message}");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new FormatException($"{name} cannot be read: {error.Message}");
+        }
+
+        return history.History.Operations.IsEmpty
+            ? throw new FormatException(
+                $"{name} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, objects in JSON, or lines such as w(1,1,0,0).")
+            : history with { Reading = watch.Elapsed };
+    }
+
+    internal static bool IsRegister(HistoryModel model) => model.Name == ValueModel.Register.Name || model.Name == ValueModel.CasRegister.Name;
+
+    internal static string TypeOf(HistoryOperation operation, bool isEnd) =>
+        !isEnd ? "invoke" : operation.Outcome switch { Outcome.Ok => "ok", Outcome.Failed => "fail", _ => "info" };
+
+    /// <summary>Invocations and completions by time; at the same time invocations come first.</summary>
+    internal static IEnumerable<(int Place, bool IsEnd)> EventsOf(History history) => history.Operations
+        .SelectMany((operation, place) => operation.CompletedAt is { } end
+            ? new[] { (At: operation.InvokedAt, IsEnd: false, Place: place), (At: end, IsEnd: true, Place: place) }
+            : [(At: operation.InvokedAt, IsEnd: false, Place: place)])
+        .Order()
+        .Select(one => (one.Place, one.IsEnd));
+}
