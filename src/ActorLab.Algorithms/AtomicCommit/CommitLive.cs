@@ -21,7 +21,6 @@ internal static class CommitLive
             CommitReply.Committed committed => $"committed {committed.Transaction}",
             _ => null,
         },
-        Load = (n, nodes) => $"transfer {AccountAt(n, nodes)} {AccountAt(n + 1, nodes)} {1 + (n % 11)}",
         Explain = (property, world) => world.Observed(CommitObserver.Courses).ById
             .Where(one => CommitProperties.BrokenBy(one.Value).Contains(property))
             .Select(one => $"transaction {one.Key} had {one.Value.Yes.Count} of {one.Value.Participants.Count} Yes votes, and "

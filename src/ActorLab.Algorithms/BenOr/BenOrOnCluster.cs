@@ -10,6 +10,7 @@ internal static class BenOrOnCluster
         "ben-or", "Ben-Or: consensus by coin toss, among processes that crash or lie.", request => HostScenario.Of(request.Nodes.ToSet()))
     {
         FirstCommand = "ben-or decide --inputs 0,1,1",
+        Test = new TestForm { Load = HostScenario.LoadOf },
         Operations = [HostScenario.Operation],
         Inspectors = Map.Of<string, Inspector>((Host.Role, state => LatestOf(state) is { } part ? FactsOf(part) : [new Fact("instance", "none")])),
         Answer = reply => OperationAnswer.Ok(Body((Tally)reply)),
@@ -29,7 +30,6 @@ internal static class BenOrOnCluster
                 ? "it had decided a value that no loyal process began with"
                 : "one loyal process had decided 0 and another 1",
             Rate = 1,
-            Load = (n, nodes) => $"decide {string.Join(",", nodes.Select((_, i) => (n + i) % 2))} --timeout 2s",
             JudgesFrom = _ => true, // the disk holds nothing that the properties read
         },
     };

@@ -24,6 +24,13 @@ public static class HostScenario
         WhenLate = _ => "See ben-or status for a later decision.",
     };
 
+    /// <summary>Instances with random inputs, convened on every node.</summary>
+    internal static ClientLoad LoadOf(Scenario scenario) => new([.. scenario.Placements.Select(placed => placed.Address)], (dice, _, number) =>
+        new Invoke(number, Operation.Build(Map.Of(("inputs", string.Join(',', scenario.Nodes.Select(_ => dice.Next(2)))))), TimeSpan.FromSeconds(2)))
+    {
+        Think = Wait.Millis(200, 1_000),
+    };
+
     public static Scenario Of(Set<NodeId> nodes) => new()
     {
         Name = "ben-or",

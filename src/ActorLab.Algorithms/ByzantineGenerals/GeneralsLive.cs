@@ -18,7 +18,6 @@ internal static class GeneralsLive
             _ => null,
         },
         Rate = 1,
-        Load = (n, nodes) => $"order {(n % 2 == 0 ? "attack" : "retreat")} --traitors {nodes.Last}:two-faced",
         Explain = CampProperties.Explain,
         JudgesFrom = _ => true, // a camp's disk holds nothing that the properties read
     };

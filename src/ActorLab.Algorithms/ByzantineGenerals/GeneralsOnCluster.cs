@@ -17,6 +17,12 @@ internal static class GeneralsOnCluster
     {
         Live = GeneralsLive.Form,
         FirstCommand = "generals order attack --traitors n3:two-faced",
+        Test = new TestForm
+        {
+            Nodes = 4,
+            Load = LoadOf,
+            Promise = "It needs every message to arrive within its round. A battle in which one did not is left out.",
+        },
         Parameters = [Round],
         Operations = GeneralsOperations.For([]),
         Inspectors = Map.Of<string, Inspector>((Council.Role, Inspect)),
@@ -24,6 +30,16 @@ internal static class GeneralsOnCluster
         Answer = reply => OperationAnswer.Ok(Body((BattleReport)reply)),
         Show = BattleShow.Show,
         Listings = [BattleShow.Strategies],
+    };
+
+    /// <summary>Orders of every general, each with one two-faced traitor.</summary>
+    private static ClientLoad LoadOf(Scenario scenario) => new([.. scenario.Placements.Select(placed => placed.Address)], (dice, _, number) =>
+    {
+        var given = Map.Of(("order", dice.Next(2) == 0 ? "attack" : "retreat"), ("traitors", $"{scenario.Nodes[dice.Next(scenario.Nodes.Count)]}:two-faced"));
+        return new Invoke(number, scenario.Operations.First(kind => kind.Name == "order").Build(given));
+    })
+    {
+        Think = Wait.Millis(1_000, 3_000),
     };
 
     private static TimeSpan RoundOf(ScenarioRequest request) =>

@@ -28,6 +28,16 @@ internal static class StakeOnCluster
     public static ClusterForm Form { get; } = new(StakeScenario.Name, StakeScenario.Summary, Build)
     {
         Parameters = Parameters,
+        Test = new TestForm
+        {
+            Nodes = 4,
+
+            // Validators propose and vote by themselves, so users only look.
+            Load = scenario => new ClientLoad([.. scenario.Nodes.Select(Validator.At)], (_, _, number) => new Invoke(number, new StakeCommand.ShowValidators()))
+            {
+                Think = Wait.Millis(200, 1_000),
+            },
+        },
         Operations = Operations,
         Inspectors = Map.Of<string, Inspector>((Validator.RoleName, state => Inspect((ValidatorState)state))),
         Reads = command => command is StakeCommand.ShowValidators or StakeCommand.ShowForks,

@@ -19,7 +19,6 @@ internal static class SnapshotLive
             GlobalSnapshot snapshot => $"{snapshot.Id}: total {snapshot.Total}",
             _ => null,
         },
-        Load = (n, nodes) => n % 11 == 10 ? "take" : $"send {nodes[(int)((n + 1) % nodes.Count)]} {1 + (n % 23)}",
         JudgesFrom = _ => true, // the properties read the present states only
         Explain = (property, world) => property == SnapshotProperties.RecordedTotal ? Totals(world) : null,
         Mutants =

@@ -20,6 +20,11 @@ public static class CommitWaitAlgorithm
         request => CommitWaitScenario.Of(request.Nodes, new Committer(), request.Parameters.FindOr(CommitWaitScenario.Waits.Name, 1) == 1))
     {
         FirstCommand = "commit-wait commit",
+        Test = new TestForm
+        {
+            ClockError = TimeSpan.FromMicroseconds(900),
+            Promise = "It stays safe under any faults, as long as no clock is off by more than its bound of 1 ms.",
+        },
         IsDurable = false,
         Parameters = [CommitWaitScenario.Waits],
         Operations = [CommitWaitScenario.CommitKind(waits: true)],
@@ -31,7 +36,6 @@ public static class CommitWaitAlgorithm
             Rows = state => [RowOf((CommitterState)state)],
             Caption = state => state is CommitterState { Waiting.Count: > 0 and var waiting } ? $"{waiting} waiting" : null,
             Describe = value => value is Commit ? "commit" : $"{value}",
-            Load = (_, _) => "commit",
             Rate = 20,
             Explain = (_, world) => world.Observed(CommitWaitScenario.Order).Violation,
         },

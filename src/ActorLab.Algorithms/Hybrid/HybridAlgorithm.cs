@@ -17,6 +17,7 @@ public static class HybridAlgorithm
         request.Nodes.ToSet(), request.Parameters.FindOr(HybridScenario.Offset.Name, HybridScenario.Offset.Default), offset => new HybridProcess(offset)))
     {
         FirstCommand = "hybrid event",
+        Test = new TestForm { ClockError = TimeSpan.FromMilliseconds(100) },
         Parameters = [HybridScenario.Offset],
         Operations = HybridScenario.OperationsOf(NodeId.Range(9)),
         Inspectors = Map.Of<string, Inspector>((HybridProcess.RoleName, state => Inspect((HybridState)state))),
@@ -25,7 +26,6 @@ public static class HybridAlgorithm
         {
             Legend = "A timestamp is the highest physical time that the node has heard of, in UTC, and a counter. Set clocks wrong under Commands, clocks.",
             Describe = value => value is HybridCommand(var to) ? (to is null ? "event" : $"send {to}") : value as string,
-            Load = (n, nodes) => $"send {nodes[(int)((n + 1) % nodes.Count)]}",
             JudgesFrom = _ => true,
         },
     };

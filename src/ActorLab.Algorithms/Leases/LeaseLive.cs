@@ -23,7 +23,6 @@ internal static class LeaseLive
             FileDisk file => file.Content?.Write.Text ?? "empty",
             _ => value as string,
         },
-        Load = (n, _) => $"update v{n}",
         Rate = 1,
         Explain = (property, world) => property == LeaseProperties.NoLateWrite && world.All<FileState>().First().State.Disk.Content is { } late
             ? $"{late.Writer} wrote with token {late.Write.Token} after a write with token {world.Observed(LeaseProperties.Newest)}"

@@ -15,7 +15,6 @@ internal static class MutexLive
             _ => [],
         },
         Caption = state => (state as MutexState)?.Disk.Phase.ToString().ToLowerInvariant(),
-        Load = (_, _) => "add",
         Explain = (property, world) => property == MutexProperties.MutualExclusion ? $"{string.Join(" and ", Inside(world))} were inside at the same time" : null,
     };
 

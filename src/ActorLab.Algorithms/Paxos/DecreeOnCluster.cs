@@ -19,6 +19,12 @@ internal static class DecreeOnCluster
             : throw new FormatException($"{Name} takes no parameters: check:{PaxosScenario.Name} takes those of lab check {PaxosScenario.Name}."))
     {
         FirstCommand = "decree propose blue",
+        Test = new TestForm
+        {
+            Load = scenario => new ClientLoad(
+                [.. scenario.Nodes.Select(node => new Address(node, Client.RoleName))],
+                (_, client, number) => new Invoke(number, new Wish($"{client.Node}-{number}"))),
+        },
         Operations = PaxosOperations.OfClients,
         Inspectors = Map.Of<string, Inspector>(
             ("proposer", Inspect),

@@ -13,6 +13,7 @@ internal static class PbftOnCluster
         PbftScenario.Name, "PBFT: the same key-value store as Raft's, on replicas that may lie.", Build)
     {
         FirstCommand = "pbft put greeting hello",
+        Test = new TestForm { Nodes = 4 },
         Parameters = Parameters,
         Operations = KvOperations.For(PbftGroup.ClientRole),
         Inspectors = Map.Of<string, Inspector>((PbftGroup.ReplicaRole, Inspect), (PbftGroup.ClientRole, Inspect)),

@@ -13,6 +13,11 @@ internal static class QuorumOnCluster
     public static ClusterForm Form { get; } = new(QuorumScenario.Name, QuorumAlgorithm.Summary, Build)
     {
         FirstCommand = "quorum put colour blue",
+        Test = new TestForm
+        {
+            Load = scenario => QuorumScenario.LoadOf(scenario, Map.Of(("write-back", "true"))),
+            Promise = "With write-back and overlapping quorums it stays linearizable under any crashes, pauses, partitions and message faults.",
+        },
         Parameters = Parameters,
 
         // These shape the console's commands. The node checks R and W against the N that runs.

@@ -37,7 +37,7 @@ public static class QuorumScenario
         given => With(given, QuorumProperties.Ordering.AddRange(QuorumProperties.Storage)))
     {
         Paper = "Gifford, Weighted Voting for Replicated Data, 1979; Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995",
-        Load = LoadOf,
+        Load = scenario => LoadOf(scenario, []),
         Guarantee = _ => QuorumProperties.Linearizable,
         Promises = _ => QuorumProperties.Progress,
     };
@@ -97,9 +97,9 @@ public static class QuorumScenario
     }
 
     /// <summary>Users on all nodes who read and write two keys. Each write has its own value, so that a judge can tell them apart.</summary>
-    private static ClientLoad LoadOf(Scenario scenario) => new([.. scenario.Nodes.Select(Coordinator.At)], (dice, target, number) =>
+    internal static ClientLoad LoadOf(Scenario scenario, Map<string, string> switches) => new([.. scenario.Nodes.Select(Coordinator.At)], (dice, target, number) =>
     {
-        var given = Map.Of(("key", $"k{dice.Next(2) + (2 * (number / OperationsPerKeys))}"), ("value", $"{target.Node}-{number}"));
+        var given = switches.Set("key", $"k{dice.Next(2) + (2 * (number / OperationsPerKeys))}").Set("value", $"{target.Node}-{number}");
         var name = dice.Next(3) == 0 ? "put" : "get";
         return new Invoke(number, scenario.Operations.First(kind => kind.Name == name).Build(given), TimeSpan.FromMilliseconds(600));
     })

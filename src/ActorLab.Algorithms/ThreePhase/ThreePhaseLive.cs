@@ -14,7 +14,6 @@ internal static class ThreePhaseLive
             : [],
         Caption = state => state is not SiteState { Disk: var disk } ? null : disk.Open.IsEmpty ? "idle" : disk.Prepared.IsEmpty ? "waiting" : "prepared",
         Describe = CommitLive.Form.Describe,
-        Load = CommitLive.Form.Load,
         Explain = (_, world) => Wrongs(world).FirstOrDefault(),
         Mutants =
         [

@@ -27,6 +27,11 @@ internal static class ThreePhaseOnCluster
     {
         Parameters = [Timeout],
         FirstCommand = "three-phase transfer --from a@n1 --to b@n2 --amount 10",
+        Test = new TestForm
+        {
+            Promise = "It survives crashes. It takes a silent site for a crashed one, so a partition, a pause or a late message can split a decision.",
+            Within = faults => faults with { Messages = MessageFaults.None, PartitionEvery = default, PauseEvery = default, SlowEvery = default },
+        },
         Live = ThreePhaseLive.Form,
         Operations = Operations,
         Inspectors = Map.Of<string, Inspector>((Site.RoleName, Inspect), (Teller.RoleName, _ => [])),

@@ -23,20 +23,8 @@ internal static class TxLive
             TxReply reply => $"{reply.Summary} {string.Join(", ", reply.Rows.Take(4))}".Trim(),
             _ => null,
         },
-        Load = (number, _) => $"run \"{ScriptOf(number)}\"",
         Explain = TxProperties.Explain,
     };
-
-    private static string ScriptOf(long number)
-    {
-        var digits = number * 7; // Coprime to every choice, so all combinations come up.
-        var statements = TxScenario.Mixed(options =>
-        {
-            digits = Math.DivRem(digits, options, out var digit);
-            return (int)digit;
-        }, $"v{number}");
-        return string.Join("; ", statements);
-    }
 
     private static Seq<StateRow> Rows(object state)
     {

@@ -103,7 +103,7 @@ public static class TxScenario
 
     private static ClientLoad LoadOf(Scenario scenario)
     {
-        var level = ((TxCommand.Run)((Invoke)scenario.Workload[0].Message).Command).Level;
+        var level = scenario.Workload is [{ Message: Invoke { Command: TxCommand.Run first } }, ..] ? first.Level : TxLevel.Serializable;
         return new ClientLoad(
             [.. scenario.Placements.Select(placed => placed.Address).Where(address => address.Role == CommitPlaces.CoordinatorRole)],
             (dice, target, number) => new Invoke(number, new TxCommand.Run(level, Mixed(dice.Next, $"{target.Node}-{number}"))))

@@ -28,7 +28,6 @@ public static class TrueTimeAlgorithm
             Rows = state => state is DaemonState daemon ? [.. Inspect(daemon).Select(fact => new StateRow(fact.Name, [new StateCell($"{fact.Value}")]))] : [],
             Caption = state => state is DaemonState { Fix: { } fix } ? $"± {ClockText.Span(fix.Time.Epsilon())}" : null,
             Describe = value => value is ClockInterval time ? TextOf(time) : "now",
-            Load = (_, _) => "now",
             Explain = (_, world) => world.Observed(TrueTimeScenario.Order).Violation,
         },
     };

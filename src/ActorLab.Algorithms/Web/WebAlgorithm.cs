@@ -26,7 +26,6 @@ public static class WebAlgorithm
         {
             Legend = "The servers have no state to show. Each node's balancer avoids the servers that did not answer, until they pass a health check.",
             Describe = value => value is Factor factor ? $"factor {factor.Number}" : $"{value}",
-            Load = (n, _) => $"factor {2 + (n % 100_000)}",
             Rate = 10,
             Explain = (property, world) => property == WebScenario.AnswersAreRight ? world.Observed(WebScenario.WrongAnswer) : null,
             Mutants =

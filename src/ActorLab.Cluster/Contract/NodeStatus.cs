@@ -74,7 +74,12 @@ public sealed record LinkStatus(string Peer, long? LastHeardMillisAgo, bool Reac
 /// <param name="Rules">Of each rule and each link from here that it concerns.</param>
 /// <param name="Lines">What waits on the links from here; empty while no rule is in force.</param>
 /// <param name="Refused">Frames that came to roles of this node and were damaged, or none at all, since its process began.</param>
-public sealed record LinkFaultStatus(long Version, IReadOnlyList<RuleCount> Rules, IReadOnlyList<LineStatus> Lines, long Refused);
+public sealed record LinkFaultStatus(long Version, IReadOnlyList<RuleCount> Rules, IReadOnlyList<LineStatus> Lines, long Refused)
+{
+    /// <summary>Messages of roles that were sent into a cut link, since the node's process began.</summary>
+    [JsonInclude]
+    internal long LostInCuts { get; init; }
+}
 
 /// <param name="Rule">Its id.</param>
 /// <param name="To">The other end.</param>
@@ -139,7 +144,13 @@ public sealed record TraceClock(string Start, long Lamport, IReadOnlyDictionary<
 /// <param name="Arguments">By the names of its parameters.</param>
 /// <param name="Timeout">Such as <c>2s</c>; five seconds when left out.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record OperationCall(string Operation, IReadOnlyDictionary<string, string>? Arguments, string? Timeout);
+public sealed record OperationCall(string Operation, IReadOnlyDictionary<string, string>? Arguments, string? Timeout)
+{
+    /// <summary>An operation of the scenario's workload, in the place of name and arguments.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal Draw? Draw { get; init; }
+}
 
 /// <summary>The body of <c>POST /cluster/down</c>.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -24,6 +24,7 @@ public sealed class LinkControl
     private FaultPlan _plan = FaultPlan.None;
     private LinkLines? _lines;
     private long _refused;
+    private long _lostInCuts;
     private long _redials;
     private bool _any;
 
@@ -70,11 +71,14 @@ public sealed class LinkControl
     /// <summary>A frame came that is none, or is damaged.</summary>
     internal void Refused() => Interlocked.Increment(ref _refused);
 
+    /// <summary>A role sent a message into a cut link.</summary>
+    internal void LostInCut() => Interlocked.Increment(ref _lostInCuts);
+
     /// <summary>What the rules in force did to messages of this node, and how many frames it refused.</summary>
     public LinkFaultStatus Status()
     {
         var (rules, lines) = Lines?.Read() ?? ([], []);
-        return new LinkFaultStatus(Plan.Version, rules, lines, Interlocked.Read(ref _refused));
+        return new LinkFaultStatus(Plan.Version, rules, lines, Interlocked.Read(ref _refused)) { LostInCuts = Interlocked.Read(ref _lostInCuts) };
     }
 
     /// <summary>Obeys a plan: all of it that concerns this node is in force when the task ends.</summary>

@@ -90,6 +90,9 @@ public sealed class HostedScenario : IDisposable
 
     internal FeedWriter? Feed { get; }
 
+    /// <summary>Null until a client asks for an operation of its workload.</summary>
+    internal ScenarioLoad? Load { get; set; }
+
     /// <summary>Why one of its roles here cannot work now; null if all can.</summary>
     internal string? Trouble => Roles.Select(role => role.Trouble).FirstOrDefault(trouble => trouble is not null);
 

@@ -23,6 +23,14 @@ internal sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
         {
             const string shape = "{\"operation\": \"get\", \"arguments\": {\"key\": \"x\"}, \"timeout\": \"2s\"}";
             var call = await ControlApi.Body<OperationCall>(request, shape).ConfigureAwait(false);
+            if (call.Draw is { } draw)
+            {
+                return running.Role(draw.Role) is not { } client
+                    ? ControlApi.Refusal(StatusCodes.Status404NotFound, ControlApi.NoRole(node, running, draw.Role))
+                    : Say(await Operation.Run(running, catalogue.Find(scenario), client.Address, draw, Limit(call.Timeout), request.HttpContext.RequestAborted)
+                        .ConfigureAwait(false));
+            }
+
             var kind = KindOf(running, call);
             var command = Command(kind, call);
             return running.Role(kind.Role) is null
@@ -39,6 +47,9 @@ internal sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
     /// <summary>With its length, so that it leaves in one packet.</summary>
     private static IResult Say(OperationAnswer answer) =>
         Results.Text(JsonSerializer.SerializeToUtf8Bytes(answer.Body, OutputJson.Options), "application/json; charset=utf-8", answer.Status);
+
+    private static IResult Say(DrawnAnswer answer) =>
+        Results.Text(JsonSerializer.SerializeToUtf8Bytes(answer, NodeJson.Options), "application/json; charset=utf-8");
 
     private static TimeSpan Limit(string? text) =>
         text is null ? DefaultLimit

@@ -16,19 +16,41 @@ public static class Operation
     {
         var began = Stopwatch.GetTimestamp();
         var before = running.Role(role)?.DurableState;
-        var result = await running.Operations.SubmitAsync(
-            role, number => MessageFor(running, entry, new OperationRequest(role, number, command, limit)), limit, stopped,
-            reads: entry.Reads?.Invoke(command) == true).ConfigureAwait(false);
-        running.Activity.Ended(command, result, began);
-        if (result.Outcome != Outcome.Ok && running.Trouble is { } trouble && !result.Reason.Contains(trouble, StringComparison.Ordinal))
-        {
-            result = result with { Reason = $"{result.Reason} {trouble}" };
-        }
-
+        var result = await Submit(
+            running, entry, role, command, number => MessageFor(running, entry, new OperationRequest(role, number, command, limit)), limit, stopped)
+            .ConfigureAwait(false);
         var answer = Answer(entry, result);
         return answer.Status == StatusCodes.Status200OK && before is not null && entry.FinalAnswerTo(command) is { } final
             ? await End(running.Role(role)!, now => final(ReliableLinks.RoleState(before), ReliableLinks.RoleState(now)), limit - Stopwatch.GetElapsedTime(began), stopped).ConfigureAwait(false)
             : answer;
+    }
+
+    /// <summary>Puts an operation of the scenario's own workload to a role.</summary>
+    /// <exception cref="FormatException">The workload has no such operation.</exception>
+    internal static async Task<DrawnAnswer> Run(
+        HostedScenario running, ScenarioEntry entry, Address client, Draw draw, TimeSpan limit, CancellationToken stopped)
+    {
+        var load = running.Load ??= new ScenarioLoad(entry, running.Scenario, running.Plan.Parameters);
+        var message = load.MessageOf(client.Node, draw);
+        var command = (message as Invoke)?.Command ?? message;
+        return load.Tell(client, message, await Submit(running, entry, draw.Role, command, Numbered, limit, stopped).ConfigureAwait(false));
+
+        // The role reports under the number that the node gives the operation.
+        object Numbered(long number) =>
+            message is Invoke ? MessageFor(running, entry, new OperationRequest(draw.Role, number, command, limit))
+            : draw.Seed is null ? message
+            : load.MessageOf(client.Node, draw with { Number = number });
+    }
+
+    private static async Task<OperationResult> Submit(
+        HostedScenario running, ScenarioEntry entry, string role, object command, Func<long, object> message, TimeSpan limit, CancellationToken stopped)
+    {
+        var began = Stopwatch.GetTimestamp();
+        var result = await running.Operations.SubmitAsync(role, message, limit, stopped, reads: entry.Reads?.Invoke(command) == true).ConfigureAwait(false);
+        running.Activity.Ended(command, result, began);
+        return result.Outcome != Outcome.Ok && running.Trouble is { } trouble && !result.Reason.Contains(trouble, StringComparison.Ordinal)
+            ? result with { Reason = $"{result.Reason} {trouble}" }
+            : result;
     }
 
     private static object MessageFor(HostedScenario running, ScenarioEntry entry, OperationRequest request) =>

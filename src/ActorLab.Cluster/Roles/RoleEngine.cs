@@ -302,6 +302,7 @@ internal sealed partial class RoleEngine
         _setup.Hosted.Counts.Send(send.Message);
         if (_setup.Post.IsCut(send.To))
         {
+            _setup.Post.LostInCut();
             return new SentMessage(send, number, 0, "the link is cut", false);
         }
 

@@ -42,6 +42,9 @@ internal sealed class RolePost
     /// </summary>
     public bool IsCut(Address to) => _links.Plan.IsCut(_here, to.Node);
 
+    /// <summary>A message was not sent, because its link is cut.</summary>
+    public void LostInCut() => _links.LostInCut();
+
     /// <summary>Something came that is no message of an algorithm.</summary>
     public void Refused() => _links.Refused();
 

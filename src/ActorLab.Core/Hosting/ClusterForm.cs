@@ -66,6 +66,9 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
     /// <summary>What the live page shows and offers.</summary>
     public LiveForm Live { get; init; } = new();
 
+    /// <summary>How <c>lab test</c> runs it.</summary>
+    public TestForm Test { get; init; } = new();
+
     /// <summary>Parts of a state that commands read.</summary>
     public Seq<Excerpt> Excerpts { get; init; }
 

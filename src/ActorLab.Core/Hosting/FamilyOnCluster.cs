@@ -16,6 +16,7 @@ public static class FamilyOnCluster
         {
             Parameters = family.Parameters,
             Operations = usual.Operations,
+            Test = new TestForm { Family = family },
             IsDurable = usual.Placements.Any(placement => placement.Role.DiskType != typeof(NoDisk)),
             Inspectors = usual.Placements.Select(placement => placement.Address.Role).Distinct().ToMap(role => role, _ => (Inspector)FieldsOf),
         };

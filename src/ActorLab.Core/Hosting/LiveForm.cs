@@ -16,8 +16,8 @@ public sealed record LiveForm
     public Func<object, string?> Describe { get; init; } = _ => null;
 
     /// <summary>
-    /// The nth command of a steady load, given the lab's nodes, as it is typed after the palette's name. The lab adds
-    /// <c>--node</c>: the nodes are asked in turn, so the nth command goes to node n modulo their number, if that one runs.
+    /// Replaces the algorithm's workload on the live page, such as by one that leaves the user's keys alone: the nth command, given the
+    /// lab's nodes, as it is typed after the palette's name. The lab adds <c>--node</c>: node n modulo their number, if that one runs.
     /// </summary>
     public Func<long, Seq<NodeId>, string>? Load { get; init; }
 

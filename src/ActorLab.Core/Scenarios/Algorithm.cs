@@ -26,4 +26,10 @@ public sealed record Algorithm(string Name, string Summary)
 
     /// <summary>What nodes run.</summary>
     public Seq<ClusterForm> OnCluster { get; init; }
+
+    /// <summary>The forms of <see cref="OnCluster"/>, each with its <see cref="TestForm.Family"/>.</summary>
+    internal IEnumerable<ClusterForm> Forms => OnCluster.Select(form => form with
+    {
+        Test = form.Test with { Family = form.Test.Family ?? Families.FirstOrDefault(one => one.Name == form.Name) ?? Families.FirstOrDefault() },
+    });
 }

@@ -23,8 +23,10 @@ public sealed record PlayedFault(TimeSpan At, FaultAction Action)
 /// put in force stays when the schedule is over, as in the simulator, until it is stopped.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDisposable
+public sealed class FaultPlayer : IAsyncDisposable
 {
+    private readonly IFaultTarget _target;
+    private readonly ILogger _log;
     private readonly Lock _gate = new();
     private readonly SemaphoreSlim _one = new(1);
     private readonly Stopwatch _watch = new();
@@ -32,6 +34,13 @@ public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDispo
     private Task _playing = Task.CompletedTask;
     private PlayedFault[] _faults = [];
     private bool _isOver;
+
+    public FaultPlayer(FaultStriker striker, ILogger log)
+        : this((IFaultTarget)striker, log)
+    {
+    }
+
+    internal FaultPlayer(IFaultTarget target, ILogger log) => (_target, _log) = (target, log);
 
     /// <summary>Whether faults are to come.</summary>
     public bool IsPlaying => !_playing.IsCompleted;
@@ -66,10 +75,10 @@ public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDispo
                 throw new CommandFailed("A fault plan is already running: fault stop ends it, and fault show reports its progress.");
             }
 
-            await striker.TakeBack(stopped).ConfigureAwait(false); // what the last plan left
+            await _target.TakeBack(stopped).ConfigureAwait(false); // what the last plan left
             lock (_gate)
             {
-                _faults = [.. Beginning(plan).Concat(plan.Schedule.OrderBy(fault => fault.At)).Select(fault => new PlayedFault(fault.At, fault.Action))];
+                _faults = [.. ScheduleOf(plan).Select(fault => new PlayedFault(fault.At, fault.Action))];
             }
 
             _stop?.Dispose();
@@ -103,7 +112,7 @@ public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDispo
         try
         {
             await End().ConfigureAwait(false);
-            var down = await striker.TakeBack(stopped).ConfigureAwait(false);
+            var down = await _target.TakeBack(stopped).ConfigureAwait(false);
             lock (_gate)
             {
                 _faults = [];
@@ -125,6 +134,9 @@ public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDispo
         _one.Release(); // whoever waits is told that it is over
         _stop?.Dispose();
     }
+
+    /// <summary>All of a plan in the order in which it strikes: what is in force from the start does so at time 0.</summary>
+    internal static IEnumerable<ScriptedFault> ScheduleOf(FaultPlan plan) => Beginning(plan).Concat(plan.Schedule.OrderBy(fault => fault.At));
 
     private static IEnumerable<ScriptedFault> Beginning(FaultPlan plan)
     {
@@ -185,14 +197,14 @@ public sealed class FaultPlayer(FaultStriker striker, ILogger log) : IAsyncDispo
         var at = fault.At == TimeSpan.Zero ? TimeSpan.Zero : _watch.Elapsed;
         try
         {
-            await striker.Strike(fault.Action, stopped).ConfigureAwait(false);
+            await _target.Strike(fault.Action, stopped).ConfigureAwait(false);
         }
         catch (CommandFailed e)
         {
             trouble = e.Message;
         }
 
-        log.Information("Fault plan at {At}: {Fault} {Trouble}", at, FaultWords.Of(fault.Action), trouble ?? "");
+        _log.Information("Fault plan at {At}: {Fault} {Trouble}", at, FaultWords.Of(fault.Action), trouble ?? "");
         lock (_gate)
         {
             _faults[place] = fault with { Struck = at, Trouble = trouble };

@@ -3,12 +3,23 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
+/// <summary>Nodes that a fault plan can be played on.</summary>
+internal interface IFaultTarget
+{
+    /// <summary>Starts, kills or pauses a node, cuts links, and so on.</summary>
+    /// <exception cref="CommandFailed">A node does not obey.</exception>
+    Task Strike(FaultAction action, CancellationToken stopped);
+
+    /// <inheritdoc cref="FaultStriker.TakeBack"/>
+    Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped);
+}
+
 /// <summary>Does to a running lab what a fault of a plan says, and remembers it, so that it can be taken back.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
+public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFaultTarget
 {
-    private const string LoseId = "plan.lose";
-    private const string DuplicateId = "plan.duplicate";
+    internal const string LoseId = "plan.lose";
+    internal const string DuplicateId = "plan.duplicate";
 
     private readonly HashSet<string> _paused = new(StringComparer.Ordinal);
     private readonly HashSet<string> _down = new(StringComparer.Ordinal);
@@ -62,7 +73,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
         FaultAction.Duplicate twice => Other(
             action, DuplicateId, twice.Probability > 0 ? new LinkRule.Duplicate { Probability = twice.Probability } : null, stopped),
         FaultAction.Slow slow => Other(
-            action, $"plan.slow.{slow.Node}", slow.By.Most > 0 ? LinkRule.Between(slow.By) with { From = slow.Node, BothWays = true } : null, stopped),
+            action, SlowId(slow.Node), slow.By.Most > 0 ? LinkRule.Between(slow.By) with { From = slow.Node, BothWays = true } : null, stopped),
         _ => throw new CommandFailed($"A lab does not do that: {FaultWords.Of(action)}."),
     };
 
@@ -97,6 +108,8 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults)
         (_listed, _others, _skewed, _hasCuts, _hasRates) = ([], [], [], false, false);
         return down;
     }
+
+    internal static string SlowId(NodeId node) => $"plan.slow.{node}";
 
     private bool IsDown(string node) => supervisor[node].Life is NodeLife.Stopped or NodeLife.Failed;
 

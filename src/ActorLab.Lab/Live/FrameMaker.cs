@@ -57,7 +57,7 @@ internal sealed class FrameMaker(LabContext lab)
         var (operations, periods) = lab.Live.Operations.Read(plan.Name, now);
         return new ScenarioFrame(
             plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
-            form.Live.Load is null ? null : form.Live.Rate, lab.Live.Loads.Of(plan.Name),
+            lab.Live.Loads.CanLoad(plan) ? form.Live.Rate : null, lab.Live.Loads.Of(plan.Name),
             parts, lab.Live.Judge.Find(plan)?.Verdicts(now, gap), operations, periods);
     }
 }

@@ -88,7 +88,7 @@ internal static class LiveMutants
 
         void SetLoad(int rate)
         {
-            if (scenario.Live.Load is not null)
+            if (lab.Live.Loads.CanLoad(plan))
             {
                 lab.Live.Loads.Set(plan, rate);
             }

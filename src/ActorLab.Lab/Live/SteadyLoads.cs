@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -7,71 +6,65 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <param name="Rate">Commands a second.</param>
-/// <param name="Remark">Why some commands are not sent or not understood; null if all are.</param>
+/// <param name="Remark">Why some commands are not understood; null if all are.</param>
 internal sealed record LoadStatus(int Rate, string? Remark = null);
 
-/// <summary>Users who type a scenario's commands at a steady rate, without waiting for each other. A load ends with its scenario.</summary>
+/// <summary>Users who keep a scenario busy at a steady rate. A load ends with its scenario.</summary>
 internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
 {
     public const int MaxRate = 500;
-    private const int MaxWaiting = 256;
+    private const int MaxUsers = 256;
     private const string Palette = "users";
 
-    private static readonly string Crowded = $"Some commands were not sent, because {MaxWaiting} were waiting.";
+    /// <summary>How long the rate is kept up while no node answers.</summary>
+    private const int PatientSeconds = 10;
 
     private readonly ConcurrentDictionary<string, Load> _loads = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, long> _numbers = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Users> _users = new(StringComparer.Ordinal);
 
     public LoadStatus? Of(string scenario) => _loads.GetValueOrDefault(scenario)?.Status;
+
+    public bool CanLoad(ScenarioPlan plan) => UsersOf(plan) is { Clients: not null } or { Form.Live.Load: not null };
 
     /// <exception cref="CommandFailed">The scenario describes no load.</exception>
     public void Set(ScenarioPlan plan, int rate)
     {
-        if (AlgorithmIndex.Catalogue.Find(plan.Name) is not LabScenario { Live.Load: not null } scenario)
+        if (!CanLoad(plan))
         {
-            throw new CommandFailed($"{plan.Name} describes no load: its ClusterForm has no Live.Load.");
+            throw new CommandFailed($"{plan.Name} describes no load: give its family a Load, or its ClusterForm a Live.Load.");
         }
 
-        _loads.TryRemove(plan.Name, out _);
+        if (_loads.TryRemove(plan.Name, out var old))
+        {
+            old.Over.Cancel();
+        }
+
         if (rate > 0)
         {
-            _ = Run(plan, scenario, _loads[plan.Name] = new Load { Status = new LoadStatus(rate) });
+            _ = Run(plan, _loads[plan.Name] = new Load { Status = new LoadStatus(rate) });
         }
     }
 
-    private async Task Run(ScenarioPlan plan, LabScenario scenario, Load load)
+    private Users UsersOf(ScenarioPlan plan) => _users.GetValueOrDefault(plan.Name) is { } known && known.Plan == plan
+        ? known
+        : _users[plan.Name] = Hire(plan);
+
+    private Users Hire(ScenarioPlan plan)
     {
-        var undrawn = scenario with { Operations = [.. scenario.Operations.Select(kind => kind with { IsDrawn = false })] };
-        var console = new ConsoleHost(new PaletteSet([ScenarioPalette.Of(lab, undrawn) with { Name = Palette }]));
-        var (nodes, rate, began, sent) = (Seq.ToSeq(lab.Ids), load.Status.Rate, Stopwatch.GetTimestamp(), 0L);
-        var waiting = new List<Task>();
-        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(Math.Max(10, 1000 / rate)));
+        var form = AlgorithmIndex.Catalogue.Find(plan.Name);
+        var workload = form.Live.Load is null ? new RoleWorkload(plan.Name, new ScenarioLoad(form, lab.Board.Build(plan), plan.Parameters)) : null;
+        return new Users(plan, form, workload is not { Clients.IsEmpty: false } ? null
+            : new RunClients((node, request, stopped) => Ask(plan.Name, node, request, stopped), workload, plan.Start) { KeepsHistory = false });
+    }
+
+    private async Task Run(ScenarioPlan plan, Load load)
+    {
+        var (users, pace) = (UsersOf(plan), new Pace(Math.Min(MaxUsers, PatientSeconds * load.Status.Rate), load.Status.Rate));
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(ended, load.Over.Token);
         try
         {
-            do
-            {
-                waiting.RemoveAll(task => task.IsCompleted);
-                if (waiting.Count < MaxWaiting / 2 && load.Status.Remark == Crowded)
-                {
-                    load.Status = new LoadStatus(rate);
-                }
-
-                var due = (long)Math.Round(Stopwatch.GetElapsedTime(began).TotalSeconds * rate);
-                for (sent = Math.Max(sent, due - rate); sent <= due; sent++)
-                {
-                    var number = _numbers.AddOrUpdate(plan.Name, 0, (_, last) => last + 1);
-                    if (waiting.Count == MaxWaiting)
-                    {
-                        load.Status = new LoadStatus(rate, Crowded);
-                    }
-                    else if (nodes[(int)(number % nodes.Count)] is var node && lab.Supervisor[node.Name].Life == NodeLife.Running)
-                    {
-                        waiting.Add(Type(console, load, $"{Palette} {scenario.Live.Load!(number, nodes)} --node {node}"));
-                    }
-                }
-            }
-            while (await timer.WaitForNextTickAsync(ended).ConfigureAwait(false)
-                && _loads.GetValueOrDefault(plan.Name) == load && lab.Board.Current.Scenarios.Contains(plan));
+            var operate = users.Clients is { } clients ? clients.Operator(users: 1, ended) : Typist(users, load);
+            await pace.Drive(async _ => lab.Board.Current.Scenarios.Contains(plan) && await operate(0).ConfigureAwait(false), over.Token).ConfigureAwait(false);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
@@ -83,17 +76,57 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
         }
     }
 
-    /// <summary>The node that takes a command reports how it ended. Only one that is not understood would go unseen.</summary>
-    private async Task Type(ConsoleHost console, Load load, string line)
+    /// <summary>The node that takes an operation tells the page how it ended, unless it dies under it.</summary>
+    private async Task<NodeAnswer> Ask(string scenario, NodeId node, NodeRequest request, CancellationToken stopped)
     {
-        if (await console.Run(line, ended).ConfigureAwait(false) is (ExitCode.BadInput, [.., Output.Error error, _]))
+        if (lab.Supervisor[node.Name].Life != NodeLife.Running)
         {
-            load.Status = load.Status with { Remark = error.Sentence };
+            throw new NodeSilent($"{node} is not running.") { NeverAsked = true };
         }
+
+        try
+        {
+            return await lab.Nodes.Operate(node.Name, request, stopped).ConfigureAwait(false);
+        }
+        catch (NodeSilent e) when (!e.NeverAsked && lab.Supervisor[node.Name].Life != NodeLife.Paused)
+        {
+            lab.Live.Operations.Unanswered(scenario, node.Name, "an operation of the load", e.Message);
+            throw;
+        }
+    }
+
+    /// <summary>Types the commands of <see cref="LiveForm.Load"/>. Only one that is not understood would go unseen on the page.</summary>
+    private Func<int, Task<bool>> Typist(Users users, Load load)
+    {
+        var undrawn = (LabScenario)users.Form with { Operations = [.. users.Form.Operations.Select(kind => kind with { IsDrawn = false })] };
+        var console = new ConsoleHost(new PaletteSet([ScenarioPalette.Of(lab, undrawn) with { Name = Palette }]));
+        var nodes = Seq.ToSeq(lab.Ids);
+        return async _ =>
+        {
+            var number = users.NextNumber();
+            if (nodes[(int)(number % nodes.Count)] is var node && lab.Supervisor[node.Name].Life == NodeLife.Running
+                && await console.Run($"{Palette} {users.Form.Live.Load!(number, nodes)} --node {node}", ended).ConfigureAwait(false)
+                    is (ExitCode.BadInput, [.., Output.Error error, _]))
+            {
+                load.Status = load.Status with { Remark = error.Sentence };
+            }
+
+            return true;
+        };
+    }
+
+    /// <summary>They outlast a change of the rate, so that no value is written twice.</summary>
+    private sealed record Users(ScenarioPlan Plan, ScenarioEntry Form, RunClients? Clients)
+    {
+        private long _number = -1;
+
+        public long NextNumber() => Interlocked.Increment(ref _number);
     }
 
     private sealed class Load
     {
         public required LoadStatus Status { get; set; }
+
+        public CancellationTokenSource Over { get; } = new();
     }
 }

@@ -1,27 +1,12 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
-using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>What a node answered to an operation.</summary>
-/// <param name="Node">Which one.</param>
-/// <param name="Status">See <see cref="OperationAnswer"/>.</param>
-/// <param name="Body">Null where it was no JSON.</param>
-internal sealed record NodeAnswer(string Node, int Status, JsonNode? Body)
-{
-    public const int Done = 200;
-
-    /// <summary>It took no effect and never will: only then may it be asked for again.</summary>
-    public const int SurelyNotDone = 503;
-}
-
 /// <summary>An operation with its arguments, for one of the nodes.</summary>
 internal sealed class SentOperation(LabContext lab, LabScenario scenario, OperationKind kind, Dictionary<string, string> arguments)
 {
-    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ExplainAfter = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20);
 
@@ -38,7 +23,7 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
     public async Task<NodeAnswer> Ask(string node, TimeSpan limit, CancellationToken stopped)
     {
         var began = Stopwatch.GetTimestamp();
-        var call = new OperationCall(kind.Name, arguments, Durations.Format(limit));
+        var request = OperationClient.RequestFor(scenario.Name, kind.Name, arguments, limit);
         var orderedCrash = lab.Supervisor.Lives.OrderedCrash(node);
         if (_isForLeaders)
         {
@@ -47,11 +32,9 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
 
         try
         {
-            var answer = LabPalettes.Asked(
-                lab.Nodes.Ask(node, HttpMethod.Post, $"scenarios/{scenario.Name}/operations", call, limit + Slack, stopped), _mayWrite);
+            var answer = LabPalettes.Asked(lab.Nodes.Operate(node, request, stopped), _mayWrite);
             await ExplainDelay(node, answer, stopped).ConfigureAwait(false);
-            var (status, body) = await answer.ConfigureAwait(false);
-            return new NodeAnswer(node, (int)status, body);
+            return await answer.ConfigureAwait(false);
         }
         catch (CommandFailed e) when (Stopwatch.GetElapsedTime(began) < limit) // a node that is only slow reports it itself
         {

@@ -20,7 +20,7 @@ public static class AlgorithmIndex
 
     /// <summary>What runs on the cluster with a palette of its own, in the order of the algorithms.</summary>
     public static IReadOnlyList<LabScenario> Forms => field ??=
-        [.. Lab.Known.SelectMany(algorithm => algorithm.OnCluster).Select(form => new LabScenario(form))];
+        [.. Lab.Known.SelectMany(algorithm => algorithm.Forms).Select(form => new LabScenario(form))];
 
     /// <summary>Everything that nodes can run.</summary>
     public static ScenarioCatalogue Catalogue => field ??= new(Forms)
@@ -75,6 +75,7 @@ public static class AlgorithmIndex
             ? new ScenarioEntry(new ClusterForm(name, family.Summary, request => family.With(request.Parameters) with { Name = name })
             {
                 Parameters = family.Parameters,
+                Test = new TestForm { Family = family },
             })
             : null;
 }

@@ -25,6 +25,10 @@ public static class RaceOnCluster
     internal static ClusterForm Form { get; } = new(RaceScenario.Name, "Proof of work: n1 races the honest miners n2 and n3.", _ => RaceScenario.Build())
     {
         FirstCommand = "race double-spend 30",
+        Test = new TestForm
+        {
+            Load = _ => new ClientLoad([new Address(new NodeId("n1"), Racer.RoleName)], (_, _, number) => new Invoke(number, new DoubleSpend(30, 2, 20))),
+        },
         IsDurable = false,
         Operations = Operations,
         Inspectors = Map.Of<string, Inspector>((Racer.RoleName, state => Inspect((RacerState)state))),

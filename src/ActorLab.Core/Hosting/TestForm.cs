@@ -1,0 +1,39 @@
+namespace ActorLab.Core;
+
+/// <summary>How <c>lab test</c> runs an algorithm on real processes. Every part is optional.</summary>
+public sealed record TestForm
+{
+    /// <summary>
+    /// The family whose <see cref="ScenarioFamily.Load"/> and <see cref="ScenarioFamily.Guarantee"/> apply on the cluster too. By default
+    /// the algorithm's family with the form's name, or else its first.
+    /// </summary>
+    public ScenarioFamily? Family { get; init; }
+
+    /// <summary>Replaces the family's load, for a form whose roles take other operations than the family's.</summary>
+    public Func<Scenario, ClientLoad?>? Load { get; init; }
+
+    /// <summary>How many nodes a test starts unless <c>--nodes</c> is given.</summary>
+    public int Nodes { get; init; } = 3;
+
+    /// <summary>What the algorithm promises to survive, as a sentence for the report.</summary>
+    public string Promise { get; init; } = "It stays safe under any crashes, pauses, partitions and lost, late or repeated messages.";
+
+    /// <summary>Takes the faults that the <see cref="Promise"/> does not cover out of <c>--faults all</c>.</summary>
+    public Func<FaultOptions, FaultOptions> Within { get; init; } = faults => faults;
+
+    /// <summary>How far a test may set a clock off, either way. With zero, <c>--faults all</c> leaves the clocks alone.</summary>
+    public TimeSpan ClockError { get; init; }
+
+    /// <summary>How soon after the faults end every node must serve again. It includes the start of the processes that were killed.</summary>
+    public TimeSpan RecoversWithin { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>What the clients of a scenario ask for; null if nothing is declared.</summary>
+    internal ClientLoad? LoadOf(Scenario scenario) => (Load ?? Family?.Load)?.Invoke(scenario);
+
+    /// <summary>A form may have further parameters than its family, or use a name in another sense: those are left out.</summary>
+    internal HistoryGuarantee? GuaranteeOf(IReadOnlyDictionary<string, int> parameters) => Family?.Guarantee?.Invoke(new ScenarioArguments(
+        Family.Name,
+        Family.Parameters,
+        parameters.Where(pair => Family.Parameters.Any(known => known.Name == pair.Key && known.Least <= pair.Value && pair.Value <= known.Most))
+            .ToMap(pair => pair.Key, pair => pair.Value)));
+}

@@ -1,0 +1,125 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>A fault, and what it was seen to do.</summary>
+/// <param name="From">When it struck, in microseconds of the run.</param>
+/// <param name="To">When it ended.</param>
+/// <param name="Kind">One word, such as <c>crash</c>.</param>
+/// <param name="Fault">In words.</param>
+/// <param name="Effect">What it did, as a clause.</param>
+/// <param name="DidBite">False if nothing was seen to come of it.</param>
+internal sealed record Bite(long From, long To, string Kind, string Fault, string Effect, bool DidBite);
+
+/// <summary>Passes faults on to the nodes, and looks at the nodes before each, so that it can tell afterwards what each fault did.</summary>
+internal sealed class BiteWatch(IRunNodes nodes, Func<long> now) : IFaultTarget
+{
+    private readonly List<Moment> _moments = [];
+    private int _count;
+
+    /// <summary>The faults so far, without the repairs.</summary>
+    public int Count => Volatile.Read(ref _count);
+
+    public async Task Strike(FaultAction action, CancellationToken stopped)
+    {
+        var moment = new Moment(action, await nodes.Look(stopped).ConfigureAwait(false), now());
+        _moments.Add(moment);
+        Interlocked.Add(ref _count, FaultSpans.IsRepair(action) ? 0 : 1);
+        try
+        {
+            await nodes.Strike(action, stopped).ConfigureAwait(false);
+        }
+        catch (CommandFailed e)
+        {
+            moment.Trouble = e.Message;
+        }
+    }
+
+    public async Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
+    {
+        _moments.Add(new Moment(null, await nodes.Look(stopped).ConfigureAwait(false), now()));
+        return await nodes.TakeBack(stopped).ConfigureAwait(false);
+    }
+
+    /// <summary>After the last <see cref="TakeBack"/>.</summary>
+    public Seq<Bite> Bites(History history)
+    {
+        var failures = history.Operations.Where(one => one.Outcome != Outcome.Ok).ToList();
+        return
+        [
+            .. from one in _moments.Index()
+               where one.Item.Action is { } action && !FaultSpans.IsRepair(action)
+               let end = _moments.Skip(one.Index + 1).First(later => later.Action is null || FaultSpans.Ends(one.Item.Action!, later.Action))
+               select BiteOf(one.Item, end, failures, history),
+        ];
+    }
+
+    private static Bite BiteOf(Moment start, Moment end, List<HistoryOperation> failures, History history)
+    {
+        var (action, before) = (start.Action!, start.Before);
+        var hits = end.Before.Hits.ToMap(pair => pair.Key, pair => pair.Value - before.Hits.FindOr(pair.Key, 0));
+        var failed = failures.Count(one => one.InvokedAt <= end.At && one.CompletedAt >= start.At);
+        var (kind, effect, didBite) = action switch
+        {
+            FaultAction.Crash crash => Stopping("crash", "killed", crash.Node),
+            FaultAction.Pause pause => Stopping("pause", "froze", pause.Node),
+            FaultAction.PowerCut => ("crash", $"killed {Counted.Of(before.Running.Count, "node")}", !before.Running.IsEmpty),
+            FaultAction.Cut cut => Cutting(cut.Links),
+            FaultAction.Flap flap => Cutting(flap.Links),
+            FaultAction.Slow slow => Striking("slow", (FaultStriker.SlowId(slow.Node), "delayed")),
+            FaultAction.Lose => Striking("messages", (FaultStriker.LoseId, "lost")),
+            FaultAction.Duplicate => Striking("messages", (FaultStriker.DuplicateId, "duplicated")),
+            FaultAction.Messages messages => Ruling(messages.Rules.SelectMany(rule => LinkRule.Of(rule.Faults))),
+            FaultAction.SetLinks links => Ruling(links.Rules),
+            FaultAction.Clock clock => Skewing(clock.Node),
+            _ => ("other", "", false),
+        };
+        var meanwhile = failed > 0 && kind is ("crash" or "pause" or "partition") ? $"; {Counted.Of(failed, "operation")} failed meanwhile" : "";
+        return start.Trouble is { } trouble
+            ? new Bite(start.At, end.At, kind, FaultWords.Of(action), $"could not strike: {trouble}", DidBite: false)
+            : new Bite(start.At, end.At, kind, FaultWords.Of(action), effect + meanwhile, didBite);
+
+        (string, string, bool) Stopping(string kind, string verb, NodeId node) => before.Running.Contains(node)
+            ? (kind, $"{verb} {node}{(node == before.Leader ? ", the leader" : "")}", true)
+            : (kind, $"{node} was not running", false);
+
+        (string, string, bool) Cutting(Set<Link> links)
+        {
+            var lost = hits.FindOr(NodeFacts.Cuts, 0);
+            var leader = before.Leader is { } node && links.Any(link => link.From == node || link.To == node) ? $"cut links of {node}, the leader; " : "";
+            return ("partition", $"{leader}{Counted.Of(lost, "message")} lost", lost > 0 || (failed > 0 && !links.IsEmpty));
+        }
+
+        (string, string, bool) Ruling(IEnumerable<LinkRule> rules) => Striking("messages", [.. rules.Select(rule => (rule.Id, VerbOf(rule))).Distinct()]);
+
+        (string, string, bool) Striking(string kind, params (string Id, string Verb)[] rules) => (
+            kind,
+            string.Join(", ", rules.Select(rule => $"{Counted.Of(hits.FindOr(rule.Id, 0), "message")} {rule.Verb}")),
+            rules.Any(rule => hits.FindOr(rule.Id, 0) > 0));
+
+        (string, string, bool) Skewing(NodeId node)
+        {
+            var answered = history.Operations.Count(one =>
+                one.Client.Node == node && one.Outcome == Outcome.Ok && one.InvokedAt >= start.At && one.CompletedAt <= end.At);
+            return ("clock", $"{node} answered {Counted.Of(answered, "operation")} with that clock", answered > 0);
+        }
+    }
+
+    private static string VerbOf(LinkRule rule) => rule switch
+    {
+        LinkRule.Drop => "lost",
+        LinkRule.Duplicate => "duplicated",
+        LinkRule.Reorder => "reordered",
+        LinkRule.Corrupt => "corrupted",
+        _ => "delayed",
+    };
+
+    /// <param name="Action">Null where all faults are taken back.</param>
+    /// <param name="Before">The nodes just before it.</param>
+    /// <param name="At">When it struck.</param>
+    private sealed record Moment(FaultAction? Action, NodeFacts Before, long At)
+    {
+        public string? Trouble { get; set; }
+    }
+}

@@ -1,0 +1,44 @@
+using ActorLab.Core;
+using static ActorLab.Core.FaultAction;
+
+namespace ActorLab.Lab;
+
+/// <summary>Which actions of a schedule begin a fault, and which end it.</summary>
+internal static class FaultSpans
+{
+    public static bool IsRepair(FaultAction action) => action
+        is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 } or Duplicate { Probability: 0 }
+        or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 };
+
+    public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
+    {
+        (Crash crash, Restart restart) => crash.Node == restart.Node,
+        (Crash, RestartAll) or (PowerCut, Restart or RestartAll) or (Pause, PowerCut) or (Cut or Flap, Cut or Flap or Heal) => true,
+        (Pause pause, Resume resume) => pause.Node == resume.Node,
+        (Pause pause, Crash crash) => pause.Node == crash.Node,
+        (Slow slow, Slow other) => slow.Node == other.Node,
+        (Clock clock, Clock other) => clock.Node == other.Node,
+        (Lose, Lose) or (Duplicate, Duplicate) or (Messages, Messages) or (SetLinks, SetLinks) => true,
+        _ => false,
+    };
+
+    /// <summary>The faults of a plan in the order in which they strike, without the repairs.</summary>
+    public static Seq<ScriptedFault> FaultsOf(FaultPlan plan) => [.. FaultPlayer.ScheduleOf(plan).Where(one => !IsRepair(one.Action))];
+
+    /// <summary>A plan with some of the faults of another, and the repairs that those need.</summary>
+    public static FaultPlan Keeping(FaultPlan plan, IReadOnlyCollection<ScriptedFault> kept)
+    {
+        var (schedule, open) = (new List<ScriptedFault>(), new List<FaultAction>());
+        foreach (var one in FaultPlayer.ScheduleOf(plan))
+        {
+            if (IsRepair(one.Action) ? open.Exists(fault => Ends(fault, one.Action)) : kept.Contains(one))
+            {
+                schedule.Add(one);
+                open.RemoveAll(fault => Ends(fault, one.Action) && (fault, one.Action) is not (PowerCut, Restart)); // that starts one node of all
+                open.AddRange(IsRepair(one.Action) ? [] : [one.Action]);
+            }
+        }
+
+        return FaultPlan.None with { Schedule = [.. schedule] };
+    }
+}

@@ -1,0 +1,30 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>All that the runner knows of nodes, whatever they run.</summary>
+internal interface IRunNodes : IFaultTarget
+{
+    Set<NodeId> Ids { get; }
+
+    /// <exception cref="NodeSilent">The node did not answer.</exception>
+    Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped);
+
+    /// <summary>Whether a node says that it can work.</summary>
+    Task<bool> IsReady(NodeId node, CancellationToken stopped);
+
+    /// <summary>What shows whether faults bite. It is asked before each fault, so it must be quick.</summary>
+    Task<NodeFacts> Look(CancellationToken stopped);
+
+    /// <summary>What this kind of node knows beside the clients' history, so far. Times are microseconds since the Unix epoch.</summary>
+    Task<Seq<RunFinding>> Judge(CancellationToken stopped);
+}
+
+/// <summary>The nodes at one moment.</summary>
+/// <param name="Running">Neither down nor paused.</param>
+/// <param name="Leader">Null if there is none, or the algorithm has none.</param>
+/// <param name="Hits">The messages struck so far, by the id of the link rule; those lost in cuts under <see cref="Cuts"/>.</param>
+internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string, long> Hits)
+{
+    public const string Cuts = "";
+}

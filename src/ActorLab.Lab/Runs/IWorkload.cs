@@ -1,0 +1,34 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>An operation that is ready to be sent.</summary>
+/// <param name="Client">Where it goes.</param>
+/// <param name="Command">What the history says was asked.</param>
+/// <param name="Request">What the node gets.</param>
+/// <param name="Read">Makes sense of an answer whose status says that it was done.</param>
+internal sealed record Call(Address Client, object Command, NodeRequest Request, Func<NodeAnswer, CallEnd> Read);
+
+/// <summary>How an operation ended: see <see cref="HistoryOperation"/>.</summary>
+internal sealed record CallEnd(Outcome Outcome, object? Reply, string Reason = "");
+
+/// <summary>What the clients of a run ask for.</summary>
+internal interface IWorkload
+{
+    /// <summary>Where <see cref="Next"/> may go; empty if <see cref="First"/> is all.</summary>
+    Seq<Address> Clients { get; }
+
+    /// <summary>The mean time between an answer and the next operation of a client.</summary>
+    TimeSpan Think { get; }
+
+    /// <summary>Sent once, all at the start.</summary>
+    Seq<Call> First => [];
+
+    /// <summary>Reads that are sent after recovery, again and again until all nodes give the same answers.</summary>
+    Seq<Call> Last => [];
+
+    /// <param name="client">One of <see cref="Clients"/>.</param>
+    /// <param name="number">Counts that client's operations from 0.</param>
+    /// <param name="seed">Decides what is left to chance.</param>
+    Call Next(Address client, long number, int seed);
+}

@@ -1,0 +1,64 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Nodes, a workload, faults and judges: all that <see cref="Runner"/> needs.</summary>
+internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults, Seq<Func<History, RunFinding>> Judges)
+{
+    /// <summary>Decides the operations.</summary>
+    public required long Seed { get; init; }
+
+    /// <summary>How long the faults go on. The workload goes on until the nodes have recovered.</summary>
+    public required TimeSpan Time { get; init; }
+
+    public required Pace Pace { get; init; }
+
+    /// <summary>How soon after <see cref="Time"/> every node must serve.</summary>
+    public required TimeSpan RecoversWithin { get; init; }
+}
+
+/// <summary>How long a node took to serve again after the faults; null if it did not in time.</summary>
+internal sealed record Recovery(NodeId Node, TimeSpan? Took);
+
+/// <summary>What came of a run. Times are microseconds since <paramref name="Began"/>.</summary>
+/// <param name="Began">In microseconds since the Unix epoch.</param>
+/// <param name="History">What the clients saw.</param>
+/// <param name="Faults">Those that struck.</param>
+/// <param name="HealedAt">When the faults ended.</param>
+/// <param name="Recoveries">Empty for a run that ended early.</param>
+/// <param name="Findings">Of all judges.</param>
+internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, long HealedAt, Seq<Recovery> Recoveries, Seq<RunFinding> Findings)
+{
+    /// <summary>Why it ended before its time, unless a judge had found something; null if it did not.</summary>
+    public string? CutShort { get; init; }
+
+    /// <summary>The earliest thing that broke. What the processes did is mostly a consequence, so it comes last.</summary>
+    public RunFinding? Failure => Findings.Where(one => one.Verdict == RunVerdict.Broken).MinBy(one => (one.Basis == Basis.Nodes, one.At ?? long.MaxValue));
+
+    public RunVerdict Verdict => Failure is not null ? RunVerdict.Broken : Doubt is not null ? RunVerdict.Undecided : RunVerdict.Holds;
+
+    /// <summary>The verdict's reason.</summary>
+    public string Sentence => Failure is { } failure ? $"{failure.Name}: {failure.Sentence}" : Doubt
+        ?? $"{string.Join(", ", Findings.Where(one => one.Verdict == RunVerdict.Holds).Select(one => one.Name))} held "
+        + $"over {Counted.Of(Count(Outcome.Ok), "successful operation")} and {Counted.Of(Faults.Count, "fault")}.";
+
+    /// <summary>Replayed turns are an extra: where they are missing, a judge of the history is enough.</summary>
+    private string? Doubt
+    {
+        get
+        {
+            var byClients = Findings.Any(one => one is { Basis: Basis.Clients, Verdict: RunVerdict.Holds });
+            return CutShort
+                ?? (Count(Outcome.Ok) == 0 ? $"No operation succeeded, so there is nothing to judge. {CommonestReason}".TrimEnd() : null)
+                ?? (Findings.FirstOrDefault(one => one.Verdict == RunVerdict.Undecided && !(byClients && one.Basis == Basis.Turns)) is { } open
+                    ? $"{open.Name}: {open.Sentence}"
+                    : Findings.Any(one => one is { Basis: not Basis.Nodes, Verdict: RunVerdict.Holds }) ? null
+                    : "The nodes recovered, but no judge or property had anything to judge.");
+        }
+    }
+
+    private string? CommonestReason =>
+        History.Operations.CountBy(one => one.Reason).OrderByDescending(pair => pair.Value).Select(pair => pair.Key).FirstOrDefault();
+
+    public int Count(Outcome outcome) => History.Operations.Count(one => one.Outcome == outcome);
+}

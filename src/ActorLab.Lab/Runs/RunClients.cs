@@ -1,0 +1,133 @@
+using System.Collections.Concurrent;
+using ActorLab.Cluster;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Sends a workload's operations, and keeps their history. Safe for any thread.</summary>
+/// <param name="ask">See <see cref="IRunNodes.Ask"/>.</param>
+/// <param name="workload">What is asked for.</param>
+/// <param name="seed">With it, the nth operation of a client is the same in every run.</param>
+internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Task<NodeAnswer>> ask, IWorkload workload, long seed)
+{
+    /// <summary>What the judges are known to manage in a gigabyte.</summary>
+    public const int MaxOperations = 1_000_000;
+
+    /// <summary>After a refusal, so that a node that is down does not fill the history.</summary>
+    private static readonly TimeSpan Backoff = TimeSpan.FromMilliseconds(100);
+
+    private readonly Lock _gate = new();
+    private readonly List<HistoryOperation> _operations = [];
+    private readonly Dictionary<Address, long> _sent = [];
+    private readonly ConcurrentDictionary<Address, long> _drawn = [];
+    private long _succeeded;
+
+    /// <summary>Time 0 of the history, in microseconds since the Unix epoch.</summary>
+    public long Began { get; } = TraceRing.Now;
+
+    public long Now => TraceRing.Now - Began;
+
+    /// <summary>False for a load that may go on for days, and whose history nobody judges.</summary>
+    public bool KeepsHistory { get; init; } = true;
+
+    /// <summary>Told of each operation that has ended.</summary>
+    public Action<HistoryOperation>? Ended { get; set; }
+
+    public int Count => _operations.Count;
+
+    public long Succeeded => Interlocked.Read(ref _succeeded);
+
+    public History ToHistory()
+    {
+        lock (_gate)
+        {
+            return new History([.. _operations]);
+        }
+    }
+
+    /// <summary>Sends the first operations, and then keeps the clients busy.</summary>
+    /// <param name="pace">The workload's clients are shared among these in turn.</param>
+    /// <param name="over">No operation begins after it.</param>
+    /// <param name="stopped">Nobody waits for an answer after it.</param>
+    public Task Drive(Pace pace, CancellationToken over, CancellationToken stopped) => Task.WhenAll(
+    [
+        .. workload.First.Select(call => Send(call, stopped)),
+        workload.Clients.IsEmpty ? Task.CompletedTask : pace.Drive(Operator(pace.Clients, stopped), over),
+    ]);
+
+    /// <summary>One operation of a user. A user stays with one client, unless there are too few users for all clients to have one.</summary>
+    public Func<int, Task<bool>> Operator(int users, CancellationToken stopped)
+    {
+        var (clients, turn) = (workload.Clients, -1L);
+        return async user =>
+        {
+            var place = (int)((users < clients.Count ? Interlocked.Increment(ref turn) : user) % clients.Count);
+            var number = _drawn.AddOrUpdate(clients[place], 0, (_, last) => last + 1);
+            if ((await Send(workload.Next(clients[place], number, SeedOf(place, number)), stopped).ConfigureAwait(false)).Outcome != Outcome.Ok)
+            {
+                await Task.Delay(Backoff, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+
+            return true;
+        };
+    }
+
+    public async Task<HistoryOperation> Send(Call call, CancellationToken stopped)
+    {
+        var (place, operation) = Begin(call);
+        var (outcome, reply, reason) = await EndOf(call, stopped).ConfigureAwait(false);
+        operation = operation with { CompletedAt = Now, Outcome = outcome, Reply = reply, Reason = reason };
+        if (KeepsHistory)
+        {
+            lock (_gate)
+            {
+                _operations[place] = operation;
+            }
+        }
+
+        Interlocked.Add(ref _succeeded, outcome == Outcome.Ok ? 1 : 0);
+        Ended?.Invoke(operation);
+        return operation;
+    }
+
+    private (int Place, HistoryOperation Operation) Begin(Call call)
+    {
+        lock (_gate)
+        {
+            var number = _sent[call.Client] = _sent.GetValueOrDefault(call.Client) + 1;
+            var operation = new HistoryOperation(call.Client, number, call.Command, Now, null, Outcome.Unknown, null);
+            if (KeepsHistory)
+            {
+                _operations.Add(operation);
+            }
+
+            return (_operations.Count - 1, operation);
+        }
+    }
+
+    private async Task<CallEnd> EndOf(Call call, CancellationToken stopped)
+    {
+        try
+        {
+            var answer = await ask(call.Client.Node, call.Request, stopped).ConfigureAwait(false);
+            return answer.Outcome == Outcome.Ok ? call.Read(answer) : new CallEnd(answer.Outcome, null, answer.Sentence);
+        }
+        catch (NodeSilent e)
+        {
+            return new CallEnd(e.NeverAsked ? Outcome.Failed : Outcome.Unknown, null, e.Message);
+        }
+        catch (OperationCanceledException)
+        {
+            return new CallEnd(Outcome.Unknown, null, "The run ended before the answer came.");
+        }
+    }
+
+    /// <summary>The finalizer of SplitMix64: seeds that are close give <see cref="Random"/> numbers that are close.</summary>
+    private int SeedOf(int client, long number)
+    {
+        var mixed = ((ulong)seed * 0x9E3779B97F4A7C15) + ((ulong)client << 40) + (ulong)number;
+        mixed = (mixed ^ (mixed >> 30)) * 0xBF58476D1CE4E5B9;
+        mixed = (mixed ^ (mixed >> 27)) * 0x94D049BB133111EB;
+        return (int)((mixed ^ (mixed >> 31)) >> 33);
+    }
+}

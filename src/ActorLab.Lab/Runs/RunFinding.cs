@@ -1,0 +1,40 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>From best to worst.</summary>
+internal enum RunVerdict
+{
+    /// <summary>Of a finding only: nothing that it is about happened, or no finite run can decide it.</summary>
+    NotReached,
+    Holds,
+    Undecided,
+    Broken,
+}
+
+/// <summary>What a finding rests on.</summary>
+internal enum Basis
+{
+    /// <summary>The clients' history.</summary>
+    Clients,
+
+    /// <summary>The roles' turns, replayed.</summary>
+    Turns,
+
+    /// <summary>What the processes did.</summary>
+    Nodes,
+}
+
+/// <summary>What one judge says of a run.</summary>
+/// <param name="Name">The judge or the property.</param>
+/// <param name="Basis">What it read.</param>
+/// <param name="Verdict">What it found.</param>
+/// <param name="Sentence">What was impossible, how much it judged, or why it could not.</param>
+internal sealed record RunFinding(string Name, Basis Basis, RunVerdict Verdict, string Sentence)
+{
+    /// <summary>When it broke, in microseconds; null if it did not, or not at one moment.</summary>
+    public long? At { get; init; }
+
+    /// <summary>The places in the history of the operations that prove it broken.</summary>
+    public Seq<int> Proof { get; init; }
+}
