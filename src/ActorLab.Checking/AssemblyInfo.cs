@@ -1,4 +1,7 @@
 using System.Runtime.CompilerServices;
 
 [assembly: InternalsVisibleTo("ActorLab.Tests")]
+[assembly: InternalsVisibleTo("ActorLab.Workbench")]
+[assembly: InternalsVisibleTo("ActorLab.Controller")]
+[assembly: InternalsVisibleTo("ActorLab.Exhibits")]
 [assembly: InternalsVisibleTo("lab")]

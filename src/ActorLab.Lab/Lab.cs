@@ -13,11 +13,6 @@ namespace ActorLab.Lab;
 /// </example>
 public static class Lab
 {
-    private static Seq<Algorithm>? _given;
-
-    /// <summary>The algorithms of this process: the classics, unless its program gave others.</summary>
-    internal static Seq<Algorithm> Known => _given ??= Classics.All;
-
     /// <summary>Does what <c>lab</c> does, with these algorithms. The nodes of <c>up</c> are processes of the calling program.</summary>
     /// <param name="arguments">As the shell gave them, such as <c>check mylock</c>.</param>
     /// <param name="algorithms">All that there are.</param>
@@ -25,12 +20,11 @@ public static class Lab
     /// <exception cref="InvalidOperationException">Something of the lab was used before: a process has one list of algorithms.</exception>
     public static Task<int> Run(string[] arguments, Seq<Algorithm> algorithms)
     {
-        if (_given is not null)
+        if (!AlgorithmIndex.TryUse(algorithms))
         {
             throw new InvalidOperationException($"{nameof(Lab)}.{nameof(Run)} comes first in a program, and once: a process has one list of algorithms.");
         }
 
-        _given = algorithms;
         ConsoleEncoding.UseUtf8();
         var program = Assembly.GetEntryAssembly();
         if ((MistakeIn(program) ?? AlgorithmNames.WhyNot(algorithms, AlgorithmIndex.Reserved)) is { } mistake)

@@ -26,8 +26,15 @@ public sealed class ScenarioBoard
     /// <param name="apply">Gives a plan to a node, and says which version it has then.</param>
     public ScenarioBoard(
         DataFolder folder, Supervisor supervisor, Config hocon, Func<string, ScenarioPlans, CancellationToken, Task<long>> apply)
+        : this(ProgramDefaults.Read<ScenarioCatalogue>("Catalogue"), folder, supervisor, hocon, apply)
     {
-        (_folder, _hocon) = (folder, hocon);
+    }
+
+    internal ScenarioBoard(
+        ScenarioCatalogue catalogue, DataFolder folder, Supervisor supervisor, Config hocon,
+        Func<string, ScenarioPlans, CancellationToken, Task<long>> apply)
+    {
+        (Catalogue, _folder, _hocon) = (catalogue, folder, hocon);
         _nodes = [.. supervisor.Names];
         _fan = new FanOut<ScenarioPlans>(supervisor, _plan, apply);
     }
@@ -37,6 +44,12 @@ public sealed class ScenarioBoard
 
     /// <summary>The connection string of a lab that keeps its disks in PostgreSQL.</summary>
     internal string? Postgres { get; init; }
+
+    /// <summary>What the nodes can run.</summary>
+    internal ScenarioCatalogue Catalogue { get; }
+
+    /// <summary>Null for a scenario without leaders, and for a variant of one.</summary>
+    internal Leading? LeadingOf(string name) => Catalogue.Entries.FirstOrDefault(entry => entry.Name == name)?.Leading;
 
     public bool Runs(string name) => Current.Scenarios.Any(plan => plan.Name == name);
 
@@ -52,7 +65,7 @@ public sealed class ScenarioBoard
     }
 
     /// <summary>Plans a scenario; nodes that run get it with the next <see cref="Fan"/>.</summary>
-    /// <param name="name">One of <see cref="AlgorithmIndex.Catalogue"/>, or a variant that <c>lab check</c> knows.</param>
+    /// <param name="name">One of the catalogue, or a variant that <c>lab check</c> knows.</param>
     /// <param name="parameters">Those that are missing have their defaults.</param>
     /// <param name="fresh">Begin with empty disks.</param>
     /// <exception cref="BadInput">There is no such scenario, its parameters do not fit, or its disks are of another shape.</exception>
@@ -60,7 +73,7 @@ public sealed class ScenarioBoard
     public ScenarioPlan Start(string name, IReadOnlyDictionary<string, int> parameters, bool fresh)
     {
         var scenario = RequireBuilds(name, parameters);
-        ShardedLab.Require(name, fresh, _hocon, _folder, Postgres);
+        ShardedLab.Require(Catalogue, name, fresh, _hocon, _folder, Postgres);
         lock (_plan.Gate)
         {
             if (Runs(name))
@@ -127,11 +140,11 @@ public sealed class ScenarioBoard
         : string.Join(",", parameters.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => $"{pair.Key}={pair.Value}"));
 
     /// <exception cref="BadInput">There is no such scenario.</exception>
-    internal static ScenarioEntry RequireKnown(string name)
+    internal ScenarioEntry RequireKnown(string name)
     {
         try
         {
-            return AlgorithmIndex.Catalogue.Find(name);
+            return Catalogue.Find(name);
         }
         catch (NodeRefusal e)
         {
@@ -165,7 +178,7 @@ public sealed class ScenarioBoard
     {
         try
         {
-            var scenario = AlgorithmIndex.Catalogue.Find(name).For(new ScenarioRequest(_nodes, parameters, new HoconSettings(_hocon)));
+            var scenario = Catalogue.Find(name).For(new ScenarioRequest(_nodes, parameters, new HoconSettings(_hocon)));
             return DerivedCodec.WhyNot(scenario) is { } sentence ? throw new BadInput(sentence) : scenario;
         }
         catch (Exception e) when (e is FormatException or NodeRefusal)

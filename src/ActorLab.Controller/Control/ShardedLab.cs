@@ -8,16 +8,16 @@ namespace ActorLab.Lab;
 internal static class ShardedLab
 {
     /// <summary>Switches sharding on if a scenario that runs from the start needs it.</summary>
-    public static UpOptions Enable(UpOptions options) =>
-        options.Run.Any(IsSharded) && !options.Settings.ContainsKey(ShardingSetup.Setting)
+    public static UpOptions Enable(ScenarioCatalogue catalogue, UpOptions options) =>
+        options.Run.Any(name => IsSharded(catalogue, name)) && !options.Settings.ContainsKey(ShardingSetup.Setting)
             ? options with { Settings = new Dictionary<string, string>(options.Settings) { [ShardingSetup.Setting] = "on" } }
             : options;
 
     /// <summary>Checks the shared journal, and creates it for a scenario that begins with empty disks.</summary>
     /// <exception cref="BadInput">The scenario is sharded, and this lab lacks something for that.</exception>
-    public static void Require(string name, bool fresh, Config hocon, DataFolder folder, string? postgres)
+    public static void Require(ScenarioCatalogue catalogue, string name, bool fresh, Config hocon, DataFolder folder, string? postgres)
     {
-        if (!IsSharded(name))
+        if (!IsSharded(catalogue, name))
         {
             return;
         }
@@ -43,5 +43,6 @@ internal static class ShardedLab
         }
     }
 
-    private static bool IsSharded(string name) => AlgorithmIndex.FindForm(name)?.IsSharded == true;
+    private static bool IsSharded(ScenarioCatalogue catalogue, string name) =>
+        catalogue.Entries.Any(entry => entry.Name == name && entry.IsSharded);
 }

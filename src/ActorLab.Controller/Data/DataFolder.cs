@@ -15,6 +15,8 @@ public sealed partial class DataFolder : IDisposable
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
+    internal const string DefaultPath = ".lab";
+
     /// <summary>What to do about a folder that takes nothing.</summary>
     internal const string Remedy = "Check that its disk has room and that you may write there, or name another folder with --data.";
 
@@ -217,7 +219,7 @@ public sealed partial class DataFolder : IDisposable
 
         string SwitchesFor(LabShape one) => $"--nodes {one.Nodes}"
             + (one.Store == "sqlite" ? "" : $" --store {one.Store}")
-            + (root == Path.GetFullPath(UpOptions.DefaultData) ? "" : $" --data {ShellWord.Of(root)}");
+            + (root == Path.GetFullPath(DefaultPath) ? "" : $" --data {ShellWord.Of(root)}");
     }
 
     /// <summary>Folders of earlier labs too: what is in them is what users stored.</summary>

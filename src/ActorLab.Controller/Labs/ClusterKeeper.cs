@@ -6,7 +6,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Watches the nodes that are not in the Akka cluster yet, and does what <see cref="Founding"/> decides.</summary>
-internal sealed class ClusterKeeper(LabContext lab)
+internal sealed class ClusterKeeper(LabParts lab)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
@@ -64,7 +64,7 @@ internal sealed class ClusterKeeper(LabContext lab)
         }
 
         var before = Processes;
-        var living = (await lab.Statuses(stopped).ConfigureAwait(false)).Where(one => one.Node.Life is not (NodeLife.Stopped or NodeLife.Failed))
+        var living = (await lab.Survey.Statuses(stopped).ConfigureAwait(false)).Where(one => one.Node.Life is not (NodeLife.Stopped or NodeLife.Failed))
             .ToDictionary(one => one.Node.Name);
         foreach (var (node, _) in living.Values.Where(one => one.Answer?.ClusterStatus == "Up"))
         {

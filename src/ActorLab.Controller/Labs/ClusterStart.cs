@@ -8,8 +8,7 @@ namespace ActorLab.Lab;
 /// Starts all nodes but those that are to be down at first, and waits until they are one cluster whose roles run, with leaders
 /// where the algorithms have some.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LaunchSequence(LabContext lab)
+internal sealed class ClusterStart(LabParts lab)
 {
     private const int Attempts = 4;
 
@@ -62,9 +61,6 @@ public sealed class LaunchSequence(LabContext lab)
         }
     }
 
-    /// <summary>Runs until it is stopped: sees to it that the running nodes are in one Akka cluster, and never in two.</summary>
-    public static Task WatchJoins(LabContext lab, CancellationToken stopped) => new ClusterKeeper(lab).Run(stopped);
-
     /// <returns>The node that ended, or null when all is well.</returns>
     private async Task<NodeInfo?> WaitUntilReady(Action<LaunchProgress> show, CancellationToken stopped)
     {
@@ -107,17 +103,17 @@ public sealed class LaunchSequence(LabContext lab)
     /// </summary>
     private bool MajorityServes(LaunchProgress progress) =>
         progress.Answering == progress.Wanted && 2 * progress.Running > progress.Wanted && progress.Leader is not null
-        && lab.Board.Current.Scenarios is { Count: > 0 } plans && plans.All(plan => AlgorithmIndex.FindForm(plan.Name)?.Leading is not null);
+        && lab.Board.Current.Scenarios is { Count: > 0 } plans && plans.All(plan => lab.Board.LeadingOf(plan.Name) is not null);
 
     private async Task<bool> AnyListens() =>
         (await Task.WhenAll(_wanted.Select(node => Ports.IsOpen(lab.Setup.Ports[node].ControlPort))).ConfigureAwait(false)).Contains(true);
 
     private async Task<LaunchProgress> Look(CancellationToken stopped)
     {
-        var statuses = (await lab.Statuses(stopped).ConfigureAwait(false)).Where(status => _wanted.Contains(status.Node.Name)).ToList();
+        var statuses = (await lab.Survey.Statuses(stopped).ConfigureAwait(false)).Where(status => _wanted.Contains(status.Node.Name)).ToList();
         var up = statuses.Where(status => status.Answer?.ClusterStatus == "Up").ToList();
         up.ForEach(status => lab.Setup.Joined(status.Node));
-        var leaders = up.Count > 0 ? await lab.Leaders(stopped).ConfigureAwait(false) : null;
+        var leaders = up.Count > 0 ? await lab.Survey.Leaders(stopped).ConfigureAwait(false) : null;
         return new LaunchProgress(
             statuses.Count,
             statuses.Count(status => status.Answer is not null),

@@ -5,7 +5,7 @@ namespace ActorLab.Lab;
 public sealed record UpOptions
 {
     public const int DefaultPort = ActorLab.Console.PbmAddress.DefaultPort;
-    public const string DefaultData = ".lab";
+    public const string DefaultData = DataFolder.DefaultPath;
 
     /// <summary>How a command line says that no scenario runs from the start on.</summary>
     public const string Nothing = "none";

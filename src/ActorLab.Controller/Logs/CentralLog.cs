@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using Serilog;
 
 namespace ActorLab.Lab;
 
@@ -12,7 +13,10 @@ internal sealed class CentralLog : IAsyncDisposable
 
     private static readonly TimeSpan PollEvery = TimeSpan.FromSeconds(1);
 
-    private readonly LabContext _lab;
+    private readonly DataFolder _folder;
+    private readonly Supervisor _supervisor;
+    private readonly NodeClient _nodes;
+    private readonly ILogger _log;
     private readonly List<Source> _sources;
     private readonly SemaphoreSlim _reading = new(1);
     private readonly SemaphoreSlim _exporting = new(1);
@@ -22,10 +26,10 @@ internal sealed class CentralLog : IAsyncDisposable
     private long _exported;
     private long _exportBegan;
 
-    public CentralLog(LabContext lab)
+    public CentralLog(DataFolder folder, Supervisor supervisor, NodeClient nodes, ILogger log)
     {
-        _lab = lab;
-        _sources = [.. lab.Supervisor.Names.Select(node => new Source(node, LogFiles.FolderIn(lab.Folder.NodeFolder(node))))];
+        (_folder, _supervisor, _nodes, _log) = (folder, supervisor, nodes, log);
+        _sources = [.. supervisor.Names.Select(node => new Source(node, LogFiles.FolderIn(folder.NodeFolder(node))))];
         _polling = Poll();
     }
 
@@ -61,7 +65,7 @@ internal sealed class CentralLog : IAsyncDisposable
 
             // An endpoint that took nothing was probably the wrong one: its lines are left for the next.
             _exportBegan = _exported = Export?.Deliveries is { Accepted: 0, Partial: 0 } ? _exportBegan : _exported;
-            Export = endpoint is null ? null : new OtlpExport(endpoint, _lab.Folder.Run.LabId);
+            Export = endpoint is null ? null : new OtlpExport(endpoint, _folder.Run.LabId);
         }
         finally
         {
@@ -83,7 +87,7 @@ internal sealed class CentralLog : IAsyncDisposable
             await _exporting.WaitAsync().ConfigureAwait(false);
             try
             {
-                if (Export is null && _lab.Folder.Run.State == LabState.Ready && _sources.Exists(source => !source.IsLocal && IsRunning(source)))
+                if (Export is null && _folder.Run.State == LabState.Ready && _sources.Exists(source => !source.IsLocal && IsRunning(source)))
                 {
                     await Read(long.MaxValue, CancellationToken.None).ConfigureAwait(false);
                 }
@@ -92,7 +96,7 @@ internal sealed class CentralLog : IAsyncDisposable
             }
             catch (Exception e)
             {
-                _lab.Log.Error(e, "Collecting the logs failed");
+                _log.Error(e, "Collecting the logs failed");
             }
             finally
             {
@@ -110,7 +114,7 @@ internal sealed class CentralLog : IAsyncDisposable
         }
     }
 
-    private bool IsRunning(Source source) => _lab.Supervisor[source.Node].Life == NodeLife.Running;
+    private bool IsRunning(Source source) => _supervisor[source.Node].Life == NodeLife.Running;
 
     private async Task Collect(Source source, CancellationToken stopped)
     {
@@ -133,7 +137,7 @@ internal sealed class CentralLog : IAsyncDisposable
     {
         try
         {
-            return IsRunning(source) ? await _lab.Nodes.Read<LogPage>(source.Node, $"log?after={source.Position}", stopped).ConfigureAwait(false) : null;
+            return IsRunning(source) ? await _nodes.Read<LogPage>(source.Node, $"log?after={source.Position}", stopped).ConfigureAwait(false) : null;
         }
         catch (NodeSilent)
         {

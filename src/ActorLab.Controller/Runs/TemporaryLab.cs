@@ -1,72 +1,108 @@
 using System.Diagnostics;
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using Serilog.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>A lab for a measurement: in a temporary folder, without a console, gone afterwards.</summary>
-internal sealed class BenchLab : IAsyncDisposable
+/// <summary>Starts a temporary lab with its live page. The program gives this to commands below it, which know no page.</summary>
+internal delegate Task<TemporaryLab> StartLab(UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped);
+
+/// <summary>
+/// A lab for one run, measurement or replay: in a temporary folder, without a console, gone afterwards. Its log and those of its
+/// nodes can be read until it is disposed.
+/// </summary>
+internal sealed class TemporaryLab : IAsyncDisposable
 {
-    private readonly string _folder;
+    private readonly CancellationTokenSource _ended = new();
     private readonly DataFolder _data;
+    private readonly Logger _log;
+    private readonly bool _ownsFolder;
+    private Task _upkeep = Task.CompletedTask;
 
-    private BenchLab(string folder, DataFolder data, LabContext lab, string token)
-    {
-        _folder = folder;
-        _data = data;
-        Lab = lab;
-        Token = token;
-    }
+    private TemporaryLab(DataFolder data, bool ownsFolder) => (_data, _log, _ownsFolder) = (data, LabParts.LogIn(data), ownsFolder);
 
-    public LabContext Lab { get; }
+    public LabParts Parts { get; private set; } = null!;
 
-    public string Token { get; }
+    public string Token { get; private set; } = "";
 
     /// <summary>From the first process to a leader.</summary>
     public TimeSpan StartTook { get; private set; }
 
-    /// <param name="nodes">How many.</param>
-    /// <param name="store"><c>sqlite</c> or <c>memory</c>.</param>
-    /// <param name="stopped">Ends the start.</param>
-    /// <param name="servesEtcd">Whether clients of etcd are served.</param>
-    public static Task<BenchLab> Start(int nodes, string store, CancellationToken stopped, bool servesEtcd = false) =>
-        Start(new UpOptions { Shape = new LabShape(nodes, store), Etcd = servesEtcd ? 0 : null }, _ => { }, stopped);
+    /// <summary>Null unless somebody has given it one. It ends with the lab.</summary>
+    public ILivePage? Page { get; set; }
 
-    /// <param name="options">All but the data folder.</param>
-    /// <param name="prepare">Adds scenarios with parameters before the nodes start.</param>
-    /// <param name="stopped">Ends the start.</param>
-    public static async Task<BenchLab> Start(UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped)
+    /// <summary>Starts the nodes, and waits until they are one cluster with leaders.</summary>
+    /// <param name="catalogue">What the nodes can run.</param>
+    /// <param name="options">As for <c>lab up</c>; the folder and the console's port in it are not used.</param>
+    /// <param name="prepare">Adds scenarios, such as those with parameters, before the nodes start.</param>
+    /// <param name="stopped">Ends the start, and leaves nothing behind.</param>
+    /// <exception cref="BadInput">A scenario cannot be built for these nodes.</exception>
+    /// <exception cref="CommandFailed">A node did not start.</exception>
+    public static async Task<TemporaryLab> Start(
+        ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped)
     {
-        var folder = Directory.CreateTempSubdirectory("actorlab-bench-").FullName;
-        options = options with { Data = folder };
-        var data = DataFolder.Open(folder, options.Shape, fresh: false);
-        var tokenFile = Path.Combine(folder, "token");
-        var token = LabToken.Create(tokenFile);
-        data.Update(run => run with { TokenFile = tokenFile });
-        var bench = new BenchLab(folder, data, LabContext.Assemble(options, data, (tokenFile, token), Logger.None), token);
+        var lab = await Assemble(catalogue, options, prepare).ConfigureAwait(false);
         try
         {
-            prepare(bench.Lab.Board);
             var watch = Stopwatch.StartNew();
-            await new LaunchSequence(bench.Lab).Run(_ => { }, stopped).ConfigureAwait(false);
-            bench.StartTook = watch.Elapsed;
-            return bench;
+            await new ClusterStart(lab.Parts).Run(_ => { }, stopped).ConfigureAwait(false);
+            lab.StartTook = watch.Elapsed;
+            lab._log.Information("Ready after {Seconds:0.0} s", lab.StartTook.TotalSeconds);
+            lab._upkeep = lab.Parts.KeepUp(lab._ended.Token);
+            return lab;
         }
         catch
         {
-            await bench.DisposeAsync().ConfigureAwait(false);
+            await lab.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <summary>A lab whose nodes the caller starts itself.</summary>
+    /// <param name="catalogue">What the nodes can run.</param>
+    /// <param name="options">As for <see cref="Start"/>.</param>
+    /// <param name="prepare">Adds scenarios.</param>
+    /// <param name="folder">The caller's, which is emptied first and stays afterwards; null for one that goes with the lab.</param>
+    /// <param name="names">Of the nodes; n1, n2 and so on if not given.</param>
+    public static async Task<TemporaryLab> Assemble(
+        ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, string? folder = null, IEnumerable<NodeId>? names = null)
+    {
+        var root = folder ?? Directory.CreateTempSubdirectory("actorlab-lab-").FullName;
+        TemporaryLab? lab = null;
+        try
+        {
+            lab = new TemporaryLab(DataFolder.Open(root, options.Shape, fresh: true), ownsFolder: folder is null);
+            var tokenFile = Path.Combine(root, "token");
+            lab.Token = LabToken.Create(tokenFile);
+            lab._data.Update(run => run with { TokenFile = tokenFile });
+            lab.Parts = new LabParts(catalogue, options with { Data = root }, lab._data, (tokenFile, lab.Token), lab._log, names);
+            prepare(lab.Parts.Board);
+            return lab;
+        }
+        catch
+        {
+            if (lab is not null)
+            {
+                await lab.DisposeAsync().ConfigureAwait(false);
+            }
+            else if (folder is null)
+            {
+                Directory.Delete(root, recursive: true);
+            }
+
             throw;
         }
     }
 
     /// <summary>The leader now.</summary>
     /// <exception cref="CommandFailed">There was none for 30 s.</exception>
-    public async Task<LeaderInTerm> Leader(CancellationToken stopped, string scenario = "raft")
+    public async Task<LeaderInTerm> Leader(string scenario, CancellationToken stopped)
     {
         for (var deadline = DateTimeOffset.Now.AddSeconds(30); DateTimeOffset.Now < deadline;)
         {
-            if (await Lab.Leader(scenario, stopped).ConfigureAwait(false) is { } leader)
+            if (await Parts.Survey.Leader(scenario, stopped).ConfigureAwait(false) is { } leader)
             {
                 return leader;
             }
@@ -80,7 +116,7 @@ internal sealed class BenchLab : IAsyncDisposable
     /// <summary>Processor time and resident memory of the nodes that run.</summary>
     public IReadOnlyList<(string Node, TimeSpan Processor, long Resident)> Usage() =>
     [
-        .. Lab.Supervisor.Nodes.Where(node => node.Pid is not null).Select(node =>
+        .. Parts.Supervisor.Nodes.Where(node => node.Pid is not null).Select(node =>
         {
             using var process = Process.GetProcessById(node.Pid!.Value);
             return (node.Name, process.TotalProcessorTime, process.WorkingSet64);
@@ -89,14 +125,21 @@ internal sealed class BenchLab : IAsyncDisposable
 
     /// <summary>Journal commits since each node's process began, by node.</summary>
     public async Task<IReadOnlyDictionary<string, long>> Commits(CancellationToken stopped) =>
-        (await Lab.Statuses(stopped).ConfigureAwait(false))
+        (await Parts.Survey.Statuses(stopped).ConfigureAwait(false))
             .Where(status => status.Answer is not null)
             .ToDictionary(status => status.Node.Name, status => status.Answer!.Journal.Commits);
 
     public async ValueTask DisposeAsync()
     {
-        await Lab.DisposeAsync().ConfigureAwait(false);
+        await _ended.CancelAsync().ConfigureAwait(false);
+        await _upkeep.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await (Page?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
+        await (Parts?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
+        await new LogEnd(_log).DisposeAsync().ConfigureAwait(false);
         _data.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        if (_ownsFolder)
+        {
+            Directory.Delete(_data.Root, recursive: true);
+        }
     }
 }

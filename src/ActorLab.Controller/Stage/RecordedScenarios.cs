@@ -4,15 +4,20 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>The scenario that nodes ran when they recorded.</summary>
-internal static class RecordedScenario
+/// <inheritdoc />
+/// <param name="algorithms">Those of the program.</param>
+/// <param name="catalogue">What nodes run of them. Not called for files other than recordings, which then load nothing of Akka.</param>
+internal sealed class RecordedScenarios(AlgorithmSet algorithms, Func<ScenarioCatalogue> catalogue) : IRecordedScenarios
 {
-    /// <exception cref="BadInput">This program knows no such scenario, or cannot build it.</exception>
-    public static Scenario Of(RecordedLine.Start start)
+    public AlgorithmSet Algorithms => algorithms;
+
+    public ScenarioCatalogue Catalogue => catalogue();
+
+    public Scenario Build(RecordedLine.Start start)
     {
         try
         {
-            return AlgorithmIndex.Catalogue.Find(start.Scenario)
+            return FormOf(start.Scenario)
                 .Build(new ScenarioRequest(start.Nodes, start.Parameters, new HoconSettings(LabHocon.FromPairs(start.Settings))));
         }
         catch (Exception e) when (e is NodeRefusal or FormatException)
@@ -21,17 +26,7 @@ internal static class RecordedScenario
         }
     }
 
-    /// <summary>Why this program cannot build it; null where it can.</summary>
-    public static string? WhyNot(RecordedLine.Start start)
-    {
-        try
-        {
-            Of(start);
-            return null;
-        }
-        catch (BadInput reason)
-        {
-            return reason.Message;
-        }
-    }
+    public ClusterForm FormOf(string scenario) => Catalogue.Find(scenario);
+
+    public bool IsInUse(string folder) => DataFolder.IsHeld(folder);
 }

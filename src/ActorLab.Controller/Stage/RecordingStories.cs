@@ -19,9 +19,10 @@ internal static class RecordingStories
     private static readonly EnumerationOptions InNodeFolders = new() { RecurseSubdirectories = true, MaxRecursionDepth = 1 };
 
     /// <summary>Adds a story to each run that has none. Best effort: without it, the version that recorded the run still replays it.</summary>
+    /// <param name="scenarios">What nodes can have recorded.</param>
     /// <param name="folder">Of a lab whose nodes have ended.</param>
     /// <param name="log">Receives a warning for each run that gets none.</param>
-    public static void Keep(string folder, ILogger log)
+    public static void Keep(IRecordedScenarios scenarios, string folder, ILogger log)
     {
         using var limit = new CancellationTokenSource(Limit);
         var files = Directory.EnumerateFiles(folder, RecordingFormat.Files, InNodeFolders);
@@ -29,7 +30,7 @@ internal static class RecordingStories
         {
             try
             {
-                Keep([.. scenario], limit.Token);
+                Keep(scenarios, [.. scenario], limit.Token);
             }
             catch (Exception e) when (e is BadInput or BadRecording or OperationCanceledException or IOException or UnauthorizedAccessException)
             {
@@ -40,7 +41,7 @@ internal static class RecordingStories
         }
     }
 
-    private static void Keep(IReadOnlyList<string> files, CancellationToken stopped)
+    private static void Keep(IRecordedScenarios scenarios, IReadOnlyList<string> files, CancellationToken stopped)
     {
         var last = files.Select(RecordingTail.LastLine).ToList();
         if (last[0] is RecordedLine.Story { At: var written } && last.TrueForAll(line => line is null || line.At <= written))
@@ -54,7 +55,7 @@ internal static class RecordingStories
             throw new BadInput($"it has {bytes >> 20} MiB, and a story is written for up to {MaxBytes >> 20} MiB.");
         }
 
-        if (RecordingReplay.StoryFrom([.. files.Select(RecordingFile.Load)], stopped) is { } story)
+        if (new RecordingReplay(scenarios).StoryFrom([.. files.Select(RecordingFile.Load)], stopped) is { } story)
         {
             RecordingTail.Append(files[0], story);
         }

@@ -16,17 +16,16 @@ internal sealed partial class StageLab : IAsyncDisposable
     private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(30);
 
-    private readonly DataFolder _folder;
+    private readonly TemporaryLab _lab;
     private readonly Supervisor _supervisor;
     private readonly NodeClient _nodes;
     private readonly Dictionary<string, List<GateHoldCall>> _underWay = new(StringComparer.Ordinal);
 
-    private StageLab(string scenario, DataFolder folder, Supervisor supervisor, NodeClient nodes)
+    private StageLab(TemporaryLab lab)
     {
-        Scenario = scenario;
-        _folder = folder;
-        _supervisor = supervisor;
-        _nodes = nodes;
+        (_lab, _supervisor, _nodes) = (lab, lab.Parts.Supervisor, lab.Parts.Nodes);
+        Scenario = lab.Parts.Board.Current.Scenarios[0].Name;
+        lab.Parts.Setup.TakePorts(_supervisor.Names);
     }
 
     /// <summary>The name of the only scenario, as the nodes know it.</summary>
@@ -36,19 +35,14 @@ internal sealed partial class StageLab : IAsyncDisposable
         _supervisor.Nodes.Where(node => node.Life == NodeLife.Running).Select(node => node.Name);
 
     /// <summary>Starts the nodes; ends when their roles run and each hears all others.</summary>
-    /// <param name="run">The scenario, as <c>lab check</c> names it.</param>
-    /// <param name="parameters">Its parameters.</param>
-    /// <param name="nodes">Its nodes.</param>
-    /// <param name="root">An empty folder.</param>
-    /// <param name="stopped">The user gives up.</param>
     /// <exception cref="CommandFailed">A node did not start.</exception>
-    public static async Task<StageLab> Start(
-        string run, IReadOnlyDictionary<string, int> parameters, Set<NodeId> nodes, string root, CancellationToken stopped)
+    public static async Task<StageLab> Start(ScenarioCatalogue catalogue, StageRequest request, string root, CancellationToken stopped)
     {
+        var nodes = request.Scenario.Nodes;
         var options = new UpOptions
         {
             Shape = new LabShape(nodes.Count, "sqlite"),
-            Data = root,
+            Run = [],
             Settings = new Dictionary<string, string>
             {
                 ["actorlab.gates"] = "on",
@@ -58,7 +52,9 @@ internal sealed partial class StageLab : IAsyncDisposable
         };
         for (var attempt = 1; ; attempt++)
         {
-            var lab = Assemble(options, new ScenarioPlans(1, [new ScenarioPlan($"{AlgorithmIndex.AsChecked}{run}", parameters)]), nodes, fresh: attempt > 1);
+            var lab = new StageLab(await TemporaryLab.Assemble(
+                catalogue, options, board => board.Start(AlgorithmSet.AsChecked + request.Run, request.Parameters, fresh: false), root, nodes)
+                .ConfigureAwait(false));
             try
             {
                 await Task.WhenAll(lab._supervisor.Names.Select(lab._supervisor.Start)).ConfigureAwait(false);
@@ -80,20 +76,6 @@ internal sealed partial class StageLab : IAsyncDisposable
                 throw;
             }
         }
-    }
-
-    private static StageLab Assemble(UpOptions options, ScenarioPlans run, Set<NodeId> nodes, bool fresh)
-    {
-        var folder = DataFolder.Open(options.Data, options.Shape, fresh);
-        var tokenFile = Path.Combine(options.Data, "stage.token");
-        var setup = new NodePreparation(folder, options, tokenFile);
-        var names = nodes.Select(node => node.Name).ToList();
-        setup.TakePorts(names);
-        var limits = NodeLimits.From(LabHocon.Load(options.Settings, options.Hocon));
-        var supervisor = new Supervisor(
-            names, (node, all) => setup.Prepare(node, all, run, FaultPlan.None), folder.NodeOutput, limits.EndLimit);
-        supervisor.NotesEndsIn(folder);
-        return new StageLab(run.Scenarios[0].Name, folder, supervisor, new NodeClient(node => setup.Ports[node].ControlPort, LabToken.Create(tokenFile)));
     }
 
     /// <summary>What waits at the gates of a node.</summary>
@@ -178,10 +160,5 @@ internal sealed partial class StageLab : IAsyncDisposable
     }
 
     /// <summary>The nodes end; their recordings stay.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        await _supervisor.DisposeAsync().ConfigureAwait(false);
-        _nodes.Dispose();
-        _folder.Dispose();
-    }
+    public ValueTask DisposeAsync() => _lab.DisposeAsync();
 }

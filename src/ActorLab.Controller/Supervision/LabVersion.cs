@@ -12,7 +12,7 @@ internal static class LabVersion
     public static string Running { get; } = Own.GetName().Version!.ToString(3);
 
     /// <summary>The version and the code of the algorithms. Machines must agree on both, or a seed would mean different runs.</summary>
-    public static string WithBuild => $"{Running} (build {SimulationFile.ThisBuild})";
+    public static string WithBuild(AlgorithmSet algorithms) => $"{Running} (build {algorithms.SimulatorBuild})";
 
     /// <summary>A new node would run what is on disk now, and nodes of different versions may misread each other's messages.</summary>
     /// <exception cref="CommandFailed">The installed lab is gone or has another version.</exception>

@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class OwnProgram
 {
-    private static string _library = typeof(OwnProgram).Assembly.Location;
+    private static string _library = "lab.dll";
 
     /// <summary>Says which program this is. Without it, and for one without a file, it is the lab's own.</summary>
     internal static void Is(Assembly? program) => _library = program?.Location is { Length: > 0 } library ? library : _library;

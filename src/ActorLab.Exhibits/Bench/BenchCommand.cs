@@ -7,23 +7,23 @@ namespace ActorLab.Lab;
 /// <summary><c>lab bench</c>.</summary>
 internal static class BenchCommand
 {
-    public static Command Build()
+    public static Command Build(AlgorithmSet algorithms, StartLab start)
     {
         var command = new Command("bench", "Benchmark a temporary lab, the model checker, the simulator or the judge. Close other programs first.");
-        command.Subcommands.Add(Raft());
-        command.Subcommands.Add(Failover());
-        command.Subcommands.Add(Endurance());
-        command.Subcommands.Add(Idle());
-        command.Subcommands.Add(Start());
-        command.Subcommands.Add(Check());
-        command.Subcommands.Add(Simulate());
+        command.Subcommands.Add(Raft(start));
+        command.Subcommands.Add(Failover(start));
+        command.Subcommands.Add(Endurance(start));
+        command.Subcommands.Add(Idle(start));
+        command.Subcommands.Add(Start(start));
+        command.Subcommands.Add(Check(algorithms));
+        command.Subcommands.Add(Simulate(algorithms));
         command.Subcommands.Add(Judge());
-        command.Subcommands.Add(Pbft());
+        command.Subcommands.Add(Pbft(start));
         command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput($"lab bench needs a benchmark: {string.Join(", ", command.Subcommands.Select(c => c.Name))}.")));
         return command;
     }
 
-    private static Command Raft()
+    private static Command Raft(StartLab start)
     {
         var (nodes, store) = (Nodes(3), Store());
         var clients = Switches.Numbers("--clients", "How many closed-loop clients, one run for each number", [1, 16, 64, 256], 10_000);
@@ -33,13 +33,14 @@ internal static class BenchCommand
         var against = Switches.Choice("--against", "What to compare with; page is the lab with its live page open", "nothing", "etcd", "nothing", "page");
         return Build("raft", "Writes a second, latency, syncs and processor time under load.", [nodes, clients, seconds, warmUp, rounds, store, against], (parsed, stopped) =>
             ThroughputBench.Run(
+                start,
                 new ThroughputBench.Plan(
                     parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(clients), parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp),
                     parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(store), parsed.GetRequiredValue(against) == "etcd", parsed.GetRequiredValue(against) == "page"),
                 Renderer(), stopped));
     }
 
-    private static Command Pbft()
+    private static Command Pbft(StartLab start)
     {
         var (nodes, store) = (Nodes(4), Store());
         var clients = Switches.Numbers("--clients", "How many closed-loop clients, one run for each number", [1, 64], 1_000);
@@ -47,13 +48,14 @@ internal static class BenchCommand
         var warmUp = Switches.Number("--warm-up", "Seconds of load before the first run of each start", 20, 0, 3600);
         return Build("pbft", "PBFT's writes a second beside Raft's, with and without signatures.", [nodes, clients, seconds, warmUp, store], (parsed, stopped) =>
             ByzantineBench.Run(
+                start,
                 new ByzantineBench.Plan(
                     new LabShape(parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(store)), parsed.GetRequiredValue(clients),
                     parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp)),
                 Renderer(), stopped));
     }
 
-    private static Command Failover()
+    private static Command Failover(StartLab start)
     {
         var (nodes, store) = (Nodes(3), Store());
         var trials = Switches.Number("--trials", "How many leaders to kill", 30, 1, 1000);
@@ -61,11 +63,12 @@ internal static class BenchCommand
         var against = Against();
         return Build("failover", "From kill -9 of the leader to the next acknowledged write.", [nodes, trials, store, seed, against], (parsed, stopped) =>
             FailoverBench.Run(
+                start,
                 parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(trials), parsed.GetRequiredValue(store), parsed.GetRequiredValue(seed),
                 parsed.GetRequiredValue(against) == "etcd", Renderer(), stopped));
     }
 
-    private static Command Endurance()
+    private static Command Endurance(StartLab start)
     {
         var (nodes, store, against) = (Nodes(3), Store(), Against());
         var writes = Switches.Number("--writes", "How many writes", 1_000_000, 1_000, 100_000_000);
@@ -73,32 +76,35 @@ internal static class BenchCommand
         var missed = Switches.Number("--missed", "How many writes a follower misses", 100_000, 1, 10_000_000);
         return Build("endurance", "Memory, disk and recovery after many writes.", [nodes, writes, keys, missed, store, against], (parsed, stopped) =>
             EnduranceBench.Run(
+                start,
                 new EnduranceBench.Plan(
                     parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(writes), parsed.GetRequiredValue(keys), parsed.GetRequiredValue(missed),
                     parsed.GetRequiredValue(store), parsed.GetRequiredValue(against) == "etcd"),
                 Renderer(), stopped));
     }
 
-    private static Command Idle()
+    private static Command Idle(StartLab start)
     {
         var (nodes, store) = (Nodes(5), Store());
         var seconds = Switches.Number("--seconds", "How long to measure", 20, 1, 3600);
         var settle = Switches.Number("--settle", "Seconds to wait first; the JIT compiler is busy for about two minutes", 10, 0, 3600);
         return Build("idle", "Processor time and memory of each node at rest.", [nodes, seconds, settle, store], (parsed, stopped) =>
             RestBench.Idle(
+                start,
                 parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(settle), parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(store),
                 Renderer(), stopped));
     }
 
-    private static Command Start()
+    private static Command Start(StartLab start)
     {
         var (nodes, store) = (Nodes(5), Store());
         var trials = Switches.Number("--trials", "How often to start", 5, 1, 100);
         return Build("start", "From the first process to a leader.", [nodes, trials, store], (parsed, stopped) =>
-            RestBench.Start(parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(trials), parsed.GetRequiredValue(store), Renderer(), stopped));
+            RestBench.Start(
+                start, parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(trials), parsed.GetRequiredValue(store), Renderer(), stopped));
     }
 
-    private static Command Check()
+    private static Command Check(AlgorithmSet algorithms)
     {
         var rounds = Switches.Number("--rounds", "How many rounds", 3, 1, 100);
         var threads = Switches.Number("--threads", "How many threads are compared with one", Math.Clamp(Environment.ProcessorCount, 2, 16), 2, 64);
@@ -106,18 +112,20 @@ internal static class BenchCommand
         var large = Switches.Flag("--large", "Instead, one exploration of a hundred million worlds in 8 GiB");
         return Build("check", "Worlds a second, bytes a world, and the gain from more threads.", [rounds, threads, managers, large], (parsed, stopped) =>
             Task.FromResult(parsed.GetRequiredValue(large)
-                ? CheckBench.Large(parsed.GetRequiredValue(threads), Renderer(), stopped)
+                ? CheckBench.Large(algorithms, parsed.GetRequiredValue(threads), Renderer(), stopped)
                 : CheckBench.Run(
+                    algorithms,
                     parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(threads), parsed.GetRequiredValue(managers), Renderer(), stopped)));
     }
 
-    private static Command Simulate()
+    private static Command Simulate(AlgorithmSet algorithms)
     {
         var rounds = Switches.Number("--rounds", "How many rounds", 3, 1, 100);
         var threads = Switches.Number("--threads", "How many threads are compared with one", Math.Clamp(Environment.ProcessorCount, 2, 16), 2, 64);
         var seconds = Switches.Number("--seconds", "Virtual seconds of each run", 60, 11, 3600);
         return Build("simulate", "Turns a second of Raft with five servers under all faults.", [rounds, threads, seconds], (parsed, stopped) =>
             Task.FromResult(SimulateBench.Run(
+                algorithms,
                 parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(threads), TimeSpan.FromSeconds(parsed.GetRequiredValue(seconds)), Renderer(), stopped)));
     }
 

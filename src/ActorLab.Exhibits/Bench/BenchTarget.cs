@@ -50,53 +50,55 @@ internal abstract class BenchTarget : IAsyncDisposable
 /// <summary>A lab that runs Raft.</summary>
 internal class LabTarget : BenchTarget
 {
-    private readonly BenchLab _bench;
+    private readonly TemporaryLab _bench;
 
-    protected LabTarget(BenchLab bench) => _bench = bench;
+    protected LabTarget(TemporaryLab bench) => _bench = bench;
 
     public override string Name => "lab";
 
     public override string Token => _bench.Token;
 
-    public override IReadOnlyList<string> Members => _bench.Lab.Supervisor.Names;
+    public override IReadOnlyList<string> Members => _bench.Parts.Supervisor.Names;
 
     public override IReadOnlyList<(string Member, int Pid)> Processes =>
-        [.. _bench.Lab.Supervisor.Nodes.Where(node => node.Pid is not null).Select(node => (node.Name, node.Pid!.Value))];
+        [.. _bench.Parts.Supervisor.Nodes.Where(node => node.Pid is not null).Select(node => (node.Name, node.Pid!.Value))];
 
-    public static async Task<BenchTarget> Start(int members, string store, CancellationToken stopped) =>
-        new LabTarget(await BenchLab.Start(members, store, stopped, servesEtcd: true).ConfigureAwait(false));
+    public static async Task<BenchTarget> Start(StartLab start, int members, string store, CancellationToken stopped) =>
+        new LabTarget(await start(OptionsOf(members, store), _ => { }, stopped).ConfigureAwait(false));
 
-    public override int PortOf(string member) => _bench.Lab.Setup.Ports[member].ClientPort;
+    public override int PortOf(string member) => _bench.Parts.Setup.Ports[member].ClientPort;
 
-    public override async Task<string> Leader(CancellationToken stopped) => (await _bench.Leader(stopped).ConfigureAwait(false)).Node;
+    public override async Task<string> Leader(CancellationToken stopped) => (await _bench.Leader("raft", stopped).ConfigureAwait(false)).Node;
 
     public override Task<IReadOnlyDictionary<string, long>> Syncs(CancellationToken stopped) => _bench.Commits(stopped);
 
-    public override string FolderOf(string member) => _bench.Lab.Folder.NodeFolder(member);
+    public override string FolderOf(string member) => _bench.Parts.Folder.NodeFolder(member);
 
-    public override Task Kill(string member) => _bench.Lab.Supervisor.Kill(member);
+    public override Task Kill(string member) => _bench.Parts.Supervisor.Kill(member);
 
-    public override Task Restart(string member, CancellationToken stopped) => _bench.Lab.Supervisor.Start(member);
+    public override Task Restart(string member, CancellationToken stopped) => _bench.Parts.Supervisor.Start(member);
 
     public override ValueTask DisposeAsync() => _bench.DisposeAsync();
+
+    protected static UpOptions OptionsOf(int members, string store) => new() { Shape = new LabShape(members, store), Etcd = 0 };
 }
 
 /// <summary>
 /// A lab with its live page open or closed. The judge and the frames run in this process, so its processor time counts in both
 /// cases, and with it that of the clients.
 /// </summary>
-internal sealed class PageTarget(BenchLab bench, bool isOpen) : LabTarget(bench)
+internal sealed class PageTarget(TemporaryLab bench, bool isOpen) : LabTarget(bench)
 {
     public override string Name => isOpen ? "page open" : "page closed";
 
     public override IReadOnlyList<(string Member, int Pid)> Processes => [.. base.Processes, ("lab", Environment.ProcessId)];
 
-    public static async Task<BenchTarget> Start(int members, string store, bool isOpen, CancellationToken stopped)
+    public static async Task<BenchTarget> Start(StartLab start, int members, string store, bool isOpen, CancellationToken stopped)
     {
-        var started = await BenchLab.Start(members, store, stopped, servesEtcd: true).ConfigureAwait(false);
+        var started = await start(OptionsOf(members, store), _ => { }, stopped).ConfigureAwait(false);
         if (isOpen)
         {
-            started.Lab.Live.Stream.Join(); // every frame is made, whether or not its reader keeps up
+            started.Page!.Watch(); // every frame is made, whether or not its reader keeps up
         }
 
         return new PageTarget(started, isOpen);

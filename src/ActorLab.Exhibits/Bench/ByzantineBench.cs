@@ -23,7 +23,7 @@ internal static class ByzantineBench
 
     private sealed record Result(int Clients, List<double> Millis, int Failures, TimeSpan Took, TimeSpan Processor);
 
-    public static async Task<int> Run(Plan plan, IRenderer renderer, CancellationToken stopped)
+    public static async Task<int> Run(StartLab start, Plan plan, IRenderer renderer, CancellationToken stopped)
     {
         renderer.Show(new Output.Line([
             $"{plan.Shape.Nodes} nodes, store {plan.Shape.Store}, {WriteLoad.ValueBytes}-byte values, closed-loop clients over HTTP to the leader; "
@@ -32,7 +32,7 @@ internal static class ByzantineBench
         foreach (var (name, scenario, parameters) in Targets)
         {
             renderer.Show(new Output.Progress($"measuring {name}"));
-            await using var bench = await BenchLab.Start(
+            await using var bench = await start(
                 new UpOptions { Shape = plan.Shape, Run = [] },
                 board => board.Start(scenario, ScenarioArguments.Read(parameters).ToDictionary(), fresh: false), stopped).ConfigureAwait(false);
             await Load(bench, scenario, plan.Clients.Max(), plan.WarmUp, stopped).ConfigureAwait(false);
@@ -58,9 +58,9 @@ internal static class ByzantineBench
         result.Failures,
     ];
 
-    private static async Task<Result> Load(BenchLab bench, string scenario, int clients, int seconds, CancellationToken stopped)
+    private static async Task<Result> Load(TemporaryLab bench, string scenario, int clients, int seconds, CancellationToken stopped)
     {
-        var leader = await bench.Leader(stopped, scenario).ConfigureAwait(false);
+        var leader = await bench.Leader(scenario, stopped).ConfigureAwait(false);
         var (before, watch, failures) = (Processor(), Stopwatch.StartNew(), 0);
         var parts = await Task.WhenAll(Enumerable.Range(0, clients).Select(Write)).ConfigureAwait(false);
         return new Result(clients, [.. parts.SelectMany(part => part).Order()], failures, watch.Elapsed, Processor() - before);
@@ -73,8 +73,8 @@ internal static class ByzantineBench
             var (call, millis) = (new OperationCall("put", arguments, Durations.Format(Limit)), new List<double>());
             for (var began = watch.Elapsed; began.TotalSeconds < seconds; began = watch.Elapsed)
             {
-                var (status, _) = await LabPalettes.Asked(
-                    bench.Lab.Nodes.Ask(leader.Node, HttpMethod.Post, $"scenarios/{scenario}/operations", call, 2 * Limit, stopped), true).ConfigureAwait(false);
+                var (status, _) = await NodeSurvey.Awaited(
+                    bench.Parts.Nodes.Ask(leader.Node, HttpMethod.Post, $"scenarios/{scenario}/operations", call, 2 * Limit, stopped), true).ConfigureAwait(false);
                 if (status == HttpStatusCode.OK)
                 {
                     millis.Add((watch.Elapsed - began).TotalMilliseconds);

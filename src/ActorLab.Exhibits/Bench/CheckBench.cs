@@ -12,7 +12,7 @@ namespace ActorLab.Lab;
 /// </summary>
 internal static class CheckBench
 {
-    public static int Run(int rounds, int threads, int managers, IRenderer renderer, CancellationToken stopped)
+    public static int Run(AlgorithmSet algorithms, int rounds, int threads, int managers, IRenderer renderer, CancellationToken stopped)
     {
         renderer.Show(new Output.Line(
             [$"medians of {rounds} rounds after a warm-up, 1 thread and {threads} alternating, no progress shown"]));
@@ -20,7 +20,7 @@ internal static class CheckBench
         var rows = new List<Cell[]>();
         foreach (var (name, values, world) in Cases(managers))
         {
-            var target = CheckFamily.Find(name).With(values, world);
+            var target = CheckFamily.Find(algorithms, name).With(values, world);
             var title = $"{name} {string.Join(" ", values.Select(pair => $"{pair.Key}={pair.Value}"))}{(world.Lossy ? " lossy" : "")}";
             Explore(title, target, threads, stopped);
             var (alone, together) = (new List<CheckResult>(), new List<CheckResult>());
@@ -47,11 +47,11 @@ internal static class CheckBench
     }
 
     /// <summary>One exploration of a hundred million worlds within 8 GiB: what a world takes where there are many.</summary>
-    public static int Large(int threads, IRenderer renderer, CancellationToken stopped)
+    public static int Large(AlgorithmSet algorithms, int threads, IRenderer renderer, CancellationToken stopped)
     {
         const long Worlds = 100_000_000;
         const long Memory = 8L << 30;
-        var target = CheckFamily.Find("paxos").With(
+        var target = CheckFamily.Find(algorithms, "paxos").With(
             new Dictionary<string, int> { ["ballots"] = 2 }, new CheckWorld { Lossy = true });
         renderer.Show(new Output.Line([$"paxos ballots=2 lossy up to {Worlds:N0} worlds in {Memory >> 30} GiB, {threads} threads"]));
         var result = target.Check(new CheckOptions

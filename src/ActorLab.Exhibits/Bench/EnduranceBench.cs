@@ -22,13 +22,13 @@ internal static class EnduranceBench
     /// <param name="Against">Whether etcd is measured too.</param>
     public sealed record Plan(int Members, int Writes, int Keys, int Missed, string Store, bool Against);
 
-    public static async Task<int> Run(Plan plan, IRenderer renderer, CancellationToken stopped)
+    public static async Task<int> Run(StartLab startLab, Plan plan, IRenderer renderer, CancellationToken stopped)
     {
         renderer.Show(new Output.Line([
             $"{plan.Members} members, lab store {plan.Store}, {plan.Writes} writes of {WriteLoad.ValueBytes} bytes over {plan.Keys} keys with {Clients} clients; "
             + $"then a follower is killed and restarted at rest, and once more after missing {plan.Missed} writes"]));
         var rows = new List<Cell[]>();
-        foreach (var start in await ThroughputBench.Targets(plan.Members, plan.Store, plan.Against).ConfigureAwait(false))
+        foreach (var start in await ThroughputBench.Targets(startLab, plan.Members, plan.Store, plan.Against).ConfigureAwait(false))
         {
             await using var target = await start(stopped).ConfigureAwait(false);
             rows.Add(await Measure(target, plan, renderer, stopped).ConfigureAwait(false));

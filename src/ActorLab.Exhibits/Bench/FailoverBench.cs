@@ -18,11 +18,12 @@ internal static class FailoverBench
 
     private static readonly TimeSpan Settle = TimeSpan.FromSeconds(60);
 
-    public static async Task<int> Run(int members, int trials, string store, long seed, bool against, IRenderer renderer, CancellationToken stopped)
+    public static async Task<int> Run(
+        StartLab startLab, int members, int trials, string store, long seed, bool against, IRenderer renderer, CancellationToken stopped)
     {
         renderer.Show(new Output.Line([$"{members} members, lab store {store}, {trials} trials, {Writers} writers on the followers, seed {seed}"]));
         var rows = new List<Cell[]>();
-        foreach (var start in await ThroughputBench.Targets(members, store, against).ConfigureAwait(false))
+        foreach (var start in await ThroughputBench.Targets(startLab, members, store, against).ConfigureAwait(false))
         {
             await using var target = await start(stopped).ConfigureAwait(false);
             var dice = new Random((int)(seed % int.MaxValue));

@@ -8,12 +8,13 @@ namespace ActorLab.Lab;
 /// <summary><c>lab bench idle</c> and <c>lab bench start</c>: what a lab costs at rest, and how long it takes to stand.</summary>
 internal static class RestBench
 {
-    public static async Task<int> Idle(int nodes, int settle, int seconds, string store, IRenderer renderer, CancellationToken stopped)
+    public static async Task<int> Idle(
+        StartLab start, int nodes, int settle, int seconds, string store, IRenderer renderer, CancellationToken stopped)
     {
-        await using var bench = await BenchLab.Start(nodes, store, stopped).ConfigureAwait(false);
+        await using var bench = await start(new UpOptions { Shape = new LabShape(nodes, store) }, _ => { }, stopped).ConfigureAwait(false);
         renderer.Show(new Output.Line([$"{nodes} nodes, store {store}, at rest: {settle} s to settle, then {seconds} s measured"]));
         await Task.Delay(TimeSpan.FromSeconds(settle), stopped).ConfigureAwait(false);
-        var leader = (await bench.Leader(stopped).ConfigureAwait(false)).Node;
+        var leader = (await bench.Leader("raft", stopped).ConfigureAwait(false)).Node;
         var before = bench.Usage();
         var watch = Stopwatch.StartNew();
         await Task.Delay(TimeSpan.FromSeconds(seconds), stopped).ConfigureAwait(false);
@@ -31,12 +32,13 @@ internal static class RestBench
         return ExitCode.Success;
     }
 
-    public static async Task<int> Start(int nodes, int trials, string store, IRenderer renderer, CancellationToken stopped)
+    public static async Task<int> Start(
+        StartLab start, int nodes, int trials, string store, IRenderer renderer, CancellationToken stopped)
     {
         var seconds = new List<double>();
         for (var trial = 1; trial <= trials; trial++)
         {
-            await using var bench = await BenchLab.Start(nodes, store, stopped).ConfigureAwait(false);
+            await using var bench = await start(new UpOptions { Shape = new LabShape(nodes, store) }, _ => { }, stopped).ConfigureAwait(false);
             seconds.Add(bench.StartTook.TotalSeconds);
             renderer.Show(new Output.Progress($"trial {trial} of {trials}: {seconds[^1]:0.0} s"));
         }

@@ -14,11 +14,11 @@ internal static class SimulateBench
 {
     private const int RunsPerThread = 4;
 
-    public static int Run(int rounds, int threads, TimeSpan time, IRenderer renderer, CancellationToken stopped)
+    public static int Run(AlgorithmSet algorithms, int rounds, int threads, TimeSpan time, IRenderer renderer, CancellationToken stopped)
     {
         var request = new SimulationRequest(
             "raft", new Dictionary<string, int> { ["servers"] = 5 }, 1, time, TimeSpan.FromSeconds(10), "all", null);
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(algorithms);
         renderer.Show(new Output.Line([
             $"raft servers=5, all faults, {SimulateView.PropertiesOf(scenario, options).Count} properties, {scenario.Observers.Count} observers; "
             + $"{RunsPerThread} runs of {Durations.Format(time)} a thread; medians of {rounds} rounds after a warm-up"]));

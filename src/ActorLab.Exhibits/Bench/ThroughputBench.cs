@@ -21,11 +21,12 @@ internal static class ThroughputBench
     public sealed record Plan(int Members, IReadOnlyList<int> Clients, int Seconds, int WarmUp, int Rounds, string Store, bool Against, bool Page = false);
 
     /// <exception cref="CommandFailed">etcd is not installed.</exception>
-    public static async Task<int> Run(Plan plan, IRenderer renderer, CancellationToken stopped)
+    public static async Task<int> Run(StartLab startLab, Plan plan, IRenderer renderer, CancellationToken stopped)
     {
         var targets = plan.Page
-            ? [token => PageTarget.Start(plan.Members, plan.Store, isOpen: false, token), token => PageTarget.Start(plan.Members, plan.Store, isOpen: true, token)]
-            : await Targets(plan.Members, plan.Store, plan.Against).ConfigureAwait(false);
+            ? [token => PageTarget.Start(startLab, plan.Members, plan.Store, isOpen: false, token),
+                token => PageTarget.Start(startLab, plan.Members, plan.Store, isOpen: true, token)]
+            : await Targets(startLab, plan.Members, plan.Store, plan.Against).ConfigureAwait(false);
         renderer.Show(new Output.Line([
             $"{plan.Members} members, lab store {plan.Store}, {WriteLoad.ValueBytes}-byte values, closed-loop clients over gRPC (etcd's KV.Put), "
             + $"each on a connection of its own to the leader; each of {plan.Rounds} rounds starts afresh, {plan.WarmUp} s warm-up with {WarmUpClients} clients, then {plan.Seconds} s a load"]));
@@ -61,10 +62,11 @@ internal static class ThroughputBench
 
     /// <summary>How to start each of what is measured.</summary>
     /// <exception cref="CommandFailed">etcd is not installed.</exception>
-    public static async Task<IReadOnlyList<Func<CancellationToken, Task<BenchTarget>>>> Targets(int members, string store, bool against) =>
-        !against ? [stopped => LabTarget.Start(members, store, stopped)]
+    public static async Task<IReadOnlyList<Func<CancellationToken, Task<BenchTarget>>>> Targets(
+        StartLab startLab, int members, string store, bool against) =>
+        !against ? [stopped => LabTarget.Start(startLab, members, store, stopped)]
         : await EtcdTarget.Version().ConfigureAwait(false) is null ? throw new CommandFailed("There is no etcd on this machine: Debian's package etcd-server has it.")
-        : [stopped => LabTarget.Start(members, store, stopped), stopped => EtcdTarget.Start(members, stopped)];
+        : [stopped => LabTarget.Start(startLab, members, store, stopped), stopped => EtcdTarget.Start(members, stopped)];
 
     private static IEnumerable<string> Names(List<WriteLoad.Result> results) => results.Select(result => result.Target).Distinct();
 

@@ -16,7 +16,7 @@ internal sealed class BenOrExperiment : IExperiment
 
     public IEnumerable<Option> Options => [_runs, _seed];
 
-    public Task<Findings> Run(ParseResult given, ExperimentOutput output, CancellationToken stopped)
+    public Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var (runs, seed) = (given.GetValue(_runs), given.GetValue(_seed));
         var sizes = Enumerable.Range(2, 8).Select(n => Measure(n, seed, runs, stopped)).ToList();

@@ -22,7 +22,7 @@ internal sealed class CapExperiment : IExperiment
 
     public IEnumerable<Option> Options => [_nodes, _replicas, _seconds, _rate, _seed, _live];
 
-    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, CancellationToken stopped)
+    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var (nodes, rate, seed) = (given.GetValue(_nodes), given.GetValue(_rate), given.GetValue(_seed));
         var replicas = given.GetValue(_replicas) ?? nodes;
@@ -32,7 +32,7 @@ internal sealed class CapExperiment : IExperiment
         }
 
         output.Progress($"starting {nodes} nodes");
-        await using var lab = await ExperimentLab.Start(nodes, replicas, electionMillis: 500, stopped).ConfigureAwait(false);
+        await using var lab = await ExperimentLab.Start(start, nodes, replicas, electionMillis: 500, stopped).ConfigureAwait(false);
         var stores = StoresOf(new StoreClients(lab.Client, replicas, Timeout), hasStandIns: replicas < nodes);
         await lab.WarmUp(stores, stopped).ConfigureAwait(false);
         if (given.GetValue(_live))

@@ -17,7 +17,7 @@ internal interface IExperiment
     IEnumerable<Option> Options { get; }
 
     /// <summary>Lines and tables that it writes go to the terminal at once, and onto the page.</summary>
-    Task<Findings> Run(ParseResult given, ExperimentOutput output, CancellationToken stopped);
+    Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped);
 }
 
 internal sealed class ExperimentOutput(Action<Output> write) : OutputWriter(write)
@@ -35,18 +35,18 @@ internal sealed record Panel(string Title, string Sentence, IReadOnlyList<Plot> 
 /// <summary><c>lab experiment</c>.</summary>
 internal static class ExperimentCommand
 {
-    public static Command Build() => new("experiment", "Measure what a theorem means for real stores, side by side.")
+    public static Command Build(StartLab start) => new("experiment", "Measure what a theorem means for real stores, side by side.")
     {
-        For(new CapExperiment()),
-        For(new PacelcExperiment()),
-        For(new DoubleSpendExperiment()),
-        For(new SelfishMiningExperiment()),
-        For(new FinalityExperiment()),
-        For(new IsolationExperiment()),
-        For(new BenOrExperiment()),
+        For(new CapExperiment(), start),
+        For(new PacelcExperiment(), start),
+        For(new DoubleSpendExperiment(), start),
+        For(new SelfishMiningExperiment(), start),
+        For(new FinalityExperiment(), start),
+        For(new IsolationExperiment(), start),
+        For(new BenOrExperiment(), start),
     };
 
-    private static Command For(IExperiment experiment)
+    private static Command For(IExperiment experiment, StartLab start)
     {
         var html = new Option<string?>("--html") { Description = "Write one offline page with plots", HelpName = "FILE" };
         var json = Switches.Flag("--json", "Print the figures as one JSON object");
@@ -61,7 +61,7 @@ internal static class ExperimentCommand
             using var signals = new StopSignals();
             try
             {
-                await Run(experiment, given, given.GetValue(html), given.GetValue(json), signals.Token).ConfigureAwait(false);
+                await Run(experiment, start, given, given.GetValue(html), given.GetValue(json), signals.Token).ConfigureAwait(false);
                 return ExitCode.Success;
             }
             catch (OperationCanceledException) when (signals.Token.IsCancellationRequested)
@@ -72,7 +72,8 @@ internal static class ExperimentCommand
         return command;
     }
 
-    private static async Task Run(IExperiment experiment, ParseResult given, string? page, bool json, CancellationToken stopped)
+    private static async Task Run(
+        IExperiment experiment, StartLab start, ParseResult given, string? page, bool json, CancellationToken stopped)
     {
         if (page is not null)
         {
@@ -87,7 +88,7 @@ internal static class ExperimentCommand
             said.Add(one);
             renderer.Show(one);
         });
-        var findings = await experiment.Run(given, output, stopped).ConfigureAwait(false);
+        var findings = await experiment.Run(given, output, start, stopped).ConfigureAwait(false);
         foreach (var panel in findings.Panels)
         {
             renderer.Show(new Output.Line([Cell.Strong($"{panel.Title}: "), panel.Sentence]));

@@ -9,26 +9,27 @@ internal sealed class ExperimentLab : IAsyncDisposable
 {
     private const int MaxTries = 10;
 
-    private readonly BenchLab _bench;
-    private ConsolePort? _console;
+    private readonly TemporaryLab _bench;
+    private bool _isServed;
 
-    private ExperimentLab(BenchLab bench) => _bench = bench;
+    private ExperimentLab(TemporaryLab bench) => _bench = bench;
 
     public IReadOnlyList<string> Nodes => Lab.Supervisor.Names;
 
     public NodeClient Client => Lab.Nodes;
 
-    private LabContext Lab => _bench.Lab;
+    private LabParts Lab => _bench.Parts;
 
     public static Option<int> NodesSwitch(int otherwise) => Switches.Number("--nodes", "How many nodes", otherwise, 3, 9);
 
     public static Option<bool> LiveSwitch() => Switches.Flag("--live", "Print a link to the live page, and wait for Enter before and after measuring");
 
+    /// <param name="start">Starts a lab.</param>
     /// <param name="nodes">How many.</param>
     /// <param name="replicas">N of the quorum store.</param>
     /// <param name="electionMillis">Raft's shortest election timeout. The usual one would replace leaders that are only busy with the other stores.</param>
     /// <param name="stopped">Ends the start.</param>
-    public static async Task<ExperimentLab> Start(int nodes, int replicas, int electionMillis, CancellationToken stopped)
+    public static async Task<ExperimentLab> Start(StartLab start, int nodes, int replicas, int electionMillis, CancellationToken stopped)
     {
         var options = new UpOptions
         {
@@ -40,22 +41,21 @@ internal sealed class ExperimentLab : IAsyncDisposable
                 ["actorlab.raft.election-timeout-latest"] = $"{2 * electionMillis}ms",
             },
         };
-        return new ExperimentLab(await BenchLab.Start(
+        return new ExperimentLab(await start(
             options, board => board.Start("quorum", new Dictionary<string, int> { ["replicas"] = replicas }, fresh: false), stopped).ConfigureAwait(false));
     }
 
     /// <summary>Serves the live page, and gives the user time to open it.</summary>
     public async Task ShowLive(CancellationToken stopped)
     {
-        var console = _console = ConsolePort.Take(0);
-        Lab.Folder.Update(run => run with { Port = console.Port });
-        await console.Open(Lab, _bench.Token, stop: () => { }).ConfigureAwait(false); // It ends with the experiment.
+        var link = await _bench.Page!.Serve().ConfigureAwait(false);
+        _isServed = true;
         Show("Press Enter in the terminal to begin");
-        await AwaitEnter($"Open {Lab.Live.NewLink()} and press Enter to begin.", stopped).ConfigureAwait(false);
+        await AwaitEnter($"Open {link} and press Enter to begin.", stopped).ConfigureAwait(false);
     }
 
     /// <summary>Puts the present phase on the live page. The figures are written for each frame, on another thread.</summary>
-    public void Show(string phase, Action<OutputWriter>? figures = null) => Lab.Live.Experiment = page =>
+    public void Show(string phase, Action<OutputWriter>? figures = null) => _bench.Page!.Figures = page =>
     {
         page.Line(phase, Tone.Strong);
         figures?.Invoke(page);
@@ -65,20 +65,20 @@ internal sealed class ExperimentLab : IAsyncDisposable
     public Task ShowResult(Action<OutputWriter> figures, CancellationToken stopped)
     {
         Show("The result", figures);
-        return _console is null ? Task.CompletedTask : AwaitEnter("Press Enter to end the lab.", stopped);
+        return _isServed ? AwaitEnter("Press Enter to end the lab.", stopped) : Task.CompletedTask;
     }
 
     /// <summary>All nodes, Raft's leader first.</summary>
     public async Task<IReadOnlyList<string>> LeaderFirst(CancellationToken stopped)
     {
-        var leader = (await _bench.Leader(stopped).ConfigureAwait(false)).Node;
+        var leader = (await _bench.Leader("raft", stopped).ConfigureAwait(false)).Node;
         return [leader, .. Nodes.Where(node => node != leader)];
     }
 
     public Task Cut(Sides sides, CancellationToken stopped)
     {
         var minority = sides.Minority.Select(node => new NodeId(node)).ToSet();
-        return Apply($"split {sides}", plan => plan with { Cuts = Partition.Split(Lab.Ids, [minority, Lab.Ids.Except(minority)]) }, stopped);
+        return Apply($"split {sides}", plan => plan with { Cuts = Partition.Split(Lab.Survey.Ids, [minority, Lab.Survey.Ids.Except(minority)]) }, stopped);
     }
 
     public Task Heal(CancellationToken stopped) => Apply("heal", plan => plan with { Cuts = [] }, stopped);
@@ -94,15 +94,7 @@ internal sealed class ExperimentLab : IAsyncDisposable
         await store.Insist(() => store.ReadAll(node, "warm-up", stopped), stopped).ConfigureAwait(false);
     })));
 
-    public async ValueTask DisposeAsync()
-    {
-        if (_console is not null)
-        {
-            await _console.DisposeAsync().ConfigureAwait(false);
-        }
-
-        await _bench.DisposeAsync().ConfigureAwait(false);
-    }
+    public ValueTask DisposeAsync() => _bench.DisposeAsync();
 
     private static async Task AwaitEnter(string prompt, CancellationToken stopped)
     {
@@ -120,7 +112,7 @@ internal sealed class ExperimentLab : IAsyncDisposable
             }
         }
 
-        if (Nodes.Except(Lab.Running).FirstOrDefault() is { } gone)
+        if (Nodes.Except(Lab.Survey.Running).FirstOrDefault() is { } gone)
         {
             throw new CommandFailed($"{gone} stopped running during the experiment, so its figures would mislead.");
         }

@@ -27,7 +27,7 @@ internal sealed class PacelcExperiment : IExperiment
 
     public IEnumerable<Option> Options => [_nodes, _links, _samples, _clients, _live];
 
-    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, CancellationToken stopped)
+    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var (nodes, rounds, links) = (given.GetValue(_nodes), given.GetValue(_samples), given.GetRequiredValue(_links).ToSet());
         if (links.Count > MaxLinks)
@@ -36,7 +36,7 @@ internal sealed class PacelcExperiment : IExperiment
         }
 
         output.Progress($"starting {nodes} nodes");
-        await using var lab = await ExperimentLab.Start(nodes, nodes, electionMillis: 2000, stopped).ConfigureAwait(false);
+        await using var lab = await ExperimentLab.Start(start, nodes, nodes, electionMillis: 2000, stopped).ConfigureAwait(false);
         var levels = LevelsOf(new StoreClients(lab.Client, nodes, TimeSpan.FromSeconds(10)));
         await lab.WarmUp(levels.Select(level => level.Store), stopped).ConfigureAwait(false);
         await Measure(lab, levels, 0, Math.Min(rounds, WarmUpRounds), Stopwatch.StartNew(), [], stopped).ConfigureAwait(false);

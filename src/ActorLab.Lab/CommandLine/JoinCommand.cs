@@ -40,14 +40,15 @@ internal static class JoinCommand
         SpreadJob.ReserveThreads();
         using var signals = new StopSignals();
         using var folder = new AgentFolder(parsed.GetRequiredValue(Data));
-        await using var agent = new MachineAgent(folder, address, Say);
+        await using var agent = new MachineAgent(AlgorithmIndex.Known, folder, address, Say);
 
         // The port closes before the nodes stop, so the console sees a machine that left rather than nodes that failed.
         await using var port = new MachinePort(new IPEndPoint(address, parsed.GetRequiredValue(Port)), folder.Certificate);
         await port.Serve(fingerprint => fingerprint == folder.LabFingerprint, LabSecurity.MaxBodyBytes, agent.Map).ConfigureAwait(false);
         try
         {
-            await new LabMembership(lab, name, port, folder, code) { Waits = parsed.GetRequiredValue(Wait) }.Keep(agent, Say, signals.Token).ConfigureAwait(false);
+            await new LabMembership(AlgorithmIndex.Known, lab, name, port, folder, code) { Waits = parsed.GetRequiredValue(Wait) }
+                .Keep(agent, Say, signals.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (signals.Token.IsCancellationRequested)
         {

@@ -11,6 +11,7 @@ namespace ActorLab.Lab;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabCommandLine
 {
+    /// <summary>Commands of other assemblies are lambdas, so that only the assembly of the one that is asked for is loaded.</summary>
     private static readonly OrderedDictionary<string, Func<Command>> Commands = new()
     {
         ["up"] = UpCommand.Build,
@@ -18,15 +19,15 @@ public static class LabCommandLine
         ["down"] = DownCommand.Build,
         ["status"] = StatusCommand.Build,
         ["pbm"] = PbmCommand.Build,
-        ["check"] = CheckCommand.Build,
-        ["simulate"] = SimulateCommand.Build,
-        ["replay"] = ReplayCommand.Build,
-        ["replay-game"] = ReplayGameCommand.Build,
-        ["mutants"] = MutantsCommand.Build,
-        ["diagram"] = DiagramCommand.Build,
-        ["judge"] = JudgeCommand.Build,
-        ["bench"] = BenchCommand.Build,
-        ["experiment"] = Experiment.ExperimentCommand.Build,
+        ["check"] = () => CheckCommand.Build(AlgorithmIndex.Known),
+        ["simulate"] = () => SimulateCommand.Build(AlgorithmIndex.Known, SpreadLab.ForSeeds),
+        ["replay"] = () => ReplayCommand.Build(AlgorithmIndex.Recorded, new StagedRun(AlgorithmIndex.Recorded).Run),
+        ["replay-game"] = () => ReplayGameCommand.Build(),
+        ["mutants"] = () => MutantsCommand.Build(AlgorithmIndex.Known, SpreadLab.ForMutants),
+        ["diagram"] = () => DiagramCommand.Build(),
+        ["judge"] = () => JudgeCommand.Build(),
+        ["bench"] = () => BenchCommand.Build(AlgorithmIndex.Known, TemporaryPage.Start),
+        ["experiment"] = () => Experiment.ExperimentCommand.Build(TemporaryPage.Start),
         ["node"] = NodeCommand.Build,
     };
 

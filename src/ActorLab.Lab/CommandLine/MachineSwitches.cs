@@ -4,12 +4,7 @@ using ActorLab.Console;
 namespace ActorLab.Lab;
 
 /// <summary>The switches of <c>lab up</c> that concern other machines.</summary>
-/// <param name="Listen">The address at which machines join.</param>
-/// <param name="Expected">How many machines join, not counting the console's.</param>
-/// <param name="Spread">Whether nodes run on them.</param>
-/// <param name="ConsoleOnly">Whether the console's machine gets no node.</param>
-/// <param name="Codes">A folder that gets the codes; null to print them.</param>
-internal sealed record MachineOptions(string Listen, int Expected, bool Spread, bool ConsoleOnly, string? Codes)
+internal static class MachineSwitches
 {
     private static readonly Option<string> ListenSwitch = Switches.Text("--listen", "Let other machines join at this address, and print the line to type there", "ADDRESS", "");
     private static readonly Option<int?> ExpectedSwitch = Switches.NumberIfGiven("--machines", "How many other machines join (default: one, or those that joined before)", 1, MachineRoster.MaxMachines);
@@ -41,9 +36,4 @@ internal sealed record MachineOptions(string Listen, int Expected, bool Spread, 
             $"{MachineNetwork.OwnAddress(listen)}", parsed.GetValue(ExpectedSwitch) ?? Math.Max(1, roster.Machines.Count), spread, consoleOnly,
             parsed.GetRequiredValue(CodesSwitch) is { Length: > 0 } codes ? Path.GetFullPath(codes) : null);
     }
-
-    public IEnumerable<string> ToArguments() => new[]
-    {
-        $"--listen={Listen}", $"--machines={Expected}", Spread ? "--spread" : null, ConsoleOnly ? "--console-only" : null, Codes is null ? null : $"--codes={Codes}",
-    }.OfType<string>();
 }

@@ -39,7 +39,7 @@ internal static class StatusCommand
             [.. report.Nodes.Select(node => new Cell[]
             {
                 Cell.Strong(node.Name),
-                LabPalettes.LifeOf(new NodeInfo(node.Name, node.Life, node.Pid, null, 0, null)),
+                NodeSurvey.LifeOf(new NodeInfo(node.Name, node.Life, node.Pid, null, 0, null)),
                 node.Pid is { } pid ? pid : "",
                 node.Member,
                 node.UptimeSeconds is { } seconds ? LabPalettes.Since(TimeSpan.FromSeconds(seconds)) : "",

@@ -54,7 +54,7 @@ internal static class UpCommand
             "up",
             "Start the nodes as processes on loopback, supervise them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
-        foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls, Settings, Hocon, .. MachineOptions.All, Background])
+        foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls, Settings, Hocon, .. MachineSwitches.All, Background])
         {
             command.Options.Add(option);
         }
@@ -88,7 +88,7 @@ internal static class UpCommand
         var (hoconFile, tokenFile) = (FileOf(parsed, Hocon), FileOf(parsed, TokenFile));
         RequireKnown(parsed.GetRequiredValue(Settings), hocon);
         RequireApart(parsed.GetRequiredValue(Port), parsed.GetValue(Etcd), parsed.GetRequiredValue(Nodes));
-        var machines = MachineOptions.Read(parsed, parsed.GetRequiredValue(Data));
+        var machines = MachineSwitches.Read(parsed, parsed.GetRequiredValue(Data));
         return new UpOptions
         {
             Run = Names(parsed.GetRequiredValue(Run)),

@@ -1,20 +1,17 @@
-using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
-using Akka.Configuration;
 using Serilog;
 
 namespace ActorLab.Lab;
 
-/// <summary>A running lab, as palettes and the launcher see it. Its end is the end of its nodes.</summary>
+/// <summary>A running lab, as palettes and the launcher see it: its parts, its live page and its front door. Its end is the end of its nodes.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LabContext : IAsyncDisposable
 {
-    private LabContext()
+    private LabContext(LabParts parts)
     {
+        Parts = parts;
     }
 
     public required DataFolder Folder { get; init; }
@@ -45,18 +42,35 @@ public sealed class LabContext : IAsyncDisposable
 
     internal FrontDoor Front { get; private set; } = null!;
 
-    internal CentralLog Logs { get; private set; } = null!;
+    internal LabParts Parts { get; }
 
-    /// <summary>The nodes' settings.</summary>
-    internal NodeLimits Limits { get; private init; } = null!;
+    internal CentralLog Logs => Parts.Logs;
 
-    /// <summary>Whether Akka's split-brain resolver ends nodes.</summary>
-    internal bool HasResolver { get; private init; }
+    /// <inheritdoc cref="LabParts.Limits" />
+    internal NodeLimits Limits => Parts.Limits;
 
-    internal LabMachines Machines { get; private set; } = null!;
+    /// <inheritdoc cref="LabParts.HasResolver" />
+    internal bool HasResolver => Parts.HasResolver;
 
-    /// <summary>Where operations go.</summary>
-    internal KnownLeaders KnownLeaders { get; } = new();
+    internal LabMachines Machines => Parts.Machines;
+
+    /// <inheritdoc cref="NodeSurvey.KnownLeaders" />
+    internal KnownLeaders KnownLeaders => Parts.Survey.KnownLeaders;
+
+    /// <inheritdoc cref="NodeSurvey.Mark" />
+    internal LabMark Mark => Parts.Survey.Mark;
+
+    /// <summary>Knows its nodes, and all that it can run.</summary>
+    internal FaultPlanCheck PlanCheck => new(Ids, "the lab", Board.Build, () =>
+    [
+        .. Board.Current.Scenarios.Select(plan => plan.Name).Union(AlgorithmIndex.FormNames).Select(Board.BuildOrNull).OfType<Scenario>(),
+    ]);
+
+    /// <inheritdoc cref="NodeSurvey.Ids" />
+    public Set<NodeId> Ids => Parts.Survey.Ids;
+
+    /// <inheritdoc cref="NodeSurvey.Running" />
+    public IReadOnlyList<string> Running => Parts.Survey.Running;
 
     /// <summary>Puts the parts together; nothing runs yet.</summary>
     /// <param name="options">What was asked for.</param>
@@ -64,177 +78,60 @@ public sealed class LabContext : IAsyncDisposable
     /// <param name="token">The lab's token, and the file that nodes read it from.</param>
     /// <param name="log">The lab's.</param>
     /// <exception cref="BadInput">A scenario cannot be built for these nodes, or its disks are of another shape.</exception>
-    public static LabContext Assemble(UpOptions options, DataFolder folder, (string File, string Text) token, ILogger log)
-    {
-        FaultPlans faults = null!;
-        ScenarioBoard board = null!;
-        options = ShardedLab.Enable(options);
-        var hocon = HoconOf(options);
-        var setup = new NodePreparation(folder, options, token.File);
-        var nodes = new NodeClient(node => setup.Ports[node].ControlPort, token.Text);
-        var supervisor = new Supervisor(
-            NodeId.Range(options.Shape.Nodes).Select(id => id.Name),
-            (node, all) => setup.Prepare(node, all, board.Current, faults.Current),
-            folder.NodeOutput,
-            hocon.Limits.EndLimit);
-        supervisor.NotesEndsIn(folder);
-        faults = new FaultPlans(
-            supervisor, nodes.Apply, edit => log.Information("Faults: {What}; cut: {Cuts}; {Rules} rules for links", edit.What, edit.Plan.Cuts.ToString(), edit.Plan.Links.Count));
-        var striker = new FaultStriker(supervisor, faults);
-        board = new ScenarioBoard(folder, supervisor, hocon.Config, nodes.Run) { Postgres = options.Postgres };
-        foreach (var name in options.Run)
-        {
-            var before = folder.Run.Disks.FirstOrDefault(disk => disk.Name == name);
-            board.Start(name, before?.Parameters ?? new Dictionary<string, int>(), fresh: false);
-        }
+    public static LabContext Assemble(UpOptions options, DataFolder folder, (string File, string Text) token, ILogger log) =>
+        Over(new LabParts(AlgorithmIndex.Catalogue, options, folder, token, log));
 
-        var lab = new LabContext
+    /// <summary>Adds what the console and the live page need to the parts of a lab.</summary>
+    internal static LabContext Over(LabParts parts)
+    {
+        var lab = new LabContext(parts)
         {
-            Folder = folder,
-            Setup = setup,
-            Options = options,
-            Board = board,
-            Supervisor = supervisor,
-            Nodes = nodes,
-            Faults = faults,
-            Striker = striker,
-            Player = new FaultPlayer(striker, log),
-            Log = log,
-            Limits = hocon.Limits,
-            HasResolver = ShardingSetup.HasResolver(hocon.Config),
+            Folder = parts.Folder,
+            Setup = parts.Setup,
+            Options = parts.Options,
+            Board = parts.Board,
+            Supervisor = parts.Supervisor,
+            Nodes = parts.Nodes,
+            Faults = parts.Faults,
+            Striker = parts.Striker,
+            Player = parts.Player,
+            Log = parts.Log,
         };
-        lab.Machines = new LabMachines(lab, token.Text);
-        supervisor.Elsewhere = lab.Machines.Start;
-        nodes.ClockOffset = node => lab.Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
         lab.Live = new LiveLab(lab);
         lab.Front = new FrontDoor(lab);
-        lab.Logs = new CentralLog(lab);
         return lab;
     }
 
     public async ValueTask DisposeAsync()
     {
-        await Player.DisposeAsync().ConfigureAwait(false); // first: it starts nodes
         await Live.DisposeAsync().ConfigureAwait(false);
-        await Logs.DisposeAsync().ConfigureAwait(false);
-        Faults.Dispose();
-        await Supervisor.DisposeAsync().ConfigureAwait(false);
-        await Machines.DisposeAsync().ConfigureAwait(false);
-        FeedFiles.Delete(Folder.Feeds);
-        RecordingStories.Keep(Folder.Root, Log);
-        Nodes.Dispose();
+        await Parts.DisposeAsync().ConfigureAwait(false);
+        RecordingStories.Keep(AlgorithmIndex.Recorded, Folder.Root, Log);
     }
 
-    /// <summary>All nodes, running or not.</summary>
-    public Set<NodeId> Ids => Supervisor.Names.Select(name => new NodeId(name)).ToSet();
+    /// <inheritdoc cref="NodeSurvey.AskAll" />
+    public Task<IReadOnlyList<(NodeInfo Node, T? Answer)>> AskAll<T>(Func<string, CancellationToken, Task<T>> ask, CancellationToken stopped)
+        where T : class => Parts.Survey.AskAll(ask, stopped);
 
-    /// <summary>The nodes that run and are not paused.</summary>
-    public IReadOnlyList<string> Running => [.. Supervisor.Nodes.Where(node => node.Life == NodeLife.Running).Select(node => node.Name)];
+    public Task<IReadOnlyList<(NodeInfo Node, NodeStatus? Answer)>> Statuses(CancellationToken stopped) => Parts.Survey.Statuses(stopped);
 
-    /// <summary>Asks all running nodes at one time; null for a node that is not running or does not answer.</summary>
-    /// <returns>In the order of the nodes.</returns>
-    public async Task<IReadOnlyList<(NodeInfo Node, T? Answer)>> AskAll<T>(
-        Func<string, CancellationToken, Task<T>> ask, CancellationToken stopped)
-        where T : class =>
-        await Task.WhenAll(Supervisor.Nodes.Select(async node => (node, await AskOne(node, ask, stopped).ConfigureAwait(false))))
-            .ConfigureAwait(false);
-
-    public Task<IReadOnlyList<(NodeInfo Node, NodeStatus? Answer)>> Statuses(CancellationToken stopped) =>
-        AskAll(Nodes.Status, stopped);
-
-    /// <summary>What the scenario's inspector says of a role, on each node.</summary>
+    /// <inheritdoc cref="NodeSurvey.States" />
     public Task<IReadOnlyList<(NodeInfo Node, RoleState? Answer)>> States(string scenario, string role, CancellationToken stopped) =>
-        AskAll((node, token) => Nodes.State(node, scenario, role, token), stopped);
+        Parts.Survey.States(scenario, role, stopped);
 
-    /// <summary>What is known of each node and some roles on it, for people.</summary>
-    public async Task<Seq<RoleReport>> Reports(string scenario, Seq<string> roles, CancellationToken stopped)
-    {
-        var asked = Statuses(stopped); // all at one time
-        var states = await Task.WhenAll(roles.Select(role => States(scenario, role, stopped))).ConfigureAwait(false);
-        var statuses = await asked.ConfigureAwait(false);
-        return [.. statuses.Select((status, i) =>
-        {
-            var facts = roles.Select((role, j) => (role, Facts: FactsOf(states[j][i].Answer))).Where(one => one.Facts is not null)
-                .ToMap(one => one.role, one => one.Facts!);
-            return new RoleReport(
-                status.Node.Name,
-                LabPalettes.LifeOf(status.Node),
-                status.Node.Life == NodeLife.Running,
-                facts.FindOr(roles[0], null!),
-                status.Answer is { } node ? HaltOf(node, scenario) : null)
-            {
-                Roles = facts,
-            };
-        })];
-    }
+    /// <inheritdoc cref="NodeSurvey.Reports" />
+    public Task<Seq<RoleReport>> Reports(string scenario, Seq<string> roles, CancellationToken stopped) =>
+        Parts.Survey.Reports(scenario, roles, stopped);
 
-    private static JsonObject? FactsOf(RoleState? state) =>
-        state is null ? null : JsonSerializer.SerializeToNode(state.Facts, NodeJson.Options) as JsonObject;
+    /// <inheritdoc cref="NodeSurvey.Leader" />
+    public Task<LeaderInTerm?> Leader(string scenario, CancellationToken stopped) => Parts.Survey.Leader(scenario, stopped);
 
-    /// <summary>The reason of the first of a scenario's roles that halted, such as a disk that is full; null where none did.</summary>
-    internal static string? HaltOf(NodeStatus status, string scenario) =>
-        status.Roles.FirstOrDefault(role => role.Halted && role.Scenario == scenario) is { } halted
-            ? halted.HaltReason ?? $"{halted.Address} is halted."
-            : null;
+    /// <inheritdoc cref="NodeSurvey.Leaders" />
+    public Task<IReadOnlyList<(string Scenario, LeaderInTerm? Leader)>> Leaders(CancellationToken stopped) => Parts.Survey.Leaders(stopped);
 
-    /// <summary>The lab as commands left it.</summary>
-    internal LabMark Mark => new(
-        Faults.Current.Version, Board.Current.Version, [.. Supervisor.Nodes.Select(node => (node.Starts, node.Life))]);
+    /// <inheritdoc cref="NodeSurvey.Asked" />
+    internal string Asked(string? named) => Parts.Survey.Asked(named);
 
-    /// <summary>The node that leads the algorithm, as far as the running nodes know; null while there is none.</summary>
-    public async Task<LeaderInTerm?> Leader(string scenario, CancellationToken stopped)
-    {
-        if (AlgorithmIndex.FindForm(scenario)?.Leading is not { } leading)
-        {
-            return null;
-        }
-
-        var (mark, faults) = (Mark, Faults.Current);
-        var leader = (from state in await States(scenario, leading.Role, stopped).ConfigureAwait(false)
-                      where $"{state.Answer?.Facts.GetValueOrDefault(leading.Fact)}" == leading.Is
-                      select new LeaderInTerm(state.Node.Name, long.Parse($"{state.Answer!.Facts[leading.Term]}", CultureInfo.InvariantCulture)))
-            .MaxBy(leader => leader.Term);
-        if (leader is not null && faults is { Cuts.IsEmpty: true, Messages.IsEmpty: true, Links.IsEmpty: true })
-        {
-            KnownLeaders.Learn(scenario, leader.Node, mark); // one that is cut off takes itself for the leader for a while
-        }
-
-        return leader;
-    }
-
-    /// <summary>Who leads which of the scenarios that run and have leaders.</summary>
-    public async Task<IReadOnlyList<(string Scenario, LeaderInTerm? Leader)>> Leaders(CancellationToken stopped) =>
-        await Task.WhenAll(Board.Current.Scenarios.Where(plan => AlgorithmIndex.FindForm(plan.Name)?.Leading is not null)
-            .Select(async plan => (plan.Name, await Leader(plan.Name, stopped).ConfigureAwait(false)))).ConfigureAwait(false);
-
-    private static (Config Config, NodeLimits Limits) HoconOf(UpOptions options)
-    {
-        try
-        {
-            var config = LabHocon.Load(options.Settings, options.Hocon);
-            return (config, NodeLimits.From(config));
-        }
-        catch (NodeRefusal e)
-        {
-            throw new BadInput(e.Message);
-        }
-    }
-
-    private static async Task<T?> AskOne<T>(NodeInfo node, Func<string, CancellationToken, Task<T>> ask, CancellationToken stopped)
-        where T : class
-    {
-        if (node.Life != NodeLife.Running)
-        {
-            return null;
-        }
-
-        try
-        {
-            return await ask(node.Name, stopped).ConfigureAwait(false);
-        }
-        catch (NodeSilent)
-        {
-            return null;
-        }
-    }
+    /// <inheritdoc cref="NodeSurvey.RequireRunning" />
+    internal void RequireRunning(string node) => Parts.Survey.RequireRunning(node);
 }

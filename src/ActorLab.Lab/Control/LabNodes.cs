@@ -19,13 +19,13 @@ internal sealed class LabNodes(LabContext lab) : ILabNodes
         where T : class
     {
         var answers = await lab.AskAll((node, token) => lab.Nodes.Read<T>(node, path, token), stopped).ConfigureAwait(false);
-        return [.. answers.Select(one => (one.Node.Name, LabPalettes.LifeOf(one.Node), one.Answer))];
+        return [.. answers.Select(one => (one.Node.Name, NodeSurvey.LifeOf(one.Node), one.Answer))];
     }
 
     public async Task<JsonNode?> Ask(string? node, HttpMethod method, string path, object? body, TimeSpan limit, CancellationToken stopped)
     {
         node = lab.Asked(node);
-        var (status, answer) = await LabPalettes.Asked(
+        var (status, answer) = await NodeSurvey.Awaited(
             lab.Nodes.Ask(node, method, path, body, limit, stopped), writes: method != HttpMethod.Get).ConfigureAwait(false);
         return status switch
         {

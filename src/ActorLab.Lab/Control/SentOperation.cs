@@ -32,7 +32,7 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
 
         try
         {
-            var answer = LabPalettes.Asked(lab.Nodes.Operate(node, request, stopped), _mayWrite);
+            var answer = NodeSurvey.Awaited(lab.Nodes.Operate(node, request, stopped), _mayWrite);
             await ExplainDelay(node, answer, stopped).ConfigureAwait(false);
             return await answer.ConfigureAwait(false);
         }

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
-using Serilog;
 using Serilog.Core;
 using Spectre.Console;
 
@@ -14,8 +13,6 @@ public static class Launcher
 {
     /// <summary>The line that tells the process in front that the one in the background is ready.</summary>
     internal const string ReadyMark = "#ready";
-
-    private const string LogTemplate = "{Timestamp:yyyy-MM-dd HH:mm:ss.fff zzz} {Level:u3} {Message:lj}{NewLine}{Exception}";
 
     /// <summary>Starts the lab, waits for its end, and takes everything down again.</summary>
     /// <returns>The exit code: 0 when the lab was ready and was then ended by command, Ctrl-C or SIGTERM.</returns>
@@ -35,7 +32,7 @@ public static class Launcher
         NodePlacement.RequireKept(folder, options.Machines?.Spread ?? false);
         Prepare(options.Postgres, before);
         await using var console = ConsolePort.Take(options.Port);
-        var log = new LoggerConfiguration().WriteTo.File(folder.Log, outputTemplate: LogTemplate).CreateLogger();
+        var log = LabParts.LogIn(folder);
         await using var end = new LogEnd(log);
         var tokenFile = options.TokenFile ?? LabToken.DefaultPath(console.Port);
         var token = options.TokenFile is null ? FreshToken(tokenFile) : LabToken.Read(tokenFile);
@@ -122,9 +119,10 @@ public static class Launcher
         });
         log.Information("Lab of {Shape} that runs {Run} in process {Pid}, console on port {Port}", options.Shape, string.Join(", ", options.Run), Environment.ProcessId, console.Port);
         await console.Open(lab, token.Text, signals.Stop).ConfigureAwait(false);
-        if (options.Machines is { } machines)
+        if (options.Machines is not null)
         {
-            await new MachineGathering(lab, machines, view).Run(console.Port, signals.Token).ConfigureAwait(false);
+            await new MachineGathering(lab.Machines, folder, lab.Setup, lab.Supervisor, lab.Options, view)
+                .Run(AlgorithmIndex.Known, console.Port, log, signals.Token).ConfigureAwait(false);
         }
 
         var watch = Stopwatch.StartNew();
@@ -134,11 +132,10 @@ public static class Launcher
         lab.Supervisor.RestartFailed = options.Restart;
         lab.Supervisor.EndedUnexpectedly += end => TellEnd(view, log, end, lab.Supervisor.Lives.OrderedCrash(end.Node), options.Restart);
         lab.Supervisor.Restarted += (_, sentence) => Tell(view, log, sentence, Tone.Warn);
-        var reconcile = Task.WhenAll(lab.Faults.Reconcile(signals.Token), lab.Board.Reconcile(signals.Token));
-        var joins = LaunchSequence.WatchJoins(lab, signals.Token);
+        var upkeep = lab.Parts.KeepUp(signals.Token);
         await Serve(view, console.Port, token.Text, watch.Elapsed, lab, signals).ConfigureAwait(false);
         signals.Stop();
-        await Task.WhenAll(reconcile, joins).ConfigureAwait(false);
+        await upkeep.ConfigureAwait(false);
         return ExitCode.Success;
     }
 

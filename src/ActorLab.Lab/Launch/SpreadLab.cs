@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.CommandLine;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Simulation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
@@ -17,13 +18,32 @@ internal sealed class SpreadLab(LabAddress lab)
 
     private readonly ConcurrentDictionary<string, string> _failures = new(StringComparer.Ordinal);
 
-    public static IEnumerable<Option> Options => [Spread, Data, Port];
+    private static string Version => LabVersion.WithBuild(AlgorithmIndex.Known);
+
+    /// <summary>For <c>lab simulate</c>.</summary>
+    public static SpreadSwitch<SeedRange, SummaryPart> ForSeeds =>
+        For<SeedRange, SummaryPart>("run", usesAllCores: false, seeds => new SpreadJob(seeds), result => result.Runs!);
+
+    /// <summary>For <c>lab mutants</c>.</summary>
+    public static SpreadSwitch<MutantTrial, IReadOnlyDictionary<Instrument, Catch>> ForMutants =>
+        For("mutant", usesAllCores: true, (MutantTrial trial) => new SpreadJob(Mutant: trial), result => result.Catches!);
+
+    private static IEnumerable<Option> Options => [Spread, Data, Port];
+
+    private static SpreadSwitch<TJob, TResult> For<TJob, TResult>(
+        string unit, bool usesAllCores, Func<TJob, SpreadJob> pack, Func<SpreadResult, TResult> unpack) =>
+        new(Options, (parsed, whyNot) => Of(parsed, whyNot) is not { } spread ? null : (work, threads, stopped) =>
+        {
+            var packed = new SpreadWork(
+                work.Count, work.MaxPerJob, (first, count) => pack(work.JobOf(first, count)), (first, result) => work.Collect(first, unpack(result)));
+            return spread.Share(packed with { UsesAllCores = usesAllCores }, unit, threads, stopped);
+        });
 
     /// <param name="parsed">The command line.</param>
     /// <param name="whyNot">Why this command cannot be spread; null if it can.</param>
     /// <returns>Null without <c>--spread</c>.</returns>
     /// <exception cref="CommandFailed">No lab runs.</exception>
-    public static SpreadLab? Of(ParseResult parsed, string? whyNot = null) =>
+    private static SpreadLab? Of(ParseResult parsed, string? whyNot) =>
         parsed.GetRequiredValue(Spread) ? (whyNot is null ? new SpreadLab(LabAddress.Find(parsed, Data, Port)) : throw new BadInput(whyNot))
         : Options.Skip(1).FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } stray
             ? throw new BadInput($"{stray.Name} names the lab whose machines share the work: add --spread.")
@@ -32,9 +52,9 @@ internal sealed class SpreadLab(LabAddress lab)
     /// <summary>The lab's side, on the console's loopback port.</summary>
     public static void Map(IEndpointRouteBuilder routes, LabMachines machines)
     {
-        routes.MapCall("/lab/machines", (string version, HttpContext _) => version == LabVersion.WithBuild
+        routes.MapCall("/lab/machines", (string version, HttpContext _) => version == Version
             ? Task.FromResult(machines.RequireDoor().Machines.Where(machine => machine.IsPresent).ToDictionary(machine => machine.Name, machine => machine.Known.Cores))
-            : throw new BadInput($"The lab runs ActorLab {LabVersion.WithBuild} and this program is {SafeText.Shorten(version, 100)}: restart the lab and its machines with this build."));
+            : throw new BadInput($"The lab runs ActorLab {Version} and this program is {SafeText.Shorten(version, 100)}: restart the lab and its machines with this build."));
         routes.MapCall("/lab/machines/{name}/work", (SpreadJob job, HttpContext context) =>
             machines.RequireDoor().Named($"{context.Request.RouteValues["name"]}").Call<SpreadResult>("work", job, Timeout.InfiniteTimeSpan, context.RequestAborted));
     }
@@ -45,11 +65,11 @@ internal sealed class SpreadLab(LabAddress lab)
     /// <param name="threads">How many cores of this machine work.</param>
     /// <param name="stopped">Ends it early.</param>
     /// <returns>See <see cref="WorkSharing.Interrupted"/>.</returns>
-    public int Share(SpreadWork work, string unit, int threads, CancellationToken stopped)
+    private int Share(SpreadWork work, string unit, int threads, CancellationToken stopped)
     {
         SpreadJob.ReserveThreads();
         using var http = lab.Client(Timeout.InfiniteTimeSpan);
-        var here = new SpreadWorker(MachineIdentity.ConsoleName, threads, (job, token) => job.Run(token));
+        var here = new SpreadWorker(MachineIdentity.ConsoleName, threads, (job, token) => job.Run(AlgorithmIndex.Known, token));
         var sharing = new WorkSharing(work, machine => Remark($"Machine {machine} dropped out; the others take over its {unit}s. {_failures.GetValueOrDefault(machine)}".TrimEnd()));
         var hasAnswered = false;
         sharing.Run(Workers, stopped).GetAwaiter().GetResult();
@@ -60,7 +80,7 @@ internal sealed class SpreadLab(LabAddress lab)
         {
             try
             {
-                var machines = await http.Call<Dictionary<string, int>>("lab/machines", LabVersion.WithBuild, ListLimit, token).ConfigureAwait(false);
+                var machines = await http.Call<Dictionary<string, int>>("lab/machines", Version, ListLimit, token).ConfigureAwait(false);
                 hasAnswered = true;
                 return [.. machines.Select(machine => new SpreadWorker(machine.Key, machine.Value, (job, ended) => Relay(http, machine.Key, job, ended))), here];
             }

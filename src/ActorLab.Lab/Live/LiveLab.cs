@@ -1,4 +1,3 @@
-using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -14,7 +13,6 @@ internal sealed class LiveLab : IAsyncDisposable
     public LiveLab(LabContext lab)
     {
         _lab = lab;
-        FeedFiles.Delete(lab.Folder.Feeds); // of a lab that was killed
         Judge = new LiveJudge(lab, _ended.Token);
         Loads = new SteadyLoads(lab, _ended.Token);
         Stream = new FrameStream(new FrameMaker(lab).Next, lab.Log);

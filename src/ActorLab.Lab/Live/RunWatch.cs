@@ -27,7 +27,7 @@ internal sealed class RunWatch : IDisposable
         (_lab, Plan, Scenario) = (lab, plan, lab.Board.Build(plan));
         _reader = new FeedReader(lab.Folder.Feeds, plan);
         _histories = [.. Scenario.Properties.OfType<Property.OfHistory>().Select(property => new HistoryWatch(property, _ => null))];
-        var judge = form.StorePaths.IsEmpty ? HistoryJudge.OnCluster(Lab.Known, LiveMutants.RightOneOf(plan.Name), plan.Parameters) : LinearizabilityJudge.OfStore;
+        var judge = form.StorePaths.IsEmpty ? HistoryJudge.OnCluster(AlgorithmIndex.Known.All, LiveMutants.RightOneOf(plan.Name), plan.Parameters) : LinearizabilityJudge.OfStore;
         if (judge is not null && !judge.IsCoveredBy(Scenario.Properties))
         {
             _histories.Add(judge.Follow(SearchTime));

@@ -68,7 +68,7 @@ internal static class ClusterPalette
         var outside = lab.Supervisor.Nodes.Where(node => status.Members.All(member => member.Node != node.Name)).ToList();
         if (outside.Count > 0)
         {
-            c.Line($"Not in the cluster: {string.Join(", ", outside.Select(node => $"{node.Name} ({LabPalettes.LifeOf(node).Text})"))}", Tone.Warn);
+            c.Line($"Not in the cluster: {string.Join(", ", outside.Select(node => $"{node.Name} ({NodeSurvey.LifeOf(node).Text})"))}", Tone.Warn);
         }
     }
 
@@ -89,7 +89,7 @@ internal static class ClusterPalette
                 ? new Cell[]
                 {
                     Cell.Strong(s.Node.Name),
-                    LabPalettes.LifeOf(s.Node),
+                    NodeSurvey.LifeOf(s.Node),
                     StatusCell(answer.ClusterStatus),
                     answer.Members.Count(m => m.Status == "Up"),
                     Cell.Bad(string.Join(",", answer.Members.Where(m => !m.Reachable).Select(m => m.Node))),
@@ -98,7 +98,7 @@ internal static class ClusterPalette
                     answer.Incarnation,
                     answer.FaultPlanVersion,
                 }
-                : [Cell.Strong(s.Node.Name), LabPalettes.LifeOf(s.Node), Cell.Dim("no answer"), "", "", "", "", "", ""]));
+                : [Cell.Strong(s.Node.Name), NodeSurvey.LifeOf(s.Node), Cell.Dim("no answer"), "", "", "", "", "", ""]));
     }
 
     private static async Task Leader(LabContext lab, CommandContext c, CancellationToken stopped)
@@ -162,7 +162,7 @@ internal static class ClusterPalette
 
         foreach (var (node, answer) in await lab.Statuses(stopped).ConfigureAwait(false))
         {
-            yield return ($"{node.Name} process", LabPalettes.LifeOf(node).Text);
+            yield return ($"{node.Name} process", NodeSurvey.LifeOf(node).Text);
             if (answer is not null)
             {
                 yield return ($"{node.Name} member", answer.ClusterStatus);

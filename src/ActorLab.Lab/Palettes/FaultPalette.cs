@@ -52,7 +52,7 @@ internal static class FaultPalette
             throw new BadInput(FileKind.MismatchOfText(text, "--plan") ?? e.Message);
         }
 
-        FaultPlanCheck.Of(lab).Require(plan);
+        lab.PlanCheck.Require(plan);
         var forgets = lab.Options.Shape.Store == "memory";
         if (FaultStriker.Obstacle(new FaultAction.Messages(plan.Messages), forgets) is { } wrong)
         {

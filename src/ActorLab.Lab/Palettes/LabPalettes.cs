@@ -1,5 +1,4 @@
 using ActorLab.Console;
-using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -22,35 +21,6 @@ public static class LabPalettes
         LivePalette.For(lab),
     ];
 
-    /// <summary>The node that a user named, or the first that runs.</summary>
-    /// <exception cref="CommandFailed">The named node does not run, or none does.</exception>
-    internal static string Asked(this LabContext lab, string? named)
-    {
-        if (named is null)
-        {
-            return lab.Running.FirstOrDefault() ?? throw new CommandFailed("No node is running: node start starts one, node list lists them.");
-        }
-
-        lab.RequireRunning(named);
-        return named;
-    }
-
-    /// <exception cref="CommandFailed">The node is down or paused.</exception>
-    internal static void RequireRunning(this LabContext lab, string node)
-    {
-        switch (lab.Supervisor[node].Life)
-        {
-            case NodeLife.Paused:
-                throw new CommandFailed($"{node} is paused: node resume {node} resumes it.");
-            case NodeLife.Stopped or NodeLife.Failed:
-                throw new CommandFailed($"{node} is down: node start {node} starts it.");
-            case NodeLife.Unreachable:
-                throw new CommandFailed($"{node} is on a machine that is unreachable: node list shows which.");
-            case NodeLife.Running:
-                break;
-        }
-    }
-
     /// <summary>Turns a silent node into a command that failed.</summary>
     internal static CommandHandler OrFailed(CommandHandler handler) => async (c, stopped) =>
     {
@@ -62,29 +32,6 @@ public static class LabPalettes
         {
             throw new CommandFailed(e.Message);
         }
-    };
-
-    /// <summary>A node that falls silent under a write may have passed it on: that must not read like a refusal.</summary>
-    /// <exception cref="CommandFailed">It was a write, and the node did not answer.</exception>
-    internal static async Task<T> Asked<T>(Task<T> answer, bool writes)
-    {
-        try
-        {
-            return await answer.ConfigureAwait(false);
-        }
-        catch (NodeSilent e) when (writes && !e.NeverAsked)
-        {
-            throw new CommandFailed($"{e.Message} It is unknown whether this took effect.");
-        }
-    }
-
-    internal static Cell LifeOf(NodeInfo node) => node.Life switch
-    {
-        NodeLife.Running => Cell.Good("running"),
-        NodeLife.Paused => Cell.Warn("paused"),
-        NodeLife.Stopped => Cell.Dim("down"),
-        NodeLife.Unreachable => Cell.Bad("unreachable"),
-        _ => Cell.Bad("ended"),
     };
 
     internal static string Since(TimeSpan time) => time switch

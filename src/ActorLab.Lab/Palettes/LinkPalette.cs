@@ -82,7 +82,7 @@ internal static class LinkPalette
             throw new BadInput($"The rule is invalid: {mistake}");
         }
 
-        FaultPlanCheck.Of(lab).Require(rule, sentence => new BadInput(sentence));
+        lab.PlanCheck.Require(rule, sentence => new BadInput(sentence));
         string? full = null;
         var (plan, missing) = await lab.Faults.Change($"link {rule.Verb()}", plan =>
         {

@@ -81,7 +81,7 @@ internal static class NodePalette
             lab.Supervisor.Nodes.Where(node => ports.ContainsKey(node.Name)).Select(node => new Cell[]
             {
                 Cell.Strong(node.Name),
-                LabPalettes.LifeOf(node),
+                NodeSurvey.LifeOf(node),
                 node.Pid is { } pid ? pid : "",
                 node.Started is { } started ? LabPalettes.Since(DateTimeOffset.Now - started) : "",
                 node.Starts,

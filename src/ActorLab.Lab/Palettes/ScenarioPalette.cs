@@ -30,7 +30,7 @@ internal static class ScenarioPalette
             Example = "scenario start raft",
             GoesOn = StillStarts,
             Handler = LabPalettes.OrFailed((c, stopped) =>
-                Start(lab, NameOf(c), Parameters(NameOf(c), c.TextOrNull("set")), c.Flag("fresh"), c, stopped)),
+                Start(lab, NameOf(c), Parameters(lab, NameOf(c), c.TextOrNull("set")), c.Flag("fresh"), c, stopped)),
         },
         new Command("stop", "Stops a scenario's roles on all nodes; their disks stay.")
         {
@@ -170,7 +170,7 @@ internal static class ScenarioPalette
 
             if (status is null)
             {
-                rows.Add([Cell.Strong(node.Name), LabPalettes.LifeOf(node), "", ""]);
+                rows.Add([Cell.Strong(node.Name), NodeSurvey.LifeOf(node), "", ""]);
             }
         }
 
@@ -202,7 +202,7 @@ internal static class ScenarioPalette
     }
 
     /// <exception cref="BadInput">It is not written as a=1,b=2, or a value does not fit.</exception>
-    private static Dictionary<string, int> Parameters(string scenario, string? text)
+    private static Dictionary<string, int> Parameters(LabContext lab, string scenario, string? text)
     {
         var given = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var pair in text?.Split(',') ?? [])
@@ -214,7 +214,7 @@ internal static class ScenarioPalette
         }
 
         // One without parameters says so itself, and what has them.
-        return ScenarioBoard.RequireKnown(scenario).Parameters is { IsEmpty: false } known
+        return lab.Board.RequireKnown(scenario).Parameters is { IsEmpty: false } known
             ? CheckCommand.Values(scenario, known, given)
             : given.ToDictionary(pair => pair.Key, _ => 0);
     }

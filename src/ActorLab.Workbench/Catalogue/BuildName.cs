@@ -8,9 +8,11 @@ namespace ActorLab.Lab;
 /// </summary>
 internal static class BuildName
 {
+    /// <param name="algorithms">Those of the program.</param>
     /// <param name="hosts">Types of the code that drives the roles.</param>
-    public static string Of(params Type[] hosts) => string.Join("-", hosts.Append(typeof(Scenario)).Select(type => type.Module)
-        .Concat(Lab.Known.SelectMany(algorithm => algorithm.Families).Select(family => family.Build.Method.Module))
+    public static string Of(Seq<Algorithm> algorithms, params Type[] hosts) => string.Join("-", hosts
+        .Append(typeof(Scenario)).Select(type => type.Module)
+        .Concat(algorithms.SelectMany(algorithm => algorithm.Families).Select(family => family.Build.Method.Module))
         .Distinct()
         .Select(module => module.ModuleVersionId.ToString("N")[..8]));
 }

@@ -39,7 +39,7 @@ internal static class CheckCommand
     private static readonly Option<string> Out = Switches.Text("--out", "Where to save the counterexample", "FILE", "NAME.replay.json");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
-    public static Command Build()
+    public static Command Build(AlgorithmSet algorithms)
     {
         var command = new Command(
             "check",
@@ -56,22 +56,23 @@ internal static class CheckCommand
             command.Options.Add(option);
         }
 
-        command.SetAction(Run);
+        command.SetAction(parsed => Run(algorithms, parsed));
         return command;
     }
 
-    private static int Run(ParseResult parsed)
+    private static int Run(AlgorithmSet algorithms, ParseResult parsed)
     {
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
         if (parsed.GetRequiredValue(List))
         {
-            CheckView.ShowList(renderer, parsed.GetRequiredValue(Json));
+            CheckView.ShowList(algorithms, renderer, parsed.GetRequiredValue(Json));
             return ExitCode.Success;
         }
 
         var name = parsed.GetValue(Name) ?? throw new BadInput(
-            $"lab check needs the name of a model. Known: {string.Join(", ", AlgorithmIndex.CheckNames)}.");
-        var request = new CheckRequest(name, Values(name, CheckFamily.Find(name).Parameters, parsed.GetRequiredValue(Set)), new CheckWorld
+            $"lab check needs the name of a model. Known: {string.Join(", ", algorithms.CheckNames)}.");
+        var family = CheckFamily.Find(algorithms, name);
+        var request = new CheckRequest(name, Values(name, family.Parameters, parsed.GetRequiredValue(Set)), new CheckWorld
         {
             Lossy = parsed.GetRequiredValue(Lossy),
             Duplicating = parsed.GetRequiredValue(Duplicating),
@@ -83,7 +84,7 @@ internal static class CheckCommand
             Drops = parsed.GetValue(Drops),
             Duplicates = parsed.GetValue(Duplicates),
         });
-        var target = CheckFamily.Find(name).With(request.Values, request.World);
+        var target = family.With(request.Values, request.World);
         using var signals = new StopSignals();
         var view = new CheckView(renderer, parsed.GetRequiredValue(Json));
         var options = OptionsOf(parsed, target, name) with { Progress = view.Progress, Cancellation = signals.Token };
@@ -95,11 +96,11 @@ internal static class CheckCommand
 
         if (parsed.GetRequiredValue(Valency))
         {
-            return ShowValency(target, options, request, file, parsed.GetRequiredValue(Json), renderer, view);
+            return ShowValency(algorithms, target, options, request, file, parsed.GetRequiredValue(Json), renderer, view);
         }
 
         var result = Refused(() => target.Check(options));
-        var (saved, trouble) = Save(file, request, result); // First, for whoever reads on may stop early.
+        var (saved, trouble) = Save(algorithms, file, request, result); // First, for whoever reads on may stop early.
         view.Show(name, result);
         saved.ForEach(view.Saved);
         view.End(name, result);
@@ -107,7 +108,8 @@ internal static class CheckCommand
     }
 
     /// <summary>Keeps a story for each violation: the first in the file, the others beside it.</summary>
-    private static (List<string> Files, CommandFailed? Trouble) Save(string file, CheckRequest request, CheckResult result)
+    private static (List<string> Files, CommandFailed? Trouble) Save(
+        AlgorithmSet algorithms, string file, CheckRequest request, CheckResult result)
     {
         var files = new List<string>();
         try
@@ -116,7 +118,7 @@ internal static class CheckCommand
                 .Select(verdict => (verdict.Story!, (string?)verdict.Property.Name)).Concat(result.Failure?.Story is { } failed ? [(failed, null)] : []))
             {
                 var path = files.Count == 0 ? file : Path.ChangeExtension(file, $"{files.Count + 1}{Path.GetExtension(file)}");
-                files.Add(ReplayFile.Save(path, request, story, property, CodeOf(result)));
+                files.Add(ReplayFile.Save(algorithms, path, request, story, property, CodeOf(result)));
             }
 
             return (files, null);
@@ -128,11 +130,12 @@ internal static class CheckCommand
     }
 
     private static int ShowValency(
-        CheckTarget target, CheckOptions options, CheckRequest request, string file, bool json, IRenderer renderer, CheckView progress)
+        AlgorithmSet algorithms, CheckTarget target, CheckOptions options, CheckRequest request, string file, bool json, IRenderer renderer,
+        CheckView progress)
     {
         if (target.Valency is null)
         {
-            var known = AlgorithmIndex.CheckNames.Select(CheckFamily.Find).Where(one => one.With(new Dictionary<string, int>(), new CheckWorld()).Valency is not null);
+            var known = CheckFamily.All(algorithms).Where(one => one.With(new Dictionary<string, int>(), new CheckWorld()).Valency is not null);
             throw new BadInput(
                 $"{request.Name} does not define what a state has decided, so it has no valency. "
                 + $"Consensus scenarios are: {string.Join(", ", known.Select(one => one.Name))}.");
@@ -144,7 +147,7 @@ internal static class CheckCommand
         view.Show(request.Name, result);
         if (result.Undecided is { } run)
         {
-            view.Saved(ReplayFile.Save(file, request, run.Story, target.Undecided!.Value.Claim.Name, ExitCode.Success));
+            view.Saved(ReplayFile.Save(algorithms, file, request, run.Story, target.Undecided!.Value.Claim.Name, ExitCode.Success));
         }
 
         if (json)

@@ -40,10 +40,7 @@ public sealed record CheckFamily(
 
     /// <summary>The scenarios or the textbook model of this name.</summary>
     /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>
-    public static CheckFamily Find(string name) =>
-        AlgorithmIndex.FindFamily(Aliases.Family(name)) is { } family ? Of(family)
-        : ModelList.All.FirstOrDefault(known => known.Name == name) is { } model ? Of(model)
-        : throw new BadInput(Suggest.Unknown("model", name, AlgorithmIndex.NamesLike(name, AlgorithmIndex.CheckNames)));
+    public static CheckFamily Find(string name) => Find(ProgramDefaults.Algorithms, name);
 
     /// <exception cref="BadInput">Values that do not fit.</exception>
     public CheckTarget With(IReadOnlyDictionary<string, int> values, CheckWorld world)
@@ -67,22 +64,16 @@ public sealed record CheckFamily(
     /// <summary>The parameters, filled in.</summary>
     /// <exception cref="BadInput">An unknown name, or a value out of range.</exception>
     public static ScenarioArguments ArgumentsOf(
-        string name, Seq<ScenarioParameter> parameters, IReadOnlyDictionary<string, int> values)
-    {
-        if (values.Keys.FirstOrDefault(key => parameters.All(known => known.Name != key)) is { } unknown)
-        {
-            throw new BadInput(Suggest.Unknown($"parameter of {name}", unknown, parameters.Select(known => known.Name)));
-        }
+        string name, Seq<ScenarioParameter> parameters, IReadOnlyDictionary<string, int> values) => GivenValues.ArgumentsOf(name, parameters, values);
 
-        try
-        {
-            return new ScenarioArguments(name, parameters, Map.Of<string, int>([.. values.Select(pair => (pair.Key, pair.Value))]));
-        }
-        catch (FormatException error)
-        {
-            throw new BadInput(error.Message);
-        }
-    }
+    /// <inheritdoc cref="Find(string)" />
+    internal static CheckFamily Find(AlgorithmSet algorithms, string name) =>
+        algorithms.FindFamily(algorithms.FamilyName(name)) is { } family ? Of(family)
+        : ModelList.All.FirstOrDefault(known => known.Name == name) is { } model ? Of(model)
+        : throw new BadInput(Suggest.Unknown("model", name, algorithms.NamesLike(name, algorithms.CheckNames)));
+
+    /// <summary>Everything that can be checked, sorted by name.</summary>
+    internal static IEnumerable<CheckFamily> All(AlgorithmSet algorithms) => algorithms.CheckNames.Select(name => Find(algorithms, name));
 
     internal static CheckFamily Of(ScenarioFamily family) => new(
         family.Name, family.Summary, family.Paper, family.Parameters, HasRoles: true, (arguments, world) =>

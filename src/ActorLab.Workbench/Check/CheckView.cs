@@ -14,11 +14,12 @@ internal sealed class CheckView(IRenderer renderer, bool json)
     private TimeSpan _lastLine;
 
     /// <summary>All that can be checked.</summary>
+    /// <param name="algorithms">Those of the program.</param>
     /// <param name="renderer">Where to.</param>
     /// <param name="json">A line of JSON for each.</param>
-    public static void ShowList(IRenderer renderer, bool json)
+    public static void ShowList(AlgorithmSet algorithms, IRenderer renderer, bool json)
     {
-        foreach (var family in AlgorithmIndex.CheckNames.Select(CheckFamily.Find))
+        foreach (var family in CheckFamily.All(algorithms))
         {
             if (json)
             {

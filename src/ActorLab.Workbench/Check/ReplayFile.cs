@@ -30,7 +30,7 @@ public sealed record ReplayFile(
     /// Identifies the code that runs now, whatever folder and commit it was built from. It only decides whether a file that does
     /// not replay was changed or comes from another version.
     /// </summary>
-    public static string ThisBuild { get; } = BuildName.Of(typeof(ModelChecker), typeof(Models.ModelList));
+    public static string ThisBuild => ProgramDefaults.Algorithms.CheckerBuild;
 
     /// <summary>Writes a story.</summary>
     /// <param name="path">Where to.</param>
@@ -40,11 +40,15 @@ public sealed record ReplayFile(
     /// <param name="exit">The exit code of the check.</param>
     /// <returns>The file's full path.</returns>
     /// <exception cref="CommandFailed">It cannot be written.</exception>
-    public static string Save(string path, CheckRequest request, Story story, string? property, int exit)
+    public static string Save(string path, CheckRequest request, Story story, string? property, int exit) =>
+        Save(ProgramDefaults.Algorithms, path, request, story, property, exit);
+
+    /// <inheritdoc cref="Save(string, CheckRequest, Story, string?, int)" />
+    internal static string Save(AlgorithmSet algorithms, string path, CheckRequest request, Story story, string? property, int exit)
     {
-        var target = CheckFamily.Find(request.Name).With(request.Values, request.World);
+        var target = CheckFamily.Find(algorithms, request.Name).With(request.Values, request.World);
         var file = new ReplayFile(
-            1, ThisBuild, request.Name, new Dictionary<string, int>(request.Values), request.World, property,
+            1, algorithms.CheckerBuild, request.Name, new Dictionary<string, int>(request.Values), request.World, property,
             exit, [.. story.Ordinals], story.LoopsTo, [.. story.Steps.Select(step => step.Text)]);
         var violated = target.Properties.FirstOrDefault(known => known.Name == property);
         file = file with

@@ -10,23 +10,23 @@ internal sealed record StoryReplay(CheckTarget Target, Story Story)
     /// <summary>Takes the steps again.</summary>
     /// <exception cref="BadInput">The file speaks of what this version has not.</exception>
     /// <exception cref="CommandFailed">It is another story now, or one that breaks nothing.</exception>
-    public static StoryReplay Of(ReplayFile file)
+    public static StoryReplay Of(AlgorithmSet algorithms, ReplayFile file)
     {
         try
         {
-            return Take(file);
+            return Take(algorithms, file);
         }
         catch (TakesOtherSteps other)
         {
-            throw other.AsFailure(file.Name, file.Build == ReplayFile.ThisBuild);
+            throw other.AsFailure(file.Name, file.Build == algorithms.CheckerBuild);
         }
     }
 
     /// <inheritdoc cref="Of" />
     /// <exception cref="TakesOtherSteps">It is another story now, or one that breaks nothing.</exception>
-    public static StoryReplay Take(ReplayFile file)
+    public static StoryReplay Take(AlgorithmSet algorithms, ReplayFile file)
     {
-        var target = CheckFamily.Find(file.Name).With(file.Values, file.World);
+        var target = CheckFamily.Find(algorithms, file.Name).With(file.Values, file.World);
         Replayed replayed;
         try
         {

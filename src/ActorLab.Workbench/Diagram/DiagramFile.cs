@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ActorLab.Cluster;
+using System.Text.Json.Serialization;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -16,16 +16,22 @@ internal static class DiagramFile
     public const string Format = "actorlab-picture";
     public const int Version = 1;
 
+    /// <summary>As nodes write the lines of their traces.</summary>
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+    };
+
     public static void Write(TextWriter file, Picture picture)
     {
         file.WriteLine(JsonSerializer.Serialize(
             new Head(
                 Format, Version, picture.Title, picture.Source, picture.Command, picture.Events.Count, picture.LoopsTo,
                 picture.Violation is { } broken ? Broken.Of(broken) : null, [.. picture.Remarks]),
-            NodeJson.Options));
+            Json));
         foreach (var one in picture.Events)
         {
-            file.WriteLine(JsonSerializer.Serialize(Line.Of(one), NodeJson.Options));
+            file.WriteLine(JsonSerializer.Serialize(Line.Of(one), Json));
         }
     }
 
@@ -102,7 +108,7 @@ internal static class DiagramFile
     {
         try
         {
-            return line.Line.Deserialize<T>(NodeJson.Options)!;
+            return line.Line.Deserialize<T>(Json)!;
         }
         catch (JsonException error)
         {

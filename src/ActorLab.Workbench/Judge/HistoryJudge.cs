@@ -26,7 +26,7 @@ internal abstract class HistoryJudge(string name, string claim)
         var family = algorithms.FirstOrDefault(algorithm => algorithm.OnCluster.Any(form => form.Name == scenario)) is { } owner
             ? owner.Families.FirstOrDefault(one => one.Name == scenario) ?? owner.Families.FirstOrDefault()
             : algorithms.SelectMany(algorithm => algorithm.Families.Concat(algorithm.Mutants.Select(mutant => mutant.Family)))
-                .FirstOrDefault(one => AlgorithmIndex.AsChecked + one.Name == scenario);
+                .FirstOrDefault(one => AlgorithmSet.AsChecked + one.Name == scenario);
         if (family?.Guarantee is null)
         {
             return null;
@@ -35,7 +35,7 @@ internal abstract class HistoryJudge(string name, string claim)
         // A form may have further parameters, or use a name in another sense.
         var shared = parameters
             .Where(pair => family.Parameters.Any(known => known.Name == pair.Key && known.Least <= pair.Value && pair.Value <= known.Most)).ToDictionary();
-        return Of(family, CheckFamily.ArgumentsOf(family.Name, family.Parameters, shared));
+        return Of(family, GivenValues.ArgumentsOf(family.Name, family.Parameters, shared));
     }
 
     /// <summary>A scenario as the checker explores it.</summary>

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using ActorLab.Console;
 using ActorLab.Core;
+using Catches = System.Collections.Generic.IReadOnlyDictionary<ActorLab.Lab.Instrument, ActorLab.Lab.Catch>;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -15,48 +16,53 @@ internal static class MutantsCommand
     private static readonly Option<bool> Any = Switches.Flag("--any", "For each mutant, stop at the first tool that catches it");
     private static readonly Option<bool> Json = Switches.Flag("--json", "One line of JSON for each mutant instead");
 
-    public static Command Build()
+    public static Command Build(AlgorithmSet algorithms, SpreadSwitch<MutantTrial, Catches> spread)
     {
         var command = new Command(
             "mutants",
             "Break algorithms on purpose and see what catches it: every mutant against the checker, the simulator and the judge.\n"
             + "Exit code: 0 all are caught by a property that should; 1 one survives; 2 bad input; 3 interrupted, or an uncaught mutant was not fully judged.");
         command.Arguments.Add(Algorithm);
-        foreach (var option in (Option[])[By, Seeds, Any, Json, .. SpreadLab.Options])
+        foreach (var option in (Option[])[By, Seeds, Any, Json, .. spread.Options])
         {
             command.Options.Add(option);
         }
 
-        command.SetAction(Run);
+        command.SetAction(parsed => Run(algorithms, spread, parsed));
         return command;
     }
 
-    private static int Run(ParseResult parsed)
+    private static int Run(AlgorithmSet algorithms, SpreadSwitch<MutantTrial, Catches> spread, ParseResult parsed)
     {
-        var mutants = Asked(parsed.GetValue(Algorithm));
+        var mutants = Asked(algorithms, parsed.GetValue(Algorithm));
         var instruments = Instruments(parsed.GetValue(By) ?? []);
         using var signals = new StopSignals();
         var view = new MutantsView(Renderers.For(PbmIo.OfProcess(), json: false), parsed.GetRequiredValue(Json));
         var trials = mutants.Select(mutant => new MutantTrial(mutant.Family.Name, instruments, parsed.GetRequiredValue(Seeds), parsed.GetRequiredValue(Any))).ToList();
-        var rows = SpreadLab.Of(parsed) is { } spread ? TrySpread(mutants, trials, view, spread, signals.Token) : TryHere(mutants, trials, view, signals.Token);
+        var rows = spread.Read(parsed, null) is { } share
+            ? TrySpread(mutants, trials, view, share, signals.Token)
+            : TryHere(algorithms, mutants, trials, view, signals.Token);
         view.Show(rows, instruments);
         return rows.Count < mutants.Count ? CheckCommand.Bounded : ExitOf(rows);
     }
 
     /// <summary>A machine takes a whole mutant: which seeds are tried depends on what the earlier ones found.</summary>
-    private static List<MatrixRow> TrySpread(IReadOnlyList<Mutant> mutants, List<MutantTrial> trials, MutantsView view, SpreadLab spread, CancellationToken stopped)
+    private static List<MatrixRow> TrySpread(
+        IReadOnlyList<Mutant> mutants, List<MutantTrial> trials, MutantsView view, ShareWork<MutantTrial, Catches> share,
+        CancellationToken stopped)
     {
         var rows = new SortedList<int, MatrixRow>();
-        var work = new SpreadWork(mutants.Count, MaxPerJob: 1, (index, _) => new SpreadJob(Mutant: trials[index]), (index, result) =>
+        var work = new DivisibleWork<MutantTrial, Catches>(mutants.Count, MaxPerJob: 1, (index, _) => trials[index], (index, catches) =>
         {
-            rows.Add(index, new MatrixRow(mutants[index], result.Catches!));
+            rows.Add(index, new MatrixRow(mutants[index], catches));
             view.Trying(mutants[index], rows.Count, mutants.Count);
         });
-        spread.Share(work with { UsesAllCores = true }, "mutant", Environment.ProcessorCount, stopped);
+        share(work, Environment.ProcessorCount, stopped);
         return [.. rows.Values];
     }
 
-    private static List<MatrixRow> TryHere(IReadOnlyList<Mutant> mutants, List<MutantTrial> trials, MutantsView view, CancellationToken stopped)
+    private static List<MatrixRow> TryHere(
+        AlgorithmSet algorithms, IReadOnlyList<Mutant> mutants, List<MutantTrial> trials, MutantsView view, CancellationToken stopped)
     {
         var rows = new List<MatrixRow>();
         try
@@ -64,7 +70,7 @@ internal static class MutantsCommand
             foreach (var (mutant, trial) in mutants.Zip(trials))
             {
                 view.Trying(mutant, rows.Count, mutants.Count);
-                rows.Add(new MatrixRow(mutant, trial.Run(stopped)));
+                rows.Add(new MatrixRow(mutant, trial.Run(algorithms, stopped)));
             }
         }
         catch (OperationCanceledException)
@@ -81,17 +87,17 @@ internal static class MutantsCommand
         : rows.Any(row => row.IsUndecided) ? Undecided.Exit
         : ExitCode.Success;
 
-    private static IReadOnlyList<Mutant> Asked(string? name)
+    private static IReadOnlyList<Mutant> Asked(AlgorithmSet algorithms, string? name)
     {
         if (name is null)
         {
-            return AlgorithmIndex.Mutants;
+            return algorithms.Mutants;
         }
 
-        var asked = AlgorithmIndex.Mutants.Where(mutant => mutant.Family.Name == name || AlgorithmIndex.OriginalOf(mutant) == Aliases.Family(name)).ToList();
+        var asked = algorithms.Mutants.Where(mutant => mutant.Family.Name == name || AlgorithmSet.OriginalOf(mutant) == algorithms.FamilyName(name)).ToList();
         return asked.Count > 0 ? asked : throw new BadInput(Suggest.Unknown(
             "algorithm with mutants", name,
-            AlgorithmIndex.Mutants.Select(AlgorithmIndex.OriginalOf).Distinct().Concat(name.Contains(':') ? AlgorithmIndex.Mutants.Select(mutant => mutant.Family.Name) : [])));
+            algorithms.Mutants.Select(AlgorithmSet.OriginalOf).Distinct().Concat(name.Contains(':') ? algorithms.Mutants.Select(mutant => mutant.Family.Name) : [])));
     }
 
     private static Instrument[] Instruments(string[] names)

@@ -60,11 +60,6 @@ internal static class RecordingFiles
             throw new BadInput($"There is no file or folder {SafeText.Shorten(path, 200)}.");
         }
 
-        if (DataFolder.IsHeld(path))
-        {
-            throw new BadInput($"A lab is still recording in {SafeText.Shorten(path, 200)}: stop it with lab down, and then replay.");
-        }
-
         var found = Directory.EnumerateDirectories(path).Append(path)
             .SelectMany(folder => Directory.EnumerateFiles(folder, RecordingFormat.Files))
             .Order(StringComparer.Ordinal).ToList();

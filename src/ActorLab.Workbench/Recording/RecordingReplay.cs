@@ -6,18 +6,26 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>lab replay</c> of what nodes recorded.</summary>
-internal static class RecordingReplay
+internal sealed class RecordingReplay(IRecordedScenarios scenarios)
 {
+    /// <summary>The exit code where a replay neither shows what its file says nor the opposite.</summary>
+    public const int NotShown = 3;
+
     /// <exception cref="BadInput">There is no recording, or one cannot be used.</exception>
-    public static int Run(IReadOnlyList<string> paths, ParseResult parsed, IRenderer renderer)
+    public int Run(IReadOnlyList<string> paths, ParseResult parsed, IRenderer renderer)
     {
+        if (paths.FirstOrDefault(path => Directory.Exists(path) && scenarios.IsInUse(path)) is { } held)
+        {
+            throw new BadInput($"A lab is still recording in {SafeText.Shorten(held, 200)}: stop it with lab down, and then replay.");
+        }
+
         var recordings = RecordingFiles.Load(paths);
         var start = recordings[0].Start;
         renderer.Show(new Output.Line([
             $"{start.Scenario}, recorded by {string.Join(", ", recordings.Select(recording => recording.Start.Node))}."]));
         var draws = DiagramOutputs.AnyWanted(parsed);
         var kept = IsOfAnotherBuild(recordings) ? KeptIn(recordings) : null;
-        if (kept is not null && RecordedScenario.WhyNot(start) is { } missing)
+        if (kept is not null && WhyNot(start) is { } missing)
         {
             return ToldStory.Show(kept, $"This version can no longer replay the recording: {missing}", paths, parsed, renderer);
         }
@@ -42,20 +50,20 @@ internal static class RecordingReplay
         }
 
         var exit = Judge(start, result, renderer);
-        return result.Difference is not null && IsOfAnotherBuild(recordings) && result.Violation is null ? StageCommand.NotShown : exit;
+        return result.Difference is not null && IsOfAnotherBuild(recordings) && result.Violation is null ? NotShown : exit;
     }
 
     /// <summary>Shows what is known about the answers to clients.</summary>
     /// <returns>The exit code.</returns>
-    private static int Judge(RecordedLine.Start start, ConformanceResult result, IRenderer renderer)
+    private int Judge(RecordedLine.Start start, ConformanceResult result, IRenderer renderer)
     {
         Explain(start, result, renderer);
-        var judge = HistoryJudge.OnCluster(Lab.Known, start.Scenario, start.Parameters);
+        var judge = HistoryJudge.OnCluster(scenarios.Algorithms.All, start.Scenario, start.Parameters);
         if (judge is null || judge.IsCoveredBy(result.Verdicts.Select(verdict => verdict.Property)))
         {
             var leavesAllOut = result.History.Operations.Any(one => one.Outcome == Outcome.Ok)
                 && result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Undecided && verdict.Property.Name == judge?.Property.Name);
-            return !result.Passed ? ExitCode.Failed : leavesAllOut ? StageCommand.NotShown : ExitCode.Success;
+            return !result.Passed ? ExitCode.Failed : leavesAllOut ? NotShown : ExitCode.Success;
         }
 
         var judged = result.IsPartial ? judge.JudgePartial(result.History) : judge.Judge(result.History);
@@ -76,15 +84,15 @@ internal static class RecordingReplay
             renderer.Show(new Output.Line([Cell.Good(judge.Property.Claim), $" Judged on {Counted.Of(count, "successful operation")}."]));
         }
 
-        return !result.Passed || judged.Fault is not null ? ExitCode.Failed : judged.Doubt is null ? ExitCode.Success : StageCommand.NotShown;
+        return !result.Passed || judged.Fault is not null ? ExitCode.Failed : judged.Doubt is null ? ExitCode.Success : NotShown;
     }
 
     /// <summary>The algorithm's own words for what users broke, as the live verdict has them.</summary>
-    private static void Explain(RecordedLine.Start start, ConformanceResult result, IRenderer renderer)
+    private void Explain(RecordedLine.Start start, ConformanceResult result, IRenderer renderer)
     {
         foreach (var broken in result.Verdicts.Where(verdict => verdict is { Kind: VerdictKind.Violated, Property: Property.Always { Covers: not null } }))
         {
-            if (AlgorithmIndex.Catalogue.Find(start.Scenario).Live.Explain(broken.Property.Name, result.World!) is { } why)
+            if (scenarios.FormOf(start.Scenario).Live.Explain(broken.Property.Name, result.World!) is { } why)
             {
                 renderer.Show(new Output.Line([Cell.Bad($"{broken.Property.Name}: {why}.")]));
             }
@@ -97,7 +105,7 @@ internal static class RecordingReplay
     /// <exception cref="BadInput">They do not belong together.</exception>
     /// <exception cref="OperationCanceledException">It was stopped before there was a verdict.</exception>
     /// <returns>Null if another version recorded it and this one takes other turns.</returns>
-    public static RecordedStory? StoryFrom(IReadOnlyList<RecordingFile> recordings, CancellationToken stopped)
+    public RecordedStory? StoryFrom(IReadOnlyList<RecordingFile> recordings, CancellationToken stopped)
     {
         var result = Replay(recordings, draws: false, stopped);
         if (result.Difference is not null && IsOfAnotherBuild(recordings))
@@ -126,7 +134,21 @@ internal static class RecordingReplay
     private static RecordedStory? KeptIn(IReadOnlyList<RecordingFile> recordings) =>
         recordings.Select(recording => recording.Story).FirstOrDefault(story => story is not null);
 
-    private static bool IsOfAnotherBuild(IReadOnlyList<RecordingFile> recordings) => recordings[0].Start.Build != ReplayFile.ThisBuild;
+    /// <summary>Why this program cannot build what was recorded; null where it can.</summary>
+    private string? WhyNot(RecordedLine.Start start)
+    {
+        try
+        {
+            scenarios.Build(start);
+            return null;
+        }
+        catch (BadInput reason)
+        {
+            return reason.Message;
+        }
+    }
+
+    private bool IsOfAnotherBuild(IReadOnlyList<RecordingFile> recordings) => recordings[0].Start.Build != scenarios.Algorithms.CheckerBuild;
 
     private static int CountOf(IReadOnlyList<RecordingFile> recordings, Func<RecordedLine.Turn, bool> which) =>
         recordings.SelectMany(recording => recording.Lines).Count(line => line.Line is RecordedLine.Turn turn && which(turn));
@@ -136,7 +158,7 @@ internal static class RecordingReplay
     /// compared by what they sent and kept. A staged counterexample is judged as the scenario that the checker explored.
     /// </summary>
     /// <exception cref="BadInput">They do not belong together.</exception>
-    public static ConformanceResult Replay(
+    public ConformanceResult Replay(
         IReadOnlyList<RecordingFile> recordings, bool draws = false, CancellationToken stopped = default, Scenario? judgedAs = null)
     {
         var first = recordings[0];
@@ -152,7 +174,7 @@ internal static class RecordingReplay
 
         try
         {
-            var scenario = RecordedScenario.Of(first.Start);
+            var scenario = scenarios.Build(first.Start);
             scenario = judgedAs is null ? scenario : scenario with { Observers = judgedAs.Observers, Properties = judgedAs.Properties };
             var result = Conformance.Replay(scenario, recordings, draws, stopped: stopped);
             if (result.Difference is null || !IsOfAnotherBuild(recordings))

@@ -19,7 +19,7 @@ internal static class ReplayCommand
 
     private static readonly Option<bool> Keep = Switches.Flag("--keep", "Keep the folder of that cluster");
 
-    public static Command Build()
+    public static Command Build(IRecordedScenarios scenarios, StageOnCluster stage)
     {
         var command = new Command("replay", "Replay a counterexample and show each step. The exit code is that of the original check or simulation.\n"
             + "A recording is replayed through the pure roles: 0 all turns match and all properties hold; 1 otherwise; 2 bad input; 3 the history was not judged.\n"
@@ -28,12 +28,13 @@ internal static class ReplayCommand
         command.Options.Add(OnCluster);
         command.Options.Add(Keep);
         DiagramOutputs.AddTo(command);
-        command.SetAction(Choose);
+        command.SetAction(parsed => Choose(scenarios, stage, parsed));
         return command;
     }
 
-    private static Task<int> Choose(ParseResult parsed)
+    private static Task<int> Choose(IRecordedScenarios scenarios, StageOnCluster stage, ParseResult parsed)
     {
+        var algorithms = scenarios.Algorithms;
         var paths = parsed.GetRequiredValue(Path);
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
         var onCluster = parsed.GetRequiredValue(OnCluster);
@@ -42,7 +43,7 @@ internal static class ReplayCommand
         {
             return onCluster
                 ? throw new BadInput("A recording was made on a cluster: it is replayed without --on-cluster.")
-                : Task.FromResult(RecordingReplay.Run(paths, parsed, renderer));
+                : Task.FromResult(new RecordingReplay(scenarios).Run(paths, parsed, renderer));
         }
 
         if (paths is not [var path])
@@ -54,7 +55,7 @@ internal static class ReplayCommand
         {
             return onCluster
                 ? throw new BadInput("A simulated run cannot be staged on a cluster: give a counterexample from lab check.")
-                : Task.FromResult(RunReplay.Run(path, parsed));
+                : Task.FromResult(RunReplay.Run(algorithms, path, parsed));
         }
 
         var script = ScriptFile.Load(path);
@@ -65,16 +66,19 @@ internal static class ReplayCommand
 
         if (onCluster)
         {
-            var keep = parsed.GetRequiredValue(Keep);
-            return script is null ? StageCommand.Run(ReplayFile.Load(path), keep, renderer) : StageCommand.Run(script, keep, renderer);
+            var request = script is null
+                ? StageCommand.RequestOf(algorithms, ReplayFile.Load(path))
+                : StageCommand.RequestOf(algorithms, script);
+            return stage(request, parsed.GetRequiredValue(Keep), renderer);
         }
 
-        return Task.FromResult(script is null ? Run(path, parsed, renderer) : RunPure(path, script, parsed, renderer));
+        return Task.FromResult(script is null ? Run(algorithms, path, parsed, renderer) : RunPure(algorithms, path, script, parsed, renderer));
     }
 
-    private static int RunPure(string path, ScriptFile script, ParseResult parsed, IRenderer renderer)
+    private static int RunPure(AlgorithmSet algorithms, string path, ScriptFile script, ParseResult parsed, IRenderer renderer)
     {
-        var (exit, scenario, stage) = StageCommand.RunPure(script, showSteps: !DiagramOutputs.WantsText(parsed), renderer);
+        var request = StageCommand.RequestOf(algorithms, script);
+        var (exit, scenario, stage) = StageCommand.RunPure(request, showSteps: !DiagramOutputs.WantsText(parsed), renderer);
         var violated = scenario.Properties.FirstOrDefault(property => stage.BrokenAfter(property.Name) is not null
             && (script.Property is null || script.Property == property.Name));
         var command = $"lab replay {DiagramOutputs.Quoted(path)}";
@@ -83,15 +87,15 @@ internal static class ReplayCommand
         return exit;
     }
 
-    private static int Run(string path, ParseResult parsed, IRenderer renderer)
+    private static int Run(AlgorithmSet algorithms, string path, ParseResult parsed, IRenderer renderer)
     {
         var file = ReplayFile.Load(path);
         StoryReplay replay;
         try
         {
-            replay = file.Build == ReplayFile.ThisBuild ? StoryReplay.Of(file) : StoryReplay.Take(file);
+            replay = file.Build == algorithms.CheckerBuild ? StoryReplay.Of(algorithms, file) : StoryReplay.Take(algorithms, file);
         }
-        catch (Exception other) when (other is TakesOtherSteps or BadInput && file.Build != ReplayFile.ThisBuild)
+        catch (Exception other) when (other is TakesOtherSteps or BadInput && file.Build != algorithms.CheckerBuild)
         {
             return ToldStory.Show(
                 file.StoryOrSteps(), $"This version can no longer replay the file: {other.Message}", [path], parsed, renderer, file.Steps);

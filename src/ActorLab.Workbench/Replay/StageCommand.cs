@@ -4,18 +4,15 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary><c>lab replay --on-cluster</c>: a schedule on real processes, whose recordings are then judged.</summary>
+/// <summary>The schedules of <c>lab replay</c>: what they ask for, what the pure roles make of them, and whether a run showed it.</summary>
 internal static class StageCommand
 {
-    /// <summary>The exit code where the schedule does not show on processes what its file says.</summary>
-    public const int NotShown = 3;
-
     /// <summary>A counterexample of the checker.</summary>
-    public static Task<int> Run(ReplayFile file, bool keep, IRenderer renderer)
+    public static StageRequest RequestOf(AlgorithmSet algorithms, ReplayFile file)
     {
-        var family = FamilyOf(file.Name);
+        var family = FamilyOf(algorithms, file.Name);
         var scenario = Build(family, file.Values);
-        var story = StoryReplay.Of(file).Story;
+        var story = StoryReplay.Of(algorithms, file).Story;
         GateScript script;
         try
         {
@@ -26,19 +23,13 @@ internal static class StageCommand
             throw new BadInput(failed.Message);
         }
 
-        var request = new StageRequest(
-            file.Name, file.Values, scenario, script, Fails: file.Property is null, file.Property, file.Exit);
-        return Stage(request, keep, renderer);
+        return new StageRequest(file.Name, file.Values, scenario, script, Fails: file.Property is null, file.Property, file.Exit);
     }
-
-    /// <summary>A schedule on processes.</summary>
-    public static Task<int> Run(ScriptFile file, bool keep, IRenderer renderer) => Stage(RequestOf(file), keep, renderer);
 
     /// <summary>A schedule on the pure roles.</summary>
     /// <returns>The exit code, and what happened.</returns>
-    public static (int Exit, Scenario Scenario, PureStage Stage) RunPure(ScriptFile file, bool showSteps, IRenderer renderer)
+    public static (int Exit, Scenario Scenario, PureStage Stage) RunPure(StageRequest request, bool showSteps, IRenderer renderer)
     {
-        var request = RequestOf(file);
         var pure = Rehearse(request, (number, step) =>
         {
             if (showSteps)
@@ -53,13 +44,13 @@ internal static class StageCommand
             renderer.Show(new Output.Line([Cell.Bad($"The last step fails: {failure}")]));
         }
 
-        return (Shows(request, pure.Verdicts, pure.Failure is not null) ? request.Exit : NotShown, request.Scenario, pure);
+        return (Shows(request, pure.Verdicts, pure.Failure is not null) ? request.Exit : RecordingReplay.NotShown, request.Scenario, pure);
     }
 
-    private static StageRequest RequestOf(ScriptFile file)
+    public static StageRequest RequestOf(AlgorithmSet algorithms, ScriptFile file)
     {
         var parameters = file.Parameters ?? [];
-        var scenario = Build(FamilyOf(file.Scenario), parameters);
+        var scenario = Build(FamilyOf(algorithms, file.Scenario), parameters);
         if (file.Property is { } name && scenario.Properties.All(property => property.Name != name))
         {
             throw new BadInput(Suggest.Unknown($"property of {file.Scenario}", name, scenario.Properties.Select(known => known.Name)));
@@ -70,49 +61,9 @@ internal static class StageCommand
             file.Property is null ? ExitCode.Success : ExitCode.Failed);
     }
 
-    private static async Task<int> Stage(StageRequest request, bool keep, IRenderer renderer)
-    {
-        Rehearse(request, (_, _) => { }); // what cannot be staged is known before any process starts
-        using var signals = new StopSignals();
-        var root = Directory.CreateTempSubdirectory("actorlab-stage-").FullName;
-        try
-        {
-            var nodes = request.Scenario.Nodes;
-            renderer.Show(new Output.Line([
-                $"{nodes.Count} processes of {request.Run} start; messages and timers wait for the schedule."]));
-            await using (var lab = await StageLab.Start(request.Run, request.Parameters, nodes, root, signals.Token).ConfigureAwait(false))
-            {
-                var pure = new PureStage(request.Scenario);
-                var driver = new StageDriver(lab, request.Scenario, pure, (number, step) => ShowStep(renderer, number, step));
-                await driver.Walk(request.Script, signals.Token).ConfigureAwait(false);
-            }
-
-            return Judge(request, RecordingReplay.Replay(RecordingFiles.Load([root]), judgedAs: request.Scenario), renderer);
-        }
-        catch (Exception failed) when (failed is StagingFailed or NodeSilent)
-        {
-            renderer.Show(new Output.Line([Cell.Bad($"The schedule cannot be carried out on real processes. {failed.Message}")]));
-            return NotShown;
-        }
-        catch (OperationCanceledException) when (signals.Token.IsCancellationRequested)
-        {
-            throw new CommandFailed("It was stopped before the schedule had ended.");
-        }
-        finally
-        {
-            if (keep)
-            {
-                RecordingStories.Keep(root, Serilog.Core.Logger.None);
-                renderer.Show(new Output.Line([$"The folder of the cluster is {root}; lab replay {DiagramOutputs.Quoted(root)} judges its recordings again."]));
-            }
-            else
-            {
-                Directory.Delete(root, recursive: true);
-            }
-        }
-    }
-
-    private static int Judge(StageRequest request, ConformanceResult result, IRenderer renderer)
+    /// <summary>Shows what the recordings of the processes say.</summary>
+    /// <returns>The exit code.</returns>
+    public static int Judge(StageRequest request, ConformanceResult result, IRenderer renderer)
     {
         RecordingReplay.Show(result, renderer);
         if (result.Difference is not null || !Shows(request, result.Verdicts, result.Failure is not null))
@@ -121,7 +72,7 @@ internal static class StageCommand
                 result.Difference is not null ? "The processes behaved differently from the pure roles, so this run proves nothing."
                 : request.Property is { } missing ? $"{missing} is not violated on processes."
                 : "The processes do not show what the file says.")]));
-            return NotShown;
+            return RecordingReplay.NotShown;
         }
 
         renderer.Show(new Output.Line([request.Exit == ExitCode.Success
@@ -137,7 +88,7 @@ internal static class StageCommand
         : request.Property is null ? !failed && verdicts.All(verdict => verdict.Kind != VerdictKind.Violated)
         : verdicts.Any(verdict => verdict.Property.Name == request.Property && verdict.Kind == VerdictKind.Violated);
 
-    private static PureStage Rehearse(StageRequest request, Action<int, GateStep> show)
+    public static PureStage Rehearse(StageRequest request, Action<int, GateStep> show)
     {
         try
         {
@@ -149,7 +100,7 @@ internal static class StageCommand
         }
     }
 
-    private static ScenarioFamily FamilyOf(string name) => CheckFamily.Find(name).Family
+    private static ScenarioFamily FamilyOf(AlgorithmSet algorithms, string name) => CheckFamily.Find(algorithms, name).Family
         ?? throw new BadInput($"{name} is a model over shared variables: it has no nodes, so nothing of it can be staged.");
 
     private static Scenario Build(ScenarioFamily family, IReadOnlyDictionary<string, int> parameters)
@@ -164,17 +115,21 @@ internal static class StageCommand
         }
     }
 
-    private static void ShowStep(IRenderer renderer, int number, GateStep step) =>
+    public static void ShowStep(IRenderer renderer, int number, GateStep step) =>
         renderer.Show(new Output.Line([$"{number,3} {SafeText.Shorten($"{step}", 300)}"]));
-
-    /// <summary>What is to be staged, and what it shall show.</summary>
-    /// <param name="Run">The scenario's name.</param>
-    /// <param name="Parameters">Its parameters.</param>
-    /// <param name="Scenario">The scenario.</param>
-    /// <param name="Script">The schedule.</param>
-    /// <param name="Fails">Whether a step throws in the end.</param>
-    /// <param name="Property">What is violated; null for nothing.</param>
-    /// <param name="Exit">The exit code when that is so.</param>
-    private sealed record StageRequest(
-        string Run, IReadOnlyDictionary<string, int> Parameters, Scenario Scenario, GateScript Script, bool Fails, string? Property, int Exit);
 }
+
+/// <summary>What is to be staged, and what it shall show.</summary>
+/// <param name="Run">The scenario's name.</param>
+/// <param name="Parameters">Its parameters.</param>
+/// <param name="Scenario">The scenario.</param>
+/// <param name="Script">The schedule.</param>
+/// <param name="Fails">Whether a step throws in the end.</param>
+/// <param name="Property">What is violated; null for nothing.</param>
+/// <param name="Exit">The exit code when that is so.</param>
+internal sealed record StageRequest(
+    string Run, IReadOnlyDictionary<string, int> Parameters, Scenario Scenario, GateScript Script, bool Fails, string? Property, int Exit);
+
+/// <summary>Carries a schedule out on real processes, and shows how that went.</summary>
+/// <returns>The exit code.</returns>
+internal delegate Task<int> StageOnCluster(StageRequest request, bool keep, IRenderer renderer);

@@ -12,12 +12,6 @@ namespace ActorLab.Lab;
 internal sealed class FaultPlanCheck(
     Set<NodeId> nodes, string whose, Func<string, Scenario> find, Func<IReadOnlyList<Scenario>> usual)
 {
-    /// <summary>For a lab: its nodes, and all that it can run.</summary>
-    public static FaultPlanCheck Of(LabContext lab) => new(lab.Ids, "the lab", lab.Board.Build, () =>
-    [
-        .. lab.Board.Current.Scenarios.Select(plan => plan.Name).Union(AlgorithmIndex.FormNames).Select(name => lab.Board.BuildOrNull(name)).OfType<Scenario>(),
-    ]);
-
     /// <exception cref="BadInput">The plan names a node, a scenario or a type of messages that there is not: says where.</exception>
     public void Require(FaultPlan plan)
     {

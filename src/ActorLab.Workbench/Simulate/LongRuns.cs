@@ -1,4 +1,5 @@
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -19,9 +20,9 @@ internal static class LongRuns
 
     /// <summary>The parameters as they were given, and what a run of this time needs beside them.</summary>
     public static IReadOnlyDictionary<string, int> With(
-        string scenario, IReadOnlyDictionary<string, int> given, TimeSpan time) =>
+        ScenarioFamily family, IReadOnlyDictionary<string, int> given, TimeSpan time) =>
         time > Beyond && !given.ContainsKey(Compaction)
-        && AlgorithmIndex.Family(scenario).Parameters.Any(parameter => parameter.Name == Compaction)
+        && family.Parameters.Any(parameter => parameter.Name == Compaction)
             ? new Dictionary<string, int>(given) { [Compaction] = Entries }
             : given;
 }

@@ -13,7 +13,7 @@ internal static class RunReplay
     /// <summary>A run that the seed decides, and that breaks nothing, is shown event by event up to so many turns.</summary>
     private const long MostTurnsShown = 200_000;
 
-    public static int Run(string path, ParseResult parsed)
+    public static int Run(AlgorithmSet algorithms, string path, ParseResult parsed)
     {
         var file = SimulationFile.Load(path);
         var io = PbmIo.OfProcess();
@@ -33,9 +33,11 @@ internal static class RunReplay
         RecordedRun recorded;
         try
         {
-            recorded = file.Build == SimulationFile.ThisBuild ? Again(file, sight, Progress) : Take(file, sight, Progress);
+            recorded = file.Build == algorithms.SimulatorBuild
+                ? Again(algorithms, file, sight, Progress)
+                : Take(algorithms, file, sight, Progress);
         }
-        catch (Exception other) when (other is TakesOtherSteps or BadInput && file.Build != SimulationFile.ThisBuild)
+        catch (Exception other) when (other is TakesOtherSteps or BadInput && file.Build != algorithms.SimulatorBuild)
         {
             view.Clear();
             return ToldStory.Show(RunStory.StoryOrDecisions(file), $"This version can no longer replay the file: {other.Message}", [path], parsed, renderer);
@@ -76,28 +78,30 @@ internal static class RunReplay
     }
 
     /// <summary>The run again.</summary>
+    /// <param name="algorithms">Its scenario is one of theirs.</param>
     /// <param name="file">The run.</param>
     /// <param name="sight">What is kept of it.</param>
     /// <param name="progress">Told its time after every step.</param>
     /// <exception cref="CommandFailed">It is not the run that was kept.</exception>
     /// <exception cref="BadInput">The file asks for what this version has not.</exception>
-    public static RecordedRun Again(SimulationFile file, RunSight sight = RunSight.Turns, Action<TimeSpan>? progress = null)
+    public static RecordedRun Again(
+        AlgorithmSet algorithms, SimulationFile file, RunSight sight = RunSight.Turns, Action<TimeSpan>? progress = null)
     {
         try
         {
-            return Take(file, sight, progress);
+            return Take(algorithms, file, sight, progress);
         }
         catch (TakesOtherSteps other)
         {
-            throw other.AsFailure(file.Request.Name, file.Build == SimulationFile.ThisBuild);
+            throw other.AsFailure(file.Request.Name, file.Build == algorithms.SimulatorBuild);
         }
     }
 
     /// <inheritdoc cref="Again" />
     /// <exception cref="TakesOtherSteps">It is not the run that was kept.</exception>
-    private static RecordedRun Take(SimulationFile file, RunSight sight, Action<TimeSpan>? progress)
+    private static RecordedRun Take(AlgorithmSet algorithms, SimulationFile file, RunSight sight, Action<TimeSpan>? progress)
     {
-        var (scenario, options) = file.Rebuild();
+        var (scenario, options) = file.Rebuild(algorithms);
         RecordedRun run;
         try
         {
@@ -109,7 +113,7 @@ internal static class RunReplay
         }
 
         var result = run.Result;
-        return IsSame(file, result)
+        return IsSame(algorithms, file, result)
             ? run
             : throw new TakesOtherSteps(
                 $"it {Claim(file.Violation?.Property)} in {file.Turns} turns, with trace {file.TraceHash}, and now "
@@ -120,10 +124,10 @@ internal static class RunReplay
     /// Whether a run is the one that was kept. A trace covers the states and texts of all turns. If another version writes those
     /// differently, the number of turns and the violation are compared.
     /// </summary>
-    private static bool IsSame(SimulationFile file, SimulationResult result) =>
+    private static bool IsSame(AlgorithmSet algorithms, SimulationFile file, SimulationResult result) =>
         result.Violation?.Property == file.Violation?.Property
         && (HashOf(result) == file.TraceHash
-            || (file.Build != SimulationFile.ThisBuild && result.Turns == file.Turns
+            || (file.Build != algorithms.SimulatorBuild && result.Turns == file.Turns
                 && (result.Violation?.At, result.Violation?.Where) == (file.Violation?.At, file.Violation?.Where)));
 
     private static string HashOf(SimulationResult result) => result.TraceHash.ToString("x32", CultureInfo.InvariantCulture);

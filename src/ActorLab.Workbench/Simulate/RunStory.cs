@@ -10,15 +10,16 @@ internal static class RunStory
     internal const long MaxTurns = 2_000;
 
     /// <summary>Runs it once more: a simulation records no events, which keeps thousands of runs cheap.</summary>
+    /// <param name="algorithms">Those of the program.</param>
     /// <param name="file">The run, as it is kept.</param>
-    public static RecordedStory Of(SimulationFile file)
+    public static RecordedStory Of(AlgorithmSet algorithms, SimulationFile file)
     {
         if (file.Violation is null && file.Turns > MaxTurns)
         {
             return Of(file, [], [FormattableString.Invariant($"Events are kept for runs of up to {MaxTurns:N0} turns, and for those with a violation.")]);
         }
 
-        var run = RunReplay.Again(file, RunSight.FullMarks);
+        var run = RunReplay.Again(algorithms, file, RunSight.FullMarks);
         return KeptStory.Of(file.Exit, SimulationPicture.Of(run, null, file.Request.Name, withStates: true), renderer => ShowAll(file, renderer));
     }
 

@@ -30,7 +30,7 @@ internal static class SimulateCommand
     private static readonly Option<string> Out = Switches.Text("--out", "Where to save the run; a violation is always saved", "FILE", "NAME.run.json");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
-    public static Command Build()
+    public static Command Build(AlgorithmSet algorithms, SpreadSwitch<SeedRange, SummaryPart> spread)
     {
         var command = new Command(
             "simulate",
@@ -38,49 +38,50 @@ internal static class SimulateCommand
             + $"Faults, with their default rates:\n{FaultList.Help}\n\n"
             + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be judged, or it was interrupted before anything was found.");
         command.Arguments.Add(Name);
-        foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json, .. SpreadLab.Options])
+        foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json, .. spread.Options])
         {
             command.Options.Add(option);
         }
 
-        command.SetAction(Run);
+        command.SetAction(parsed => Run(algorithms, spread, parsed));
         return command;
     }
 
-    private static int Run(ParseResult parsed)
+    private static int Run(AlgorithmSet algorithms, SpreadSwitch<SeedRange, SummaryPart> spread, ParseResult parsed)
     {
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
         if (parsed.GetRequiredValue(List))
         {
-            SimulateView.ShowList(renderer);
+            SimulateView.ShowList(algorithms, renderer);
             return ExitCode.Success;
         }
 
-        var request = RequestOf(parsed);
+        var request = RequestOf(algorithms, parsed);
         if (request.Values.Count > parsed.GetRequiredValue(Set).Count)
         {
             renderer.Show(new Output.Line([LongRuns.Remark]));
         }
 
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(algorithms);
         var file = parsed.GetRequiredValue(Out) is not "NAME.run.json" and var given ? given : null;
         if (file is not null)
         {
             WholeFile.Try(file, "The run");
         }
 
-        var spread = SpreadLab.Of(parsed, whyNot: parsed.GetValue(Runs) is null ? "--spread shares many runs among machines: add --runs." : null);
+        var share = spread.Read(parsed, parsed.GetValue(Runs) is null ? "--spread shares many runs among machines: add --runs." : null);
         var view = new SimulateView(renderer, parsed.GetRequiredValue(Json));
         using var signals = new StopSignals();
         var job = new SimulateJob(
-            request, scenario, options, view, file, parsed.GetRequiredValue(Threads), TimeOf("--shrink-time", parsed.GetRequiredValue(ShrinkTime)), signals.Token);
-        return parsed.GetValue(Runs) is { } runs ? job.RunMany(runs, spread) : job.RunOne();
+            algorithms, request, scenario, options, view, file, parsed.GetRequiredValue(Threads),
+            TimeOf("--shrink-time", parsed.GetRequiredValue(ShrinkTime)), signals.Token);
+        return parsed.GetValue(Runs) is { } runs ? job.RunMany(runs, share) : job.RunOne();
     }
 
-    private static SimulationRequest RequestOf(ParseResult parsed)
+    private static SimulationRequest RequestOf(AlgorithmSet algorithms, ParseResult parsed)
     {
         var name = parsed.GetValue(Name) ?? throw new BadInput(
-            $"lab simulate needs the name of a scenario. Known: {string.Join(", ", AlgorithmIndex.Families.Select(known => known.Name))}.");
+            $"lab simulate needs the name of a scenario. Known: {string.Join(", ", algorithms.Families.Select(known => known.Name))}.");
         var seed = long.TryParse(parsed.GetRequiredValue(Seed), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
@@ -94,9 +95,10 @@ internal static class SimulateCommand
         }
 
         var plan = parsed.GetRequiredValue(Plan) is not "none" and var path ? PlanIn(path) : null;
-        var values = CheckCommand.Values(name, AlgorithmIndex.Family(name).Parameters, parsed.GetRequiredValue(Set));
+        var family = algorithms.Family(name);
+        var values = CheckCommand.Values(name, family.Parameters, parsed.GetRequiredValue(Set));
         return new SimulationRequest(
-            name, LongRuns.With(name, values, time), seed, time, quiet, parsed.GetRequiredValue(Faults), plan);
+            name, LongRuns.With(family, values, time), seed, time, quiet, parsed.GetRequiredValue(Faults), plan);
     }
 
     private static TimeSpan TimeOf(string name, string text) =>
@@ -124,8 +126,8 @@ internal static class SimulateCommand
 
 /// <summary>One call of <c>lab simulate</c>.</summary>
 internal sealed class SimulateJob(
-    SimulationRequest request, Scenario scenario, SimulationOptions options, SimulateView view, string? file, int threads,
-    TimeSpan shrinkTime, CancellationToken stopped)
+    AlgorithmSet algorithms, SimulationRequest request, Scenario scenario, SimulationOptions options, SimulateView view, string? file,
+    int threads, TimeSpan shrinkTime, CancellationToken stopped)
 {
     public int RunOne()
     {
@@ -141,22 +143,22 @@ internal sealed class SimulateJob(
         if (result.Violation is not null)
         {
             var kept = result.Violation.Property == SimulationRun.Determinism ? null // it would take other steps
-                : Keep(Shrunk(request.Seed) ?? (SimulationFile.Of(request, result), "The run"));
+                : Keep(Shrunk(request.Seed) ?? (SimulationFile.Of(algorithms, request, result), "The run"));
             view.End(request, scenario, result, kept, ExitCode.Failed);
             return ExitCode.Failed;
         }
 
         var isWhole = !stopped.IsCancellationRequested;
         var code = isWhole && Undecided.Of(scenario, result).IsEmpty ? ExitCode.Success : Undecided.Exit;
-        var saved = file is not null && isWhole ? Keep((SimulationFile.Of(request, result), "The run")) : null;
+        var saved = file is not null && isWhole ? Keep((SimulationFile.Of(algorithms, request, result), "The run")) : null;
         view.End(request, scenario, result, saved, code);
         return code;
     }
 
-    public int RunMany(int runs, SpreadLab? spread = null)
+    public int RunMany(int runs, ShareWork<SeedRange, SummaryPart>? share = null)
     {
         var watch = Stopwatch.StartNew();
-        var summary = spread is null ? RunHere(runs, watch) : RunSpread(runs, watch, spread);
+        var summary = share is null ? RunHere(runs, watch) : RunSpread(runs, watch, share);
         view.Show(request, scenario, options, summary, runs, watch.Elapsed);
         string? kept = null;
         if (!summary.Failures.IsEmpty && !stopped.IsCancellationRequested && summary.Failures.All(failure => failure.Property != SimulationRun.Determinism))
@@ -179,15 +181,15 @@ internal sealed class SimulateJob(
             Progress = summary => view.Progress(summary, runs, watch.Elapsed),
         });
 
-    private SimulationSummary RunSpread(int runs, Stopwatch watch, SpreadLab spread)
+    private SimulationSummary RunSpread(int runs, Stopwatch watch, ShareWork<SeedRange, SummaryPart> share)
     {
         var summary = new SimulationSummary(scenario, options);
-        var work = new SpreadWork(runs, SeedRange.MaxCount, (first, count) => new SpreadJob(SeedRange.Of(request, first, count)), (_, result) =>
+        var work = new DivisibleWork<SeedRange, SummaryPart>(runs, SeedRange.MaxCount, (first, n) => SeedRange.Of(request, first, n), (_, part) =>
         {
-            summary.Add(result.Runs!);
+            summary.Add(part);
             view.Progress(summary, runs, watch.Elapsed);
         });
-        summary.AddStopped(spread.Share(work, "run", threads, stopped));
+        summary.AddStopped(share(work, threads, stopped));
         return summary;
     }
 
@@ -213,7 +215,7 @@ internal sealed class SimulateJob(
         }
 
         view.Show(shrunk);
-        return (SimulationFile.Of(request, shrunk), shrunk.IsMinimal ? "The smallest schedule" : "The schedule");
+        return (SimulationFile.Of(algorithms, request, shrunk), shrunk.IsMinimal ? "The smallest schedule" : "The schedule");
     }
 
     /// <returns>The file that holds the run; null where it cannot be written, which changes no verdict.</returns>
@@ -222,7 +224,7 @@ internal sealed class SimulateJob(
         var path = file ?? $"{request.Name.Replace(':', '-')}.run.json";
         try
         {
-            kept.Run.WithStory().Save(path, kept.What);
+            kept.Run.WithStory(algorithms).Save(path, kept.What);
         }
         catch (CommandFailed error)
         {

@@ -18,9 +18,9 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
     private TimeSpan _lastLine;
     private int _steps;
 
-    public static void ShowList(IRenderer renderer)
+    public static void ShowList(AlgorithmSet algorithms, IRenderer renderer)
     {
-        foreach (var family in AlgorithmIndex.Families)
+        foreach (var family in algorithms.Families)
         {
             renderer.Show(new Output.Line([Cell.Strong(family.Name), $"  {family.Summary}"]));
             foreach (var parameter in family.Parameters)

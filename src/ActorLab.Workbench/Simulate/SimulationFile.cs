@@ -46,15 +46,21 @@ public sealed record SimulationFile(
     };
 
     /// <inheritdoc cref="ReplayFile.ThisBuild" />
-    public static string ThisBuild { get; } = BuildName.Of(typeof(Simulator), typeof(Models.ModelList));
+    public static string ThisBuild => ProgramDefaults.Algorithms.SimulatorBuild;
 
     /// <summary>A run that the seed decides.</summary>
-    public static SimulationFile Of(SimulationRequest request, SimulationResult result) =>
-        Of(request, result, null, request.Time, request.Quiet);
+    public static SimulationFile Of(SimulationRequest request, SimulationResult result) => Of(ProgramDefaults.Algorithms, request, result);
+
+    /// <inheritdoc cref="Of(SimulationRequest, SimulationResult)" />
+    internal static SimulationFile Of(AlgorithmSet algorithms, SimulationRequest request, SimulationResult result) =>
+        Of(algorithms, request, result, null, request.Time, request.Quiet);
 
     /// <summary>A run that was shrunk.</summary>
-    public static SimulationFile Of(SimulationRequest request, ShrinkResult shrunk) =>
-        Of(request, shrunk.Result, shrunk.Options.Replay, shrunk.Options.VirtualTime, shrunk.Options.Quiet);
+    public static SimulationFile Of(SimulationRequest request, ShrinkResult shrunk) => Of(ProgramDefaults.Algorithms, request, shrunk);
+
+    /// <inheritdoc cref="Of(SimulationRequest, ShrinkResult)" />
+    internal static SimulationFile Of(AlgorithmSet algorithms, SimulationRequest request, ShrinkResult shrunk) =>
+        Of(algorithms, request, shrunk.Result, shrunk.Options.Replay, shrunk.Options.VirtualTime, shrunk.Options.Quiet);
 
     /// <summary>Whether a file holds a run, rather than a counterexample of the model checker.</summary>
     /// <exception cref="BadInput">It is a pipe: it would be empty for whoever reads it next.</exception>
@@ -80,16 +86,22 @@ public sealed record SimulationFile(
 
     /// <summary>The scenario and the options with which it runs again.</summary>
     /// <exception cref="BadInput">The request in it makes no sense to this build.</exception>
-    public (Scenario Scenario, SimulationOptions Options) Rebuild()
+    public (Scenario Scenario, SimulationOptions Options) Rebuild() => Rebuild(ProgramDefaults.Algorithms);
+
+    /// <inheritdoc cref="Rebuild()" />
+    internal (Scenario Scenario, SimulationOptions Options) Rebuild(AlgorithmSet algorithms)
     {
-        var (scenario, options) = Request.Build();
+        var (scenario, options) = Request.Build(algorithms);
         return (scenario, Decisions is null
             ? options
             : options with { Replay = Decisions, VirtualTime = Time, Quiet = Quiet });
     }
 
     /// <summary>The same run with its story, for which it runs once more.</summary>
-    public SimulationFile WithStory() => this with { Story = RunStory.Of(this) };
+    public SimulationFile WithStory() => WithStory(ProgramDefaults.Algorithms);
+
+    /// <inheritdoc cref="WithStory()" />
+    internal SimulationFile WithStory(AlgorithmSet algorithms) => this with { Story = RunStory.Of(algorithms, this) };
 
     /// <summary>Writes it whole or not at all.</summary>
     /// <param name="path">Where to.</param>
@@ -150,13 +162,14 @@ public sealed record SimulationFile(
         return mistake is null ? file : throw new BadInput($"{name} is invalid: {mistake}");
     }
 
-    private static SimulationFile Of(SimulationRequest request, SimulationResult result, Decisions? decisions, TimeSpan time, TimeSpan quiet)
+    private static SimulationFile Of(
+        AlgorithmSet algorithms, SimulationRequest request, SimulationResult result, Decisions? decisions, TimeSpan time, TimeSpan quiet)
     {
         var violation = result.Violation is { } broken
             ? new BrokenClaim(broken.Property, broken.Reason, broken.At, broken.TraceIndex, broken.Where)
             : null;
         return new SimulationFile(
-            KindOfRun, ThisFormat, ThisBuild, request with { Seed = result.Seed }, decisions, time, quiet, violation,
+            KindOfRun, ThisFormat, algorithms.SimulatorBuild, request with { Seed = result.Seed }, decisions, time, quiet, violation,
             result.TraceHash.ToString("x32", CultureInfo.InvariantCulture), result.Turns,
             violation is null ? ExitCode.Success : ExitCode.Failed);
     }

@@ -18,14 +18,19 @@ public sealed record SimulationRequest(
 {
     /// <summary>The scenario, and how it is run.</summary>
     /// <exception cref="BadInput">It makes no sense.</exception>
-    public (Scenario Scenario, SimulationOptions Options) Build()
+    public (Scenario Scenario, SimulationOptions Options) Build() => Build(ProgramDefaults.Algorithms);
+
+    /// <inheritdoc cref="Build()" />
+    internal (Scenario Scenario, SimulationOptions Options) Build(AlgorithmSet algorithms)
     {
-        var family = AlgorithmIndex.Family(Name);
+        var family = algorithms.Family(Name);
         var arguments = CheckFamily.ArgumentsOf(Name, family.Parameters, Values);
         try
         {
             var scenario = family.Build(arguments);
-            return DerivedCodec.WhyNot(scenario) is { } sentence ? throw new BadInput(sentence) : (scenario, OptionsFor(family, scenario, arguments));
+            return DerivedCodec.WhyNot(scenario) is { } sentence
+                ? throw new BadInput(sentence)
+                : (scenario, OptionsFor(algorithms, family, scenario, arguments));
         }
         catch (Exception error) when (error is FormatException or ArgumentException)
         {
@@ -33,7 +38,7 @@ public sealed record SimulationRequest(
         }
     }
 
-    private SimulationOptions OptionsFor(ScenarioFamily family, Scenario scenario, ScenarioArguments arguments)
+    private SimulationOptions OptionsFor(AlgorithmSet algorithms, ScenarioFamily family, Scenario scenario, ScenarioArguments arguments)
     {
         var faults = FaultList.Parse(Faults, scenario.Network.FifoPerLink);
         if (faults.Messages.Reorder > 0 && scenario.Network.FifoPerLink)
@@ -42,13 +47,13 @@ public sealed record SimulationRequest(
         }
 
         var options = family.OptionsFor(scenario, arguments, faults, Time, Quiet) with { Seed = Seed };
-        return Plan is null ? options : options with { Script = ScriptOf(Plan, scenario, faults) };
+        return Plan is null ? options : options with { Script = ScriptOf(algorithms, Plan, scenario, faults) };
     }
 
     /// <summary>What is in force from the start strikes at time 0.</summary>
-    private Seq<ScriptedFault> ScriptOf(FaultPlan plan, Scenario scenario, FaultOptions faults)
+    private Seq<ScriptedFault> ScriptOf(AlgorithmSet algorithms, FaultPlan plan, Scenario scenario, FaultOptions faults)
     {
-        new FaultPlanCheck(scenario.Nodes, scenario.Name, name => ScenarioNamed(name, scenario), () => [scenario]).Require(plan);
+        new FaultPlanCheck(scenario.Nodes, scenario.Name, name => ScenarioNamed(algorithms, name, scenario), () => [scenario]).Require(plan);
         if (scenario.Network.FifoPerLink && plan.Links.Concat(plan.Schedule.SelectMany(fault => (fault.Action as FaultAction.SetLinks)?.Rules ?? []))
                 .FirstOrDefault(rule => rule is LinkRule.Reorder && rule.IsOf(scenario.Name)) is { } reorder)
         {
@@ -91,14 +96,14 @@ public sealed record SimulationRequest(
     }
 
     /// <summary>Whose messages a rule means: a plan may have rules for several scenarios.</summary>
-    private static Scenario ScenarioNamed(string name, Scenario scenario)
+    private static Scenario ScenarioNamed(AlgorithmSet algorithms, string name, Scenario scenario)
     {
         if (scenario.Name == name || scenario.Name.StartsWith($"{name}:", StringComparison.Ordinal))
         {
             return scenario;
         }
 
-        var family = AlgorithmIndex.Family(name);
+        var family = algorithms.Family(name);
         return family.Build(CheckFamily.ArgumentsOf(name, family.Parameters, new Dictionary<string, int>()));
     }
 }

@@ -16,10 +16,19 @@ public sealed class LayerTests
         ["ActorLab.Console"] = ["ActorLab.Core"],
         ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console"],
         ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster"],
+        ["ActorLab.Workbench"] =
+            ["ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation", "ActorLab.Console"],
+        ["ActorLab.Controller"] =
+            ["ActorLab.Core", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench"],
+        ["ActorLab.Exhibits"] =
+        [
+            "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster",
+            "ActorLab.Workbench", "ActorLab.Controller",
+        ],
         ["lab"] =
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
-            "ActorLab.Console", "ActorLab.Cluster",
+            "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
         ],
         ["pbm"] = ["ActorLab.Console", "ActorLab.Core"],
     };
@@ -42,8 +51,9 @@ public sealed class LayerTests
     [InlineData("ActorLab.Models")]
     [InlineData("ActorLab.Simulation")]
     [InlineData("ActorLab.Console")]
+    [InlineData("ActorLab.Workbench")]
     [InlineData("pbm")]
-    public void Only_the_cluster_and_the_lab_see_Akka(string layer)
+    public void Only_the_cluster_and_what_builds_on_it_see_Akka(string layer)
     {
         Assert.DoesNotContain(
             Load(layer).GetReferencedAssemblies(), name => name.Name!.StartsWith("Akka", StringComparison.Ordinal));

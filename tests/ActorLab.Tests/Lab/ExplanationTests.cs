@@ -21,7 +21,7 @@ public sealed class ExplanationTests
     [InlineData("ping-pong", "check:ping-pong", "ping-pong")]
     [InlineData("nonsense", "nonsense", "nonsense")]
     public void Names_lead_to_the_right_scenario(string typed, string onNodes, string inChecker) =>
-        Assert.Equal((onNodes, inChecker), (Aliases.Scenario(typed), Aliases.Family(typed)));
+        Assert.Equal((onNodes, inChecker), (Aliases.Scenario(typed), AlgorithmIndex.Known.FamilyName(typed)));
 
     [Theory]
     [InlineData("n1", NodeLife.Stopped, "n1 went down")]

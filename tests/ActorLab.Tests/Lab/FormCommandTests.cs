@@ -26,9 +26,9 @@ public sealed class FormCommandTests
     public void The_reason_is_that_of_the_role_that_halted()
     {
         var client = new RoleStatus("raft", "n1/client", 3, true, false, null);
-        Assert.Null(LabContext.HaltOf(StatusWith(client), "raft"));
-        Assert.Equal("The disk is full.", LabContext.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, "The disk is full.")), "raft"));
-        Assert.Equal("n1/server is halted.", LabContext.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, null)), "raft"));
+        Assert.Null(NodeSurvey.HaltOf(StatusWith(client), "raft"));
+        Assert.Equal("The disk is full.", NodeSurvey.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, "The disk is full.")), "raft"));
+        Assert.Equal("n1/server is halted.", NodeSurvey.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, null)), "raft"));
     }
 
     [Theory]

@@ -205,7 +205,7 @@ public sealed class SimulateCommandTests
         var plan = Path.Combine(AppContext.BaseDirectory, "plans", "rough-weather.json");
         Assert.Equal(0, await LabCommandLine.Run(["simulate", "raft", "--time", "20s", "--plan", plan, "--out", run.Path], new StringWriter()));
         Assert.Equal("faults of a plan (4 rules for links, 9 scheduled faults)", RunReplay.FaultsOf(SimulationFile.Load(run.Path).Request));
-        var again = RunReplay.Again(SimulationFile.Load(run.Path));
+        var again = RunReplay.Again(AlgorithmIndex.Known, SimulationFile.Load(run.Path));
         var counts = again.Result.Counts;
         Assert.Equal((1, 1, 2), (counts.Crashes, counts.Pauses, counts.Partitions));
         Assert.True(counts is { Corrupted: > 5, Duplicated: > 20 } && counts.Lost > counts.Corrupted + 10, counts.ToString());
@@ -229,7 +229,7 @@ public sealed class SimulateCommandTests
              "schedule": [{"at": "00:00:01", "action": {"do": "crash", "node": "n1"}}, {"at": "00:00:01.5", "action": {"do": "restart", "node": "n1"}}]}
             """);
         Assert.Equal(0, await LabCommandLine.Run(["simulate", "raft", "--time", "4s", "--plan", plan.Path, "--out", run.Path], new StringWriter()));
-        var again = RunReplay.Again(SimulationFile.Load(run.Path));
+        var again = RunReplay.Again(AlgorithmIndex.Known, SimulationFile.Load(run.Path));
         Assert.Equal(
             "faults of a plan (2 cuts, 1 rule for messages, 2 scheduled faults)", RunReplay.FaultsOf(SimulationFile.Load(run.Path).Request));
         Assert.Equal((1, 1), (again.Result.Counts.Crashes, again.Result.Counts.Partitions));
@@ -249,7 +249,7 @@ public sealed class SimulateCommandTests
         var kept = SimulationFile.Load(file.Path);
         Assert.Equal("Election Safety", kept.Violation!.Property);
         Assert.InRange(kept.Decisions!.Messages.Count(message => message.From.Node != message.To.Node), 4, 6);
-        Assert.Equal(kept.TraceHash, RunReplay.Again(kept).Result.TraceHash.ToString("x32"));
+        Assert.Equal(kept.TraceHash, RunReplay.Again(AlgorithmIndex.Known, kept).Result.TraceHash.ToString("x32"));
     }
 
     [Fact]
@@ -295,7 +295,7 @@ public sealed class SimulateCommandTests
         var lines = new Lines();
         var file = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid():N}", "a.json");
         var job = new SimulateJob(
-            request, scenario, options, new SimulateView(lines, json: false), file, 1, TimeSpan.FromMinutes(2), CancellationToken.None);
+            AlgorithmIndex.Known, request, scenario, options, new SimulateView(lines, json: false), file, 1, TimeSpan.FromMinutes(2), CancellationToken.None);
         Assert.Equal(code, job.RunOne());
         Assert.StartsWith($"! The {what} could not be written to {file}: ", lines.Texts[^1], StringComparison.Ordinal);
         Assert.Equal(code, job.RunMany(1));
@@ -372,7 +372,7 @@ public sealed class SimulateCommandTests
         var (scenario, options) = request.Build();
         var result = Simulator.Run(scenario, options with { VirtualTime = TimeSpan.Zero, Clients = null, RecordDecisions = true });
         (SimulationFile.Of(request, result) with { Time = TimeSpan.Zero, Decisions = result.Decisions }).Save(file.Path);
-        Assert.Equal(result.TraceHash, RunReplay.Again(SimulationFile.Load(file.Path)).Result.TraceHash);
+        Assert.Equal(result.TraceHash, RunReplay.Again(AlgorithmIndex.Known, SimulationFile.Load(file.Path)).Result.TraceHash);
     }
 
     [Fact]
@@ -412,7 +412,7 @@ public sealed class SimulateCommandTests
             var said = new Lines();
             var request = new SimulationRequest("ping-pong", new Dictionary<string, int>(), 1, options.VirtualTime, TimeSpan.Zero, "none", null);
             var job = new SimulateJob(
-                request, Toys.Conversation() with { Properties = [property] }, options, new SimulateView(said, json: false), null, 1, TimeSpan.FromSeconds(1), default);
+                AlgorithmIndex.Known, request, Toys.Conversation() with { Properties = [property] }, options, new SimulateView(said, json: false), null, 1, TimeSpan.FromSeconds(1), default);
             return (said.Texts, runs is { } many ? job.RunMany(many) : job.RunOne());
         }
     }

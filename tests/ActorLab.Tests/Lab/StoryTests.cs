@@ -67,7 +67,7 @@ public sealed class StoryTests : IDisposable
         Assert.DoesNotContain("had run before", text, StringComparison.Ordinal);
         Assert.Matches("Delta Within One +holds", text);
 
-        var story = RecordingReplay.StoryFrom([.. files.Select(RecordingFile.Load)], default)!;
+        var story = new RecordingReplay(AlgorithmIndex.Recorded).StoryFrom([.. files.Select(RecordingFile.Load)], default)!;
         files = Record("another", sent: 2);
         text = (await Said.By(["replay", .. files])).Text;
         Assert.Contains("This version can no longer replay the whole recording: turn 1 of n1/pinger", text, StringComparison.Ordinal);

@@ -18,7 +18,7 @@ public sealed class JoinTests : IAsyncLifetime, IMachineEvents
     public JoinTests()
     {
         _folder = DataFolder.Open(Path.Combine(_root, "lab"), new LabShape(3, "sqlite"), fresh: false);
-        _door = new MachineDoor(_folder, AnyPort, this);
+        _door = new MachineDoor(_folder, AlgorithmIndex.Known, AnyPort, this);
     }
 
     private static IPEndPoint AnyPort => new(IPAddress.Loopback, 0);
@@ -61,7 +61,7 @@ public sealed class JoinTests : IAsyncLifetime, IMachineEvents
         var ada = NewGuest();
         await Join(ada, "ada", _door.Invitations.Issue());
         await _door.DisposeAsync();
-        _door = new MachineDoor(_folder, AnyPort, this);
+        _door = new MachineDoor(_folder, AlgorithmIndex.Known, AnyPort, this);
         await _door.Open();
 
         await Join(ada, "ada", null);
@@ -84,7 +84,7 @@ public sealed class JoinTests : IAsyncLifetime, IMachineEvents
     {
         var (ada, lab) = (NewGuest(), MachineIdentity.FingerprintOf(MachineIdentity.In(_folder.Root)));
         using var http = ada.Port.ClientOf(_door.EndPoint, shown => shown == lab);
-        var request = new JoinRequest("ada", LabVersion.WithBuild, ada.Port.EndPoint.Port, 1, null);
+        var request = new JoinRequest("ada", LabVersion.WithBuild(AlgorithmIndex.Known), ada.Port.EndPoint.Port, 1, null);
 
         await Refused("code is wrong", Send(request));
         await Refused("this machine has 0.0.1", Send(request with { Version = "0.0.1", Proof = _door.Invitations.Issue().MachineProof(lab, ada.Port.Fingerprint) }));
@@ -103,7 +103,7 @@ public sealed class JoinTests : IAsyncLifetime, IMachineEvents
             routes.MapCall("/join", (JoinRequest request, HttpContext _) => Task.FromResult(new JoinReply(request.Proof)));
         });
 
-        await Refused("not the lab that made this code", new LabMembership(other.Port.EndPoint, "ada", ada.Port, ada.Folder, JoinCode.New).Join(CancellationToken.None));
+        await Refused("not the lab that made this code", new LabMembership(AlgorithmIndex.Known, other.Port.EndPoint, "ada", ada.Port, ada.Folder, JoinCode.New).Join(CancellationToken.None));
         Assert.Null(ada.Folder.LabFingerprint);
     }
 
@@ -170,7 +170,7 @@ public sealed class JoinTests : IAsyncLifetime, IMachineEvents
     private static async Task Refused(string why, Task joining) => Assert.Contains(why, (await Assert.ThrowsAsync<BadInput>(() => joining)).Message);
 
     private Task Join(Guest guest, string name, JoinCode? code) =>
-        new LabMembership(_door.EndPoint, name, guest.Port, guest.Folder, () => code).Join(CancellationToken.None);
+        new LabMembership(AlgorithmIndex.Known, _door.EndPoint, name, guest.Port, guest.Folder, () => code).Join(CancellationToken.None);
 
     private Guest NewGuest()
     {

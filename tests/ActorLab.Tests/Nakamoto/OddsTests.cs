@@ -64,7 +64,7 @@ public sealed class OddsTests
 
     private static async Task<RaceResult[]> Run(Attack attack, int races)
     {
-        await using var track = await RaceTrack.Open(onCluster: false, seed: 1, CancellationToken.None);
+        await using var track = await RaceTrack.Open(TemporaryPage.Start, onCluster: false, seed: 1, CancellationToken.None);
         return await track.Run(attack, races, new ExperimentOutput(_ => { }), CancellationToken.None);
     }
 }

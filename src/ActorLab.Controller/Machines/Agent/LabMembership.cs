@@ -6,12 +6,14 @@ using ActorLab.Console;
 namespace ActorLab.Lab;
 
 /// <summary>Joins a lab, and joins it again whenever its console falls silent.</summary>
+/// <param name="algorithms">Those of the program.</param>
 /// <param name="lab">Where the console listens.</param>
 /// <param name="name">Of this machine.</param>
 /// <param name="port">Of this machine.</param>
 /// <param name="folder">Remembers the lab.</param>
 /// <param name="code">Asked only when one is needed; gives null if the user has none.</param>
-internal sealed class LabMembership(IPEndPoint lab, string name, MachinePort port, AgentFolder folder, Func<JoinCode?> code)
+internal sealed class LabMembership(
+    AlgorithmSet algorithms, IPEndPoint lab, string name, MachinePort port, AgentFolder folder, Func<JoinCode?> code)
 {
     /// <summary>Nodes run on through a partition, but not for ever on a laptop that has gone home.</summary>
     private static readonly TimeSpan OrphanLimit = TimeSpan.FromMinutes(10);
@@ -71,7 +73,8 @@ internal sealed class LabMembership(IPEndPoint lab, string name, MachinePort por
         {
             var isKnown = await http.Call<bool>("known", name, CallLimit, stopped).ConfigureAwait(false) && shown == folder.LabFingerprint;
             var secret = isKnown ? null : code() ?? throw new BadInput($"The lab at {lab} does not know this machine: add --code, which pbm node invite prints there.");
-            var request = new JoinRequest(name, LabVersion.WithBuild, port.EndPoint.Port, Environment.ProcessorCount, secret?.MachineProof(shown!, port.Fingerprint));
+            var request = new JoinRequest(
+            name, LabVersion.WithBuild(algorithms), port.EndPoint.Port, Environment.ProcessorCount, secret?.MachineProof(shown!, port.Fingerprint));
             var reply = await http.Call<JoinReply>("join", request, CallLimit, stopped).ConfigureAwait(false);
             if (secret is not null)
             {

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 namespace ActorLab.Lab;
 
 /// <summary>What a joined machine does for its console: it runs nodes, relays their control ports and takes a share of spread work.</summary>
-internal sealed class MachineAgent(AgentFolder folder, IPAddress address, Action<string> say) : IAsyncDisposable
+internal sealed class MachineAgent(AlgorithmSet algorithms, AgentFolder folder, IPAddress address, Action<string> say) : IAsyncDisposable
 {
     private readonly SemaphoreSlim _switching = new(1);
     private readonly SemaphoreSlim _cores = new(Environment.ProcessorCount);
@@ -72,7 +72,7 @@ internal sealed class MachineAgent(AgentFolder folder, IPAddress address, Action
         await _cores.WaitAsync(stopped).ConfigureAwait(false);
         try
         {
-            return await job.Run(stopped).ConfigureAwait(false);
+            return await job.Run(algorithms, stopped).ConfigureAwait(false);
         }
         finally
         {

@@ -5,7 +5,9 @@ using ActorLab.Console;
 namespace ActorLab.Lab;
 
 /// <summary>The other machines, as the rest of the lab uses them. A lab without <c>--listen</c> has none.</summary>
-internal sealed class LabMachines(LabContext lab, string token) : IAsyncDisposable
+internal sealed class LabMachines(
+    DataFolder folder, UpOptions options, NodePreparation setup, Supervisor supervisor, ScenarioBoard board, FaultPlans faults, string token)
+    : IAsyncDisposable
 {
     private readonly Lock _lock = new();
     private long _horizon;
@@ -36,7 +38,7 @@ internal sealed class LabMachines(LabContext lab, string token) : IAsyncDisposab
     public MachineDoor RequireDoor() => Door ?? throw new CommandFailed("This lab is on one machine: start it with lab up --listen ADDRESS to let others join.");
 
     /// <summary>Null for a node on the console's machine.</summary>
-    public JoinedMachine? Of(string node) => All.FirstOrDefault(machine => machine.Name == NodePlacement.MachineOf(lab.Folder, node));
+    public JoinedMachine? Of(string node) => All.FirstOrDefault(machine => machine.Name == NodePlacement.MachineOf(folder, node));
 
     /// <summary>Brings the <see cref="Horizon"/> up to now, as far as machines answer.</summary>
     public Task FetchTurns() => Task.WhenAll(All.Where(machine => machine.Horizon is not null).Select(machine => machine.Sync(SharedFiles.IsFeed)));
@@ -44,12 +46,12 @@ internal sealed class LabMachines(LabContext lab, string token) : IAsyncDisposab
     /// <inheritdoc cref="RemoteStart"/>
     public Task<INodeProcess>? Start(string node, IReadOnlyList<NodeInfo> nodes, Action<int, long> ended)
     {
-        if (lab.Options.Machines is not null && !lab.Setup.Ports.ContainsKey(node))
+        if (options.Machines is not null && !setup.Ports.ContainsKey(node))
         {
             throw new CommandFailed("The lab is still waiting for its machines: node list shows who has joined.");
         }
 
-        return Of(node)?.Start(lab.Setup.Ports[node], OrderFor(lab.Setup.Configure(node, nodes, lab.Board.Current, lab.Faults.Current)), ended);
+        return Of(node)?.Start(setup.Ports[node], OrderFor(setup.Configure(node, nodes, board.Current, faults.Current)), ended);
     }
 
     /// <summary>Fetches the ends of recordings and logs before the machines are let go.</summary>
@@ -67,8 +69,8 @@ internal sealed class LabMachines(LabContext lab, string token) : IAsyncDisposab
         try
         {
             return new StartOrder(
-                JsonSerializer.SerializeToElement(config, NodeJson.Options), token, File.ReadAllBytes(lab.Folder.Certificate),
-                NodeSettings.Pack(config.Hocon), NodeSettings.Variables(lab.Options.Postgres), lab.Supervisor.StopLimit);
+                JsonSerializer.SerializeToElement(config, NodeJson.Options), token, File.ReadAllBytes(folder.Certificate),
+                NodeSettings.Pack(config.Hocon), NodeSettings.Variables(options.Postgres), supervisor.StopLimit);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException)
         {

@@ -14,15 +14,17 @@ internal sealed class MachineDoor : IAsyncDisposable
     private readonly Lock _lock = new();
     private readonly Guid _session = Guid.NewGuid();
     private readonly DataFolder _folder;
+    private readonly string _version;
     private readonly MachinePort _port;
     private readonly IMachineEvents _events;
     private volatile JoinedMachine[] _machines;
 
     /// <summary>Takes the port. Nobody is answered before <see cref="Open"/>.</summary>
-    public MachineDoor(DataFolder folder, IPEndPoint at, IMachineEvents events)
+    public MachineDoor(DataFolder folder, AlgorithmSet algorithms, IPEndPoint at, IMachineEvents events)
     {
         var roster = MachineRoster.Read(folder.Root);
         (_folder, _events, _port) = (folder, events, new MachinePort(at, MachineIdentity.In(folder.Root)));
+        _version = LabVersion.WithBuild(algorithms);
         Invitations = new Invitations(_port.Fingerprint, TimeProvider.System);
         _machines = [.. roster.Machines.Select(Watched)];
     }
@@ -82,9 +84,9 @@ internal sealed class MachineDoor : IAsyncDisposable
     private async Task<JoinReply> Admit(JoinRequest request, string fingerprint, IPAddress from)
     {
         Authenticate(request, fingerprint);
-        if (request.Version != LabVersion.WithBuild)
+        if (request.Version != _version)
         {
-            throw new BadInput($"The lab runs ActorLab {LabVersion.WithBuild} and this machine has {SafeText.Shorten(request.Version, 100)}: install the same build on both.");
+            throw new BadInput($"The lab runs ActorLab {_version} and this machine has {SafeText.Shorten(request.Version, 100)}: install the same build on both.");
         }
 
         if (request.Port is < 1 or > MachineNetwork.MaxPort)

@@ -3,45 +3,50 @@ using System.Net;
 using System.Text;
 using ActorLab.Console;
 using ActorLab.Core;
+using Serilog;
 
 namespace ActorLab.Lab;
 
 /// <summary>What <c>lab up --listen</c> does before any node starts: it invites machines and, with <c>--spread</c>, places the nodes on them.</summary>
-internal sealed class MachineGathering(LabContext lab, MachineOptions options, ILaunchView view)
+internal sealed class MachineGathering(
+    LabMachines machines, DataFolder data, NodePreparation setup, Supervisor supervisor, UpOptions asked, ILaunchView view)
 {
-    private MachineDoor Door => lab.Machines.RequireDoor();
+    private MachineOptions Options => asked.Machines!;
 
-    public async Task Run(int port, CancellationToken stopped)
+    private MachineDoor Door => machines.RequireDoor();
+
+    public async Task Run(AlgorithmSet algorithms, int port, ILogger log, CancellationToken stopped)
     {
-        lab.Machines.Door = new MachineDoor(lab.Folder, new IPEndPoint(IPAddress.Parse(options.Listen), port), new MachineNews(lab, view));
+        machines.Door = new MachineDoor(
+            data, algorithms, new IPEndPoint(IPAddress.Parse(Options.Listen), port), new MachineNews(data, supervisor, log, view));
         Invite();
         await Door.Open().ConfigureAwait(false);
-        if (!options.Spread)
+        if (!Options.Spread)
         {
             return;
         }
 
         await WaitForMachines(stopped).ConfigureAwait(false);
         var joined = Door.Machines.Where(machine => machine.IsPresent).Select(machine => machine.Name);
-        var placement = lab.Folder.Run.Placement ?? NodePlacement.Evenly(lab.Supervisor.Names, [.. options.ConsoleOnly ? joined : joined.Prepend(MachineIdentity.ConsoleName)]);
+        var placement = data.Run.Placement ?? NodePlacement.Evenly(supervisor.Names, [.. Options.ConsoleOnly ? joined : joined.Prepend(MachineIdentity.ConsoleName)]);
         Door.AddressesAreFixed = true;
         var endpoints = EndPointsOf(placement);
-        await FirewallCheck.Run(Door, lab.Supervisor.Names.Except(lab.Options.Without).ToLookup(node => placement[node], node => endpoints[node])).ConfigureAwait(false);
-        lab.Folder.Update(run => run with { Placement = placement });
-        lab.Setup.Remoting = endpoints;
+        await FirewallCheck.Run(Door, supervisor.Names.Except(asked.Without).ToLookup(node => placement[node], node => endpoints[node])).ConfigureAwait(false);
+        data.Update(run => run with { Placement = placement });
+        setup.Remoting = endpoints;
         view.Line($"Nodes: {string.Join("; ", placement.GroupBy(node => node.Value, node => node.Key).Select(nodes => $"{string.Join(", ", nodes)} on {nodes.Key}"))}.");
     }
 
     private void Invite()
     {
         // Until nodes are placed, the machines that come may be others than last time.
-        var missing = options.Expected - (lab.Folder.Run.Placement is null ? 0 : Door.Machines.Count);
+        var missing = Options.Expected - (data.Run.Placement is null ? 0 : Door.Machines.Count);
         if (Door.Machines.Count > 0)
         {
             view.Line($"Known machines rejoin with lab join {Door.EndPoint}; pbm node invite prints a line for a new one.");
         }
 
-        if (missing > 0 && options.Codes is { } folder)
+        if (missing > 0 && Options.Codes is { } folder)
         {
             WriteCodes(folder);
             view.Line($"Machines join at {Door.EndPoint} with the codes in {folder}.");
@@ -61,7 +66,7 @@ internal sealed class MachineGathering(LabContext lab, MachineOptions options, I
         try
         {
             LabToken.CreatePrivateDirectory(folder);
-            for (var i = 1; i <= options.Expected; i++)
+            for (var i = 1; i <= Options.Expected; i++)
             {
                 PrivateFile.Write(Path.Combine(folder, $"{i}.code"), Encoding.ASCII.GetBytes($"{Door.Invitations.Issue()}\n"));
             }
@@ -95,12 +100,12 @@ internal sealed class MachineGathering(LabContext lab, MachineOptions options, I
     private string Missing()
     {
         var present = Door.Machines.Where(machine => machine.IsPresent).Select(machine => machine.Name).ToList();
-        if (lab.Folder.Run.Placement is not { } placement)
+        if (data.Run.Placement is not { } placement)
         {
-            return present.Count < options.Expected ? Counted.Of(options.Expected - present.Count, "machine") : "";
+            return present.Count < Options.Expected ? Counted.Of(Options.Expected - present.Count, "machine") : "";
         }
 
-        return string.Join(", ", lab.Supervisor.Names.Except(lab.Options.Without).GroupBy(node => placement[node])
+        return string.Join(", ", supervisor.Names.Except(asked.Without).GroupBy(node => placement[node])
             .Where(nodes => nodes.Key != MachineIdentity.ConsoleName && !present.Contains(nodes.Key))
             .Select(nodes => $"{nodes.Key} ({string.Join(", ", nodes)})"));
     }
@@ -108,7 +113,7 @@ internal sealed class MachineGathering(LabContext lab, MachineOptions options, I
     /// <summary>A console on any free port takes free ports for its own nodes too.</summary>
     private Dictionary<string, IPEndPoint> EndPointsOf(IReadOnlyDictionary<string, string> placement)
     {
-        var free = new Queue<int>(lab.Options.Port is 0 or > MachineNetwork.MaxPort ? Ports.Free(placement.Count) : []);
+        var free = new Queue<int>(asked.Port is 0 or > MachineNetwork.MaxPort ? Ports.Free(placement.Count) : []);
         return placement.ToDictionary(node => node.Key, node =>
         {
             var isHere = node.Value == MachineIdentity.ConsoleName;

@@ -1,14 +1,15 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using Serilog;
 
 namespace ActorLab.Lab;
 
 /// <summary>Reports machines that come and go, and restarts the nodes that went down with one.</summary>
-internal sealed class MachineNews(LabContext lab, ILaunchView view) : IMachineEvents
+internal sealed class MachineNews(DataFolder folder, Supervisor supervisor, ILogger log, ILaunchView view) : IMachineEvents
 {
     public void PresenceChanged(JoinedMachine machine)
     {
-        var nodes = NodePlacement.NodesOn(lab.Folder, machine.Name);
+        var nodes = NodePlacement.NodesOn(folder, machine.Name);
         var change = !machine.IsPresent ? "is unreachable" : machine.LostAt is null ? "joined" : "is back";
         Tell($"Machine {machine.Name} ({machine.Known.Address}) {change}{(nodes.Count > 0 ? $", with {string.Join(", ", nodes)}" : "")}.", machine.IsPresent ? Tone.Good : Tone.Bad);
     }
@@ -19,7 +20,7 @@ internal sealed class MachineNews(LabContext lab, ILaunchView view) : IMachineEv
 
     private async Task Restart(string node)
     {
-        if (lab.Options.Shape.Store == "memory")
+        if (folder.Run.Shape.Store == "memory")
         {
             Warn($"{node} went down with its machine and stays down, because its disk was in memory.");
             return;
@@ -27,7 +28,7 @@ internal sealed class MachineNews(LabContext lab, ILaunchView view) : IMachineEv
 
         try
         {
-            await lab.Supervisor.Start(node).ConfigureAwait(false);
+            await supervisor.Start(node).ConfigureAwait(false);
             Warn($"{node} went down with its machine, and is starting again from its disk.");
         }
         catch (Exception e) when (e is CommandFailed or BadInput)
@@ -38,7 +39,7 @@ internal sealed class MachineNews(LabContext lab, ILaunchView view) : IMachineEv
 
     private void Tell(string sentence, Tone tone)
     {
-        lab.Log.Information("{Sentence}", sentence);
+        log.Information("{Sentence}", sentence);
         view.Line(sentence, tone);
     }
 }

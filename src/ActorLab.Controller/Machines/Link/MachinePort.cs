@@ -55,7 +55,7 @@ internal sealed class MachinePort(IPEndPoint at, X509Certificate2 certificate) :
         });
         builder.Services.AddRoutingCore();
         builder.Services.Configure<SocketTransportOptions>(options => options.CreateBoundListenSocket = _ => _socket);
-        builder.Services.AddSingleton<IHostLifetime, ConsolePort.NoLifetime>();
+        builder.Services.AddSingleton<IHostLifetime, NoLifetime>();
         _application = builder.Build();
         map(_application);
         await _application.StartAsync().ConfigureAwait(false);

@@ -29,10 +29,10 @@ internal sealed class DoubleSpendExperiment : IExperiment
     /// <summary>The Dvoretzky-Kiefer-Wolfowitz bound: it holds for all waits at once, except with probability <see cref="Error"/>.</summary>
     public static double MarginOf(int races) => Math.Min(1, Math.Sqrt(Math.Log(2 / Error) / (2 * races)) + DoubleSpend.Hopeless);
 
-    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, CancellationToken stopped)
+    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var (attack, races) = (new DoubleSpend(given.GetValue(_share), given.GetValue(_confirmations)), given.GetValue(_races));
-        await using var track = await RaceTrack.Open(given.GetValue(_onCluster), given.GetValue(_seed), stopped).ConfigureAwait(false);
+        await using var track = await RaceTrack.Open(start, given.GetValue(_onCluster), given.GetValue(_seed), stopped).ConfigureAwait(false);
         var results = await track.Run(attack, races, output, stopped).ConfigureAwait(false);
         var (q, margin) = (attack.Share / 100.0, MarginOf(races));
         var rows = Enumerable.Range(0, attack.Confirmations + 1).Select(z => new Row(

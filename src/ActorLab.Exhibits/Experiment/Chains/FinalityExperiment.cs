@@ -20,7 +20,7 @@ internal sealed class FinalityExperiment : IExperiment
 
     public IEnumerable<Option> Options => [_seed];
 
-    public Task<Findings> Run(ParseResult given, ExperimentOutput output, CancellationToken stopped)
+    public Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var seed = given.GetValue(_seed);
         Row[] rows =

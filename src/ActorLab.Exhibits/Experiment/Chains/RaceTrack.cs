@@ -11,10 +11,10 @@ namespace ActorLab.Lab.Experiment;
 internal sealed class RaceTrack : IAsyncDisposable
 {
     private readonly Scenario _scenario = RaceScenario.Build();
-    private readonly BenchLab? _bench;
+    private readonly TemporaryLab? _bench;
     private long _nextSeed;
 
-    private RaceTrack(BenchLab? bench, int seed)
+    private RaceTrack(TemporaryLab? bench, int seed)
     {
         (_bench, _nextSeed) = (bench, seed);
         Where = bench is null ? $"in the simulator, from seed {seed}" : "on three processes";
@@ -26,10 +26,10 @@ internal sealed class RaceTrack : IAsyncDisposable
 
     public static Option<int> SeedSwitch() => Switches.Number("--seed", "The simulator's first seed", 1, 0, int.MaxValue);
 
-    public static async Task<RaceTrack> Open(bool onCluster, int seed, CancellationToken stopped)
+    public static async Task<RaceTrack> Open(StartLab start, bool onCluster, int seed, CancellationToken stopped)
     {
         var options = new UpOptions { Shape = new LabShape(Racer.Nodes.Count, "memory"), Run = [RaceScenario.Name] };
-        return new RaceTrack(onCluster ? await BenchLab.Start(options, _ => { }, stopped).ConfigureAwait(false) : null, seed);
+        return new RaceTrack(onCluster ? await start(options, _ => { }, stopped).ConfigureAwait(false) : null, seed);
     }
 
     public async Task<RaceResult[]> Run(Attack attack, int races, ExperimentOutput output, CancellationToken stopped)
@@ -44,7 +44,7 @@ internal sealed class RaceTrack : IAsyncDisposable
         {
             output.Progress($"{attack.Share} % of the power: {batch[0]} of {races} races");
             await Parallel.ForEachAsync(batch, parallel, async (i, token) =>
-                results[i] = _bench is null ? Simulate(attack, _nextSeed + i) : await Ask(_bench.Lab.Nodes, attack, token).ConfigureAwait(false))
+                results[i] = _bench is null ? Simulate(attack, _nextSeed + i) : await Ask(_bench.Parts.Nodes, attack, token).ConfigureAwait(false))
                 .ConfigureAwait(false);
         }
 

@@ -21,7 +21,7 @@ internal sealed class IsolationExperiment : IExperiment
 
     public IEnumerable<Option> Options => [_case, _level, _against];
 
-    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, CancellationToken stopped)
+    public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var (name, level, isLab) = (given.GetValue(_case), given.GetValue(_level), given.GetValue(_against) == "lab");
         var levels = (isLab ? LabSessions.Levels : PostgresSessions.Levels).Where(known => level == Every || level == known).ToList();
@@ -34,7 +34,7 @@ internal sealed class IsolationExperiment : IExperiment
         {
             output.Progress(isLab ? "starting three nodes" : "connecting");
             await using var database = await (isLab
-                ? LabSessions.Start(stopped)
+                ? LabSessions.Start(start, stopped)
                 : PostgresSessions.Start(Environment.GetEnvironmentVariable(PostgresStore.Variable), stopped)).ConfigureAwait(false);
             var plays = await Play(database, AnomalyCase.All.Where(one => name == Every || name == one.Name), levels, output, stopped).ConfigureAwait(false);
             output.Line(database.Description, Tone.Strong);

@@ -8,7 +8,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab.Experiment;
 
 /// <summary>The lab's own store on three temporary nodes, over HTTP. Session 1 runs on n1, and so on.</summary>
-internal sealed class LabSessions(BenchLab bench) : ISessionDatabase
+internal sealed class LabSessions(TemporaryLab bench) : ISessionDatabase
 {
     public static readonly string[] Levels = ["none", "read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strict-serializable"];
 
@@ -21,7 +21,7 @@ internal sealed class LabSessions(BenchLab bench) : ISessionDatabase
 
     public string Description { get; private set; } = "";
 
-    public static async Task<ISessionDatabase> Start(CancellationToken stopped)
+    public static async Task<ISessionDatabase> Start(StartLab start, CancellationToken stopped)
     {
         var options = new UpOptions
         {
@@ -31,7 +31,7 @@ internal sealed class LabSessions(BenchLab bench) : ISessionDatabase
             // Nothing is cut here, so a silent node is only a busy one.
             Settings = new Dictionary<string, string> { ["akka.cluster.split-brain-resolver.stable-after"] = "60s" },
         };
-        var lab = new LabSessions(await BenchLab.Start(options, _ => { }, stopped).ConfigureAwait(false));
+        var lab = new LabSessions(await start(options, _ => { }, stopped).ConfigureAwait(false));
         try
         {
             await lab.AwaitOneRangePerNode(stopped).ConfigureAwait(false);
@@ -93,7 +93,7 @@ internal sealed class LabSessions(BenchLab bench) : ISessionDatabase
     {
         try
         {
-            var state = await bench.Lab.Nodes.State($"n{node}", Scenario, role, stopped).ConfigureAwait(false);
+            var state = await bench.Parts.Nodes.State($"n{node}", Scenario, role, stopped).ConfigureAwait(false);
             return JsonNode.Parse($"{state.Facts.GetValueOrDefault(fact) ?? "[]"}")!.AsArray();
         }
         catch (NodeSilent)
@@ -109,8 +109,8 @@ internal sealed class LabSessions(BenchLab bench) : ISessionDatabase
     {
         var watch = Stopwatch.StartNew();
         var call = new OperationCall(operation, arguments.Where(one => one.Value is not null).ToDictionary(one => one.Name, one => one.Value!), Durations.Format(Limit));
-        var (status, body) = await LabPalettes.Asked(
-            bench.Lab.Nodes.Ask($"n{node}", HttpMethod.Post, $"scenarios/{Scenario}/operations", call, Limit + NodeClient.AnswerLimit, stopped), writes: true).ConfigureAwait(false);
+        var (status, body) = await NodeSurvey.Awaited(
+            bench.Parts.Nodes.Ask($"n{node}", HttpMethod.Post, $"scenarios/{Scenario}/operations", call, Limit + NodeClient.AnswerLimit, stopped), writes: true).ConfigureAwait(false);
 
         // Conflicts and timeouts both abort, but a timeout takes its time.
         var isConflict = status == HttpStatusCode.ServiceUnavailable && operation is "write" or "commit" && watch.Elapsed < Limit / 2;

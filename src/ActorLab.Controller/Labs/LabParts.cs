@@ -1,0 +1,126 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+using Akka.Configuration;
+using Serilog;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. No part gets this
+/// object; each has the few others that it needs.
+/// </summary>
+internal sealed class LabParts : IAsyncDisposable
+{
+    private const string LogTemplate = "{Timestamp:yyyy-MM-dd HH:mm:ss.fff zzz} {Level:u3} {Message:lj}{NewLine}{Exception}";
+
+    /// <summary>Nothing runs yet.</summary>
+    /// <param name="catalogue">What the nodes can run.</param>
+    /// <param name="options">What was asked for.</param>
+    /// <param name="folder">The lab's, locked.</param>
+    /// <param name="token">The lab's token, and the file that nodes read it from.</param>
+    /// <param name="log">The lab's.</param>
+    /// <param name="names">Of the nodes; n1, n2 and so on if not given.</param>
+    /// <exception cref="BadInput">A scenario cannot be built for these nodes, or its disks are of another shape.</exception>
+    public LabParts(
+        ScenarioCatalogue catalogue, UpOptions options, DataFolder folder, (string File, string Text) token, ILogger log,
+        IEnumerable<NodeId>? names = null)
+    {
+        (Options, Folder, Log) = (ShardedLab.Enable(catalogue, options), folder, log);
+        (var hocon, Limits) = HoconOf(Options);
+        HasResolver = ShardingSetup.HasResolver(hocon);
+        Setup = new NodePreparation(folder, Options, token.File);
+        Nodes = new NodeClient(node => Setup.Ports[node].ControlPort, token.Text);
+        Supervisor = new Supervisor(
+            (names ?? NodeId.Range(options.Shape.Nodes)).Select(id => id.Name),
+            (node, all) => Setup.Prepare(node, all, Board!.Current, Faults!.Current),
+            folder.NodeOutput,
+            Limits.EndLimit);
+        Supervisor.NotesEndsIn(folder);
+        Faults = new FaultPlans(Supervisor, Nodes.Apply, edit => log.Information(
+            "Faults: {What}; cut: {Cuts}; {Rules} rules for links", edit.What, edit.Plan.Cuts.ToString(), edit.Plan.Links.Count));
+        Board = new ScenarioBoard(catalogue, folder, Supervisor, hocon, Nodes.Run) { Postgres = options.Postgres };
+        foreach (var name in options.Run)
+        {
+            var before = folder.Run.Disks.FirstOrDefault(disk => disk.Name == name);
+            Board.Start(name, before?.Parameters ?? new Dictionary<string, int>(), fresh: false);
+        }
+
+        Striker = new FaultStriker(Supervisor, Faults);
+        Player = new FaultPlayer(Striker, log);
+        Survey = new NodeSurvey(Supervisor, Nodes, Board, Faults);
+        Machines = new LabMachines(folder, Options, Setup, Supervisor, Board, Faults, token.Text);
+        Supervisor.Elsewhere = Machines.Start;
+        Nodes.ClockOffset = node => Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
+        Logs = new CentralLog(folder, Supervisor, Nodes, log);
+        FeedFiles.Delete(folder.Feeds); // of a lab that was killed
+    }
+
+    public UpOptions Options { get; }
+
+    public DataFolder Folder { get; }
+
+    public ILogger Log { get; }
+
+    /// <summary>The nodes' settings.</summary>
+    public NodeLimits Limits { get; }
+
+    /// <summary>Whether Akka's split-brain resolver ends nodes.</summary>
+    public bool HasResolver { get; }
+
+    /// <summary>What nodes read at their start.</summary>
+    public NodePreparation Setup { get; }
+
+    public NodeClient Nodes { get; }
+
+    public Supervisor Supervisor { get; }
+
+    public FaultPlans Faults { get; }
+
+    /// <summary>What the nodes run.</summary>
+    public ScenarioBoard Board { get; }
+
+    /// <summary>Does what fault plans say.</summary>
+    public FaultStriker Striker { get; }
+
+    public FaultPlayer Player { get; }
+
+    public NodeSurvey Survey { get; }
+
+    public LabMachines Machines { get; }
+
+    public CentralLog Logs { get; }
+
+    /// <summary>Opens <c>lab.log</c>.</summary>
+    public static Serilog.Core.Logger LogIn(DataFolder folder) =>
+        new LoggerConfiguration().WriteTo.File(folder.Log, outputTemplate: LogTemplate).CreateLogger();
+
+    /// <summary>Runs until it is stopped: brings the plans to nodes that lack them, and keeps the running nodes in one Akka cluster.</summary>
+    public Task KeepUp(CancellationToken stopped) =>
+        Task.WhenAll(Faults.Reconcile(stopped), Board.Reconcile(stopped), new ClusterKeeper(this).Run(stopped));
+
+    /// <summary>Ends the nodes. What they wrote stays, but for their feeds.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await Player.DisposeAsync().ConfigureAwait(false); // first: it starts nodes
+        await Logs.DisposeAsync().ConfigureAwait(false);
+        Faults.Dispose();
+        await Supervisor.DisposeAsync().ConfigureAwait(false);
+        await Machines.DisposeAsync().ConfigureAwait(false);
+        FeedFiles.Delete(Folder.Feeds);
+        Nodes.Dispose();
+    }
+
+    private static (Config Config, NodeLimits Limits) HoconOf(UpOptions options)
+    {
+        try
+        {
+            var config = LabHocon.Load(options.Settings, options.Hocon);
+            return (config, NodeLimits.From(config));
+        }
+        catch (NodeRefusal e)
+        {
+            throw new BadInput(e.Message);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The live page of a temporary lab, with the judge behind it.</summary>
+internal interface ILivePage : IAsyncDisposable
+{
+    /// <summary>Writes the figures so far of the experiment that the lab belongs to. Called for every frame, on another thread.</summary>
+    Action<OutputWriter>? Figures { get; set; }
+
+    /// <summary>Serves the page on a free port.</summary>
+    /// <returns>The link that opens it.</returns>
+    Task<string> Serve();
+
+    /// <summary>Has every frame made from now on, as if a browser were reading.</summary>
+    void Watch();
+}

@@ -1,0 +1,42 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <inheritdoc />
+internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
+{
+    private ConsolePort? _console;
+
+    /// <summary>The lab as palettes and the live page see it. Dispose the <see cref="TemporaryLab"/>, not this.</summary>
+    public LabContext Lab { get; } = LabContext.Over(temporary.Parts);
+
+    public Action<OutputWriter>? Figures
+    {
+        get => Lab.Live.Experiment;
+        set => Lab.Live.Experiment = value;
+    }
+
+    /// <inheritdoc cref="StartLab" />
+    public static async Task<TemporaryLab> Start(UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped)
+    {
+        var lab = await TemporaryLab.Start(AlgorithmIndex.Catalogue, options, prepare, stopped).ConfigureAwait(false);
+        lab.Page = new TemporaryPage(lab);
+        return lab;
+    }
+
+    public async Task<string> Serve()
+    {
+        var console = _console = ConsolePort.Take(0);
+        Lab.Folder.Update(run => run with { Port = console.Port });
+        await console.Open(Lab, temporary.Token, stop: () => { }).ConfigureAwait(false); // It ends with whoever started the lab.
+        return Lab.Live.NewLink();
+    }
+
+    public void Watch() => Lab.Live.Stream.Join();
+
+    public async ValueTask DisposeAsync()
+    {
+        await (_console?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
+        await Lab.Live.DisposeAsync().ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,69 @@
+using ActorLab.Checking;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Models;
+using ActorLab.Simulation;
+
+namespace ActorLab.Lab;
+
+/// <summary>Finds the parts of some algorithms by name. Each part is indexed on first use, so a command pays only for what it needs.</summary>
+/// <param name="load">Called once, when the first of them is needed.</param>
+internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
+{
+    /// <summary>The prefix of a family that nodes run as the checker explores it, such as <c>check:ping-pong</c>.</summary>
+    public const string AsChecked = "check:";
+
+    private Seq<Algorithm>? _all;
+
+    public Seq<Algorithm> All => _all ??= load();
+
+    /// <summary>Sorted by name, without mutants.</summary>
+    public IReadOnlyList<ScenarioFamily> Families => field ??=
+    [
+        .. All.SelectMany(algorithm => algorithm.Families).Concat(RegisterModels.All).OrderBy(family => family.Name, StringComparer.Ordinal),
+    ];
+
+    public IReadOnlyList<Mutant> Mutants => field ??= [.. All.SelectMany(algorithm => algorithm.Mutants)];
+
+    /// <summary>The families and the textbook models, sorted.</summary>
+    public IEnumerable<string> CheckNames =>
+        Families.Select(family => family.Name).Concat(ModelList.All.Select(model => model.Name)).Order(StringComparer.Ordinal);
+
+    /// <summary>The build that counterexamples and recordings name.</summary>
+    public string CheckerBuild => field ??= BuildName.Of(All, typeof(ModelChecker), typeof(ModelList));
+
+    /// <summary>The build that simulated runs name.</summary>
+    public string SimulatorBuild => field ??= BuildName.Of(All, typeof(Simulator), typeof(ModelList));
+
+    /// <summary>The name of the family that a mutant changes.</summary>
+    public static string OriginalOf(Mutant mutant) => mutant.Family.Name.Split(':')[0];
+
+    /// <summary>A family or a mutant, by name or alias.</summary>
+    /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>
+    public ScenarioFamily Family(string name) => FindFamily(FamilyName(name))
+        ?? throw new BadInput(CheckNames.Contains(name)
+            ? $"{name} is a model over shared variables: it has no nodes and no messages to simulate. lab check {name} explores it."
+            : Suggest.Unknown("scenario", name, NamesLike(name, Families.Select(family => family.Name))));
+
+    public ScenarioFamily? FindFamily(string name) =>
+        Families.FirstOrDefault(family => family.Name == name) ?? Mutants.FirstOrDefault(mutant => mutant.Family.Name == name)?.Family;
+
+    /// <summary>The family that an alias stands for; any other name is returned unchanged. A real name always wins.</summary>
+    public string FamilyName(string name) =>
+        WithAlias(name) is { Families: [var first, ..] } && !CheckNames.Contains(name) ? first.Name : name;
+
+    public Algorithm? WithAlias(string name) =>
+        All.FirstOrDefault(algorithm => algorithm.Aliases.Contains(name, StringComparer.OrdinalIgnoreCase));
+
+    /// <summary>What an unknown name may have meant: with a colon a mutant, preferably of its algorithm; otherwise a plain name.</summary>
+    public IEnumerable<string> NamesLike(string name, IEnumerable<string> plain)
+    {
+        if (!name.Contains(':'))
+        {
+            return plain;
+        }
+
+        var own = Mutants.Where(mutant => OriginalOf(mutant) == name.Split(':')[0]).ToList();
+        return (own.Count > 0 ? own : Mutants).Select(mutant => mutant.Family.Name);
+    }
+}

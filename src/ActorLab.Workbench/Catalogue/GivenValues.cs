@@ -1,0 +1,28 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The values that a user gave for the parameters of a scenario.</summary>
+internal static class GivenValues
+{
+    /// <summary>The parameters, filled in.</summary>
+    /// <exception cref="BadInput">An unknown name, or a value out of range.</exception>
+    public static ScenarioArguments ArgumentsOf(
+        string name, Seq<ScenarioParameter> parameters, IReadOnlyDictionary<string, int> values)
+    {
+        if (values.Keys.FirstOrDefault(key => parameters.All(known => known.Name != key)) is { } unknown)
+        {
+            throw new BadInput(Suggest.Unknown($"parameter of {name}", unknown, parameters.Select(known => known.Name)));
+        }
+
+        try
+        {
+            return new ScenarioArguments(name, parameters, Map.Of<string, int>([.. values.Select(pair => (pair.Key, pair.Value))]));
+        }
+        catch (FormatException error)
+        {
+            throw new BadInput(error.Message);
+        }
+    }
+}
