@@ -13,6 +13,8 @@ internal abstract record Edn
     /// <summary>The value as a text: a string without its quotes; null for nil.</summary>
     public abstract string? Text { get; }
 
+    public sealed override string ToString() => Text ?? "nil";
+
     public sealed record Nil : Edn
     {
         public override string? Text => null;

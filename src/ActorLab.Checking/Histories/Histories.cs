@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// Reads the histories that Jepsen, Maelstrom and the lab write: docs/judging.md has the formats. The times of the operations are the places
+/// Reads the histories that Jepsen, Maelstrom and the lab write: docs/judging.md has the formats. The times of the operations keep the order
 /// of their events in the file.
 /// </summary>
 public static class Histories
@@ -19,6 +19,12 @@ public static class Histories
     /// <exception cref="ArgumentException">The model has no file format.</exception>
     public static History Load(string path, HistoryModel model) => Load(path, new ObjectWords(model), IsRegister(model), "auto", KeyedValues.Auto).History;
 
+    /// <summary>Reads a history of <see cref="PlainCall"/>s. Its times are microseconds, if the file has times.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="judge">The judge that it is for, which knows whether a pair can be a key with a value.</param>
+    /// <exception cref="FormatException">The file is missing, empty or damaged. The message has the line.</exception>
+    public static History Load(string path, PlainJudge judge) => Load(path, new PlainWords(), judge.MayBeKeyed, "auto", KeyedValues.Auto).History;
+
     /// <summary>Reads a history of transactions, for <see cref="IsolationChecker"/>.</summary>
     /// <param name="path">The file.</param>
     /// <exception cref="FormatException">The file is missing, empty or damaged, or does not say when transactions began or who ran them.</exception>
@@ -27,12 +33,20 @@ public static class Histories
         : throw new FormatException($"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation judges such a file.");
 
     internal static FileHistory Load(string path, IWords words, bool mayBeKeyed, string format, string keyed) => Read(
-        path, text => new HistoryReader(words).Read(
+        path, text => new HistoryReader(words, keepsTimes: words is PlainWords).Read(
             ReadAhead.Of(HistoryText.Read(text, format)), keyed == KeyedValues.Auto && !mayBeKeyed ? KeyedValues.No : keyed));
 
-    /// <summary>Opens a file for a parser, and turns what goes wrong into a sentence that names the file.</summary>
     /// <exception cref="FormatException">The file is missing, damaged, too large or empty.</exception>
     internal static FileHistory Read(string path, Func<Stream, FileHistory> parse)
+    {
+        var watch = Stopwatch.StartNew();
+        var history = Open(path, parse);
+        return history.History.Operations.IsEmpty ? throw Empty(path) : history with { Reading = watch.Elapsed };
+    }
+
+    /// <summary>Opens a file for a parser, and turns what goes wrong into a sentence that names the file.</summary>
+    /// <exception cref="FormatException">The file is missing, damaged or too large.</exception>
+    internal static T Open<T>(string path, Func<Stream, T> parse)
     {
         var name = SafeText.Shorten(path, 200);
         if (!File.Exists(path))
@@ -40,12 +54,10 @@ public static class Histories
             throw new FormatException(Directory.Exists(path) ? $"{name} is a folder, not a file." : $"There is no file {name}.");
         }
 
-        var watch = Stopwatch.StartNew();
-        FileHistory history;
         try
         {
             using var text = new Utf8Stream(File.OpenRead(path), MaxBytes);
-            history = parse(text);
+            return parse(text);
         }
         catch (FormatException error)
         {
@@ -55,23 +67,11 @@ public static class Histories
         {
             throw new FormatException($"{name} cannot be read: {error.Message}");
         }
-
-        return history.History.Operations.IsEmpty
-            ? throw new FormatException(
-                $"{name} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, objects in JSON, or lines such as w(1,1,0,0).")
-            : history with { Reading = watch.Elapsed };
     }
 
+    internal static FormatException Empty(string path) => new(
+        $"{SafeText.Shorten(path, 200)} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, objects in JSON, "
+        + "or lines such as w(1,1,0,0).");
+
     internal static bool IsRegister(HistoryModel model) => model.Name == ValueModel.Register.Name || model.Name == ValueModel.CasRegister.Name;
-
-    internal static string TypeOf(HistoryOperation operation, bool isEnd) =>
-        !isEnd ? "invoke" : operation.Outcome switch { Outcome.Ok => "ok", Outcome.Failed => "fail", _ => "info" };
-
-    /// <summary>Invocations and completions by time; at the same time invocations come first.</summary>
-    internal static IEnumerable<(int Place, bool IsEnd)> EventsOf(History history) => history.Operations
-        .SelectMany((operation, place) => operation.CompletedAt is { } end
-            ? new[] { (At: operation.InvokedAt, IsEnd: false, Place: place), (At: end, IsEnd: true, Place: place) }
-            : [(At: operation.InvokedAt, IsEnd: false, Place: place)])
-        .Order()
-        .Select(one => (one.Place, one.IsEnd));
 }

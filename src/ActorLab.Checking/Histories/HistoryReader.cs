@@ -4,7 +4,8 @@ namespace ActorLab.Checking;
 
 /// <summary>Makes a history of recorded events: whose completion belongs to which invocation, and what both mean.</summary>
 /// <param name="words">What the functions mean.</param>
-internal sealed class HistoryReader(IWords words)
+/// <param name="keepsTimes">Whether the history's times are microseconds, not the places of the events. Either way they keep the file's order.</param>
+internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
 {
     public const int MostOperations = 1_000_000;
 
@@ -13,13 +14,14 @@ internal sealed class HistoryReader(IWords words)
     /// <summary>Null while an operation is open.</summary>
     private readonly List<HistoryOperation?> _operations = [];
     private readonly List<int> _lines = [];
+    private readonly List<long> _times = [];
     private readonly Dictionary<string, Client> _clients = [];
     private readonly List<string> _remarks = [];
     private long _timeBefore = long.MinValue;
     private int _backwards;
     private (ulong By, int Line) _farthest;
 
-    /// <summary>The history. Its times are the places of the events in the file.</summary>
+    /// <summary>The history.</summary>
     /// <param name="events">In the order in which they happened.</param>
     /// <param name="keyed">Whether keys are beside the values: see <see cref="KeyedValues"/>.</param>
     /// <exception cref="FormatException">A sentence with the line.</exception>
@@ -27,17 +29,18 @@ internal sealed class HistoryReader(IWords words)
     {
         foreach (var read in KeyedValues.Split(events, keyed, areKeyed => Found(areKeyed, keyed)))
         {
-            if (!read.IsOfNemesis)
+            if (!read.IsAside)
             {
                 Watch(read);
+                var at = TimeOf(read);
                 _lines.Add(read.Line);
                 if (read.Type == "invoke")
                 {
-                    Ask(read, _lines.Count - 1);
+                    Ask(read, at);
                 }
                 else
                 {
-                    Hear(read, _lines.Count - 1);
+                    Hear(read, at);
                 }
             }
         }
@@ -57,7 +60,12 @@ internal sealed class HistoryReader(IWords words)
                 + "The order of the events in the file counts, not their times.");
         }
 
-        return new FileHistory(new History(Seq.ToSeq<HistoryOperation>(_operations!)), _lines) { Remarks = _remarks };
+        return new FileHistory(new History(Seq.ToSeq<HistoryOperation>(_operations!)), _lines)
+        {
+            Remarks = _remarks,
+            Times = keepsTimes ? _times : null,
+            HasTimes = _timeBefore != long.MinValue,
+        };
     }
 
     public static FormatException TooMany(int line) => new($"Line {line}: there are more than {MostOperations:N0} operations.");
@@ -67,8 +75,21 @@ internal sealed class HistoryReader(IWords words)
         words.AreKeyed = areKeyed;
         if (areKeyed && choice == KeyedValues.Auto)
         {
-            _remarks.Add("All values are pairs and were read as [key value], with one register per key. Use --keyed no to read them as plain values.");
+            _remarks.Add("All values are pairs and were read as [key value], and each key is judged on its own. Use --keyed no to read them as plain values.");
         }
+    }
+
+    /// <summary>Jepsen counts nanoseconds. The lab, whose events have numbers, counts microseconds.</summary>
+    private long TimeOf(HistoryLine read)
+    {
+        if (!keepsTimes)
+        {
+            return _lines.Count;
+        }
+
+        var micros = Math.Min((read.Time ?? 0) / (read.Op.Length > 0 ? 1 : 1000), long.MaxValue / 2);
+        _times.Add(Math.Max(micros, _times.Count == 0 ? 0 : _times[^1] + 1));
+        return _times[^1];
     }
 
     /// <summary>Where times say another order than the file, files may have been joined, or clocks differ.</summary>
@@ -89,7 +110,7 @@ internal sealed class HistoryReader(IWords words)
         _timeBefore = time;
     }
 
-    private void Ask(HistoryLine read, int at)
+    private void Ask(HistoryLine read, long at)
     {
         if (!_clients.TryGetValue(read.Process, out var client))
         {
@@ -111,13 +132,13 @@ internal sealed class HistoryReader(IWords words)
         _operations.Add(null);
     }
 
-    private void Hear(HistoryLine read, int at)
+    private void Hear(HistoryLine read, long at)
     {
         if (!_clients.TryGetValue(read.Process, out var client) || client.Close(read.Op) is not { Asked: var asked, Command: var command } call)
         {
             throw new FormatException(
                 $"Line {read.Line}: process {read.Process} has no open operation that could be {read.Type}."
-                + (at == 0 ? " Linearizability depends on when operations began, so completions alone cannot be judged." : ""));
+                + (_lines.Count == 1 ? " The verdict depends on when operations began, so completions alone cannot be judged." : ""));
         }
 
         if (asked.F != read.F)
@@ -176,7 +197,7 @@ internal sealed class HistoryReader(IWords words)
         : new Address(new NodeId(process), "");
 
     /// <summary>An operation that is open.</summary>
-    private sealed record Call(int Place, int At, HistoryLine Asked, object Command)
+    private sealed record Call(int Place, long At, HistoryLine Asked, object Command)
     {
         public long Number => Asked.Op.Length > 0 && long.TryParse(Asked.Op, out var number) ? number : Place + 1;
     }
@@ -217,22 +238,4 @@ internal sealed class HistoryReader(IWords words)
             return only;
         }
     }
-}
-
-/// <summary>A history, and where each of its events is in its file.</summary>
-/// <param name="History">Its times are the places of the events.</param>
-/// <param name="Lines">The line of each event, from 1.</param>
-internal sealed record FileHistory(History History, IReadOnlyList<int> Lines)
-{
-    /// <summary>What whoever judges it should know of the file, as sentences.</summary>
-    public IReadOnlyList<string> Remarks { get; init; } = [];
-
-    /// <summary>False if the file does not say when operations began.</summary>
-    public bool HasRealTime { get; init; } = true;
-
-    /// <summary>False if the file does not say who ran the operations.</summary>
-    public bool HasProcesses { get; init; } = true;
-
-    /// <summary>How long it took to read the file.</summary>
-    public TimeSpan Reading { get; init; }
 }

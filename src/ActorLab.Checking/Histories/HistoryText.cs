@@ -27,6 +27,9 @@ internal sealed record HistoryLine(int Line, string Process, string Type, string
     /// <summary>Whether the process breaks things, and asks nothing.</summary>
     public bool IsOfNemesis => Process is "nemesis" or ":nemesis";
 
+    /// <summary>Whether no judge looks at it: the nemesis, and operations of a run that have no form in files but their text.</summary>
+    public bool IsAside => IsOfNemesis || (Others.Fields.Length > 0 && Others["unjudged"]?.Text == "true");
+
     public Edn? this[string field] => Others[field];
 }
 

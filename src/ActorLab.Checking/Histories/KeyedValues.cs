@@ -50,7 +50,7 @@ internal static class KeyedValues
     /// <summary>Whether an event speaks for keys beside values, or against; null where it says neither.</summary>
     private static bool? IsPair(HistoryLine read) => read.Value switch
     {
-        _ when read.IsOfNemesis => null,
+        _ when read.IsAside => null,
         _ when read.Key is not null => false,
         Edn.Nil when IsAnswer(read) => false,
         null or Edn.Nil or Edn.Atom { IsKeyword: true } => null,
@@ -71,7 +71,7 @@ internal static class KeyedValues
                 return read;
             case Edn.Vector { Items: [var key, var value] } when read.Key is null:
                 return read with { Key = key, Value = value };
-            case var _ when read.IsOfNemesis || read.Type is "fail" or "info":
+            case var _ when read.IsAside || read.Type is "fail" or "info":
                 return read with { Value = null };
             case var other:
                 throw new FormatException(

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using ActorLab.Core;
-
 namespace ActorLab.Checking;
 
 /// <summary>Histories of transactions in files. docs/isolation.md describes the formats.</summary>
@@ -9,29 +6,6 @@ internal static class TxnFile
     /// <exception cref="FormatException">The file is missing or damaged.</exception>
     public static FileHistory Load(string path, string format = "auto") =>
         Histories.Read(path, text => Read(ReadAhead.Of(HistoryText.Read(text, format, areTransactions: true))));
-
-    /// <summary>Writes one line of JSON for each invocation and completion.</summary>
-    public static void Save(string path, History history)
-    {
-        using var file = File.CreateText(path);
-        foreach (var (place, isEnd) in Histories.EventsOf(history))
-        {
-            var operation = history.Operations[place];
-            var txn = (Txn)(isEnd && operation.Outcome == Outcome.Ok ? operation.Reply! : operation.Command);
-            file.WriteLine(JsonSerializer.Serialize(new
-            {
-                process = operation.Client.ToString(),
-                type = Histories.TypeOf(operation, isEnd),
-                f = "txn",
-                value = txn.Steps.Select(step => new object?[]
-                {
-                    step.Kind switch { TxnStepKind.Read => "r", TxnStepKind.Write => "w", _ => "append" },
-                    step.Key,
-                    step.Elements.IsEmpty ? step.Value : step.Elements.ToArray(),
-                }),
-            }));
-        }
-    }
 
     private static FileHistory Read(IEnumerable<HistoryLine> events)
     {
@@ -50,7 +24,7 @@ internal static class TxnFile
         // Elle also accepts histories that consist of completions alone.
         IEnumerable<HistoryLine> WithInvocations()
         {
-            foreach (var line in events.Where(line => !line.IsOfNemesis))
+            foreach (var line in events.Where(line => !line.IsAside))
             {
                 first ??= line;
                 if ((line.Process == HistoryLine.NoProcess) != (first.Process == HistoryLine.NoProcess))

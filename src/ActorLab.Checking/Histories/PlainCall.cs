@@ -1,0 +1,78 @@
+using ActorLab.Core;
+
+namespace ActorLab.Checking;
+
+/// <summary>
+/// A command in Jepsen's terms, for the <see cref="PlainJudges"/>. Its value, and the <see cref="HistoryOperation.Reply"/>, are plain values:
+/// null, a number, a string, a boolean, JSON, or a list or dictionary of those. As in files, 3 and "3" are the same value.
+/// Values that were read from a file are opaque, and print as their text.
+/// </summary>
+/// <param name="F">The function, such as <c>add</c> or <c>read</c>.</param>
+/// <param name="Key">Which of several objects; null if there is only one.</param>
+/// <param name="Value">The argument.</param>
+public sealed record PlainCall(string F, string? Key = null, object? Value = null)
+{
+    /// <summary>Marks a read made after the faults were healed and the system had time to settle: it may not be stale.</summary>
+    public bool IsFinal { get; init; }
+
+    /// <summary>The operation in a few words, such as <c>add 3</c> or <c>read: [1 2]</c>.</summary>
+    internal static string Describe(HistoryOperation operation)
+    {
+        const int MaxLetters = 120;
+        var call = (PlainCall)operation.Command;
+        var (value, reply) = (PlainValue.Of(call.Value), PlainValue.Of(operation.Reply));
+        var asked = $"{(call.IsFinal ? "final " : "")}{call.F}{(call.Key is null ? "" : $" {call.Key}")}"
+            + (value is Edn.Nil ? "" : $" {value.Brief(MaxLetters)}");
+        return operation.Outcome switch
+        {
+            Outcome.Unknown => $"{asked}: unknown",
+            Outcome.Failed => $"{asked}: failed",
+            _ when value is not Edn.Nil && (reply is Edn.Nil || Edn.AreSame(value, reply)) => asked,
+            _ => $"{asked}: {reply.Brief(MaxLetters)}",
+        };
+    }
+}
+
+/// <summary>Takes any function with any value: what they mean is up to the judge.</summary>
+internal sealed class PlainWords : IWords
+{
+    private const int LongList = 16;
+
+    /// <summary>The reads of a set repeat its elements, which are kept once.</summary>
+    private readonly Dictionary<long, Edn> _numbers = [];
+
+    public bool AreKeyed { get; set; }
+
+    public object CommandOf(HistoryLine asked) => new PlainCall(asked.F, asked.Key?.Text, asked.Value is Edn.Nil ? null : asked.Value)
+    {
+        IsFinal = (asked["final?"] ?? asked["final"] ?? asked["seek-to-beginning?"])?.Text == "true",
+    };
+
+    public Answer AnswerOf(object command) => Answer.Ignored;
+
+    public object CommandAfter(object command, HistoryLine heard) =>
+        AreKeyed && command is PlainCall { Key: null } call && heard.Key?.Text is { } key ? call with { Key = key } : command;
+
+    public (Outcome Outcome, object? Reply) EndOf(object command, HistoryLine heard) => heard.Type switch
+    {
+        "ok" => (Outcome.Ok, heard.Value is Edn.Nil ? null : Shared(heard.Value)),
+        "fail" => (Outcome.Failed, null),
+        _ => (Outcome.Unknown, null),
+    };
+
+    private Edn? Shared(Edn? value)
+    {
+        if (value is Edn.Vector { Items: { Length: >= LongList } items })
+        {
+            for (var i = 0; i < items.Length; i++)
+            {
+                if (items[i] is Edn.Whole whole && !_numbers.TryAdd(whole.Value, whole))
+                {
+                    items[i] = _numbers[whole.Value];
+                }
+            }
+        }
+
+        return value;
+    }
+}
