@@ -4,7 +4,7 @@ namespace ActorLab.Checking;
 
 /// <summary>A history, and where each of its events is in its file.</summary>
 /// <param name="History">Its times are the places of the events, or else among the <see cref="Times"/>.</param>
-/// <param name="Lines">The line of each event, from 1.</param>
+/// <param name="Lines">The line of each event, from 1. Empty for the history of a run.</param>
 internal sealed record FileHistory(History History, IReadOnlyList<int> Lines)
 {
     /// <summary>What whoever judges it should know of the file, as sentences.</summary>
@@ -28,9 +28,14 @@ internal sealed record FileHistory(History History, IReadOnlyList<int> Lines)
     /// <summary>The line of the event at a time of the history.</summary>
     public int LineAt(long time) => Lines[Times?.BinarySearch(time) ?? (int)time];
 
-    /// <summary>Such as <c>lines 5 to 6</c>.</summary>
-    public string LinesOf(HistoryOperation operation)
+    /// <summary>Such as <c>lines 5 to 6</c>, or the client's number for the operation if the history is not from a file.</summary>
+    public string PlaceOf(HistoryOperation operation)
     {
+        if (Lines.Count == 0)
+        {
+            return $"operation {operation.Number}";
+        }
+
         var from = LineAt(operation.InvokedAt);
         return operation.Outcome == Outcome.Unknown || operation.CompletedAt is not { } end ? $"open from line {from}"
             : LineAt(end) == from ? $"line {from}"

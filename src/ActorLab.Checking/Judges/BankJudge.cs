@@ -7,7 +7,7 @@ internal sealed class BankJudge() : PlainJudge("bank", "Every read of all accoun
 {
     private const int MaxTransfersShown = 4;
 
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("transfers", "reads", "wrong-total", "negative", "nil-balance");
         var reads = operations.Where(one => one is { F: "read", IsOk: true }).Select(Reading.Of).ToList();
@@ -49,7 +49,7 @@ internal sealed class BankJudge() : PlainJudge("bank", "Every read of all accoun
         }
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings) => (
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) => (
         $"{Counted.Of(findings["reads"], "read")} around {Counted.Of(findings["transfers"], "transfer")}: "
         + $"the sum never changed{(findings.Options.AllowsNegative ? "" : ", and no account was overdrawn")}.",
         findings["transfers"] == 0 ? "No transfer succeeded" : "There are too few reads to compare");

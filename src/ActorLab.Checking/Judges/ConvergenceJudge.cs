@@ -8,7 +8,7 @@ namespace ActorLab.Checking;
 /// </summary>
 internal sealed class ConvergenceJudge() : PlainJudge("convergence", "After the last write, the last reads of all replicas agree.")
 {
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("last-reads", "disagree");
         var hasFinal = operations.Exists(one => IsRead(one) && one.Call.IsFinal);
@@ -38,7 +38,7 @@ internal sealed class ConvergenceJudge() : PlainJudge("convergence", "After the 
         }
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings) =>
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) =>
         ($"The replicas agree in {Counted.Of(findings["last-reads"], "last read")}.", "No two replicas were read after an acknowledged write and all others");
 
     private static bool IsRead(PlainOperation operation) => operation.F is "read" or "get";

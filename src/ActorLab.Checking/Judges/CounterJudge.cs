@@ -10,7 +10,7 @@ namespace ActorLab.Checking;
 internal sealed class CounterJudge() : PlainJudge(
     "counter", "A read counts every acknowledged add, and otherwise only adds that may have happened.", "add", "read")
 {
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("acknowledged", "unknown", "reads", "fresh-reads", "wrong");
         var adds = operations.Where(one => one is { F: "add", HasFailed: false }).Select(add => (Add: add, Delta: DeltaOf(add))).ToList();
@@ -49,7 +49,7 @@ internal sealed class CounterJudge() : PlainJudge(
         }
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings) => (
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) => (
         $"{Counted.Of(findings["reads"], "read")} of {Counted.Of(findings["acknowledged"], "acknowledged add")}: "
         + (findings["fresh-reads"] == findings["reads"] ? "each is within its bounds." : $"none is impossible, and the final {findings["fresh-reads"]:N0} count them all."),
         "No read that has to be fresh follows an acknowledged add");

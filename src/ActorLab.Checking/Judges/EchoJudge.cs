@@ -7,7 +7,7 @@ internal sealed class EchoJudge() : PlainJudge("echo", "Every request is answere
 {
     internal override bool MayBeKeyed => false;
 
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("answered", "wrong", "unanswered");
         var answered = operations.Count(one => one.IsOk);
@@ -27,6 +27,6 @@ internal sealed class EchoJudge() : PlainJudge("echo", "Every request is answere
         findings.Judged(answered);
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings) =>
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) =>
         ($"{Counted.Of(findings["answered"], "echo", "echoes")} came back unchanged.", "No echo was answered");
 }

@@ -12,7 +12,7 @@ internal readonly record struct Position(long Offset, PlainOperation By)
 }
 
 /// <summary>What all answers together say about the log of one key, for the <see cref="LogJudge"/>.</summary>
-internal sealed class KeyLog(string key, Findings findings)
+internal sealed class KeyLog(string key, PlainFindings findings)
 {
     private readonly Dictionary<PlainId, Message> _messages = [];
     private readonly Dictionary<long, Slot> _slots = [];

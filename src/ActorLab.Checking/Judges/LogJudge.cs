@@ -12,7 +12,7 @@ internal sealed class LogJudge() : PlainJudge(
 {
     internal override bool MayBeKeyed => false;
 
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("sent", "polled", "lost", "doubled", "reordered", "skipped", "overwritten", "never-sent", "unseen");
         var logs = new Dictionary<string, KeyLog>();
@@ -49,7 +49,7 @@ internal sealed class LogJudge() : PlainJudge(
         KeyLog LogOf(string key) => logs.GetValueOrDefault(key) ?? (logs[key] = new KeyLog(key, findings));
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings) => (
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) => (
         $"{Counted.Of(findings["sent"], "message")} sent and {findings["polled"]:N0} polled: none was lost, doubled or reordered"
         + (findings["unseen"] > 0 ? $", but nobody polled as far as the last {findings["unseen"]:N0}." : "."),
         "No poll returned a message");

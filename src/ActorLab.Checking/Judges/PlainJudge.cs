@@ -61,7 +61,7 @@ public abstract class PlainJudge
     /// <exception cref="UnjudgeableHistory">A value does not have the shape that its function needs.</exception>
     public HistoryVerdict Explain(History history, PlainOptions? options = null)
     {
-        var findings = new Findings(options ?? new PlainOptions());
+        var findings = new PlainFindings(options ?? new PlainOptions());
         var (whole, keys, leftOut) = (new List<PlainOperation>(), new Dictionary<string, List<PlainOperation>>(), new Dictionary<string, int>());
         foreach (var (place, operation) in history.Operations.Index())
         {
@@ -95,10 +95,10 @@ public abstract class PlainJudge
     }
 
     /// <summary>Judges the operations of one key, which come in the order of their invocations.</summary>
-    private protected abstract void Judge(List<PlainOperation> operations, Findings findings);
+    private protected abstract void Judge(List<PlainOperation> operations, PlainFindings findings);
 
     /// <summary>Ends the work on all keys, and says what holds, or what is missing if no answer could be judged.</summary>
-    private protected abstract (string Holds, string Lacks) Conclude(Findings findings);
+    private protected abstract (string Holds, string Lacks) Conclude(PlainFindings findings);
 
     private static List<PlainOperation> InOrder(List<PlainOperation> operations)
     {

@@ -9,7 +9,7 @@ namespace ActorLab.Checking;
 internal sealed class QueueJudge() : PlainJudge(
     "queue", "Every acknowledged element comes out by the end of the drain, and nothing else does.", "enqueue", "dequeue", "drain")
 {
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("attempted", "acknowledged", "dequeued", "lost", "never-enqueued", "doubled", "reordered");
         var drain = operations.Where(Empties).Select(one => (PlainOperation?)one).LastOrDefault();
@@ -33,7 +33,7 @@ internal sealed class QueueJudge() : PlainJudge(
         FindLost(operations, [.. elements.Values.Where(element => element.Taken < element.Due)], drain, findings);
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings) => (
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) => (
         $"{Counted.Of(findings["dequeued"], "element")} came out: none was lost or came from nowhere, "
         + $"{findings["doubled"]:N0} came twice and {findings["reordered"]:N0} out of order.",
         "Nothing came out of the queue");
@@ -43,7 +43,7 @@ internal sealed class QueueJudge() : PlainJudge(
     private static Element ElementOf(Dictionary<PlainId, Element> elements, Edn value) =>
         elements.GetValueOrDefault(value.Id()) ?? (elements[value.Id()] = new Element(value));
 
-    private static void Take(Dictionary<PlainId, Element> elements, PlainOperation dequeue, Findings findings)
+    private static void Take(Dictionary<PlainId, Element> elements, PlainOperation dequeue, PlainFindings findings)
     {
         Element? newest = null;
         foreach (var item in dequeue.F == "drain" ? dequeue.Elements : dequeue.Reply is Edn.Nil ? [] : [dequeue.Reply])
@@ -77,7 +77,7 @@ internal sealed class QueueJudge() : PlainJudge(
     }
 
     /// <summary>An element overtook another if it went in wholly after it, and came out wholly before it.</summary>
-    private static void FindOvertaken(List<Element> elements, Findings findings)
+    private static void FindOvertaken(List<Element> elements, PlainFindings findings)
     {
         using var later = elements.OrderByDescending(element => element.In!.Value.Start).GetEnumerator();
         var hasMore = later.MoveNext();
@@ -93,7 +93,7 @@ internal sealed class QueueJudge() : PlainJudge(
         }
     }
 
-    private static void Compare(Element element, Element? other, bool isOvertaken, Findings findings)
+    private static void Compare(Element element, Element? other, bool isOvertaken, PlainFindings findings)
     {
         if (!isOvertaken || element.IsOvertaken)
         {
@@ -111,7 +111,7 @@ internal sealed class QueueJudge() : PlainJudge(
     }
 
     /// <summary>A dequeue of unknown outcome may have taken one element, and such a drain all of them.</summary>
-    private static void FindLost(List<PlainOperation> operations, List<Element> missing, PlainOperation? drain, Findings findings)
+    private static void FindLost(List<PlainOperation> operations, List<Element> missing, PlainOperation? drain, PlainFindings findings)
     {
         var count = missing.Sum(element => element.Due - element.Taken);
         var unknown = operations.FindAll(one => one is { F: not "enqueue", IsOk: false, HasFailed: false });

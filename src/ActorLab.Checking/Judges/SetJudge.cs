@@ -11,7 +11,7 @@ internal sealed class SetJudge() : PlainJudge(
 {
     private static readonly (string Name, double Share)[] Quantiles = [("median", 0.5), ("p95", 0.95), ("p99", 0.99), ("max", 1)];
 
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("attempted", "acknowledged", "stable", "lost", "stale", "never-read", "never-added", "doubled", "reads");
         var elements = Added(operations, findings);
@@ -46,7 +46,7 @@ internal sealed class SetJudge() : PlainJudge(
         }
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings)
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings)
     {
         if (findings is { Options.HasTimes: true, Latencies: { Count: > 0 } latencies })
         {
@@ -63,7 +63,7 @@ internal sealed class SetJudge() : PlainJudge(
             "No read shows an element or follows an acknowledged one");
     }
 
-    private static Dictionary<PlainId, Element> Added(List<PlainOperation> operations, Findings findings)
+    private static Dictionary<PlainId, Element> Added(List<PlainOperation> operations, PlainFindings findings)
     {
         var elements = new Dictionary<PlainId, Element>();
         foreach (var add in operations.Where(one => one.F != "read"))
@@ -82,7 +82,7 @@ internal sealed class SetJudge() : PlainJudge(
     }
 
     /// <summary>The element that a read shows; null if it cannot be there.</summary>
-    private static Element? See(Dictionary<PlainId, Element> elements, Edn item, PlainOperation read, Findings findings)
+    private static Element? See(Dictionary<PlainId, Element> elements, Edn item, PlainOperation read, PlainFindings findings)
     {
         var id = item.Id();
         var element = elements.GetValueOrDefault(id) ?? (elements[id] = new Element(item));
@@ -107,7 +107,7 @@ internal sealed class SetJudge() : PlainJudge(
         return null;
     }
 
-    private static void Classify(Element element, List<PlainOperation> reads, List<PlainOperation> deciding, Findings findings)
+    private static void Classify(Element element, List<PlainOperation> reads, List<PlainOperation> deciding, PlainFindings findings)
     {
         findings.Count("doubled", element.IsDoubled ? 1 : 0);
         if (element.DecidingRun < deciding.Count && deciding[element.DecidingRun].Start > element.KnownAt)

@@ -6,7 +6,7 @@ internal sealed class UniqueIdsJudge() : PlainJudge("unique-ids", "No id is hand
 {
     internal override bool MayBeKeyed => false; // [node counter] is a common id.
 
-    private protected override void Judge(List<PlainOperation> operations, Findings findings)
+    private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {
         findings.Declare("attempted", "acknowledged", "doubled");
         var answered = operations.FindAll(one => one.IsOk);
@@ -27,6 +27,6 @@ internal sealed class UniqueIdsJudge() : PlainJudge("unique-ids", "No id is hand
         findings.Judged(answered.Count > 1 ? answered.Count : 0);
     }
 
-    private protected override (string Holds, string Lacks) Conclude(Findings findings) =>
+    private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) =>
         ($"All {findings["acknowledged"]:N0} ids are different.", "Fewer than two ids were handed out");
 }

@@ -36,7 +36,7 @@ internal static class IsolationBench
 
     private static (TimeSpan Reading, IsolationResult Result) Measure(string title, TxnShape shape, int seed, string path, CancellationToken stopped)
     {
-        TxnFile.Save(path, TxnGenerator.Of(seed, shape));
+        HistoryFile.Save(path, TxnGenerator.Of(seed, shape));
         var file = TxnFile.Load(path);
         var result = IsolationChecker.Check(file.History, new IsolationOptions { Cancellation = stopped });
         stopped.ThrowIfCancellationRequested();

@@ -27,7 +27,16 @@ internal sealed class ExperimentOutput(Action<Output> write) : OutputWriter(writ
 
 /// <param name="Figures">What <c>--json</c> prints.</param>
 /// <param name="Panels">What <c>--html</c> draws.</param>
-internal sealed record Findings(object Figures, IReadOnlyList<Panel> Panels);
+internal sealed record Findings(object Figures, IReadOnlyList<Panel> Panels)
+{
+    /// <summary>The plots, then what the terminal showed.</summary>
+    public ReportPage PageOf(string question, IEnumerable<Output> said) => new(
+        question,
+        [
+            .. Panels.Select(panel => ReportPart.Section(panel.Title, ReportPart.Paragraph(panel.Sentence), ReportPart.Plots(panel.Plots))),
+            .. said.Select(ReportPart.Of),
+        ]);
+}
 
 /// <summary>One subject of an experiment: its result in a sentence, and the plots that show it.</summary>
 internal sealed record Panel(string Title, string Sentence, IReadOnlyList<Plot> Plots);
@@ -102,7 +111,7 @@ internal static class ExperimentCommand
 
         if (page is not null)
         {
-            WholeFile.Write(page, "The page", ExperimentPage.Of(experiment.Question, findings.Panels, said));
+            findings.PageOf(experiment.Question, said).Save(page);
             renderer.Show(new Output.Line([$"The plots are in {page}."]));
         }
     }

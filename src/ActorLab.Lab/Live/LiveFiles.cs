@@ -20,7 +20,7 @@ internal static class LiveFiles
         var (text, policy) = name switch
         {
             "diagram.html" => Diagram(),
-            "colours.css" => (DiagramHtml.Part(name), Policy),
+            "colours.css" => (ReportPage.Colours, Policy),
             _ => (Read(name), Policy),
         };
         if (text is null)

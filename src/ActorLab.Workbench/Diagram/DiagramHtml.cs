@@ -1,53 +1,47 @@
-using System.Net;
 using System.Text;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>
-/// A picture as one page that needs nothing else: its style, its program and its data are in it, and its policy forbids it to
-/// load anything.
-/// </summary>
+/// <summary>A picture as a page that fills its window: alone in a file, or in a frame of a report or of the live page.</summary>
 internal static class DiagramHtml
 {
+    private static readonly string[] Programs = ["model.js", "words.js", "view.js", "marks.js", "underway.js", "panel.js", "controls.js", "start.js"];
+
+    private static string Style => field ??= ReportPage.Colours + ReportPage.Resource("diagram/diagram.css");
+
+    private static string Program => field ??= $"\n\"use strict\";\n(() => {{\n{string.Concat(Programs.Select(name => ReportPage.Resource($"diagram/{name}")))}\n}})();\n";
+
     public static void Write(Stream file, Picture picture) => Write(file, picture.Title, DiagramData.Of(new Drawing(picture)));
 
     /// <summary>The page without data, for a frame: it takes them from the page around it.</summary>
-    public static string Framed()
+    public static string Framed() => TextOf("Space-time diagram", []);
+
+    /// <summary>The page in a frame of its own, which cannot reach the report around it.</summary>
+    public static ReportPart Embedded(Picture picture)
+    {
+        // In single quotes, because the data is full of double ones.
+        var page = TextOf(picture.Title, DiagramData.Of(new Drawing(picture)))
+            .Replace("&", "&amp;", StringComparison.Ordinal).Replace("'", "&#39;", StringComparison.Ordinal);
+        return new ReportPart($"<iframe title=\"Space-time diagram\" sandbox=\"allow-scripts\" srcdoc='{page}'></iframe>")
+        {
+            Scripts = [Program],
+            Styles = [Style],
+        };
+    }
+
+    private static string TextOf(string title, byte[] data)
     {
         using var page = new MemoryStream();
-        Write(page, "Space-time diagram", []);
+        Write(page, title, data);
         return Encoding.UTF8.GetString(page.ToArray());
     }
 
     private static void Write(Stream file, string title, byte[] data)
     {
-        var template = Part("diagram.html");
-        var parts = new (string Name, byte[] Value)[]
-        {
-            ("{{title}}", Encoding.UTF8.GetBytes(WebUtility.HtmlEncode(title))),
-            ("{{style}}", Encoding.UTF8.GetBytes(Part("colours.css") + Part("diagram.css"))),
-            ("{{data}}", data),
-            ("{{program}}", Encoding.UTF8.GetBytes(
-                string.Concat(new[] { "model.js", "words.js", "view.js", "marks.js", "underway.js", "panel.js", "controls.js", "start.js" }.Select(Part)))),
-        };
-        var at = 0;
-        foreach (var (name, value) in parts)
-        {
-            var place = template.IndexOf(name, at, StringComparison.Ordinal);
-            file.Write(Encoding.UTF8.GetBytes(template[at..place]));
-            file.Write(value);
-            at = place + name.Length;
-        }
-
-        file.Write(Encoding.UTF8.GetBytes(template[at..]));
-    }
-
-    public static string Part(string name)
-    {
-        using var part = typeof(DiagramHtml).Assembly.GetManifestResourceStream($"diagram/{name}")
-            ?? throw new InvalidOperationException($"This build of the lab lacks the part {name} of its page.");
-        using var reader = new StreamReader(part);
-        return reader.ReadToEnd();
+        var body = new ReportPart(ReportPage.Resource("diagram/diagram.html")) { Scripts = [Program] };
+        file.Write(Encoding.UTF8.GetBytes($"{ReportPage.Head(title, Style, body)}{body.Html}<script type=\"application/json\" id=\"data\">"));
+        file.Write(data);
+        file.Write(Encoding.UTF8.GetBytes($"</script>\n<script>{Program}</script>\n</body>\n</html>\n"));
     }
 }

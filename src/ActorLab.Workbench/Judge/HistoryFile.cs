@@ -1,5 +1,3 @@
-using System.Text;
-using System.Text.Json;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Console;
@@ -39,52 +37,13 @@ public static class HistoryFile
         _ => throw new BadInput($"--initial is for {ValueModel.Register.Name} and {ValueModel.CasRegister.Name}: {name} begins as its model says."),
     };
 
-    /// <summary>Writes a history of the lab's key-value store as JSON lines: one for each invocation and completion.</summary>
+    /// <summary>
+    /// Writes a history as JSON lines: one for each invocation and completion. Commands of the key-value store, transactions and plain calls
+    /// can be judged again from the file. Any other command is written as its text.
+    /// </summary>
     /// <exception cref="CommandFailed">The file cannot be written.</exception>
-    /// <exception cref="ArgumentException">The history is of something else.</exception>
-    public static void Save(string path, History history)
-    {
-        var lines = new StringBuilder();
-        foreach (var (place, isEnd) in Histories.EventsOf(history))
-        {
-            var operation = history.Operations[place];
-            var fields = new Dictionary<string, object?>
-            {
-                ["time"] = isEnd ? operation.CompletedAt : operation.InvokedAt,
-                ["process"] = operation.Client.ToString(),
-                ["op"] = operation.Number,
-                ["type"] = Histories.TypeOf(operation, isEnd),
-            };
-            var command = operation.Command as KvCommand ?? throw new ArgumentException($"A history file is of the key-value store, not of {operation.Command.GetType().Name}.");
-            foreach (var (name, value) in StoreWords.FieldsOf(command).Where(field => !isEnd || field.Name is "f" or "key"))
-            {
-                fields[name] = value;
-            }
-
-            if (isEnd && operation is { Outcome: Outcome.Ok, Reply: KvReply reply })
-            {
-                foreach (var (name, value) in StoreWords.FieldsOf(reply))
-                {
-                    fields[name] = value;
-                }
-            }
-            else if (isEnd && operation.Reason.Length > 0)
-            {
-                fields["reason"] = operation.Reason;
-            }
-
-            lines.Append(JsonSerializer.Serialize(fields)).Append('\n');
-        }
-
-        try
-        {
-            File.WriteAllText(path, lines.ToString());
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw new CommandFailed($"The history could not be written to {path}: {error.Message}");
-        }
-    }
+    /// <exception cref="ArgumentException">The history has a transaction of an etcd client, which has no form in files.</exception>
+    public static void Save(string path, History history) => Save(path, history, null);
 
     /// <summary>Reads a history for a model. Times are the places of the events in the file.</summary>
     /// <param name="path">The file.</param>
@@ -105,10 +64,36 @@ public static class HistoryFile
         return Refusing(() => Histories.Load(path, words, Histories.IsRegister(known), format, keyed));
     }
 
+    /// <summary>Also writes what follows <c>lab judge</c> to judge the file, such as <c>isolation --level serializable</c>.</summary>
+    internal static void Save(string path, History history, string? judge) =>
+        WholeFile.Write(path, "The history", file => HistoryWriter.Write(file, history, judge, StoreWords.Write));
+
+    /// <summary>The judge that fits a file.</summary>
+    /// <exception cref="BadInput">The file is missing or damaged, or no judge fits it.</exception>
+    internal static JudgeChoice ChoiceFor(string path, string format) => Refusing(() => Histories.Open(path, text =>
+    {
+        var name = SafeText.Shorten(path, 200);
+        return JudgeChoice.For(HistoryText.Read(text, format, areTransactions: true)) switch
+        {
+            (null, "") => throw new BadInput($"{name} has no operations that any judge knows; docs/judging.md has the formats."),
+            (null, var functions) => throw new BadInput($"The operations of {name} ({functions}) do not tell which judge fits: name one, as in lab judge set FILE."),
+            var (choice, _) when IsPipe(path) => throw new BadInput($"A pipe can be read only once, so name its judge: lab judge {choice.Judge} FILE."),
+            var (choice, _) => choice,
+        };
+    }));
+
+    /// <exception cref="BadInput">The file is missing or damaged.</exception>
+    internal static FileHistory LoadPlain(string path, PlainJudge judge, string format = "auto", string keyed = KeyedValues.Auto) =>
+        Refusing(() => Histories.Load(path, new PlainWords(), judge.MayBeKeyed, format, keyed));
+
     /// <exception cref="BadInput">The file is missing or damaged.</exception>
     internal static FileHistory LoadTransactions(string path, string format = "auto") => Refusing(() => TxnFile.Load(path, format));
 
-    private static FileHistory Refusing(Func<FileHistory> load)
+    /// <summary>For what had operations: a pipe or a device has no length.</summary>
+    private static bool IsPipe(string path) =>
+        (File.ResolveLinkTarget(path, returnFinalTarget: true) as FileInfo ?? new FileInfo(path)) is not { Exists: true, Length: > 0 };
+
+    private static T Refusing<T>(Func<T> load)
     {
         try
         {

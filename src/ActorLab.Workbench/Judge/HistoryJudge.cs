@@ -9,6 +9,9 @@ internal abstract class HistoryJudge(string name, string claim)
     /// <summary>A run whose history takes longer is not judged. A few hundred operations take milliseconds.</summary>
     protected static readonly TimeSpan TimePerRun = TimeSpan.FromSeconds(20);
 
+    /// <summary>The limit of <see cref="Examine"/> for a verdict, and again for finding the first impossible answer among several.</summary>
+    protected static readonly TimeSpan TimePerReport = TimeSpan.FromSeconds(60), TimeForFirst = TimeSpan.FromSeconds(10);
+
     /// <summary>For hosts that judge a history once, when the run is over.</summary>
     public Property.OfHistory Property => new(name, claim, Judge);
 
@@ -49,6 +52,12 @@ internal abstract class HistoryJudge(string name, string claim)
     public bool IsCoveredBy(IEnumerable<Property> properties) => properties.Any(property => property.Name == name);
 
     public abstract HistoryJudgement Judge(History history);
+
+    /// <summary>Judges the whole history of a run on real processes, which may have a million operations.</summary>
+    public HistoryVerdict Explain(History history, CancellationToken stopped = default) => Examine(history, stopped).Verdict;
+
+    /// <summary><see cref="Explain"/>, with a picture of the failure and the history as a file needs it.</summary>
+    public abstract Examined Examine(History history, CancellationToken stopped = default);
 
     /// <summary>Judges the history of a running cluster while it grows.</summary>
     public abstract HistoryWatch Follow(TimeSpan timePerSearch);

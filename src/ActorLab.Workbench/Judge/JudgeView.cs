@@ -41,8 +41,6 @@ internal sealed class JudgeView(IRenderer renderer)
             + $"{Counted.Of(result.Configurations, "configuration")}, {Milliseconds(result.Elapsed)} ms after {Milliseconds(judged.File.Reading)} ms of reading");
     }
 
-    public void Saved(string path) => Line($"The page is in {path}.");
-
     /// <summary>The line of JSON.</summary>
     public static void End(Judgement judged)
     {
@@ -51,6 +49,7 @@ internal sealed class JudgeView(IRenderer renderer)
         System.Console.Out.WriteLine(JsonSerializer.Serialize(
             new
             {
+                Judge = JudgeChoice.Linearizable,
                 Model = model.Name,
                 Verdict = WordOf(result.Verdict),
                 result.Reason,
@@ -67,7 +66,7 @@ internal sealed class JudgeView(IRenderer renderer)
                 CannotBePlaced = culprit?.Broken is { } broken ? judged.Describe(broken.Operation) : null,
                 Open = culprit?.Broken?.Open.Select(place => judged.Describe(place)).ToArray(),
                 LongestPrefix = culprit?.Broken?.IsLongest,
-                Exit = JudgeCommand.CodeOf(result.Verdict),
+                Exit = JudgeCommand.CodeOf(judged.Standing),
             },
             OutputJson.Options));
     }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using ActorLab.Checking;
 using ActorLab.Core;
 
@@ -35,6 +34,19 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
         }
     }
 
+    public HistoryStanding Standing => Result.Verdict switch
+    {
+        LinearizabilityVerdict.Linearizable => HistoryStanding.Holds,
+        LinearizabilityVerdict.NotLinearizable => HistoryStanding.Broken,
+        _ => HistoryStanding.Undecided,
+    };
+
+    /// <summary>The impossible answer, or how much was judged, or why nothing was decided.</summary>
+    public string Sentence => Result.Culprit?.Broken is { Operation: var place }
+        ? $"The answer \"{TextOf(place)}\" to {PlainOperation.NameOf(Operations[place].Client)} is impossible: the operations before it leave {State}, "
+            + "and no other order explains it."
+        : Result.Reason ?? $"One order of the operations explains {Counted.Of(Result.Judged, "answer")}{(Objects == 1 ? "" : $" on {Objects:N0} keys")}.";
+
     /// <summary>The state before the answer that fits no order. A long one keeps the part where the two differ.</summary>
     public string State => Abridge.Around(Result.Culprit!.Broken!.State, Difference.InState, MaxLetters);
 
@@ -60,30 +72,16 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
     }
 
     /// <summary>One operation with its client, and the lines of its call and its completion.</summary>
-    public string Describe(int place)
+    public string Describe(int place) =>
+        $"{PlainOperation.NameOf(Operations[place].Client)}  {TextOf(place)}  ({File.PlaceOf(Operations[place])})";
+
+    private string TextOf(int place)
     {
-        var operation = Operations[place];
-        var client = string.IsNullOrEmpty(operation.Client.Role) ? $"process {operation.Client}" : $"{operation.Client}"; // Jepsen's have bare numbers
-        var text = Model.Describe(operation);
-        var focus = Result.Culprit?.Broken?.Operation == place ? Difference.InAnswer : text.Length;
-        return $"{client}  {Abridge.Around(text, focus, MaxLetters)}  ({LinesOf(operation)})";
+        var text = Model.Describe(Operations[place]);
+        return Abridge.Around(text, Result.Culprit?.Broken?.Operation == place ? Difference.InAnswer : text.Length, MaxLetters);
     }
 
     private int CountOf(Outcome outcome) => Operations.Count(operation => operation.Outcome == outcome);
-
-    private string LinesOf(HistoryOperation operation)
-    {
-        var from = File.Lines[(int)operation.InvokedAt];
-        if (operation.Outcome == Outcome.Unknown || operation.CompletedAt is not { } end)
-        {
-            return string.Create(CultureInfo.InvariantCulture, $"open from line {from}");
-        }
-
-        var to = File.Lines[(int)end];
-        return from == to
-            ? string.Create(CultureInfo.InvariantCulture, $"line {from}")
-            : string.Create(CultureInfo.InvariantCulture, $"lines {from} to {to}");
-    }
 
     private static int ObjectsOf(History history, HistoryModel model, LinearizabilityResult result)
     {

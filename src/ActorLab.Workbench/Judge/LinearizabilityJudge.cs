@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Core;
@@ -19,6 +20,40 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
     public static LinearizabilityJudge Of(HistoryGuarantee.Linearizable guarantee) => guarantee.Accept(new Factory(guarantee.Translate));
 
     public override HistoryJudgement Judge(History history) => Judge(history, new() { TimeLimit = TimePerRun, MemoryBytes = 256 << 20 });
+
+    public override Examined Examine(History history, CancellationToken stopped = default)
+    {
+        history = translate is null ? history : new History(history.Operations.Select(Translate).ToSeq());
+        var (all, limits) = (history.Operations, new LinearizabilityOptions { TimeLimit = TimePerReport, MemoryBytes = 512 << 20, Cancellation = stopped });
+        var places = Enumerable.Range(0, all.Count).Where(i => commands.IsInstanceOfType(all[i].Command)).ToList();
+        var judged = JudgementOf(places.Select(i => all[i]), limits);
+        var verdict = new HistoryVerdict(JudgeChoice.Linearizable, judged.Standing, judged.Sentence, judged.Result.Judged)
+        {
+            Figures = new Dictionary<string, double> { ["keys"] = judged.Objects, ["configurations"] = judged.Result.Configurations },
+            Remarks = [.. judged.Remarks],
+        };
+        var words = model is KvStoreModel ? $"{JudgeChoice.Linearizable} --model {model.Name}" : null;
+        if (judged.Result.Culprit is null)
+        {
+            return new Examined(verdict, history, words, ReportPart.Empty);
+        }
+
+        if (FirstBrokenKey(judged, limits) is { } key && key != judged.Result.Culprit.Object
+            && places.FindAll(i => model.ObjectOf(all[i]) == key) is var own && JudgementOf(own.Select(i => all[i]), limits) is { Result.Culprit: not null } earlier)
+        {
+            (places, judged) = (own, earlier);
+        }
+
+        var (order, broken) = (judged.Result.Culprit!.Order, judged.Result.Culprit.Broken!);
+        return new Examined(
+            verdict with
+            {
+                Sentence = judged.Sentence,
+                At = judged.Operations[broken.Operation].CompletedAt,
+                Proof = [.. order.TakeLast(3).Concat(broken.Open.TakeLast(3)).Append(broken.Operation).Select(i => places[i])],
+            },
+            history, words, HistoryPage.Around(judged));
+    }
 
     public override HistoryWatch Follow(TimeSpan timePerSearch)
     {
@@ -68,6 +103,29 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
             $"{model.Describe(stray)} of {stray.Client} does not fit after {Counted.Of(culprit.Order.Count, "operation")} on "
             + $"{culprit.Object ?? "all keys"}: no order explains all answers.",
             at));
+    }
+
+    private Judgement JudgementOf(IEnumerable<HistoryOperation> operations, LinearizabilityOptions limits)
+    {
+        var history = new History(operations.ToSeq());
+        return new Judgement(new FileHistory(history, []), model, LinearizabilityChecker.Check(history, model, limits), "");
+    }
+
+    /// <summary>The search stops at the smallest broken key. Others are tried on what had happened before its impossible answer.</summary>
+    private string? FirstBrokenKey(Judgement judged, LinearizabilityOptions limits)
+    {
+        var (watch, key) = (Stopwatch.StartNew(), judged.Result.Culprit!.Object);
+        while (judged.Result.Culprit is { Object: { } broken, Broken.Operation: var place } && watch.Elapsed < TimeForFirst)
+        {
+            var at = judged.Operations[place].CompletedAt;
+            judged = JudgementOf(
+                judged.Operations.Where(one => one.InvokedAt < at && model.ObjectOf(one) != broken)
+                    .Select(one => one is { Outcome: Outcome.Ok } && one.CompletedAt >= at ? one with { Outcome = Outcome.Unknown, Reply = null } : one),
+                limits with { TimeLimit = TimeForFirst });
+            key = judged.Result.Culprit?.Object ?? key;
+        }
+
+        return key;
     }
 
     /// <summary>Any answer is right for these, so they are no evidence.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Core;
@@ -59,8 +60,26 @@ internal sealed class StoreWords : IWords
         })),
     };
 
+    /// <summary>Writes the fields of an event for <see cref="HistoryWriter"/>; false if its command is not the store's.</summary>
+    public static bool Write(Utf8JsonWriter json, HistoryOperation operation, bool isEnd)
+    {
+        if (operation.Command is not KvCommand command)
+        {
+            return false;
+        }
+
+        var fields = FieldsOf(command).Where(field => !isEnd || field.Name is "f" or "key");
+        foreach (var (name, value) in isEnd && operation is { Outcome: Outcome.Ok, Reply: KvReply reply } ? fields.Concat(FieldsOf(reply)) : fields)
+        {
+            json.WritePropertyName(name);
+            JsonSerializer.Serialize(json, value);
+        }
+
+        return true;
+    }
+
     /// <summary>The fields of a command; f is among them.</summary>
-    public static IEnumerable<(string Name, object? Value)> FieldsOf(KvCommand command) => command switch
+    private static IEnumerable<(string Name, object? Value)> FieldsOf(KvCommand command) => command switch
     {
         KvCommand.Get get => [("f", "get"), ("key", get.Key), .. Stale(get.MaybeStale)],
         KvCommand.Put put => [("f", "put"), ("key", put.Key), ("value", put.Value)],
@@ -71,7 +90,7 @@ internal sealed class StoreWords : IWords
         _ => throw new ArgumentException($"A history file has no {command.GetType().Name}."),
     };
 
-    public static IEnumerable<(string Name, object? Value)> FieldsOf(KvReply reply) => reply switch
+    private static IEnumerable<(string Name, object? Value)> FieldsOf(KvReply reply) => reply switch
     {
         KvReply.Found found => [("value", found.Value)],
         KvReply.Missing => [("value", null)],

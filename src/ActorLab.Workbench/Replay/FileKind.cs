@@ -23,7 +23,7 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
     private static readonly FileKind Trace = new("a trace of nodes", Picture.Use, "diagram");
     private static readonly FileKind Plan = new("a fault plan", "lab simulate raft --plan FILE or lab pbm fault run FILE plays it", "--plan");
     private static readonly FileKind Games = new("a file of token games", "lab replay-game FILE plays it", "replay-game");
-    private static readonly FileKind Transactions = new("a history of transactions", "lab judge isolation FILE judges it", "isolation");
+    private static readonly FileKind Transactions = new("a history of transactions", "lab judge isolation FILE judges it", "judge", "isolation");
     private static readonly FileKind Settings = new("a file of settings", "lab up --hocon FILE uses it", "--hocon");
     private static readonly FileKind Script = new("a console script", "lab pbm < FILE runs it");
     private static readonly FileKind Page = new("a web page", "open it in a browser");
@@ -117,8 +117,25 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
             // The events before the damage are enough.
         }
 
-        return events is [{ Value: Edn.Vector { Items: [Edn.Vector { Items: [{ Text: "r" or "w" or "append" or "read" or "write" }, _, ..] }, ..] } }, ..] ? Transactions
-            : ObjectWords.ModelFor(events) is { } model ? new FileKind("a history of single operations", $"lab judge linearizable FILE --model {model} judges it", "linearizable")
-            : null;
+        return ChoiceOf(events) switch
+        {
+            null => null,
+            { Judge: JudgeChoice.Isolation } => Transactions,
+            { Judge: JudgeChoice.Linearizable, Switches: [[_, var model], ..] } => new FileKind(
+                "a history of single operations", $"lab judge linearizable FILE --model {model} judges it", "judge", "linearizable", "queue", "convergence"),
+            { Judge: var judge } => new FileKind($"a history for the judge {judge}", $"lab judge {judge} FILE judges it", "judge", judge, "convergence"),
+        };
+    }
+
+    private static JudgeChoice? ChoiceOf(List<HistoryLine> events)
+    {
+        try
+        {
+            return JudgeChoice.For(events).Choice;
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
     }
 }

@@ -1,7 +1,7 @@
-using System.Net;
+using ActorLab.Core;
 using static System.FormattableString;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Lab;
 
 internal enum Marker
 {
@@ -37,38 +37,74 @@ internal sealed record Axis(string Label, double Min, double Max, bool IsLogarit
     private static double StepFor(double range) => PowerBelow(range) * ((range / PowerBelow(range)) switch { < 1.3 => 0.2, < 3 => 0.5, < 6 => 1, _ => 2 });
 }
 
-/// <summary>Up to four series, drawn as SVG that the style of <see cref="ExperimentPage"/> colours.</summary>
+/// <summary>Up to four series, drawn as SVG for <see cref="ReportPart.Plots"/>. Bands may overlap: their labels stand in rows above the plot.</summary>
 internal sealed record Plot(Axis X, Axis Y, IReadOnlyList<Series> Series, IReadOnlyList<Band> Bands)
 {
-    private const int Left = 46, Right = 508, Top = 38, Bottom = 164, Legend = 198;
+    private const int Left = 46, Top = 38, Bottom = 164, Legend = 198, RowHeight = 17, MaxRows = 8, MaxLetters = 36;
+    private const double LetterWidth = 6.6;
 
-    public string ToSvg() => string.Concat(
-    [
-        $"<svg viewBox='0 0 520 204' role='img' aria-label='{WebUtility.HtmlEncode($"{Y.Label} by {X.Label}")}'>",
-        Text(Left, 14, "start", Y.Label),
-        Text(Right, Legend, "end", X.Label),
-        .. Bands.Select(Draw),
-        .. Y.Ticks.Select(tick => Invariant($"<path class='grid' d='M{Left} {AtY(tick)}H{Right}'/>")),
-        .. Y.Ticks.Select(tick => Text(Left - 6, AtY(tick) + 4, "end", Invariant($"{tick:0.###}"))),
-        .. X.Ticks.Select(tick => Text(AtX(tick), Bottom + 16, "middle", Invariant($"{tick:0.###}"))),
-        .. Series.Select(Draw),
-        "</svg>",
-    ]);
+    /// <summary>Whether it takes the whole width of the page, as a long time series should.</summary>
+    public bool IsWide { get; init; }
 
-    private double AtX(double value) => Math.Round(Left + (X.Share(value) * (Right - Left)), 1);
+    private int Right => IsWide ? 1068 : 508;
 
-    private double AtY(double value) => Math.Round(Bottom - (Y.Share(value) * (Bottom - Top)), 1);
+    public string ToSvg()
+    {
+        var labels = LabelsOf();
+        var above = RowHeight * labels.Select(label => label.Row ?? 0).DefaultIfEmpty(0).Max();
+        return string.Concat(
+        [
+            $"<svg{(IsWide ? " class='wide'" : "")} viewBox='0 {-above} {Right + 12} {204 + above}' role='img' ",
+            $"aria-label='{ReportPart.Escape($"{Y.Label} by {X.Label}")}'>",
+            Text(Left, 14 - above, "start", Y.Label),
+            Text(Right, Legend, "end", X.Label),
+            .. labels.Select(Draw),
+            .. Y.Ticks.Select(tick => Invariant($"<path class='grid' d='M{Left} {AtY(tick)}H{Right}'/>")),
+            .. Y.Ticks.Select(tick => Text(Left - 6, AtY(tick) + 4, "end", Invariant($"{tick:0.###}"))),
+            .. X.Ticks.Select(tick => Text(AtX(tick), Bottom + 16, "middle", Invariant($"{tick:0.###}"))),
+            .. Series.Select(Draw),
+            "</svg>",
+        ]);
+    }
 
-    private string Draw(Band band, int index) =>
-        Invariant($"<path class='band{index % 2}' d='M{AtX(band.From)} {Top - 17}H{AtX(band.To)}V{Bottom}H{AtX(band.From)}Z'/>")
-        + Text(AtX((band.From + band.To) / 2), Top - 4, "middle", band.Label);
+    private double AtX(double value) => Math.Round(Left + (Math.Clamp(X.Share(value), 0, 1) * (Right - Left)), 1);
+
+    private double AtY(double value) => Math.Round(Bottom - (Math.Clamp(Y.Share(value), 0, 1) * (Bottom - Top)), 1);
+
+    /// <summary>Each band takes the lowest row in which it and its label have room. Without one, only hovering shows its label.</summary>
+    private List<(Band Band, double Middle, int? Row)> LabelsOf()
+    {
+        var (ends, labels) = (new double[MaxRows], new List<(Band, double, int?)>());
+        foreach (var band in Bands.OrderBy(band => band.From))
+        {
+            var (from, to, half) = (AtX(band.From), AtX(band.To), Math.Min(band.Label.Length, MaxLetters) * LetterWidth / 2);
+            var middle = Math.Clamp((from + to) / 2, half, Right + 12 - half);
+            var row = Array.FindIndex(ends, end => end <= Math.Min(from, middle - half));
+            if (row >= 0)
+            {
+                ends[row] = Math.Max(to, middle + half);
+            }
+
+            labels.Add((band, middle, row < 0 ? null : row));
+        }
+
+        return labels;
+    }
+
+    private string Draw((Band Band, double Middle, int? Row) label, int index)
+    {
+        var (from, to, y) = (AtX(label.Band.From), Math.Max(AtX(label.Band.To), AtX(label.Band.From) + 2), Top - (RowHeight * (label.Row ?? 0)));
+        var shade = Invariant($"<path class='band{index % 2}' d='M{from} {y - 2}H{to}V{Bottom}H{from}Z'>") + $"<title>{ReportPart.Escape(label.Band.Label)}</title></path>";
+        return label.Row is null ? shade
+            : shade + Invariant($"<path class='span' d='M{from + 0.5} {y - 2}H{to - 0.5}'/>") + Text(label.Middle, y - 6, "middle", SafeText.Shorten(label.Band.Label, MaxLetters));
+    }
 
     private string Draw(Series series, int index)
     {
         var points = series.Points.Select(point => (X: AtX(point.X), Y: AtY(point.Y))).ToList();
         var line = series.Marker == Marker.Line ? $"<polyline points='{string.Join(' ', points.Select(point => Invariant($"{point.X},{point.Y}")))}'/>" : "";
-        var key = Left + 4 + (index * 92);
-        var symbols = points.Select(point => Symbol(series.Marker, point.X, point.Y)).Append(Symbol(series.Marker, key, Legend - 4));
+        var key = Left + 4 + (index * (IsWide ? 150 : 92));
+        var symbols = points.Distinct().Select(point => Symbol(series.Marker, point.X, point.Y)).Append(Symbol(series.Marker, key, Legend - 4));
         return $"<g class='series{index}'>{line}{string.Concat(symbols)}</g>" + Text(key + 9, Legend, "start", series.Name);
     }
 
@@ -80,5 +116,5 @@ internal sealed record Plot(Axis X, Axis Y, IReadOnlyList<Series> Series, IReadO
     };
 
     private static string Text(double x, double y, string anchor, string text) =>
-        Invariant($"<text x='{x:0.#}' y='{y:0.#}' text-anchor='{anchor}'>{WebUtility.HtmlEncode(text)}</text>");
+        Invariant($"<text x='{x:0.#}' y='{y:0.#}' text-anchor='{anchor}'>{ReportPart.Escape(text)}</text>");
 }

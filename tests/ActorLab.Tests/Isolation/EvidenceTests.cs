@@ -24,7 +24,7 @@ public sealed class EvidenceTests : IDisposable
         var json = JsonNode.Parse(IsolationView.JsonOf(report))!;
         Assert.Equal(("unknown", 0, 1), ((string?)json["strongest"], (int)json["judged"]!, (int)json["leftOut"]!));
         Assert.All(json["holds"]!.AsObject(), level => Assert.Null(level.Value));
-        Assert.DoesNotContain("class=\"good\"", IsolationPage.Render(report, "h"), StringComparison.Ordinal);
+        Assert.DoesNotMatch("class=\"(Good|verdict Holds)", IsolationPage.Of(report, "h").ToHtml());
     }
 
     [Fact]

@@ -98,7 +98,7 @@ public sealed class IsolationCommandTests : IDisposable
     [Fact]
     public void The_page_draws_the_cycle_and_keeps_keys_as_text()
     {
-        var page = IsolationPage.Render(Judge(WriteSkew), "<x>.edn");
+        var page = IsolationPage.Of(Judge(WriteSkew), "<x>.edn").ToHtml();
         Assert.Contains("<li>T1 read &lt;x&gt; = nil before T2 appended 1 to &lt;x&gt; [rw]</li>", page, StringComparison.Ordinal);
         Assert.Equal(2, page.AsSpan().Count("class=\"edge rw\""));
         Assert.DoesNotMatch("<x>|<script|https?:", page);

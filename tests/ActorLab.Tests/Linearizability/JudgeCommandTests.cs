@@ -96,7 +96,7 @@ public sealed class JudgeCommandTests : IDisposable
     [InlineData("judge linearizable x.edn", "needs --model: register, cas-register, kv, mutex, queue, kv-store.")]
     [InlineData("judge linearizable x.edn --model register --time-limit soon", "--time-limit needs a time such as 500ms")]
     [InlineData("judge linearizable x.edn --model register --format xml", "Unknown --format \"xml\".")]
-    [InlineData("judge", "lab judge needs a subcommand: linearizable or isolation.")]
+    [InlineData("judge", "lab judge needs a file, or the name of a judge and then a file: linearizable, isolation, set, ")]
     public async Task Bad_input_is_a_sentence_and_exit_code_2(string line, string sentence)
     {
         var error = new StringWriter();
@@ -134,7 +134,7 @@ public sealed class JudgeCommandTests : IDisposable
         Assert.Contains("&lt;script&gt;", html, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert", html, StringComparison.Ordinal);
         Assert.Equal(2, html.Split("<script").Length); // the page's own, and no other
-        Assert.DoesNotContain("http", html, StringComparison.Ordinal);
+        Assert.DoesNotMatch("https?:", html);
     }
 
     [Fact]
@@ -145,10 +145,10 @@ public sealed class JudgeCommandTests : IDisposable
             "{:process 0 :type :invoke :f :put :key \"a\" :value 1}\n{:process 0 :type :ok :f :put :key \"a\" :value 1}\n\n"
             + "{:process 0 :type :invoke :f :put :key \"b\" :value 2}\n{:process 0 :type :ok :f :put :key \"b\" :value 2}\n"
             + $"{{:process 1 :type :invoke :f :get :key \"b\"}}\n{{:process 1 :type :ok :f :get :key \"b\" :value \"{value}\"}}\n");
-        var html = HistoryPage.Render(Judged(file, "kv"));
+        var html = HistoryPage.Of(Judged(file, "kv")).ToHtml();
         Assert.Contains($">read: {value}</text>", html, StringComparison.Ordinal);
         Assert.Contains("<tspan class=\"place\">1</tspan> write 2</text>", html, StringComparison.Ordinal);
-        Assert.Contains("Drawn: key <b>b</b>, 2 of its 2 operations. The history has 3 operations on 2 keys.", html, StringComparison.Ordinal);
+        Assert.Contains("Drawn: key <span class=\"Strong\">b</span>, 2 of its 2 operations. The history has 3 operations on 2 keys.", html, StringComparison.Ordinal);
         Assert.Contains("To repeat: <code>lab judge linearizable h --model kv</code>", html, StringComparison.Ordinal);
         Assert.Contains("(lines 6 to 7)", html, StringComparison.Ordinal);
         Assert.Contains(".names { position: sticky;", html, StringComparison.Ordinal);
@@ -161,10 +161,7 @@ public sealed class JudgeCommandTests : IDisposable
     public void Bars_have_room_for_their_words_and_keep_the_order_of_events()
     {
         var history = HistoryGenerator.Of(3, new HistoryShape("kv") { Operations = 200, Keys = 1, Unknown = 0.1, Failed = 0.05 });
-        var file = new FileHistory(history, []);
-        var judged = new Judgement(file, ValueModel.KeyValue, LinearizabilityChecker.Check(history, ValueModel.KeyValue), "");
-        var lanes = new HistoryLanes(judged, i => 40 + (i % 7 * 20));
-        Assert.Equal(200, lanes.Shown.Count);
+        var lanes = new HistoryLanes(history.Operations, [.. Enumerable.Range(0, 200)], i => 40 + (i % 7 * 20));
         foreach (var (operation, i) in history.Operations.Select((operation, i) => (operation, i)))
         {
             var (from, to) = lanes.BarOf(operation);
@@ -180,7 +177,7 @@ public sealed class JudgeCommandTests : IDisposable
     {
         var text = new Lines();
         var file = Write($"; a comment\n\n{Broken}");
-        Assert.Equal(1, JudgeCommand.Show(Judged(file, "register"), null, json: false, text));
+        Assert.Equal(1, LinearizableCommand.Show(Judged(file, "register"), null, json: false, text));
         Assert.Contains("      1  process 0  write 1  (lines 3 to 4)", text.Texts);
         Assert.Contains("         process 1  read: nil  (lines 5 to 6)", text.Texts);
         Assert.Contains(text.Texts, line => line.Contains("has this order of 1 operation:", StringComparison.Ordinal));
@@ -193,11 +190,11 @@ public sealed class JudgeCommandTests : IDisposable
     {
         var text = new Lines();
         var page = Path.Combine(_folder.FullName, "none", "page.html");
-        Assert.Equal(1, JudgeCommand.Show(Judged(Write(Broken), "register"), page, json: false, text));
-        Assert.StartsWith($"! The page could not be written to {page}", text.Texts[0], StringComparison.Ordinal);
-        Assert.Equal("not linearizable", text.Texts[1]);
+        Assert.Equal(1, LinearizableCommand.Show(Judged(Write(Broken), "register"), page, json: false, text));
+        Assert.StartsWith($"! The page could not be written to {page}", text.Texts[^1], StringComparison.Ordinal);
+        Assert.Equal("not linearizable", text.Texts[0]);
         page = Path.Combine(_folder.FullName, "page.html");
-        Assert.Equal(1, JudgeCommand.Show(Judged(Write(Broken), "register"), page, json: false, text));
+        Assert.Equal(1, LinearizableCommand.Show(Judged(Write(Broken), "register"), page, json: false, text));
         Assert.Equal($"The page is in {page}.", text.Texts[^1]);
         Assert.DoesNotContain(_folder.GetFiles(), file => file.Name.EndsWith(".new", StringComparison.Ordinal));
     }

@@ -53,12 +53,7 @@ internal static class IsolationCommand
             Initial = InitialOf(parsed.GetRequiredValue(Initial)),
             TimeLimit = JudgeCommand.TimeLimitOf(parsed),
         };
-        var html = parsed.GetRequiredValue(Html) is not "none" and var page ? page : null;
-        if (html is not null)
-        {
-            WholeFile.Try(html, "The page");
-        }
-
+        var html = JudgeCommand.PageOf(parsed, Html);
         var path = parsed.GetRequiredValue(JudgeCommand.Path);
         FirstCollection.PostponeFor(path);
         var file = HistoryFile.LoadTransactions(path, parsed.GetRequiredValue(JudgeCommand.Format));
@@ -68,7 +63,7 @@ internal static class IsolationCommand
         IsolationView.Show(report, renderer);
         if (html is not null)
         {
-            renderer.Show(SavePage(html, IsolationPage.Render(report, Path.GetFileName(path))));
+            renderer.Show(JudgeCommand.Save(IsolationPage.Of(report, Path.GetFileName(path)) with { Command = JudgeCommand.CommandOf(parsed) }, html));
         }
 
         if (parsed.GetRequiredValue(JudgeCommand.Json))
@@ -77,20 +72,6 @@ internal static class IsolationCommand
         }
 
         return report.Exit;
-    }
-
-    /// <summary>A page that cannot be written does not change the exit code.</summary>
-    private static Output SavePage(string path, string page)
-    {
-        try
-        {
-            WholeFile.Write(path, "The page", page);
-            return new Output.Line([$"The page is in {path}."]);
-        }
-        catch (CommandFailed error)
-        {
-            return new Output.Error(error.Message);
-        }
     }
 
     private static Func<string, string?> InitialOf(string text)

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorLab.Checking;
 using ActorLab.Core;
 
@@ -35,52 +36,107 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         Covers = operation => guarantee.TxnOf is not { } txnOf || txnOf(operation) is not null,
     };
 
+    public override Examined Examine(History history, CancellationToken stopped = default)
+    {
+        var (options, level) = (_options with { TimeLimit = TimePerReport, Cancellation = stopped }, guarantee.Level);
+        var all = history.Operations.Select(one => (Txn: TxnOf(one), Given: one)).ToList();
+        var places = Enumerable.Range(0, all.Count).Where(i => all[i].Txn is not null).ToList();
+        var (transactions, judged) = (new History([.. places.Select(i => all[i].Txn!)]), new History([.. all.Select(one => one.Txn ?? one.Given)]));
+        var words = $"{JudgeChoice.Isolation} --level {level}"
+            + (guarantee.Initial.IsEmpty ? "" : $" --initial {string.Join(',', guarantee.Initial.Select(pair => $"{pair.Key}={pair.Value}"))}");
+        var (result, doubt) = Check(history, transactions, options, isPartial: false);
+        var verdict = new HistoryVerdict(JudgeChoice.Isolation, HistoryStanding.Undecided, doubt ?? result!.Reason ?? "", result?.Judged ?? 0);
+        if (doubt is not null || result!.Holds[level] != false)
+        {
+            var holds = verdict with { Standing = HistoryStanding.Holds, Sentence = $"{Counted.Of(verdict.Judged, "committed transaction")} satisfy {level}." };
+            return new Examined(doubt is null && result!.Judged > 0 ? holds : verdict, judged, words, ReportPart.Empty);
+        }
+
+        (result, _) = Earliest(transactions, result, options with { TimeLimit = TimeForFirst }, TimeForFirst);
+        var anomaly = result.Anomalies.First(one => level.Implies(one.RulesOut));
+        var proof = anomaly.Transactions.OrderBy(txn => transactions.Operations[txn].CompletedAt ?? long.MinValue).TakeLast(IsolationReport.MaxShown).ToList();
+        var last = transactions.Operations[proof[^1]];
+        verdict = verdict with
+        {
+            Standing = HistoryStanding.Broken,
+            Sentence = $"Transaction {last.Number} of {last.Client} ({Anomaly.NameOf(proof[^1])}) shows {anomaly.Name}"
+                + $"{(anomaly.CommonName is { } name ? $" ({name})" : "")}, which {level} forbids.",
+            At = last.CompletedAt ?? last.InvokedAt,
+            Proof = [.. proof.Select(txn => places[txn])],
+        };
+        return new Examined(verdict, judged, words, IsolationPage.Cycles(new IsolationReport(new FileHistory(transactions, []), result, null), anomaly));
+    }
+
     private HistoryJudgement Judge(History history, bool isPartial)
+    {
+        var transactions = Translate(history);
+        return Check(history, transactions, _options, isPartial) switch
+        {
+            (_, { } doubt) => new HistoryJudgement(null, doubt),
+            ({ Judged: > 0 } result, _) => result.Holds[guarantee.Level] == true
+                ? new HistoryJudgement(null) { Judged = transactions.Operations.Count(one => one.Outcome == Outcome.Ok) }
+                : new HistoryJudgement(EarliestFault(transactions, result)),
+            _ => new HistoryJudgement(null) { Judged = 0 },
+        };
+    }
+
+    /// <summary>The checker's result, and why it does not settle the level, if it had transactions to judge.</summary>
+    private (IsolationResult? Result, string? Doubt) Check(History history, History transactions, IsolationOptions options, bool isPartial)
     {
         try
         {
-            var mayHaveWritten = history.Operations.Count(one => one.Outcome != Outcome.Failed);
-            history = Translate(history);
-            var leavesOut = history.Operations.Count(one => one.Outcome != Outcome.Failed) < mayHaveWritten;
-            var result = IsolationChecker.Check(history, _options);
-            return result.Holds[guarantee.Level] switch
+            var result = IsolationChecker.Check(transactions, options);
+            return (result, result.Holds[guarantee.Level] switch
             {
-                _ when result.Judged == 0 => new HistoryJudgement(null) { Judged = 0 },
-                true => new HistoryJudgement(null) { Judged = history.Operations.Count(one => one.Outcome == Outcome.Ok) },
-                null => new HistoryJudgement(null, result.Reason),
-                _ when isPartial && result.Anomalies.Any(anomaly => anomaly.Name == Anomaly.GarbageRead) =>
-                    new HistoryJudgement(null, "A transaction read a value whose write is not in the recording, which may be incomplete."),
-                _ when leavesOut && result.Anomalies.Any(anomaly => anomaly.Name == Anomaly.GarbageRead) =>
-                    new HistoryJudgement(null, "A transaction read a value whose write may be among the operations that the judge leaves out."),
-                _ => new HistoryJudgement(EarliestFault(history, result)),
-            };
+                _ when result.Judged == 0 => null,
+                null => result.Reason,
+                false when result.Anomalies.Any(anomaly => anomaly.Name == Anomaly.GarbageRead) =>
+                    isPartial ? "A transaction read a value whose write is not in the recording, which may be incomplete."
+                    : MayHaveWritten(transactions) < MayHaveWritten(history)
+                        ? "A transaction read a value whose write may be among the operations that the judge leaves out."
+                        : null,
+                _ => null,
+            });
         }
         catch (UnjudgeableHistory error)
         {
-            return new HistoryJudgement(null, $"No dependencies can be inferred. {error.Message}");
+            return (null, $"No dependencies can be inferred. {error.Message}");
         }
+
+        static int MayHaveWritten(History history) => history.Operations.Count(one => one.Outcome != Outcome.Failed);
     }
 
-    private History Translate(History history) => guarantee.TxnOf is not { } txnOf ? history : new History([
-        .. history.Operations.Select(one => txnOf(one) is { } txn ? one with { Command = txn, Reply = txn } : null).OfType<HistoryOperation>()]);
+    /// <summary>Null for an operation that the guarantee leaves out.</summary>
+    private HistoryOperation? TxnOf(HistoryOperation operation) => guarantee.TxnOf is not { } txnOf ? operation
+        : txnOf(operation) is { } txn ? operation with { Command = txn, Reply = txn }
+        : null;
+
+    private History Translate(History history) =>
+        guarantee.TxnOf is null ? history : new History([.. history.Operations.Select(TxnOf).OfType<HistoryOperation>()]);
 
     /// <summary>Bisects for the completion that gives the violation away, so that shrinking and pictures can end there.</summary>
-    private HistoryFault EarliestFault(History history, IsolationResult result)
+    private (IsolationResult Result, long At) Earliest(History history, IsolationResult result, IsolationOptions options, TimeSpan budget)
     {
         var times = history.Operations.Select(one => one.CompletedAt).OfType<long>().Order().ToList();
-        var (low, high) = (0, times.Count - 1);
-        while (low < high)
+        var (low, high, watch) = (0, times.Count - 1, Stopwatch.StartNew());
+        while (low < high && watch.Elapsed < budget)
         {
             var middle = (low + high) / 2;
-            var prefix = IsolationChecker.Check(Until(history, times[middle]), _options);
+            var prefix = IsolationChecker.Check(Until(history, times[middle]), options);
             (low, high, result) = prefix.Holds[guarantee.Level] == false ? (low, middle, prefix) : (middle + 1, high, result);
         }
 
+        return (result, times[high]);
+    }
+
+    private HistoryFault EarliestFault(History history, IsolationResult whole)
+    {
+        var (result, at) = Earliest(history, whole, _options, TimeSpan.MaxValue);
         var anomaly = result.Anomalies.First(one => guarantee.Level.Implies(one.RulesOut));
         var cycles = anomaly.Cycles.Select((cycle, i) => $"{IsolationReport.CaseOf(anomaly, i)} {string.Join("; ", IsolationReport.StepsOf(cycle))}.".TrimStart());
         var names = IsolationReport.Abridged(
             anomaly.Transactions, txn => $"{Anomaly.NameOf(txn)} is operation {history.Operations[txn].Number} of {history.Operations[txn].Client}");
-        return new HistoryFault(string.Join(' ', [$"{IsolationReport.TitleOf(anomaly)}.", anomaly.Summary, .. cycles, $"{string.Join(", ", names)}."]), times[high]);
+        return new HistoryFault(string.Join(' ', [$"{IsolationReport.TitleOf(anomaly)}.", anomaly.Summary, .. cycles, $"{string.Join(", ", names)}."]), at);
     }
 
     /// <summary>Forgets the later completions. A transaction of unknown outcome matters only if its writes were read.</summary>

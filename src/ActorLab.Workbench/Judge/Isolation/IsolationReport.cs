@@ -1,5 +1,4 @@
 using ActorLab.Checking;
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -18,7 +17,9 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
         : Result.Strongest is null ? null
         : Result.Holds[IsolationLevel.StrictSerializable] != false;
 
-    public int Exit => Passes switch { true => ExitCode.Success, false => ExitCode.Failed, null => JudgeCommand.Undecided };
+    public HistoryStanding Standing => Passes switch { true => HistoryStanding.Holds, false => HistoryStanding.Broken, null => HistoryStanding.Undecided };
+
+    public int Exit => JudgeCommand.CodeOf(Standing);
 
     public string Headline => Level is null ? $"strongest level: {Result.Strongest ?? WordOf(null)}" : $"{Level}: {WordOf(Passes)}";
 
@@ -64,9 +65,14 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
     public string OriginOf(int txn)
     {
         var operation = File.History.Operations[txn];
-        var (from, to) = (File.Lines[(int)operation.InvokedAt], File.Lines[(int)(operation.CompletedAt ?? operation.InvokedAt)]);
-        return $"process {SafeText.Shorten(operation.Client.ToString(), 40)}, {(from == to ? $"line {from}" : $"lines {from} and {to}")}"
-            + operation.Outcome switch { Outcome.Failed => ", aborted", Outcome.Unknown => ", outcome unknown", _ => "" };
+        var end = operation.Outcome switch { Outcome.Failed => ", aborted", Outcome.Unknown => ", outcome unknown", _ => "" };
+        if (File.Lines.Count == 0)
+        {
+            return $"{operation.Client}, operation {operation.Number}{end}";
+        }
+
+        var (from, to) = (File.LineAt(operation.InvokedAt), File.LineAt(operation.CompletedAt ?? operation.InvokedAt));
+        return $"process {SafeText.Shorten(operation.Client.ToString(), 40)}, {(from == to ? $"line {from}" : $"lines {from} and {to}")}{end}";
     }
 
     /// <summary>A line for each transaction of an anomaly. Whatever is abridged keeps what the summary and the dependencies shown refer to.</summary>

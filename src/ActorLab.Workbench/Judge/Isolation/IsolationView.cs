@@ -27,10 +27,7 @@ internal static class IsolationView
 
         if (report.Level is null)
         {
-            var holds = report.Result.Holds;
-            renderer.Show(new Output.Table(
-                ["level", "verdict", "by"],
-                [.. IsolationLevel.All.Select(level => new Cell[] { level.Name, Toned(IsolationReport.WordOf(holds[level]), holds[level]), report.Against(level) })]));
+            renderer.Show(LevelsOf(report));
         }
 
         Line($"{report.Totals}; read in {report.File.Reading.TotalMilliseconds:N0} ms, judged in {report.Result.Elapsed.TotalMilliseconds:N0} ms");
@@ -38,9 +35,19 @@ internal static class IsolationView
         void Line(Cell cell) => renderer.Show(new Output.Line([cell]));
     }
 
+    public static Output.Table LevelsOf(IsolationReport report) => new(
+        ["level", "verdict", "by"],
+        [
+            .. IsolationLevel.All.Select(level => new Cell[]
+            {
+                level.Name, Toned(IsolationReport.WordOf(report.Result.Holds[level]), report.Result.Holds[level]), report.Against(level),
+            }),
+        ]);
+
     public static string JsonOf(IsolationReport report) => JsonSerializer.Serialize(
         new
         {
+            Judge = JudgeChoice.Isolation,
             Anomalies = report.Result.Anomalies.Select(anomaly => anomaly.Name).Order(StringComparer.Ordinal),
             Strongest = report.Result.Strongest ?? "unknown",
             Level = report.Level?.Name,

@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>What a <see cref="PlainJudge"/> has found so far, over all keys.</summary>
-internal sealed class Findings(PlainOptions options)
+internal sealed class PlainFindings(PlainOptions options)
 {
     private readonly Dictionary<string, double> _figures = [];
     private (long At, string Sentence, Seq<int> Proof)? _first;
