@@ -23,7 +23,7 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
 
     public override Examined Examine(History history, CancellationToken stopped = default)
     {
-        history = translate is null ? history : new History(history.Operations.Select(Translate).ToSeq());
+        history = translate is null ? history : new History([.. history.Operations.Select(Translate)]);
         var (all, limits) = (history.Operations, new LinearizabilityOptions { TimeLimit = TimePerReport, MemoryBytes = 512 << 20, Cancellation = stopped });
         var places = Enumerable.Range(0, all.Count).Where(i => commands.IsInstanceOfType(all[i].Command)).ToList();
         var judged = JudgementOf(places.Select(i => all[i]), limits);
@@ -107,7 +107,7 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
 
     private Judgement JudgementOf(IEnumerable<HistoryOperation> operations, LinearizabilityOptions limits)
     {
-        var history = new History(operations.ToSeq());
+        var history = new History([.. operations]);
         return new Judgement(new FileHistory(history, []), model, LinearizabilityChecker.Check(history, model, limits), "");
     }
 

@@ -102,7 +102,7 @@ internal static class PlainCommand
             verdict.Standing switch { HistoryStanding.Holds => Tone.Good, HistoryStanding.Broken => Tone.Bad, _ => Tone.Warn }),
         verdict.Sentence,
         .. verdict.Proof.Select(i => new Cell($"  {PlainPage.Describe(file, i)}", i == verdict.Proof.Last ? Tone.Bad : default)),
-        .. verdict.Remarks.Select(Cell.Warn),
+        .. verdict.Remarks.Select(remark => Cell.Warn(remark)),
         string.Join(", ", verdict.Figures.Select(figure => $"{figure.Key} {PlainPage.TextOf(figure.Value)}")),
         $"{PlainPage.Totals(file.History, verdict)}; read in {file.Reading.TotalMilliseconds:N0} ms, judged in {elapsed.TotalMilliseconds:N0} ms",
     ];
