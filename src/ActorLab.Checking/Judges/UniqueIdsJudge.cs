@@ -1,5 +1,3 @@
-using ActorLab.Core;
-
 namespace ActorLab.Checking;
 
 internal sealed class UniqueIdsJudge() : PlainJudge("unique-ids", "No id is handed out twice.", "generate")
