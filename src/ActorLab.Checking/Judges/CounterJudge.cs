@@ -83,7 +83,7 @@ internal sealed class CounterJudge() : PlainJudge(
                 (low, high) = _steps[middle].At < time ? (middle + 1, high) : (low, middle);
             }
 
-            return low == 0 ? default : (low, _steps[low - 1].Up, _steps[low - 1].Down, _steps[low - 1].Add);
+            return low == 0 ? (0, 0, 0, null) : (low, _steps[low - 1].Up, _steps[low - 1].Down, _steps[low - 1].Add);
         }
     }
 

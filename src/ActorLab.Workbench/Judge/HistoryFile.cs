@@ -1,4 +1,3 @@
-using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;

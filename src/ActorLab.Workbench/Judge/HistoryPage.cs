@@ -1,5 +1,4 @@
 using ActorLab.Checking;
-using ActorLab.Console;
 using ActorLab.Core;
 using static ActorLab.Lab.ReportPart;
 

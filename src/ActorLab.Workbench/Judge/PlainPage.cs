@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorLab.Checking;
-using ActorLab.Console;
 using ActorLab.Core;
 using static ActorLab.Lab.ReportPart;
 

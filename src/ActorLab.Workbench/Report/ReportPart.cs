@@ -1,5 +1,4 @@
 using System.Net;
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;

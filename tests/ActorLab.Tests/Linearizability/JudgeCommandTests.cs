@@ -49,7 +49,7 @@ public sealed class JudgeCommandTests : IDisposable
     [InlineData("{:process 0 :type :invoke :f :write", "register", "Line 1: this value has no closing '}'.")]
     [InlineData("{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :okay :f :write}", "register", "Line 2: the type of an event is")]
     [InlineData("{:process 0 :type :invoke :f :write :value 1}\n\n{:process 0 :type :invoke :f :read}", "register", "Line 3: process 0 invokes an operation while the one from line 1 is still open.")]
-    [InlineData("{:process 0 :type :ok :f :write :value 1}", "register", "Line 1: process 0 has no open operation that could be ok. Linearizability depends on when operations began")]
+    [InlineData("{:process 0 :type :ok :f :write :value 1}", "register", "Line 1: process 0 has no open operation that could be ok. The verdict depends on when operations began")]
     [InlineData("{:process 0 :type :invoke :f :append :value 1}", "register", "Line 1: the model register has read, write, not \"append\". Try --model kv.")]
     [InlineData("{:process 0 :type :invoke :f :cas :value 1}", "cas-register", "Line 1: the value of cas is [from to], not 1.")]
     [InlineData("{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :write :value 1}", "register", "Line 2: process 0 invoked read in line 1, but this completes write.")]

@@ -110,7 +110,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
     {
         var worker = AWorker().Ask(1, new Detect());
         Assert.Equal(new Watch(1, null), worker.State.Disk.Watch);
-        Assert.Equal([new Marker(Snapshot(1))], worker.Sent<Marker>("n2/account"));
+        Assert.Equal([new BankMessage.Marker(Snapshot(1))], worker.Sent<BankMessage.Marker>("n2/account"));
         worker.Restart().Ask(1, new Detect()).Forget().Expire("look");
         Completes(worker, 1, left: 3);
         Completes(worker, 2, left: 0);
@@ -159,7 +159,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
     {
         foreach (var other in Others)
         {
-            worker.Hear($"{other}/account", new Marker(Snapshot(number)))
+            worker.Hear($"{other}/account", new BankMessage.Marker(Snapshot(number)))
                 .Hear($"{other}/account", new Recorded(Snapshot(number), LocalSnapshot.Begin(other == Others[0] ? left : 0, [])));
         }
     }
