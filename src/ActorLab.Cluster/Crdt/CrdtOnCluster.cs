@@ -12,6 +12,13 @@ internal static class CrdtOnCluster
     {
         IsDurable = false,
         Live = CrdtLive.Form,
+        Test = new TestForm
+        {
+            Promise = "Its replicas converge after any pauses and partitions. They are only in memory, so a crash may lose what was acknowledged.",
+
+            // Rules for messages strike those of roles, and the replicator has none.
+            Within = faults => faults with { CrashEvery = default, SlowEvery = default, Messages = MessageFaults.None },
+        },
         FirstCommand = "crdt counter add likes 1",
     })
     {

@@ -25,7 +25,8 @@ internal interface IWorkload
     Seq<Call> First => [];
 
     /// <summary>Reads that are sent after recovery, again and again until all nodes give the same answers.</summary>
-    Seq<Call> Last => [];
+    /// <param name="isFinal">Whether they are sent for the last time, so that their answers count.</param>
+    Seq<Call> Last(bool isFinal) => [];
 
     /// <param name="client">One of <see cref="Clients"/>.</param>
     /// <param name="number">Counts that client's operations from 0.</param>

@@ -29,6 +29,9 @@ internal sealed record Recovery(NodeId Node, TimeSpan? Took);
 /// <param name="Findings">Of all judges.</param>
 internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, long HealedAt, Seq<Recovery> Recoveries, Seq<RunFinding> Findings)
 {
+    /// <summary>When the last operation or fault ended.</summary>
+    public long Ended { get; } = History.Operations.Select(one => one.CompletedAt ?? one.InvokedAt).Append(HealedAt).Max();
+
     /// <summary>Why it ended before its time, unless a judge had found something; null if it did not.</summary>
     public string? CutShort { get; init; }
 

@@ -1,4 +1,4 @@
-using ActorLab.Core;
+using ActorLab.Checking;
 
 namespace ActorLab.Lab;
 
@@ -35,6 +35,23 @@ internal sealed record RunFinding(string Name, Basis Basis, RunVerdict Verdict, 
     /// <summary>When it broke, in microseconds; null if it did not, or not at one moment.</summary>
     public long? At { get; init; }
 
-    /// <summary>The places in the history of the operations that prove it broken.</summary>
-    public Seq<int> Proof { get; init; }
+    /// <summary>For a judge of the clients' history: what it read, and the picture of what it found.</summary>
+    public Examined? Evidence { get; init; }
+
+    /// <param name="name">For people, such as <c>Linearizability</c>.</param>
+    /// <param name="examined">What a judge of the history found.</param>
+    public static RunFinding Of(string name, Examined examined) => new(
+        name,
+        Basis.Clients,
+        examined.Verdict.Standing switch
+        {
+            HistoryStanding.Holds => RunVerdict.Holds,
+            HistoryStanding.Broken => RunVerdict.Broken,
+            _ => RunVerdict.Undecided,
+        },
+        examined.Verdict.Sentence)
+    {
+        At = examined.Verdict.At,
+        Evidence = examined,
+    };
 }

@@ -59,7 +59,7 @@ internal sealed class Runner
 
         _progress($"judging {Counted.Of(_clients.Count, "operation")}");
         var history = _clients.ToHistory();
-        var findings = await Judge(history, recoveries).ConfigureAwait(false);
+        var findings = await Judge(history, recoveries, isWhole && !recoveries.IsEmpty).ConfigureAwait(false);
         return new RunResult(_clients.Began, history, _bites.Bites(history), healedAt, recoveries, findings)
         {
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
@@ -155,31 +155,34 @@ internal sealed class Runner
     private async Task ReadLast(CancellationToken stopped)
     {
         var deadline = _clients.Now + (long)_run.RecoversWithin.TotalMicroseconds;
-        while (!_run.Workload.Last.IsEmpty)
+        while (!await Agree(isFinal: false).ConfigureAwait(false) && _clients.Now < deadline)
         {
             _progress("waiting for the replicas to agree");
-            var reads = await Task.WhenAll(_run.Workload.Last.Select(call => _clients.Send(call, stopped))).ConfigureAwait(false);
-            stopped.ThrowIfCancellationRequested();
-            var agree = reads.All(read => read.Outcome == Outcome.Ok)
-                && reads.GroupBy(read => read.Command, read => read.Reply).All(replies => replies.Distinct().Count() == 1);
-            if (agree || _clients.Now > deadline)
-            {
-                return;
-            }
-
             await Task.Delay(5 * Poll, stopped).ConfigureAwait(false);
+        }
+
+        await Agree(isFinal: true).ConfigureAwait(false);
+
+        async Task<bool> Agree(bool isFinal)
+        {
+            var reads = await Task.WhenAll(_run.Workload.Last(isFinal).Select(call => _clients.Send(call, stopped))).ConfigureAwait(false);
+            stopped.ThrowIfCancellationRequested();
+            return reads.All(read => read.Outcome == Outcome.Ok)
+                && reads.GroupBy(read => read.Command, read => read.Reply?.ToString()).All(replies => replies.Distinct().Count() == 1);
         }
     }
 
-    private async Task<Seq<RunFinding>> Judge(History history, Seq<Recovery> recoveries)
+    private async Task<Seq<RunFinding>> Judge(History history, Seq<Recovery> recoveries, bool isWhole)
     {
         var own = _run.Nodes.Judge(CancellationToken.None);
-        Seq<RunFinding> byClients = [.. _run.Judges.Select(judge => judge(history))];
+
+        // Without its last reads, a stale answer would pass for a lost write.
+        Seq<RunFinding> byClients = isWhole || _run.Workload.Last(isFinal: true).IsEmpty ? [.. _run.Judges.Select(judge => judge(history))] : [];
         return
         [
             .. byClients,
             .. (await own.ConfigureAwait(false))
-                .Where(one => one.Verdict == RunVerdict.Broken || byClients.All(other => other.Name != one.Name))
+                .Where(one => !byClients.Any(other => other.Name == one.Name && (one.Verdict != RunVerdict.Broken || other.Verdict == RunVerdict.Broken)))
                 .Select(one => one with { At = one.At - _clients.Began }),
             .. recoveries.IsEmpty ? [] : Seq.Of(JudgeRecovery(history, recoveries)),
         ];

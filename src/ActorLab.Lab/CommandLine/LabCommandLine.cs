@@ -21,6 +21,7 @@ public static class LabCommandLine
         ["pbm"] = PbmCommand.Build,
         ["check"] = () => CheckCommand.Build(AlgorithmIndex.Known),
         ["simulate"] = () => SimulateCommand.Build(AlgorithmIndex.Known, SpreadLab.ForSeeds),
+        ["test"] = () => TestCommand.Build(),
         ["replay"] = () => ReplayCommand.Build(AlgorithmIndex.Recorded, new StagedRun(AlgorithmIndex.Recorded).Run),
         ["replay-game"] = () => ReplayGameCommand.Build(),
         ["mutants"] = () => MutantsCommand.Build(AlgorithmIndex.Known, SpreadLab.ForMutants),
@@ -117,8 +118,9 @@ public static class LabCommandLine
             + "  lab up                      five nodes run Raft; a prompt opens\n"
             + "  lab up --detach; pbm raft status; lab down\n"
             + "  lab check paxos --lossy     every reachable world of Paxos\n"
-            + "  lab simulate raft --faults all --runs 100\n\n"
-            + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, replay), a failing history (judge) or a\n"
+            + "  lab simulate raft --faults all --runs 100\n"
+            + "  lab test raft --time 20s    real processes under faults, judged\n\n"
+            + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, test, replay), a failing history (judge) or a\n"
             + "surviving mutant. 3 means undecided: a bound was hit (check), time or evidence was lacking (judge), the run was interrupted (simulate,\n"
             + "mutants), the violation did not recur (replay --on-cluster), or the memory ran out. Each command's --help says more.");
         foreach (var command in Commands.TryGetValue(first, out var only) ? [only] : Commands.Values.ToArray())

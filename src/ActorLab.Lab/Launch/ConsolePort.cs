@@ -76,6 +76,7 @@ public sealed class ConsolePort : IAsyncDisposable
             stop();
             return Results.Json(new { stopping = true });
         });
+        new TestDesk(lab).Map(application);
         SpreadLab.Map(application, lab.Machines);
         await application.StartAsync().ConfigureAwait(false);
         _application = application;

@@ -89,9 +89,20 @@ internal static class ScenarioPalette
         c.Line("The scenarios of lab check --list also run, without commands of their own. If the name is taken above, write check:NAME.", Tone.Dim);
     }
 
+    /// <summary>Starts a scenario with empty disks, also one that runs.</summary>
+    internal static Task StartFresh(LabContext lab, string name, IReadOnlyDictionary<string, int> parameters, CancellationToken stopped)
+    {
+        if (lab.Board.Runs(name))
+        {
+            lab.Board.Stop(name);
+        }
+
+        return Start(lab, name, parameters, fresh: true, new OutputWriter(_ => { }), stopped);
+    }
+
     /// <summary>Ends when all roles run.</summary>
     internal static async Task Start(
-        LabContext lab, string name, IReadOnlyDictionary<string, int> parameters, bool fresh, CommandContext c, CancellationToken stopped)
+        LabContext lab, string name, IReadOnlyDictionary<string, int> parameters, bool fresh, OutputWriter c, CancellationToken stopped)
     {
         var plan = lab.Board.Start(name, parameters, fresh);
         lab.Log.Information("Scenario {Name} starts: {Parameters}, run {Run}", plan.Name, ScenarioBoard.Text(plan.Parameters), plan.Run);
@@ -145,7 +156,7 @@ internal static class ScenarioPalette
     }
 
     /// <returns>Whether all nodes that run have taken it.</returns>
-    private static async Task<bool> Told(LabContext lab, CommandContext c, CancellationToken stopped)
+    private static async Task<bool> Told(LabContext lab, OutputWriter c, CancellationToken stopped)
     {
         var lagging = await lab.Board.Fan(stopped).ConfigureAwait(false);
         foreach (var (node, sentence) in lagging)

@@ -12,6 +12,9 @@ public static class AlgorithmIndex
     /// <summary>The prefix of a family that nodes run as the checker explores it, such as <c>check:ping-pong</c>.</summary>
     public const string AsChecked = AlgorithmSet.AsChecked;
 
+    /// <summary>The prefix of a scenario's copy, with disks of its own, that <c>lab test</c> runs in a user's lab.</summary>
+    internal const string AsTested = "test:";
+
     private static Seq<Algorithm>? _given;
 
     /// <summary>Sorted by name, without mutants.</summary>
@@ -27,7 +30,7 @@ public static class AlgorithmIndex
     public static ScenarioCatalogue Catalogue => field ??= new(Forms)
     {
         Build = Known.CheckerBuild,
-        Others = name => FormOfFamily(name) ?? LiveMutants.Find(name),
+        Others = name => FormOfFamily(name) ?? LiveMutants.Find(name) ?? CopyOf(name),
         ClientApi = Etcd.EtcdApi.Api,
     };
 
@@ -64,6 +67,11 @@ public static class AlgorithmIndex
         _given ??= algorithms;
         return isFirst;
     }
+
+    private static ScenarioEntry? CopyOf(string name) =>
+        name.StartsWith(AsTested, StringComparison.Ordinal) && Catalogue.Find(name[AsTested.Length..]) is var form
+            ? form with { Name = name, Build = request => form.Build(request) with { Name = name } }
+            : null;
 
     private static ScenarioEntry? FormOfFamily(string name) =>
         name.StartsWith(AsChecked, StringComparison.Ordinal) && Known.FindFamily(name[AsChecked.Length..]) is { } family

@@ -16,29 +16,24 @@ internal abstract class HistoryJudge(string name, string claim)
     public Property.OfHistory Property => new(name, claim, Judge);
 
     /// <summary>Null if the family guarantees nothing.</summary>
-    public static HistoryJudge? Of(ScenarioFamily family, ScenarioArguments arguments) => family.Guarantee?.Invoke(arguments) switch
+    public static HistoryJudge? Of(ScenarioFamily family, ScenarioArguments arguments) => Of(family.Guarantee?.Invoke(arguments));
+
+    public static HistoryJudge? Of(HistoryGuarantee? guarantee) => guarantee switch
     {
         HistoryGuarantee.Isolated isolated => new IsolationJudge(isolated),
         HistoryGuarantee.Linearizable linearizable => LinearizabilityJudge.Of(linearizable),
         _ => null,
     };
 
-    /// <summary>The judge of a scenario that nodes run. A cluster form takes that of its algorithm's family of the same name, or else of the first.</summary>
+    /// <summary>The judge of a scenario that nodes run: that of its <see cref="TestForm.Family"/>.</summary>
     public static HistoryJudge? OnCluster(Seq<Algorithm> algorithms, string scenario, IReadOnlyDictionary<string, int> parameters)
     {
-        var family = algorithms.FirstOrDefault(algorithm => algorithm.OnCluster.Any(form => form.Name == scenario)) is { } owner
-            ? owner.Families.FirstOrDefault(one => one.Name == scenario) ?? owner.Families.FirstOrDefault()
-            : algorithms.SelectMany(algorithm => algorithm.Families.Concat(algorithm.Mutants.Select(mutant => mutant.Family)))
-                .FirstOrDefault(one => AlgorithmSet.AsChecked + one.Name == scenario);
-        if (family?.Guarantee is null)
+        var test = algorithms.SelectMany(algorithm => algorithm.Forms).FirstOrDefault(form => form.Name == scenario)?.Test ?? new TestForm
         {
-            return null;
-        }
-
-        // A form may have further parameters, or use a name in another sense.
-        var shared = parameters
-            .Where(pair => family.Parameters.Any(known => known.Name == pair.Key && known.Least <= pair.Value && pair.Value <= known.Most)).ToDictionary();
-        return Of(family, GivenValues.ArgumentsOf(family.Name, family.Parameters, shared));
+            Family = algorithms.SelectMany(algorithm => algorithm.Families.Concat(algorithm.Mutants.Select(mutant => mutant.Family)))
+                .FirstOrDefault(one => AlgorithmSet.AsChecked + one.Name == scenario),
+        };
+        return Of(test.GuaranteeOf(parameters));
     }
 
     /// <summary>A scenario as the checker explores it.</summary>

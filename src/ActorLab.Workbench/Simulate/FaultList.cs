@@ -12,44 +12,46 @@ internal static class FaultList
 
     private static readonly TimeSpan LongestDelay = TimeSpan.FromHours(1);
 
-    private static readonly FaultOptions All = FaultOptions.All;
-
-    private static readonly Fault[] Known =
+    private static Fault[] KnownWith(FaultOptions usual) =>
     [
-        Rate("drop", All.Messages.Drop, "messages vanish", (faults, rate) => faults with { Messages = faults.Messages with { Drop = rate } }),
-        Rate("duplicate", All.Messages.Duplicate, "messages arrive twice", (faults, rate) => faults with { Messages = faults.Messages with { Duplicate = rate } }),
-        Rate("reorder", All.Messages.Reorder, "messages overtake", (faults, rate) => faults with { Messages = faults.Messages with { Reorder = rate } }),
-        Rate("corrupt", All.Messages.Corrupt, "messages change on the way, and are thrown away", (faults, rate) => faults with { Messages = faults.Messages with { Corrupt = rate } }),
+        Rate("drop", usual.Messages.Drop, "messages vanish", (faults, rate) => faults with { Messages = faults.Messages with { Drop = rate } }),
+        Rate("duplicate", usual.Messages.Duplicate, "messages arrive twice", (faults, rate) => faults with { Messages = faults.Messages with { Duplicate = rate } }),
+        Rate("reorder", usual.Messages.Reorder, "messages overtake", (faults, rate) => faults with { Messages = faults.Messages with { Reorder = rate } }),
+        Rate("corrupt", usual.Messages.Corrupt, "messages change on the way, and are thrown away", (faults, rate) => faults with { Messages = faults.Messages with { Corrupt = rate } }),
         Every("delay", TimeSpan.FromMilliseconds(10), "messages are delayed by up to this much; long delays are rare", (faults, most) => Delayed(faults, most, hasTail: true)),
         Every("delay.uniform", TimeSpan.FromMilliseconds(10), "the same, all delays equally likely", (faults, most) => Delayed(faults, most, hasTail: false)),
-        Every("crash", All.CrashEvery, "a node crashes and restarts", (faults, every) => Crashing(faults) with { CrashEvery = every }),
-        Rate("power", 1, "this share of crashes hits all nodes at once", (faults, rate) => Crashing(faults) with { PowerCut = rate }),
-        Every("partition", All.PartitionEvery, "links are cut, in any shape", (faults, every) => faults with { PartitionEvery = every, Shapes = All.Shapes }),
-        Shape("split", PartitionShape.Split, "two groups"),
-        Shape("isolate", PartitionShape.Isolate, "one node is isolated"),
-        Shape("ring", PartitionShape.MajorityRing, "each node hears a different majority"),
-        Shape("bridge", PartitionShape.Bridge, "two halves, and a node between"),
-        Shape("one-way", PartitionShape.OneWay, "one direction of one link"),
-        Shape("flapping", PartitionShape.Flapping, "one node is repeatedly cut off and reconnected"),
-        Every("pause", All.PauseEvery, "a node pauses and resumes", (faults, every) => faults with { PauseEvery = every }),
-        Every("slow", All.SlowEvery, "a node's messages take longer", (faults, every) => faults with { SlowEvery = every }),
-        Rate("disk", All.TornRecord, "crashes tear the record that is being written, and rot the disk of a minority", (faults, rate) => Crashing(faults) with { TornRecord = rate, BitRot = All.BitRot }),
-        Rate("disk.torn", All.TornRecord, "crashes tear the record that is being written", (faults, rate) => Crashing(faults) with { TornRecord = rate }),
-        Rate("disk.rot", All.BitRot, "bits of a disk flip, and the node stays down", (faults, rate) => Crashing(faults) with { BitRot = rate }),
-        Rate("disk.lying", 0.2, "crashes lose acknowledged writes; not included in all, because no algorithm here survives it", (faults, rate) => Crashing(faults) with { DiskLies = rate }),
-        Every("clock", All.ClockEvery, "clocks jump and drift", (faults, every) => faults with { ClockEvery = every }),
+        Every("crash", usual.CrashEvery, "a node crashes and restarts", (faults, every) => Crashing(faults, usual) with { CrashEvery = every }),
+        Rate("power", 1, "this share of crashes hits all nodes at once", (faults, rate) => Crashing(faults, usual) with { PowerCut = rate }),
+        Every("partition", usual.PartitionEvery, "links are cut, in any shape", (faults, every) => faults with { PartitionEvery = every, Shapes = usual.Shapes }),
+        Shape(usual, "split", PartitionShape.Split, "two groups"),
+        Shape(usual, "isolate", PartitionShape.Isolate, "one node is isolated"),
+        Shape(usual, "ring", PartitionShape.MajorityRing, "each node hears a different majority"),
+        Shape(usual, "bridge", PartitionShape.Bridge, "two halves, and a node between"),
+        Shape(usual, "one-way", PartitionShape.OneWay, "one direction of one link"),
+        Shape(usual, "flapping", PartitionShape.Flapping, "one node is repeatedly cut off and reconnected"),
+        Every("pause", usual.PauseEvery, "a node pauses and resumes", (faults, every) => faults with { PauseEvery = every }),
+        Every("slow", usual.SlowEvery, "a node's messages take longer", (faults, every) => faults with { SlowEvery = every }),
+        Rate("disk", usual.TornRecord, "crashes tear the record that is being written, and rot the disk of a minority", (faults, rate) => Crashing(faults, usual) with { TornRecord = rate, BitRot = usual.BitRot }),
+        Rate("disk.torn", usual.TornRecord, "crashes tear the record that is being written", (faults, rate) => Crashing(faults, usual) with { TornRecord = rate }),
+        Rate("disk.rot", usual.BitRot, "bits of a disk flip, and the node stays down", (faults, rate) => Crashing(faults, usual) with { BitRot = rate }),
+        Rate("disk.lying", 0.2, "crashes lose acknowledged writes; not included in all, because no algorithm here survives it", (faults, rate) => Crashing(faults, usual) with { DiskLies = rate }),
+        Every("clock", usual.ClockEvery, "clocks jump and drift", (faults, every) => faults with { ClockEvery = every }),
     ];
 
     /// <summary>For the help: every name with its default and what it does.</summary>
-    public static string Help => string.Join("\n", Known.Select(fault => $"  {fault.Name}={fault.Default}  {fault.Summary}"));
+    public static string Help => string.Join("\n", KnownWith(FaultOptions.All).Select(fault => $"  {fault.Name}={fault.Default}  {fault.Summary}"));
 
     /// <summary>The faults that are asked for.</summary>
     /// <param name="text">Such as <c>drop=0.05,crash=2s</c> or <c>all,disk.lying</c>.</param>
     /// <param name="keepsOrder">The scenario needs links that keep order, so that <c>all</c> does not reorder.</param>
+    /// <param name="usual">The rates of the faults that are named without one; null for the simulator's.</param>
+    /// <param name="all">What <c>all</c> stands for; null for all of <paramref name="usual"/>.</param>
     /// <exception cref="BadInput">An unknown name, or a rate that makes no sense.</exception>
-    public static FaultOptions Parse(string text, bool keepsOrder)
+    public static FaultOptions Parse(string text, bool keepsOrder, FaultOptions? usual = null, FaultOptions? all = null)
     {
-        var faults = FaultOptions.None;
+        usual ??= FaultOptions.All;
+        all ??= usual;
+        var (faults, knownFaults) = (FaultOptions.None, KnownWith(usual));
         var names = new HashSet<string>();
         foreach (var part in text.Split(','))
         {
@@ -67,12 +69,12 @@ internal static class FaultList
             if (name is "all" or "none" && value is null)
             {
                 faults = name == "none" ? faults
-                    : All with { Messages = keepsOrder ? All.Messages with { Reorder = 0 } : All.Messages };
+                    : all with { Messages = keepsOrder ? all.Messages with { Reorder = 0 } : all.Messages };
                 continue;
             }
 
-            var fault = Known.FirstOrDefault(known => known.Name == name)
-                ?? throw new BadInput(Suggest.Unknown("fault", name, [.. Known.Select(known => known.Name), "all", "none"]));
+            var fault = knownFaults.FirstOrDefault(known => known.Name == name)
+                ?? throw new BadInput(Suggest.Unknown("fault", name, [.. knownFaults.Select(known => known.Name), "all", "none"]));
             faults = fault.Apply(faults, value);
         }
 
@@ -83,8 +85,8 @@ internal static class FaultList
     public static TimeSpan ClockErrorOf(FaultOptions faults) => faults.ClockEvery > TimeSpan.Zero ? ClockError : TimeSpan.Zero;
 
     /// <summary>With crashes: one node at a time, unless power cuts are asked for.</summary>
-    private static FaultOptions Crashing(FaultOptions faults) =>
-        faults.CrashEvery > TimeSpan.Zero ? faults : faults with { CrashEvery = All.CrashEvery, SendsInCrash = All.SendsInCrash, PowerCut = 0 };
+    private static FaultOptions Crashing(FaultOptions faults, FaultOptions usual) =>
+        faults.CrashEvery > TimeSpan.Zero ? faults : faults with { CrashEvery = usual.CrashEvery, SendsInCrash = usual.SendsInCrash, PowerCut = 0 };
 
     private static FaultOptions Delayed(FaultOptions faults, TimeSpan most, bool hasTail) => faults with
     {
@@ -94,11 +96,11 @@ internal static class FaultList
         },
     };
 
-    private static Fault Shape(string name, PartitionShape shape, string summary) => Every(
-        $"partition.{name}", All.PartitionEvery, summary, (faults, every) => faults with
+    private static Fault Shape(FaultOptions usual, string name, PartitionShape shape, string summary) => Every(
+        $"partition.{name}", usual.PartitionEvery, summary, (faults, every) => faults with
         {
             PartitionEvery = every,
-            Shapes = faults.PartitionEvery > TimeSpan.Zero && faults.Shapes.Count < All.Shapes.Count ? faults.Shapes.Add(shape) : [shape],
+            Shapes = faults.PartitionEvery > TimeSpan.Zero && faults.Shapes.Count < usual.Shapes.Count ? faults.Shapes.Add(shape) : [shape],
         });
 
     private static Fault Rate(string name, double otherwise, string summary, Func<FaultOptions, double, FaultOptions> set) => new(

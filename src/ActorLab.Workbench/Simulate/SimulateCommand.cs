@@ -111,7 +111,7 @@ internal static class SimulateCommand
         : Durations.TryParse(text, out var time) && time >= TimeSpan.Zero && time <= LongestTime ? time
         : throw new BadInput($"--quiet needs a time of 0 or more, up to 30 days, such as 0, 150ms, 2s or 10m, not \"{SafeText.Shorten(text, 60)}\".");
 
-    private static FaultPlan PlanIn(string path)
+    internal static FaultPlan PlanIn(string path)
     {
         try
         {

@@ -1,0 +1,62 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Takes faults out of a plan for as long as a run still fails: Zeller and Hildebrandt's ddmin, on complements. Real processes do not
+/// repeat themselves, so an attempt that passes proves nothing, and the result is short but need not be minimal.
+/// </summary>
+internal static class FewerFaults
+{
+    /// <summary>Before the first fault, and after the moment of the failure.</summary>
+    private static readonly TimeSpan Margin = TimeSpan.FromSeconds(3);
+
+    /// <param name="Plan">The faults.</param>
+    /// <param name="Time">How long they go on.</param>
+    public sealed record Trial(FaultPlan Plan, TimeSpan Time)
+    {
+        public int Count => FaultSpans.FaultsOf(Plan).Count;
+    }
+
+    /// <param name="failed">What failed.</param>
+    /// <param name="failedAt">When; null if that is not known.</param>
+    /// <param name="fails">Whether a run fails in the same way.</param>
+    /// <param name="stopped">No attempt begins after it.</param>
+    /// <returns>The last trial that failed again; null if none did.</returns>
+    public static async Task<Trial?> Find(Trial failed, TimeSpan? failedAt, Func<Trial, Task<bool>> fails, CancellationToken stopped)
+    {
+        var end = failedAt is { } at && at + Margin < failed.Time ? at + Margin : failed.Time;
+        var faults = FaultSpans.FaultsOf(failed.Plan).Where(fault => fault.At <= (failedAt ?? end)).ToList();
+        var shortest = default(Trial);
+        for (var parts = 1; faults.Count > 0 && !stopped.IsCancellationRequested;)
+        {
+            var isSmaller = false;
+            foreach (var left in faults.Chunk((faults.Count + parts - 1) / parts).TakeWhile(_ => !stopped.IsCancellationRequested))
+            {
+                var kept = faults.Except(left).ToList();
+                if (TrialOf(failed.Plan, kept, end) is var trial && await fails(trial).ConfigureAwait(false))
+                {
+                    (faults, shortest, isSmaller) = (kept, trial, true);
+                    break;
+                }
+            }
+
+            if (!isSmaller && parts >= faults.Count)
+            {
+                break;
+            }
+
+            parts = Math.Min(Math.Max(1, faults.Count), isSmaller ? Math.Max(2, parts - 1) : 2 * parts);
+        }
+
+        return shortest;
+    }
+
+    /// <summary>Without the idle time before the first fault that is kept.</summary>
+    private static Trial TrialOf(FaultPlan plan, List<ScriptedFault> kept, TimeSpan end)
+    {
+        var schedule = FaultSpans.Keeping(plan, kept).Schedule.Where(fault => fault.At <= end).ToList();
+        var idle = schedule.FirstOrDefault(fault => fault.At > TimeSpan.Zero) is { } first && first.At > Margin ? first.At - Margin : TimeSpan.Zero;
+        return new Trial(FaultPlan.None with { Schedule = [.. schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At - idle } : fault)] }, end - idle);
+    }
+}

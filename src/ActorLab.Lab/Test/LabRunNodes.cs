@@ -1,0 +1,140 @@
+using System.Collections.Concurrent;
+using ActorLab.Cluster;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The processes of a lab, with one scenario on them, as the runner sees them.</summary>
+internal sealed class LabRunNodes : IRunNodes, IDisposable
+{
+    private const string KeepRunning = "Nodes Keep Running";
+    private const int Killed = 128 + 9;
+
+    /// <summary>A node that takes longer to say what it has counted would hold up the next fault.</summary>
+    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
+
+    private readonly LabContext _lab;
+    private readonly ScenarioPlan _plan;
+    private readonly FaultStriker _striker;
+    private readonly Dictionary<string, (int Starts, Dictionary<(string Rule, string Link), long> Hits)> _seen = [];
+    private readonly ConcurrentQueue<RunFinding> _mishaps = [];
+    private Map<string, long> _hits = [];
+
+    public LabRunNodes(LabContext lab, ScenarioPlan plan)
+    {
+        (_lab, _plan, _striker) = (lab, plan, new FaultStriker(lab.Supervisor, lab.Faults));
+        lab.Supervisor.EndedUnexpectedly += Note;
+    }
+
+    public Set<NodeId> Ids => _lab.Ids;
+
+    public void Dispose() => _lab.Supervisor.EndedUnexpectedly -= Note;
+
+    public Task Strike(FaultAction action, CancellationToken stopped) => _striker.Strike(action, stopped);
+
+    public Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped) => _striker.TakeBack(stopped);
+
+    public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) => _lab.Nodes.Operate(node.Name, request, stopped);
+
+    public async Task<bool> IsReady(NodeId node, CancellationToken stopped)
+    {
+        try
+        {
+            var status = await _lab.Nodes.Status(node.Name, stopped).ConfigureAwait(false);
+            return status.Scenarios.Any(_plan.Same) && status.Roles.All(role => role.Scenario != _plan.Name || role is { Running: true, Trouble: null });
+        }
+        catch (NodeSilent)
+        {
+            return false;
+        }
+    }
+
+    public async Task<NodeFacts> Look(CancellationToken stopped)
+    {
+        using var glance = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        glance.CancelAfter(Glance);
+        var nodes = _lab.Supervisor.Nodes.Where(node => node.Life == NodeLife.Running).ToList();
+        var leader = OrNull(_lab.Leader(_plan.Name, glance.Token));
+        foreach (var (node, status) in nodes.Zip(await Task.WhenAll(nodes.Select(node => OrNull(_lab.Nodes.LinkFaults(node.Name, glance.Token)!))).ConfigureAwait(false)))
+        {
+            if (status is not null)
+            {
+                Count(node, status);
+            }
+        }
+
+        stopped.ThrowIfCancellationRequested();
+        return new NodeFacts(nodes.Select(node => new NodeId(node.Name)).ToSet(), await leader.ConfigureAwait(false) is { } known ? new NodeId(known.Node) : null, _hits);
+    }
+
+    public async Task<Seq<RunFinding>> Judge(CancellationToken stopped)
+    {
+        var asked = TraceRing.Now;
+        var roles = (await _lab.Statuses(stopped).ConfigureAwait(false)).SelectMany(one => one.Answer?.Roles ?? []).Where(role => role.Scenario == _plan.Name).ToList();
+        if (roles.FirstOrDefault(role => role.Halted || role.Broke is not null) is { } failed)
+        {
+            _mishaps.Enqueue(new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{failed.Address} failed: {failed.HaltReason ?? failed.Broke}") { At = asked });
+        }
+
+        await _lab.Live.Judge.CatchUp(_plan.Name).WaitAsync(stopped).ConfigureAwait(false);
+        var verdicts = _lab.Live.Judge.Find(_plan)?.Verdicts(asked, roles.Select(role => role.FeedGap).FirstOrDefault(gap => gap is not null)) ?? [];
+        return [.. verdicts.Select(FindingOf), .. _mishaps.OrderByDescending(one => one.Verdict).Take(1)];
+    }
+
+    private static RunFinding FindingOf(LiveVerdict verdict) => new(
+        verdict.Name,
+        Basis.Turns,
+        verdict.Standing switch
+        {
+            Standing.Holds => RunVerdict.Holds,
+            Standing.Broken => RunVerdict.Broken,
+            Standing.NotJudged => RunVerdict.Undecided,
+            _ => RunVerdict.NotReached,
+        },
+        verdict.Sentence)
+    {
+        At = verdict.Standing == Standing.Broken ? verdict.At : null,
+    };
+
+    private static async Task<T?> OrNull<T>(Task<T?> asked)
+        where T : class
+    {
+        try
+        {
+            return await asked.ConfigureAwait(false);
+        }
+        catch (Exception e) when (e is NodeSilent or OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A node counts from 0 again with each process, and for each rule that comes into force. What it counted before is kept.</summary>
+    private void Count(NodeInfo node, LinkFaultStatus status)
+    {
+        var now = status.Rules.GroupBy(rule => (rule.Rule, $"{rule.From}>{rule.To}")).ToDictionary(same => same.Key, same => same.Sum(rule => rule.Hit));
+        now[(NodeFacts.Cuts, "")] = status.LostInCuts;
+        var before = _seen.TryGetValue(node.Name, out var seen) && seen.Starts == node.Starts ? seen.Hits : [];
+        foreach (var (key, hits) in now)
+        {
+            var more = hits >= before.GetValueOrDefault(key) ? hits - before.GetValueOrDefault(key) : hits;
+            _hits = _hits.Set(key.Rule, _hits.FindOr(key.Rule, 0) + more);
+        }
+
+        _seen[node.Name] = (node.Starts, now);
+    }
+
+    /// <summary>A node that the split-brain resolver ends has done as it should.</summary>
+    private void Note(UnexpectedEnd end)
+    {
+        if (end.Because is null)
+        {
+            _mishaps.Enqueue(end.ExitCode == Killed
+                ? new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Undecided, $"{end.Node} was killed, and not by this test: the machine may be out of memory.")
+                : new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{end.Node} exited with code {end.ExitCode}{NodeProcess.ReasonIn(end.LastLines)}")
+                {
+                    At = TraceRing.Now,
+                });
+        }
+    }
+}

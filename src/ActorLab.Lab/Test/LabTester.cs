@@ -1,0 +1,57 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Does one run of <c>lab test</c> on the lab of this process, and writes its folder.</summary>
+/// <param name="lab">All of its nodes run, and no fault is in force.</param>
+/// <param name="subject">What is tested.</param>
+/// <param name="request">How.</param>
+internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest request)
+{
+    private const long MinFreeBytes = 8 << 20;
+
+    /// <param name="plan">The scenario, which has just started with empty disks.</param>
+    /// <param name="folder">Where the run is kept.</param>
+    /// <param name="progress">Told what is going on.</param>
+    /// <param name="stopped">Ends it early: what has happened is judged and kept.</param>
+    public async Task<TestRecord> Test(ScenarioPlan plan, string folder, Action<string> progress, CancellationToken stopped)
+    {
+        using var nodes = new LabRunNodes(lab, plan);
+        var run = TestSetup.Of(subject, request, lab.Board, plan, lab.Ids, lab.Options.Shape).On(nodes);
+        var result = Excused(await Runner.Do(run, progress, stopped).ConfigureAwait(false));
+        var record = TestRecord.Of(request, subject.Promise, lab.Ids.Count, result) with { Folder = folder };
+        progress("writing the report");
+        var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
+        var picture = await PictureOf(plan, result).ConfigureAwait(false);
+        try
+        {
+            TestFolder.Write(record, run.Faults, new TestPage(record, result, logs, picture));
+            return record;
+        }
+        catch (CommandFailed e)
+        {
+            return record with { Folder = null, NotKept = e.Message };
+        }
+    }
+
+    /// <summary>Nodes that fail because their disk is full say nothing about the algorithm.</summary>
+    private RunResult Excused(RunResult result) => result.Verdict == RunVerdict.Holds || new DriveInfo(lab.Folder.Root).AvailableFreeSpace >= MinFreeBytes
+        ? result
+        : result with
+        {
+            Findings = [.. result.Findings.Select(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken } ? one with { Verdict = RunVerdict.Undecided } : one)],
+            CutShort = $"The disk that holds {lab.Folder.Root} is full, so the nodes could not work: make room there.",
+        };
+
+    /// <summary>The turns that led to the first property that broke; for a node that failed, the last ones.</summary>
+    private async Task<Picture?> PictureOf(ScenarioPlan plan, RunResult result)
+    {
+        var watch = lab.Live.Judge.Find(plan);
+        var property = result.Findings.Where(one => watch?.SceneOf(one.Name) is not null).MinBy(one => one.At)?.Name;
+        return watch is { Recent.Added: > 0 } && (property is not null || result.Failure?.Basis == Basis.Nodes)
+            ? await LivePicture.Of(lab, plan, property, CancellationToken.None).ConfigureAwait(false)
+            : null;
+    }
+}

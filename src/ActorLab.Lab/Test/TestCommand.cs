@@ -1,0 +1,138 @@
+using System.CommandLine;
+using System.Globalization;
+using ActorLab.Console;
+using ActorLab.Core;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>lab test</c>.</summary>
+internal static class TestCommand
+{
+    private static readonly TimeSpan LongestTime = TimeSpan.FromHours(6);
+
+    private static readonly Argument<string> Name = new("name") { Arity = ArgumentArity.ZeroOrOne, Description = "An algorithm, or a mutant such as raft:forgets-its-vote" };
+    private static readonly Option<bool> List = Switches.Flag("--list", "Show the runs that are kept, and which failure is new, still there or gone");
+    private static readonly Option<IReadOnlyDictionary<string, string>> Set = Switches.Pairs("--set", "Parameters, such as ranges=4");
+    private static readonly Option<string> Seed = Switches.Text("--seed", "Determines the faults and the operations", "N", "1");
+    private static readonly Option<string> Time = Switches.Text("--time", "How long the faults go on", "TIME", "1m");
+    private static readonly Option<string> Faults = Switches.Text("--faults", "all, none, or names with optional rates such as drop=0.05,crash=5s", "LIST", ProcessFaults.All);
+    private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON; random faults are added only if --faults is given", "FILE", "none");
+    private static readonly Option<int> Runs = Switches.Number("--runs", "How many runs, one after the other, starting from this seed", 1, 1, 10_000);
+    private static readonly Option<int?> Nodes = Switches.NumberIfGiven("--nodes", "How many nodes", 1, TestSubject.MaxNodes);
+    private static readonly Option<int?> Rate = Switches.NumberIfGiven("--rate", "Operations a second, of all clients together", 1, 1_000_000);
+    private static readonly Option<int?> Clients = Switches.NumberIfGiven("--clients", "How many clients, each with one operation under way", 1, 1_000);
+    private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon after the faults every node must serve", "TIME", "30s");
+    private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "The time limit for making a failing run short; 0 for not at all", "TIME", "2m");
+    private static readonly Option<string> Out = Switches.Text("--out", "Where runs are kept", "DIR", TestFolder.Usual);
+    private static readonly Option<string> JUnit = Switches.Text("--junit", "Also write the verdicts as JUnit XML", "FILE", "none");
+    private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON for each run");
+    private static readonly Option<bool> Against = Switches.Flag("--against", "Use the running lab, with all its machines, instead of a temporary one");
+    private static readonly Option<string> Data = LabAddress.DataSwitch();
+    private static readonly Option<int> Port = LabAddress.PortSwitch();
+
+    public static Command Build()
+    {
+        var command = new Command(
+            "test",
+            "Run an algorithm on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
+            + "The faults have the names that lab simulate --help lists, except those of disks. all means all that the algorithm promises to survive.\n\n"
+            + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, something could not be judged, the nodes did not start, or it was interrupted.");
+        command.Arguments.Add(Name);
+        foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port])
+        {
+            command.Options.Add(option);
+        }
+
+        command.SetAction(Run);
+        return command;
+    }
+
+    private static async Task<int> Run(ParseResult parsed)
+    {
+        var io = PbmIo.OfProcess();
+        var renderer = Renderers.For(io, json: false);
+        var (view, root) = (new TestView(renderer, io.OutIsTerminal), Path.GetFullPath(parsed.GetRequiredValue(Out)));
+        if (parsed.GetRequiredValue(List))
+        {
+            view.ShowList(root);
+            return ExitCode.Success;
+        }
+
+        var (request, junit) = (RequestOf(parsed), Given(parsed, JUnit));
+        var shrinkTime = parsed.GetRequiredValue(ShrinkTime) is "0" or "0s" ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, parsed.GetRequiredValue(ShrinkTime));
+        _ = TestSubject.Of(request);
+        await using var host = HostOf(parsed);
+        if (junit is not null)
+        {
+            WholeFile.Try(junit, JUnitFile.What);
+        }
+
+        TestFolder.Try(root);
+        using var signals = new StopSignals();
+        var job = new TestJob(host, view, root, signals.Token);
+        await job.Run(request, parsed.GetRequiredValue(Runs), shrinkTime).ConfigureAwait(false);
+        if (junit is not null && job.Records.Count > 0)
+        {
+            JUnitFile.Write(junit, job.Records);
+        }
+
+        foreach (var record in parsed.GetRequiredValue(Json) ? job.Records : [])
+        {
+            await io.Out.WriteLineAsync(record.ToJson()).ConfigureAwait(false);
+        }
+
+        await io.Out.FlushAsync().ConfigureAwait(false);
+        if (job.Trouble is { } trouble)
+        {
+            renderer.Show(new Output.Error(trouble));
+        }
+
+        return job.Exit;
+    }
+
+    private static ITestHost HostOf(ParseResult parsed) =>
+        !parsed.GetRequiredValue(Against) ? new Option[] { Data, Port }.FirstOrDefault(option => IsGiven(parsed, option)) is { } stray
+            ? throw new BadInput($"{stray.Name} names a running lab: add --against.")
+            : new OwnTestLab()
+        : IsGiven(parsed, Nodes) ? throw new BadInput("--against uses all nodes of the running lab: leave --nodes out.")
+        : new RunningTestLab(RunningLab(parsed));
+
+    /// <summary>Exit code 1 is for what a test found.</summary>
+    private static LabAddress RunningLab(ParseResult parsed)
+    {
+        try
+        {
+            return LabAddress.Find(parsed, Data, Port);
+        }
+        catch (CommandFailed e)
+        {
+            throw new BadInput(e.Message);
+        }
+    }
+
+    private static TestRequest RequestOf(ParseResult parsed)
+    {
+        var name = parsed.GetValue(Name) ?? throw new BadInput($"lab test needs the name of an algorithm. Known: {string.Join(", ", AlgorithmIndex.FormNames)}.");
+        var seed = long.TryParse(parsed.GetRequiredValue(Seed), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
+        return new TestRequest(name, parsed.GetRequiredValue(Set), seed, TimeOf(Time.Name, parsed.GetRequiredValue(Time)))
+        {
+            Faults = Given(parsed, Faults),
+            Plan = Given(parsed, Plan) is { } plan ? Path.GetFullPath(plan) : null,
+            Nodes = parsed.GetValue(Nodes),
+            Rate = parsed.GetValue(Rate),
+            Clients = parsed.GetValue(Clients),
+            Recovery = Given(parsed, Recovery) is { } recovery ? TimeOf(Recovery.Name, recovery) : null,
+        };
+    }
+
+    private static bool IsGiven(ParseResult parsed, Option option) => parsed.GetResult(option) is { Implicit: false };
+
+    private static string? Given(ParseResult parsed, Option<string> option) => IsGiven(parsed, option) ? parsed.GetRequiredValue(option) : null;
+
+    private static TimeSpan TimeOf(string name, string text) => Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestTime
+        ? time
+        : throw new BadInput($"{name} needs a time above 0 and up to 6 hours, such as 10s or 5m, not \"{SafeText.Shorten(text, 60)}\".");
+}

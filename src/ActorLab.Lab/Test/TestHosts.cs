@@ -1,0 +1,67 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Where the runs of <c>lab test</c> take place.</summary>
+internal interface ITestHost : IAsyncDisposable
+{
+    /// <inheritdoc cref="LabTester.Test"/>
+    /// <exception cref="BadInput">The request makes no sense.</exception>
+    /// <exception cref="CommandFailed">The nodes did not start.</exception>
+    /// <exception cref="OperationCanceledException">It was stopped before the run began.</exception>
+    Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped);
+}
+
+/// <summary>A temporary lab. It serves the next run too, with empty disks, unless the last one left it in doubt.</summary>
+internal sealed class OwnTestLab : ITestHost
+{
+    private TemporaryLab? _lab;
+
+    private LabContext Lab => ((TemporaryPage)_lab!.Page!).Lab;
+
+    public async Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
+    {
+        var subject = TestSubject.Of(request);
+        if (_lab is null)
+        {
+            progress($"starting {Counted.Of(subject.Nodes, "node")}");
+            _lab = await Start(subject, request, stopped).ConfigureAwait(false);
+            Lab.Supervisor.RestartFailed = true;
+        }
+        else
+        {
+            await ScenarioPalette.StartFresh(Lab, subject.Form.Name, subject.Parameters, stopped).ConfigureAwait(false);
+        }
+
+        var record = await new LabTester(Lab, subject, request).Test(Lab.Board.Current.Scenarios[0], folder, progress, stopped).ConfigureAwait(false);
+        var statuses = await Lab.Statuses(CancellationToken.None).ConfigureAwait(false);
+        if (record.Recovery.Values.Contains(null) || statuses.Any(status => status.Answer?.ClusterStatus != "Up"))
+        {
+            await DisposeAsync().ConfigureAwait(false);
+        }
+
+        return record;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await (_lab?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
+        _lab = null;
+    }
+
+    private static Task<TemporaryLab> Start(TestSubject subject, TestRequest request, CancellationToken stopped)
+    {
+        var options = new UpOptions
+        {
+            Shape = new LabShape(subject.Nodes, "sqlite"),
+            Run = [],
+            Settings = subject.Form.IsSharded ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
+        };
+        return TemporaryPage.Start(options, Prepare, stopped);
+
+        void Prepare(ScenarioBoard board) => TestSetup.Of(
+            subject, request, board, board.Start(subject.Form.Name, subject.Parameters, fresh: true), NodeId.Range(subject.Nodes).ToSet(), options.Shape);
+    }
+}

@@ -1,0 +1,70 @@
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>One call of <c>lab test</c>: its runs, and the shortening of the first that failed.</summary>
+internal sealed class TestJob(ITestHost host, TestView view, string root, CancellationToken stopped)
+{
+    private const int Undecided = 3;
+
+    public List<TestRecord> Records { get; } = [];
+
+    /// <summary>Why not all was done, or not all is kept; null if it was.</summary>
+    public string? Trouble { get; private set; }
+
+    public int Exit => Records.Any(record => record.Verdict == RunVerdict.Broken) ? ExitCode.Failed
+        : Trouble is not null || Records.Any(record => record.Verdict != RunVerdict.Holds) ? Undecided
+        : ExitCode.Success;
+
+    /// <exception cref="BadInput">The request makes no sense.</exception>
+    public async Task Run(TestRequest first, int runs, TimeSpan shrinkTime)
+    {
+        await Noting(() => RunAll(first, runs)).ConfigureAwait(false);
+        if (Records.Count == 0)
+        {
+            return;
+        }
+
+        var worst = Records.MaxBy(record => record.Verdict)!;
+        view.Show(worst);
+        if (worst is { Verdict: RunVerdict.Broken, Folder: not null } && shrinkTime > TimeSpan.Zero && !stopped.IsCancellationRequested)
+        {
+            await Noting(async () => view.ShowShort(Records[Records.IndexOf(worst)] =
+                await new RedToShort(host, first with { Seed = worst.Seed }, shrinkTime, view.Progress).Shorten(worst, stopped).ConfigureAwait(false)))
+                .ConfigureAwait(false);
+        }
+    }
+
+    private async Task RunAll(TestRequest first, int runs)
+    {
+        for (var run = 0; run < runs && Trouble is null; run++)
+        {
+            stopped.ThrowIfCancellationRequested();
+            var request = first with { Seed = first.Seed + run };
+            var record = await host.Test(request, TestFolder.For(root, request), view.Progress, stopped).ConfigureAwait(false);
+            Records.Add(record);
+            Trouble = record.NotKept;
+            if (runs > 1)
+            {
+                view.ShowBriefly(record);
+            }
+        }
+    }
+
+    /// <summary>What keeps a run from being made is no verdict on the algorithm.</summary>
+    private async Task Noting(Func<Task> work)
+    {
+        try
+        {
+            await work().ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (stopped.IsCancellationRequested)
+        {
+            Trouble = Records.Count == 0 ? "The test was interrupted before it began." : "The test was interrupted before all its runs were made.";
+        }
+        catch (Exception e) when (e is CommandFailed or IOException)
+        {
+            Trouble = e.Message;
+        }
+    }
+}

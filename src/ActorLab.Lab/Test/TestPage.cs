@@ -1,0 +1,96 @@
+using ActorLab.Checking;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using static ActorLab.Lab.ReportPart;
+
+namespace ActorLab.Lab;
+
+/// <summary>The page of one run.</summary>
+/// <param name="Record">Its summary.</param>
+/// <param name="Result">All of it.</param>
+/// <param name="Logs">Of all nodes; lines from before the run are left out.</param>
+/// <param name="Picture">The turns around the failure; null if there are none.</param>
+internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyList<LogLine> Logs, Picture? Picture)
+{
+    private const int MaxFaults = 500;
+    private const int MaxLogLines = 300;
+    private const int OperationsBefore = 15, OperationsAfter = 5;
+    private const int MaxLetters = 200;
+
+    /// <summary>Lines from the start of the nodes explain a failure at the start of the run.</summary>
+    private const long LogLeadMicros = 2_000_000;
+
+    public ReportPage ToPage() => new(
+        $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
+        Section("", Paragraph(Cell.Strong("Promise. "), Record.Promise), Paragraph(Cell.Strong("Operations. "), $"{TestView.OperationsOf(Record)}."),
+            Paragraph(Cell.Strong("Faults. "), $"{TestView.FaultsOf(Record)}."), Plots(TestPlots.Of(Result))),
+        Result.Failure is { } failure ? Around(failure) : Empty,
+        Picture is null ? Empty : Section("The space-time diagram at that moment", DiagramHtml.Embedded(Picture)),
+        Section("Judges", Table(new Output.Table(["judge", "verdict", "reads", "why"], [.. Result.Findings.OrderByDescending(one => one.Verdict).Select(RowOf)]))),
+        Record.Recovery.Count == 0 ? Empty : Section("Recovery", Table(new Output.Table(
+            ["node", "served after the faults ended"],
+            [.. Record.Recovery.Select(node => new[] { Cell.Strong(node.Key), node.Value is { } seconds ? $"{seconds:0.0} s" : Cell.Bad("not in time") })]))),
+        Record.Faults.Count == 0 ? Empty : Section("What each fault did", Faults()),
+        Section("The nodes' logs", Logs.Where(line => line.At >= Result.Began - LogLeadMicros).GroupBy(line => line.Node).Select(LogOf)
+            .DefaultIfEmpty(Paragraph(Cell.Dim("No node wrote a line.")))))
+    {
+        Banner = new Banner(
+            Record.Verdict switch { RunVerdict.Holds => HistoryStanding.Holds, RunVerdict.Broken => HistoryStanding.Broken, _ => HistoryStanding.Undecided },
+            TestView.WordOf(Record.Verdict).Text + (Record.FailedAtSeconds is { } at ? $" at {at:0.0} s" : ""),
+            Record.Sentence),
+        Command = Record.Command,
+    };
+
+    private static Cell[] RowOf(RunFinding finding) =>
+    [
+        Cell.Strong(finding.Name), TestView.WordOf(finding.Verdict),
+        finding.Basis switch { Basis.Clients => "the clients' history", Basis.Turns => "the roles' turns", _ => "the processes" }, finding.Sentence,
+    ];
+
+    private static string TextOf(object? value) => SafeText.Shorten(
+        value switch { null => "", string or PlainCall or Txn or System.Text.Json.Nodes.JsonNode => $"{value}", _ => Canonical.Text(value) }, MaxLetters);
+
+    /// <summary>The judge's own picture if it has one, and otherwise the operations that began closest to the failure.</summary>
+    private ReportPart Around(RunFinding failure)
+    {
+        const string title = "The operations around the failure";
+        var judged = Result.Findings.FirstOrDefault(one => one is { Verdict: RunVerdict.Broken, Evidence: not null });
+        if (judged is not null)
+        {
+            return Section(title, judged == failure ? Empty : Paragraph(Cell.Bad($"{judged.Name}: "), judged.Sentence), judged.Evidence!.Picture);
+        }
+
+        var operations = Result.History.Operations;
+        var near = operations.Take(operations.Count(one => one.InvokedAt <= (failure.At ?? long.MaxValue)) + OperationsAfter).TakeLast(OperationsBefore + OperationsAfter);
+        return operations.IsEmpty ? Empty : Section(title, Table(new Output.Table(
+            [Column.Right("from (s)"), Column.Right("to (s)"), "client", "asked", "answer"],
+            [
+                .. near.Select(one => new Cell[]
+                {
+                    $"{one.InvokedAt / 1e6:0.000}", $"{one.CompletedAt / 1e6:0.000}", $"{one.Client}", TextOf(one.Command),
+                    one.Outcome == Outcome.Ok ? TextOf(one.Reply) : Cell.Warn($"{(one.Outcome == Outcome.Failed ? "failed" : "unknown")}: {TextOf(one.Reason)}"),
+                }),
+            ])));
+    }
+
+    private ReportPart Faults() => Join(
+        Table(new Output.Table(
+            [Column.Right("from (s)"), Column.Right("to (s)"), "fault", "effect"],
+            [
+                .. Record.Faults.Take(MaxFaults).Select(fault => new Cell[]
+                {
+                    $"{fault.From:0.0}", $"{fault.To:0.0}", fault.Fault, fault.DidBite ? fault.Effect : Cell.Warn($"did nothing: {fault.Effect}"),
+                }),
+            ])),
+        Record.Faults.Count > MaxFaults ? Paragraph(Cell.Dim($"The first {MaxFaults} of {Record.Faults.Count:N0}; {TestFolder.Result} has all.")) : Empty);
+
+    /// <summary>The last lines up to shortly after the failure, or up to the end.</summary>
+    private ReportPart LogOf(IGrouping<string, LogLine> node)
+    {
+        var until = Result.Failure?.At + Result.Began + LogLeadMicros ?? long.MaxValue;
+        var shown = node.Where(line => line.At <= until).TakeLast(MaxLogLines).ToList();
+        return Log(
+            $"{node.Key}: {(shown.Count < node.Count() ? $"{shown.Count} of " : "")}{Counted.Of(node.Count(), "line")}",
+            shown.Select(line => $"{(line.At - Result.Began) / 1e6,8:0.000}  {line.Level,-5}  {line.Source}  {SafeText.Shorten(line.Text, 5 * MaxLetters)}"));
+    }
+}

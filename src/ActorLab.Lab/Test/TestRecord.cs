@@ -1,0 +1,90 @@
+using System.Text.Json;
+using ActorLab.Cluster;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>How a run went: what <c>--json</c> prints, and what its folder keeps beside the plan and the history.</summary>
+/// <param name="Name">What was tested.</param>
+/// <param name="Seed">Of the run.</param>
+/// <param name="Command">Runs it again.</param>
+/// <param name="Verdict">Never <see cref="RunVerdict.NotReached"/>.</param>
+/// <param name="Sentence">The verdict's reason.</param>
+internal sealed record TestRecord(string Name, long Seed, string Command, RunVerdict Verdict, string Sentence)
+{
+    /// <summary>The judge or property that broke first; null if none did.</summary>
+    public string? Failure { get; init; }
+
+    /// <summary>When, since the start of the run; null if it was not at one moment.</summary>
+    public double? FailedAtSeconds { get; init; }
+
+    public DateTimeOffset Began { get; init; }
+
+    public double Seconds { get; init; }
+
+    public int Nodes { get; init; }
+
+    public string Promise { get; init; } = "";
+
+    public required OperationFigures Operations { get; init; }
+
+    public IReadOnlyList<FaultRow> Faults { get; init; } = [];
+
+    /// <summary>Seconds from the end of the faults until each node served; null for one that did not. Empty for a run that ended early.</summary>
+    public IReadOnlyDictionary<string, double?> Recovery { get; init; } = new Dictionary<string, double?>();
+
+    public IReadOnlyList<JudgeRow> Judges { get; init; } = [];
+
+    /// <summary>Where the run is kept; null if it could not be written.</summary>
+    public string? Folder { get; init; }
+
+    /// <summary>Why it could not be.</summary>
+    public string? NotKept { get; init; }
+
+    /// <summary>A fault plan with fewer faults, under which it failed in the same way; null if none was found.</summary>
+    public string? ShortPlan { get; init; }
+
+    /// <summary>The file of a shrunk simulation that fails too; null if none was found.</summary>
+    public string? Replay { get; init; }
+
+    public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
+
+    public static TestRecord Of(TestRequest request, string promise, int nodes, RunResult result) =>
+        new(request.Name, request.Seed, request.Command(), result.Verdict, result.Sentence)
+        {
+            Failure = result.Failure?.Name,
+            FailedAtSeconds = result.Failure?.At is { } at ? SecondsOf(at) : null,
+            Began = DateTimeOffset.UnixEpoch.AddMicroseconds(result.Began),
+            Seconds = SecondsOf(result.Ended),
+            Nodes = nodes,
+            Promise = promise,
+            Operations = OperationFigures.Of(result),
+            Faults = [.. result.Faults.Select(bite => new FaultRow(SecondsOf(bite.From), SecondsOf(bite.To), bite.Kind, bite.Fault, bite.Effect, bite.DidBite))],
+            Recovery = result.Recoveries.ToDictionary(one => one.Node.Name, one => one.Took is { } took ? Math.Round(took.TotalSeconds, 3) : (double?)null),
+            Judges = [.. result.Findings.Select(one => new JudgeRow(one.Name, one.Basis, one.Verdict, one.Sentence))],
+        };
+
+    public string ToJson() => JsonSerializer.Serialize(this, NodeJson.RequestOptions);
+
+    private static double SecondsOf(long micros) => Math.Round(micros / 1e6, 3);
+}
+
+/// <summary>Latencies are those of the operations that succeeded.</summary>
+internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, double PerSecond, double MedianMillis, double P99Millis)
+{
+    public static OperationFigures Of(RunResult result)
+    {
+        var micros = result.History.Operations.Where(one => one.Outcome == Outcome.Ok).Select(one => one.CompletedAt!.Value - one.InvokedAt).Order().ToList();
+        return new(
+            micros.Count, result.Count(Outcome.Failed), result.Count(Outcome.Unknown), Math.Round(micros.Count * 1e6 / Math.Max(1, result.Ended), 1),
+            Millis(micros, 0.5), Millis(micros, 0.99));
+    }
+
+    /// <summary>A percentile of sorted times; 0 of none.</summary>
+    public static double Millis(List<long> micros, double share) => micros.Count == 0 ? 0 : micros[(int)(share * (micros.Count - 1))] / 1000.0;
+}
+
+/// <summary>A <see cref="Bite"/>, with its times in seconds.</summary>
+internal sealed record FaultRow(double From, double To, string Kind, string Fault, string Effect, bool DidBite);
+
+internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, string Sentence);

@@ -1,0 +1,46 @@
+using System.Globalization;
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>What <c>lab test</c> was asked for, for one run. What is null is up to the algorithm.</summary>
+/// <param name="Name">An algorithm, a family or a mutant.</param>
+/// <param name="Values">Its parameters, as they were written.</param>
+/// <param name="Seed">Decides faults and operations.</param>
+/// <param name="Time">How long the faults go on.</param>
+internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, string> Values, long Seed, TimeSpan Time)
+{
+    public string? Faults { get; init; }
+
+    /// <summary>The full path of a fault plan.</summary>
+    public string? Plan { get; init; }
+
+    /// <summary>Where that plan will be once the run is kept, if that is elsewhere.</summary>
+    public string? ShownPlan { get; init; }
+
+    public int? Nodes { get; init; }
+
+    public int? Rate { get; init; }
+
+    public int? Clients { get; init; }
+
+    public TimeSpan? Recovery { get; init; }
+
+    /// <summary>The command that runs it again.</summary>
+    public string Command() => string.Join(' ', Words().Select(ShellWord.Of));
+
+    private IEnumerable<string> Words()
+    {
+        IEnumerable<(string Name, object? Value)> switches =
+        [
+            .. Values.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => ("--set", (object?)$"{pair.Key}={pair.Value}")),
+            ("--nodes", Nodes), ("--faults", Faults), ("--plan", ShownPlan ?? Plan), ("--time", Durations.Format(Time)), ("--rate", Rate), ("--clients", Clients),
+            ("--recovery", Recovery is { } limit ? Durations.Format(limit) : null), ("--seed", Seed),
+        ];
+        return
+        [
+            "lab", "test", Name,
+            .. switches.Where(one => one.Value is not null).SelectMany(one => new[] { one.Name, Convert.ToString(one.Value, CultureInfo.InvariantCulture)! }),
+        ];
+    }
+}

@@ -1,0 +1,47 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>A run without its nodes, so that what makes no sense is refused before any has started.</summary>
+internal sealed record TestSetup(Func<IRunNodes, Run> On)
+{
+    private const int UsersPerClient = 2;
+
+    /// <summary>Enough to keep operations under way during every fault, and to leave a small machine time to start processes.</summary>
+    private const int UsualRate = 50;
+
+    private const int MutantRate = 200;
+
+    /// <exception cref="BadInput">It has no workload, or its faults make no sense here.</exception>
+    public static TestSetup Of(TestSubject subject, TestRequest request, ScenarioBoard board, ScenarioPlan plan, Set<NodeId> ids, LabShape shape)
+    {
+        var scenario = board.Build(plan);
+        var (workload, judges) = Workloads.Of(subject.Form, scenario, plan, ids);
+        if (workload.Clients.IsEmpty && workload.First.IsEmpty)
+        {
+            throw new BadInput($"{request.Name} has no workload, so a test would have nothing to judge: give its family a Load, or its scenario a Workload.");
+        }
+
+        var faults = subject.PlanFor(request, scenario, ids);
+        new FaultPlanCheck(ids, "the lab", board.Build, () => [scenario]).Require(faults);
+        foreach (var (_, action) in faults.Schedule)
+        {
+            if (FaultStriker.Obstacle(action, forgets: shape.Store == "memory") is { } obstacle)
+            {
+                throw new BadInput($"The test cannot strike \"{FaultWords.Of(action)}\": {obstacle}");
+            }
+        }
+
+        var users = request.Clients ?? Math.Max(1, workload.Clients.Count * UsersPerClient);
+        var rate = request.Rate ?? Math.Min(subject.Mutant is null ? UsualRate : MutantRate, users / workload.Think.TotalSeconds);
+        return new(nodes => new Run(nodes, workload, faults, judges)
+        {
+            Seed = request.Seed,
+            Time = request.Time,
+            Pace = new Pace(users, rate),
+            RecoversWithin = request.Recovery ?? subject.Form.Test.RecoversWithin,
+        });
+    }
+}

@@ -1,0 +1,109 @@
+using System.Diagnostics;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>What <c>lab test</c> shows in the terminal.</summary>
+internal sealed class TestView(IRenderer renderer, bool isTerminal)
+{
+    /// <summary>A log gets a sign of life now and then; a terminal overwrites its line.</summary>
+    private readonly TimeSpan _between = TimeSpan.FromSeconds(isTerminal ? 0.2 : 10);
+
+    private readonly Stopwatch _since = new();
+    private readonly OutputWriter _output = new(renderer.Show);
+
+    public static Cell WordOf(RunVerdict verdict) => verdict switch
+    {
+        RunVerdict.Holds => Cell.Good("holds"),
+        RunVerdict.Broken => Cell.Bad("broken"),
+        RunVerdict.Undecided => Cell.Warn("undecided"),
+        _ => Cell.Dim("not judged"),
+    };
+
+    public static string OperationsOf(TestRecord record) => record.Operations is var figures && figures.Succeeded == 0
+        ? $"none succeeded, {figures.Failed:N0} failed, {figures.Unknown:N0} unknown"
+        : $"{figures.Succeeded:N0} succeeded ({figures.PerSecond:#,0.#} a second), {figures.Failed:N0} failed, {figures.Unknown:N0} unknown; "
+          + $"median {figures.MedianMillis:0.#} ms, 99th percentile {figures.P99Millis:#,0.#} ms";
+
+    public static string FaultsOf(TestRecord record) => record.Faults.Count == 0 ? "none"
+        : string.Join(", ", record.Faults.CountBy(fault => fault.Kind).Select(kind => kind.Key switch
+        {
+            "crash" => Counted.Of(kind.Value, "crash", "crashes"),
+            "slow" => Counted.Of(kind.Value, "slow spell"),
+            "clock" => Counted.Of(kind.Value, "clock jump"),
+            "messages" => "message faults",
+            _ => Counted.Of(kind.Value, kind.Key),
+        })) + (record.Faults.Count(fault => !fault.DidBite) is > 0 and var idle ? $"; {idle} did nothing" : "; all bit");
+
+    public void Progress(string text)
+    {
+        if (text.Length > 0 && (!_since.IsRunning || _since.Elapsed >= _between))
+        {
+            _since.Restart();
+            renderer.Show(new Output.Progress(text));
+        }
+    }
+
+    /// <summary>One of several runs.</summary>
+    public void ShowBriefly(TestRecord record) => _output.Line(
+        $"seed {record.Seed}: ", WordOf(record.Verdict),
+        record.Verdict == RunVerdict.Holds ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}" : $". {record.Sentence}");
+
+    public void Show(TestRecord record)
+    {
+        _output.Line($"{record.Name} on {Counted.Of(record.Nodes, "node")}, seed {record.Seed}: ", WordOf(record.Verdict));
+        _output.Line(record.Sentence, Tone.Strong);
+        Row("promise", record.Promise);
+        Row("operations", OperationsOf(record));
+        Row("faults", FaultsOf(record));
+        Row("recovery", record.Recovery.Count == 0 ? "not judged, because the run ended early"
+            : string.Join(", ", record.Recovery.Select(node => node.Value is { } seconds ? $"{node.Key} {seconds:0.0} s" : $"{node.Key} not in time")));
+        Row("judges", string.Join(", ", record.Judges.CountBy(judge => judge.Verdict).OrderByDescending(same => same.Key)
+            .Select(same => $"{same.Value} {(same.Key == RunVerdict.Holds ? "held" : WordOf(same.Key).Text)}")));
+        Row("report", record.Folder is null ? "not written" : Shown(Path.Combine(record.Folder, TestFolder.Page)));
+        Row("again", record.Command);
+    }
+
+    public void ShowShort(TestRecord record)
+    {
+        Row("shorter", record.ShortPlan is { } plan && SimulateCommand.PlanIn(plan) is var faults
+            ? $"fails with {Counted.Of(FaultSpans.FaultsOf(faults).Count, "fault")} too: {Shown(Path.Combine(Path.GetDirectoryName(plan)!, TestFolder.Page))}"
+            : "no run with fewer faults failed");
+        Row("replay", record.Replay is { } replay ? $"lab replay {ShellWord.Of(Shown(replay))}" : "the simulator did not fail under these faults");
+    }
+
+    /// <summary>Each command that was run, with what became of its failures.</summary>
+    public void ShowList(string root)
+    {
+        var runs = TestFolder.Read(root, sentence => _output.Line(sentence, Tone.Warn));
+        if (runs.Count == 0)
+        {
+            _output.Line($"No runs are kept in {Shown(root)}: lab test NAME makes one.");
+            return;
+        }
+
+        _output.Table(
+            ["test", Column.Right("runs"), "last", "failure", "report"],
+            runs.GroupBy(run => run.Command).Select(same => new Cell[]
+            {
+                same.Key["lab test ".Length..], same.Count(), WordOf(same.Last().Verdict), TestTrend.Of([.. same]), Shown(Path.Combine(same.Last().Folder!, TestFolder.Page)),
+            }));
+    }
+
+    private static string Shown(string path) => Path.GetRelativePath(".", path) is var near && near.StartsWith("..", StringComparison.Ordinal) ? path : near;
+
+    private void Row(string name, string text) => _output.Line(Cell.Dim(name.PadRight(12)), text);
+}
+
+/// <summary>What became of the failures of one command over its runs.</summary>
+internal static class TestTrend
+{
+    /// <param name="runs">Oldest first. An undecided one neither shows a failure nor that it is gone.</param>
+    public static Cell Of(IReadOnlyList<TestRecord> runs) => runs.Where(run => run.Verdict != RunVerdict.Undecided).Select(run => run.Failure).ToList() switch
+    {
+        [.. var earlier, { } failure] => earlier.Contains(failure) ? Cell.Bad($"still there: {failure}") : Cell.Bad($"new: {failure}"),
+        var failures when failures.LastOrDefault(failure => failure is not null) is { } last => Cell.Good($"gone: {last}"),
+        _ => "",
+    };
+}
