@@ -20,8 +20,8 @@ internal sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnl
 {
     private const int MaxReplyLength = 200;
 
-    /// <summary>Null if the scenario has planned operations only, or none.</summary>
-    public ClientLoad? Load { get; } = form.Test.LoadOf(scenario);
+    /// <summary>Null if no operation of the scenario is ever answered.</summary>
+    public ClientLoad? Load { get; } = form.Test.LoadOf(scenario) ?? Repeating(scenario.Workload);
 
     public Seq<PlannedOperation> Planned => scenario.Workload;
 
@@ -43,6 +43,14 @@ internal sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnl
         result.Outcome != Outcome.Ok ? new(result.Outcome, result.Reason)
         : Judged?.Write(Translate(client, message, result.Reply).Reply) is { } bytes ? new(Outcome.Ok, "", bytes)
         : new(Outcome.Ok, result.Reply is null ? "" : SafeText.Shorten(form.Live.Describe(result.Reply) ?? Canonical.Text(result.Reply), MaxReplyLength));
+
+    /// <summary>Without a load of its own, users who wait for an answer ask for their planned operations again and again.</summary>
+    private static ClientLoad? Repeating(Seq<PlannedOperation> planned)
+    {
+        var awaited = planned.Where(one => one.Message is Invoke { Operation: > 0 }).ToLookup(one => one.Target, one => (Invoke)one.Message);
+        return awaited.Count == 0 ? null : new ClientLoad([.. awaited.Select(client => client.Key)], (dice, client, number) =>
+            awaited[client].ElementAt(dice.Next(awaited[client].Count())) with { Operation = number });
+    }
 
     private HistoryOperation Translate(Address client, object message, object? reply)
     {

@@ -1,3 +1,4 @@
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -13,7 +14,7 @@ namespace ActorLab.Lab;
 internal sealed record Bite(long From, long To, string Kind, string Fault, string Effect, bool DidBite);
 
 /// <summary>Passes faults on to the nodes, and looks at the nodes before each, so that it can tell afterwards what each fault did.</summary>
-internal sealed class BiteWatch(IRunNodes nodes, Func<long> now) : IFaultTarget
+internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
 {
     private readonly List<Moment> _moments = [];
     private int _count;
@@ -23,7 +24,7 @@ internal sealed class BiteWatch(IRunNodes nodes, Func<long> now) : IFaultTarget
 
     public async Task Strike(FaultAction action, CancellationToken stopped)
     {
-        var moment = new Moment(action, await nodes.Look(stopped).ConfigureAwait(false), now());
+        var moment = new Moment(action, await nodes.Look(stopped).ConfigureAwait(false), TraceRing.Now);
         _moments.Add(moment);
         Interlocked.Add(ref _count, FaultSpans.IsRepair(action) ? 0 : 1);
         try
@@ -38,19 +39,22 @@ internal sealed class BiteWatch(IRunNodes nodes, Func<long> now) : IFaultTarget
 
     public async Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
     {
-        _moments.Add(new Moment(null, await nodes.Look(stopped).ConfigureAwait(false), now()));
+        _moments.Add(new Moment(null, await nodes.Look(stopped).ConfigureAwait(false), TraceRing.Now));
         return await nodes.TakeBack(stopped).ConfigureAwait(false);
     }
 
     /// <summary>After the last <see cref="TakeBack"/>.</summary>
-    public Seq<Bite> Bites(History history)
+    /// <param name="history">Of the run.</param>
+    /// <param name="began">Its time 0, in microseconds since the Unix epoch.</param>
+    public Seq<Bite> Bites(History history, long began)
     {
         var failures = history.Operations.Where(one => one.Outcome != Outcome.Ok).ToList();
+        var moments = _moments.ConvertAll(moment => moment with { At = Math.Max(0, moment.At - began) });
         return
         [
-            .. from one in _moments.Index()
+            .. from one in moments.Index()
                where one.Item.Action is { } action && !FaultSpans.IsRepair(action)
-               let end = _moments.Skip(one.Index + 1).First(later => later.Action is null || FaultSpans.Ends(one.Item.Action!, later.Action))
+               let end = moments.Skip(one.Index + 1).First(later => later.Action is null || FaultSpans.Ends(one.Item.Action!, later.Action))
                select BiteOf(one.Item, end, failures, history),
         ];
     }
@@ -75,10 +79,10 @@ internal sealed class BiteWatch(IRunNodes nodes, Func<long> now) : IFaultTarget
             FaultAction.Clock clock => Skewing(clock.Node),
             _ => ("other", "", false),
         };
-        var meanwhile = failed > 0 && kind is ("crash" or "pause" or "partition") ? $"; {Counted.Of(failed, "operation")} failed meanwhile" : "";
+        var meanwhile = didBite && failed > 0 && kind is ("crash" or "pause" or "partition") ? $"; {Counted.Of(failed, "operation")} failed meanwhile" : "";
         return start.Trouble is { } trouble
-            ? new Bite(start.At, end.At, kind, FaultWords.Of(action), $"could not strike: {trouble}", DidBite: false)
-            : new Bite(start.At, end.At, kind, FaultWords.Of(action), effect + meanwhile, didBite);
+            ? new Bite(start.At, end.At, kind, WordsOf(action), $"could not strike: {trouble}", DidBite: false)
+            : new Bite(start.At, end.At, kind, WordsOf(action), effect + meanwhile, didBite);
 
         (string, string, bool) Stopping(string kind, string verb, NodeId node) => before.Running.Contains(node)
             ? (kind, $"{verb} {node}{(node == before.Leader ? ", the leader" : "")}", true)
@@ -88,7 +92,10 @@ internal sealed class BiteWatch(IRunNodes nodes, Func<long> now) : IFaultTarget
         {
             var lost = hits.FindOr(NodeFacts.Cuts, 0);
             var leader = before.Leader is { } node && links.Any(link => link.From == node || link.To == node) ? $"cut links of {node}, the leader; " : "";
-            return ("partition", $"{leader}{Counted.Of(lost, "message")} lost", lost > 0 || (failed > 0 && !links.IsEmpty));
+            var unheard = end.Before.Unheard.Intersect(links).Count;
+            return lost == 0 && unheard > 0
+                ? ("partition", $"{leader}{Counted.Of(unheard, "direction")} of links fell silent", true)
+                : ("partition", $"{leader}{Counted.Of(lost, "message")} lost", lost > 0);
         }
 
         (string, string, bool) Ruling(IEnumerable<LinkRule> rules) => Striking("messages", [.. rules.Select(rule => (rule.Id, VerbOf(rule))).Distinct()]);
@@ -105,6 +112,13 @@ internal sealed class BiteWatch(IRunNodes nodes, Func<long> now) : IFaultTarget
             return ("clock", $"{node} answered {Counted.Of(answered, "operation")} with that clock", answered > 0);
         }
     }
+
+    private static string WordsOf(FaultAction action) => action switch
+    {
+        FaultAction.Messages => "faults of messages",
+        FaultAction.Slow slow => $"{slow.Node} slow by up to {Durations.Format(TimeSpan.FromMicroseconds(slow.By.Most))}",
+        _ => FaultWords.Of(action),
+    };
 
     private static string VerbOf(LinkRule rule) => rule switch
     {

@@ -10,8 +10,8 @@ internal interface IRunNodes : IFaultTarget
     /// <exception cref="NodeSilent">The node did not answer.</exception>
     Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped);
 
-    /// <summary>Whether a node says that it can work.</summary>
-    Task<bool> IsReady(NodeId node, CancellationToken stopped);
+    /// <summary>Whether a node says that it can work; null while its process does not answer.</summary>
+    Task<bool?> IsReady(NodeId node, CancellationToken stopped);
 
     /// <summary>What shows whether faults bite. It is asked before each fault, so it must be quick.</summary>
     Task<NodeFacts> Look(CancellationToken stopped);
@@ -27,4 +27,7 @@ internal interface IRunNodes : IFaultTarget
 internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string, long> Hits)
 {
     public const string Cuts = "";
+
+    /// <summary>For nodes whose messages cannot be counted: the links over which their receivers hear nothing.</summary>
+    public Set<Link> Unheard { get; init; }
 }

@@ -13,21 +13,18 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
 
     public required Pace Pace { get; init; }
 
-    /// <summary>How soon after <see cref="Time"/> every node must serve.</summary>
+    /// <summary>How soon every node must serve once the faults have ended and all processes are up.</summary>
     public required TimeSpan RecoversWithin { get; init; }
 }
-
-/// <summary>How long a node took to serve again after the faults; null if it did not in time.</summary>
-internal sealed record Recovery(NodeId Node, TimeSpan? Took);
 
 /// <summary>What came of a run. Times are microseconds since <paramref name="Began"/>.</summary>
 /// <param name="Began">In microseconds since the Unix epoch.</param>
 /// <param name="History">What the clients saw.</param>
 /// <param name="Faults">Those that struck.</param>
 /// <param name="HealedAt">When the faults ended.</param>
-/// <param name="Recoveries">Empty for a run that ended early.</param>
+/// <param name="Recovery">Null for a run that ended early.</param>
 /// <param name="Findings">Of all judges.</param>
-internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, long HealedAt, Seq<Recovery> Recoveries, Seq<RunFinding> Findings)
+internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, long HealedAt, Recovery? Recovery, Seq<RunFinding> Findings)
 {
     /// <summary>When the last operation or fault ended.</summary>
     public long Ended { get; } = History.Operations.Select(one => one.CompletedAt ?? one.InvokedAt).Append(HealedAt).Max();

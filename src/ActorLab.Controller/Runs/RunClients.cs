@@ -13,6 +13,8 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
     /// <summary>What the judges are known to manage in a gigabyte.</summary>
     public const int MaxOperations = 1_000_000;
 
+    public const string Abandoned = "The run ended before the answer came.";
+
     /// <summary>After a refusal, so that a node that is down does not fill the history.</summary>
     private static readonly TimeSpan Backoff = TimeSpan.FromMilliseconds(100);
 
@@ -118,7 +120,7 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
         }
         catch (OperationCanceledException)
         {
-            return new CallEnd(Outcome.Unknown, null, "The run ended before the answer came.");
+            return new CallEnd(Outcome.Unknown, null, Abandoned);
         }
     }
 

@@ -24,7 +24,7 @@ public sealed record TestForm
     /// <summary>How far a test may set a clock off, either way. With zero, <c>--faults all</c> leaves the clocks alone.</summary>
     public TimeSpan ClockError { get; init; }
 
-    /// <summary>How soon after the faults end every node must serve again. It includes the start of the processes that were killed.</summary>
+    /// <summary>How soon every node must serve again, once the faults have ended and the killed processes are up.</summary>
     public TimeSpan RecoversWithin { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>What the clients of a scenario ask for; null if nothing is declared.</summary>

@@ -16,6 +16,7 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
     private readonly LabContext _lab;
     private readonly ScenarioPlan _plan;
     private readonly FaultStriker _striker;
+    private readonly bool _hasRoles;
     private readonly Dictionary<string, (int Starts, Dictionary<(string Rule, string Link), long> Hits)> _seen = [];
     private readonly ConcurrentQueue<RunFinding> _mishaps = [];
     private Map<string, long> _hits = [];
@@ -23,6 +24,7 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
     public LabRunNodes(LabContext lab, ScenarioPlan plan)
     {
         (_lab, _plan, _striker) = (lab, plan, new FaultStriker(lab.Supervisor, lab.Faults));
+        _hasRoles = !lab.Board.Build(plan).Placements.IsEmpty;
         lab.Supervisor.EndedUnexpectedly += Note;
     }
 
@@ -36,7 +38,7 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
 
     public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) => _lab.Nodes.Operate(node.Name, request, stopped);
 
-    public async Task<bool> IsReady(NodeId node, CancellationToken stopped)
+    public async Task<bool?> IsReady(NodeId node, CancellationToken stopped)
     {
         try
         {
@@ -45,7 +47,7 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
         }
         catch (NodeSilent)
         {
-            return false;
+            return null;
         }
     }
 
@@ -63,8 +65,10 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
             }
         }
 
+        var unheard = _hasRoles ? [] : await Task.WhenAll(nodes.Select(node => Unheard(node.Name, glance.Token))).ConfigureAwait(false);
+        var leading = await leader.ConfigureAwait(false) is { } known ? new NodeId(known.Node) : (NodeId?)null;
         stopped.ThrowIfCancellationRequested();
-        return new NodeFacts(nodes.Select(node => new NodeId(node.Name)).ToSet(), await leader.ConfigureAwait(false) is { } known ? new NodeId(known.Node) : null, _hits);
+        return new NodeFacts(nodes.Select(node => new NodeId(node.Name)).ToSet(), leading, _hits) { Unheard = unheard.SelectMany(links => links).ToSet() };
     }
 
     public async Task<Seq<RunFinding>> Judge(CancellationToken stopped)
@@ -108,6 +112,10 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
             return null;
         }
     }
+
+    private async Task<IEnumerable<Link>> Unheard(string node, CancellationToken stopped) =>
+        (await OrNull(_lab.Nodes.Links(node, stopped)!).ConfigureAwait(false) ?? [])
+            .Where(link => !link.Reachable).Select(link => new Link(new NodeId(link.Peer), new NodeId(node)));
 
     /// <summary>A node counts from 0 again with each process, and for each rule that comes into force. What it counted before is kept.</summary>
     private void Count(NodeInfo node, LinkFaultStatus status)

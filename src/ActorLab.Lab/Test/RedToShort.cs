@@ -17,12 +17,12 @@ internal sealed class RedToShort(ITestHost host, TestRequest request, TimeSpan l
     /// <exception cref="CommandFailed">A file cannot be written, or the nodes did not start.</exception>
     public async Task<TestRecord> Shorten(TestRecord failed, CancellationToken stopped)
     {
-        var whole = new FewerFaults.Trial(SimulateCommand.PlanIn(Path.Combine(failed.Folder!, TestFolder.Plan)), request.Time);
+        var whole = new FewerFaults.Trial(TestFolder.ReadPlan(failed.Folder!), request.Time);
         var fewer = await OnProcesses(failed, whole, stopped).ConfigureAwait(false);
         await host.DisposeAsync().ConfigureAwait(false); // the simulator wants the processors
         failed = failed with
         {
-            ShortPlan = fewer is null ? null : Path.Combine(failed.Folder!, ShortFolder, TestFolder.Plan),
+            Shorter = fewer is null ? null : new ShorterRun(fewer.Count, Path.Combine(failed.Folder!, ShortFolder)),
             Replay = InSimulator(failed, [.. new[] { fewer, whole }.OfType<FewerFaults.Trial>()], stopped),
         };
         TestFolder.WriteResult(failed);
@@ -47,9 +47,11 @@ internal sealed class RedToShort(ITestHost host, TestRequest request, TimeSpan l
 
         async Task<bool> Fails(FewerFaults.Trial trial)
         {
-            var plan = Path.Combine(attempt, TestFolder.Plan);
-            TestFolder.WritePlan(plan, trial.Plan);
-            var again = request with { Plan = plan, Faults = null, Time = trial.Time, ShownPlan = Path.Combine(kept, TestFolder.Plan) };
+            Remove(attempt);
+            TestFolder.WritePlan(attempt, trial.Plan);
+            var again = trial.Count == 0
+                ? request with { Plan = null, Faults = ProcessFaults.None, Time = trial.Time }
+                : request with { Plan = Path.Combine(attempt, TestFolder.Plan), Faults = null, Time = trial.Time, ShownPlan = Path.Combine(kept, TestFolder.Plan) };
             try
             {
                 var record = await host.Test(again, attempt, text => progress($"again with {trial.Count} of {whole.Count} faults: {text}"), over.Token).ConfigureAwait(false);
@@ -81,7 +83,7 @@ internal sealed class RedToShort(ITestHost host, TestRequest request, TimeSpan l
         foreach (var trial in trials.TakeWhile(_ => !stopped.IsCancellationRequested))
         {
             var time = trial.Time + TimeSpan.FromMilliseconds(1) + Quiet;
-            var simulation = new SimulationRequest(subject.Family!.Name, values, request.Seed, time, Quiet, ProcessFaults.None, trial.Plan);
+            var simulation = new SimulationRequest(subject.Family!.Name, values, request.Seed, time, Quiet, ProcessFaults.None, trial.Count == 0 ? null : trial.Plan);
             if (Shrunk(simulation, limit / 4 / trials.Count, stopped) is { } shrunk)
             {
                 var path = Path.Combine(failed.Folder!, ShrunkRun);

@@ -52,7 +52,7 @@ internal static class TestFolder
     public static void Write(TestRecord record, FaultPlan plan, TestPage page)
     {
         var folder = record.Folder!;
-        WritePlan(Path.Combine(folder, Plan), plan);
+        WritePlan(folder, plan);
         // Each judge's part of the history is a file that lab judge takes as it is.
         var judged = page.Result.Findings.Where(one => one.Evidence is not null).ToList();
         foreach (var finding in judged)
@@ -72,20 +72,27 @@ internal static class TestFolder
     /// <inheritdoc cref="Write" path="/exception"/>
     public static void WriteResult(TestRecord record) => WholeFile.Write(Path.Combine(record.Folder!, Result), "The result", record.ToJson());
 
+    /// <summary>Makes the folder, with the plan in it. A run without faults has none, because an empty plan is no valid file.</summary>
     /// <inheritdoc cref="Write" path="/exception"/>
-    public static void WritePlan(string path, FaultPlan plan)
+    public static void WritePlan(string folder, FaultPlan plan)
     {
         try
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            Directory.CreateDirectory(folder);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new CommandFailed($"The run could not be written: {e.Message}");
         }
 
-        WholeFile.Write(path, "The fault plan", JsonSerializer.Serialize(plan, Indented));
+        if (FaultPlayer.ScheduleOf(plan).Any())
+        {
+            WholeFile.Write(Path.Combine(folder, Plan), "The fault plan", JsonSerializer.Serialize(plan, Indented));
+        }
     }
+
+    public static FaultPlan ReadPlan(string folder) =>
+        Path.Combine(folder, Plan) is var path && File.Exists(path) ? SimulateCommand.PlanIn(path) : FaultPlan.None;
 
     /// <summary>All runs, oldest first.</summary>
     /// <param name="root">The folder of all tests.</param>

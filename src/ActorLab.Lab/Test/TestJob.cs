@@ -62,7 +62,7 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
         {
             Trouble = Records.Count == 0 ? "The test was interrupted before it began." : "The test was interrupted before all its runs were made.";
         }
-        catch (Exception e) when (e is CommandFailed or IOException)
+        catch (Exception e) when (e is CommandFailed or IOException || (e is BadInput && Records.Count > 0))
         {
             Trouble = e.Message;
         }

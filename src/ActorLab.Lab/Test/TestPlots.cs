@@ -39,7 +39,7 @@ internal static class TestPlots
     /// <summary>Faults of messages mostly last the whole run, so a band would say nothing.</summary>
     private static List<Band> BandsOf(RunResult result) =>
     [
-        .. result.Faults.Where(bite => bite.DidBite && !(bite.Kind == "messages" && bite.To - bite.From > 0.9 * result.HealedAt)).Take(MaxBands)
+        .. result.Faults.Where(bite => bite.DidBite && !(bite.Kind == "messages" && bite.From == 0 && bite.To > 0.9 * result.HealedAt)).Take(MaxBands)
             .Select(bite => new Band(bite.From / 1e6, bite.To / 1e6, bite.Kind is "crash" or "pause" ? bite.Fault : bite.Kind)),
         .. result.Failure?.At is { } at ? new[] { new Band(at / 1e6, at / 1e6, "broken") } : [],
     ];

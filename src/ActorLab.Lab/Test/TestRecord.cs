@@ -41,8 +41,8 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
     /// <summary>Why it could not be.</summary>
     public string? NotKept { get; init; }
 
-    /// <summary>A fault plan with fewer faults, under which it failed in the same way; null if none was found.</summary>
-    public string? ShortPlan { get; init; }
+    /// <summary>A run with fewer faults that failed in the same way; null if none did.</summary>
+    public ShorterRun? Shorter { get; init; }
 
     /// <summary>The file of a shrunk simulation that fails too; null if none was found.</summary>
     public string? Replay { get; init; }
@@ -60,7 +60,7 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
             Promise = promise,
             Operations = OperationFigures.Of(result),
             Faults = [.. result.Faults.Select(bite => new FaultRow(SecondsOf(bite.From), SecondsOf(bite.To), bite.Kind, bite.Fault, bite.Effect, bite.DidBite))],
-            Recovery = result.Recoveries.ToDictionary(one => one.Node.Name, one => one.Took is { } took ? Math.Round(took.TotalSeconds, 3) : (double?)null),
+            Recovery = (result.Recovery?.Served ?? []).ToDictionary(one => one.Node.Name, one => one.After is { } micros ? SecondsOf(micros) : (double?)null),
             Judges = [.. result.Findings.Select(one => new JudgeRow(one.Name, one.Basis, one.Verdict, one.Sentence))],
         };
 
@@ -86,5 +86,7 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
 
 /// <summary>A <see cref="Bite"/>, with its times in seconds.</summary>
 internal sealed record FaultRow(double From, double To, string Kind, string Fault, string Effect, bool DidBite);
+
+internal sealed record ShorterRun(int Faults, string Folder);
 
 internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, string Sentence);

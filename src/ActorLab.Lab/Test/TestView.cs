@@ -34,7 +34,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
             "clock" => Counted.Of(kind.Value, "clock jump"),
             "messages" => "message faults",
             _ => Counted.Of(kind.Value, kind.Key),
-        })) + (record.Faults.Count(fault => !fault.DidBite) is > 0 and var idle ? $"; {idle} did nothing" : "; all bit");
+        })) + (record.Faults.Count(fault => !fault.DidBite) is > 0 and var idle ? $"; {idle} did nothing" : "; each had an effect");
 
     public void Progress(string text)
     {
@@ -67,8 +67,8 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
 
     public void ShowShort(TestRecord record)
     {
-        Row("shorter", record.ShortPlan is { } plan && SimulateCommand.PlanIn(plan) is var faults
-            ? $"fails with {Counted.Of(FaultSpans.FaultsOf(faults).Count, "fault")} too: {Shown(Path.Combine(Path.GetDirectoryName(plan)!, TestFolder.Page))}"
+        Row("shorter", record.Shorter is { } run
+            ? $"it fails with {Counted.Of(run.Faults, "fault")} too: {Shown(Path.Combine(run.Folder, TestFolder.Page))}"
             : "no run with fewer faults failed");
         Row("replay", record.Replay is { } replay ? $"lab replay {ShellWord.Of(Shown(replay))}" : "the simulator did not fail under these faults");
     }

@@ -77,6 +77,11 @@ internal sealed class KvStoreSpecification(IReadOnlyList<MachineKind<KvCommand, 
 
     public override bool HasForesight { get; } = kinds.All(kind => kind.Command is not (KvCommand.Scan or KvCommand.Transact));
 
+    /// <summary>Revisions matter only to etcd's clients.</summary>
+    public override string Describe(int state) => !HasForesight ? base.Describe(state)
+        : StateOf(state).Values is { IsEmpty: false } values ? string.Join(", ", values.Select(pair => $"{pair.Key} = {pair.Value}"))
+        : "no value";
+
     public override bool Observes(int kind) => base.Observes(kind)
         || KindOf(kind).Reply is KvReply.Differs or KvReply.TooLarge or KvReply.Deleted { Existed: false };
 
