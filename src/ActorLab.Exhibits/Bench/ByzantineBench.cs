@@ -1,6 +1,5 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Net;
-using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -61,31 +60,47 @@ internal static class ByzantineBench
     private static async Task<Result> Load(TemporaryLab bench, string scenario, int clients, int seconds, CancellationToken stopped)
     {
         var leader = await bench.Leader(scenario, stopped).ConfigureAwait(false);
-        var (before, watch, failures) = (Processor(), Stopwatch.StartNew(), 0);
-        var parts = await Task.WhenAll(Enumerable.Range(0, clients).Select(Write)).ConfigureAwait(false);
-        return new Result(clients, [.. parts.SelectMany(part => part).Order()], failures, watch.Elapsed, Processor() - before);
-
-        TimeSpan Processor() => TimeSpan.FromTicks(bench.Usage().Sum(node => node.Processor.Ticks));
-
-        async Task<List<double>> Write(int client)
+        var (millis, failures) = (new ConcurrentQueue<double>(), 0);
+        var writers = new RunClients(
+            (node, request, token) => bench.Parts.Nodes.Operate(node.Name, request, token), new Puts(scenario, leader.Node, clients), seed: 0)
         {
-            var arguments = new Dictionary<string, string> { ["key"] = $"bench-{client}", ["value"] = new('x', WriteLoad.ValueBytes) };
-            var (call, millis) = (new OperationCall("put", arguments, Durations.Format(Limit)), new List<double>());
-            for (var began = watch.Elapsed; began.TotalSeconds < seconds; began = watch.Elapsed)
+            KeepsHistory = false,
+            Ended = put =>
             {
-                var (status, _) = await NodeSurvey.Awaited(
-                    bench.Parts.Nodes.Ask(leader.Node, HttpMethod.Post, $"scenarios/{scenario}/operations", call, 2 * Limit, stopped), true).ConfigureAwait(false);
-                if (status == HttpStatusCode.OK)
+                if (put.Outcome == Outcome.Ok)
                 {
-                    millis.Add((watch.Elapsed - began).TotalMilliseconds);
+                    millis.Enqueue((put.CompletedAt!.Value - put.InvokedAt) / 1e3);
                 }
                 else
                 {
                     Interlocked.Increment(ref failures);
                 }
-            }
+            },
+        };
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        var (before, watch) = (Processor(), Stopwatch.StartNew());
+        over.CancelAfter(TimeSpan.FromSeconds(seconds));
+        await writers.Drive(new Pace(clients), over.Token, stopped).ConfigureAwait(false);
+        var (took, processor) = (watch.Elapsed, Processor() - before);
+        stopped.ThrowIfCancellationRequested();
+        return new Result(clients, [.. millis.Order()], failures, took, processor);
 
-            return millis;
+        TimeSpan Processor() => TimeSpan.FromTicks(bench.Usage().Sum(node => node.Processor.Ticks));
+    }
+
+    /// <summary>Each client writes its own key, through one node.</summary>
+    private sealed class Puts(string scenario, string node, int clients) : IWorkload
+    {
+        private static readonly string Value = new('x', WriteLoad.ValueBytes);
+
+        public Seq<Address> Clients { get; } = [.. Enumerable.Range(0, clients).Select(i => new Address(new NodeId(node), $"bench-{i}"))];
+
+        public TimeSpan Think => TimeSpan.Zero;
+
+        public Call Next(Address client, long number, int seed)
+        {
+            var arguments = new Dictionary<string, string> { ["key"] = client.Role, ["value"] = Value };
+            return new Call(client, "put", OperationClient.RequestFor(scenario, "put", arguments, Limit), _ => new CallEnd(Outcome.Ok, null));
         }
     }
 }

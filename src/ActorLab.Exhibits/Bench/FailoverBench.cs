@@ -92,7 +92,9 @@ internal static class FailoverBench
         using var grpc = await LeanGrpc.Connect(target.PortOf(member), over).ConfigureAwait(false);
         var put = WriteLoad.Put(key, target.Token, Patience);
         var isFirst = true;
-        while (!over.IsCancellationRequested)
+        await new Pace(Clients: 1).Drive(_ => Once(), over).ConfigureAwait(false);
+
+        async Task<bool> Once()
         {
             var began = Stopwatch.GetTimestamp();
             if (await grpc.Call(put, over).ConfigureAwait(false) is not null)
@@ -100,6 +102,8 @@ internal static class FailoverBench
                 acknowledged(began, isFirst);
                 isFirst = false;
             }
+
+            return true;
         }
     }
 

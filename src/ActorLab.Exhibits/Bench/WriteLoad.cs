@@ -64,13 +64,14 @@ internal static class WriteLoad
             var syncs = await target.Syncs(stopped).ConfigureAwait(false);
             var processor = Processor(target);
             var watch = Stopwatch.StartNew();
-            var failures = await Task.WhenAll(connections.Select((grpc, client) =>
-                Task.Run(() => Write(grpc, target.Token, () => next(client, watch.Elapsed), micros, stopped), stopped))).ConfigureAwait(false);
+            var writers = connections.ConvertAll(grpc => new Writer(grpc, target.Token, micros));
+            await new Pace(clients).Drive(client => writers[client].Write(next(client, watch.Elapsed), stopped), stopped).ConfigureAwait(false);
+            stopped.ThrowIfCancellationRequested();
             var took = watch.Elapsed;
             var spent = Processor(target) - processor;
             var after = await target.Syncs(stopped).ConfigureAwait(false);
             return new Result(
-                target.Name, clients, micros, failures.Sum(), took,
+                target.Name, clients, micros, writers.Sum(writer => writer.Failures), took,
                 after[leader] - syncs[leader], after.Sum(member => member.Value - syncs[member.Key]), spent);
         }
         finally
@@ -82,18 +83,33 @@ internal static class WriteLoad
     private static TimeSpan Processor(BenchTarget target) =>
         target.Usage().Aggregate(TimeSpan.Zero, (sum, usage) => sum + usage.Processor);
 
-    /// <returns>How many calls failed.</returns>
-    private static async Task<long> Write(LeanGrpc grpc, string token, Func<string?> next, LongHistogram micros, CancellationToken stopped)
+    /// <summary>The call that puts a value of the usual size.</summary>
+    public static GrpcCall Put(string key, string token, TimeSpan? limit = null) => LeanGrpc.Prepare(
+        "/etcdserverpb.KV/Put",
+        new PutRequest { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFromUtf8(new string('x', ValueBytes)) },
+        token,
+        limit);
+
+    private sealed class Writer(LeanGrpc grpc, string token, LongHistogram micros)
     {
-        var (key, call, failures) = ("", Put("", token), 0L);
-        while (next() is { } wanted)
+        private (string Key, GrpcCall Call) _last = ("", Put("", token));
+
+        public long Failures { get; private set; }
+
+        /// <returns>False once there is no key left to write.</returns>
+        public async Task<bool> Write(string? key, CancellationToken stopped)
         {
-            (key, call) = wanted == key ? (key, call) : (wanted, Put(wanted, token));
-            var began = Stopwatch.GetTimestamp();
-            if (await grpc.Call(call, stopped).ConfigureAwait(false) is null)
+            if (key is null)
             {
-                failures++;
-                continue;
+                return false;
+            }
+
+            _last = key == _last.Key ? _last : (key, Put(key, token));
+            var began = Stopwatch.GetTimestamp();
+            if (await grpc.Call(_last.Call, stopped).ConfigureAwait(false) is null)
+            {
+                Failures++;
+                return true;
             }
 
             var took = Stopwatch.GetElapsedTime(began);
@@ -101,15 +117,8 @@ internal static class WriteLoad
             {
                 micros.RecordValue((long)took.TotalMicroseconds);
             }
+
+            return true;
         }
-
-        return failures;
     }
-
-    /// <summary>The call that puts a value of the usual size.</summary>
-    public static GrpcCall Put(string key, string token, TimeSpan? limit = null) => LeanGrpc.Prepare(
-        "/etcdserverpb.KV/Put",
-        new PutRequest { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFromUtf8(new string('x', ValueBytes)) },
-        token,
-        limit);
 }

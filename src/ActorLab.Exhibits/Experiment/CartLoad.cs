@@ -64,34 +64,35 @@ internal sealed class CartLoad(IReadOnlyList<StoreClient> stores, Sides sides, i
     public IEnumerable<(string Store, IEnumerable<CartUpdate> Updates)> SoFar() => stores.Select((store, i) =>
         (store.Name, _updates.Select(visit => visit[i]).Where(update => update.IsCompletedSuccessfully).Select(update => update.Result)));
 
-    public async Task RunFor(int seconds, bool isInCut = false)
+    public Task RunFor(int seconds, bool isInCut = false)
     {
-        for (var i = 0; i < seconds * rate; i++)
-        {
-            await Next(isInCut).ConfigureAwait(false);
-        }
+        var end = _updates.Count + (seconds * rate);
+        return RunWhile(() => _updates.Count < end, isInCut);
     }
 
     public async Task RunUntil(Task done)
     {
-        while (!done.IsCompleted)
-        {
-            await Next(isInCut: false).ConfigureAwait(false);
-        }
-
+        await RunWhile(() => !done.IsCompleted, isInCut: false).ConfigureAwait(false);
         await done.ConfigureAwait(false);
     }
 
-    private async Task Next(bool isInCut)
+    /// <summary>One client is enough: it only begins the visits.</summary>
+    private async Task RunWhile(Func<bool> goesOn, bool isInCut)
+    {
+        await new Pace(Clients: 1, rate).Drive(_ => Task.FromResult(goesOn() && Begin(isInCut)), stopped).ConfigureAwait(false);
+        stopped.ThrowIfCancellationRequested();
+    }
+
+    private bool Begin(bool isInCut)
     {
         var item = _updates.Count;
-        await Task.Delay(TimeSpan.FromSeconds(Math.Max(0, ((double)item / rate) - Now)), stopped).ConfigureAwait(false);
 
         // Each pair of visits has one on each side, so both get a steady load.
         _side = (item % 2 == 0 ? _dice.Next(2) == 0 : _side == Side.Minority) ? Side.Majority : Side.Minority;
         var nodes = _side == Side.Majority ? sides.Majority : sides.Minority;
         var (visit, node) = (new Visit(item, $"cart{item % _carts}", _side, isInCut), nodes[_dice.Next(nodes.Count)]);
         _updates = _updates.Add([.. stores.Select((store, i) => Update(store, node, visit, item < _carts ? Task.CompletedTask : _updates[item - _carts][i]))]);
+        return true;
     }
 
     private async Task<CartUpdate> Update(StoreClient store, string node, Visit visit, Task previous)

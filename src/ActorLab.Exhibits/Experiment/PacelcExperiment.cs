@@ -132,17 +132,16 @@ internal sealed class PacelcExperiment : IExperiment
 
         async Task<double> PerSecond(Func<string, int, Task<StoreReply>> call)
         {
-            var (clock, answered) = (Stopwatch.StartNew(), 0);
-            await Task.WhenAll(Enumerable.Range(0, clients).Select(async client =>
-            {
-                for (var i = 0; i < calls; i++)
+            var (clock, made, answered) = (Stopwatch.StartNew(), new int[clients], 0);
+            await new Pace(clients).Drive(
+                async client =>
                 {
-                    if (await call($"client{client}", i).ConfigureAwait(false) is { Outcome: Outcome.Ok })
-                    {
-                        Interlocked.Increment(ref answered);
-                    }
-                }
-            })).ConfigureAwait(false);
+                    var reply = await call($"client{client}", made[client]++).ConfigureAwait(false);
+                    Interlocked.Add(ref answered, reply.Outcome == Outcome.Ok ? 1 : 0);
+                    return made[client] < calls;
+                },
+                stopped).ConfigureAwait(false);
+            stopped.ThrowIfCancellationRequested();
             return Math.Round(answered / clock.Elapsed.TotalSeconds, 1);
         }
     }

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
-using ActorLab.Cluster;
 using ActorLab.Cluster.Crdt;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -61,7 +60,7 @@ internal sealed class StoreClients(NodeClient nodes, int replicas, TimeSpan time
 
     public int Majority => (replicas / 2) + 1;
 
-    private string Timeout => Durations.Format(timeout);
+    private TimeSpan Timeout => timeout;
 
     public StoreClient Raft(string name, bool stale = false) => new RoleStore(this, name, "raft", default, Map.Of(("stale", Flag(stale))), default);
 
@@ -77,20 +76,19 @@ internal sealed class StoreClients(NodeClient nodes, int replicas, TimeSpan time
 
     private static string Flag(bool isSet) => isSet ? "true" : "false";
 
-    private async Task<StoreReply> Send(string node, string path, object? call, bool writes, CancellationToken stopped)
+    private async Task<StoreReply> Send(string node, NodeRequest request, bool writes, CancellationToken stopped)
     {
         var noAnswer = writes ? Outcome.Unknown : Outcome.Failed;
         try
         {
-            var (status, body) = await nodes.Ask(node, call is null ? HttpMethod.Get : HttpMethod.Post, path, call, timeout + NodeClient.AnswerLimit, stopped)
-                .ConfigureAwait(false);
-            return status switch
+            var answer = await nodes.Operate(node, request, stopped).ConfigureAwait(false);
+            return (HttpStatusCode)answer.Status switch
             {
-                HttpStatusCode.OK => new StoreReply(Outcome.Ok, ItemsOf(body?["value"])),
+                HttpStatusCode.OK => new StoreReply(Outcome.Ok, ItemsOf(answer.Body?["value"])),
                 HttpStatusCode.NotFound when !writes => new StoreReply(Outcome.Ok),
-                HttpStatusCode.ServiceUnavailable => new StoreReply(Outcome.Failed, Error: NodeClient.SentenceOf(body)),
-                HttpStatusCode.GatewayTimeout => new StoreReply(noAnswer, Error: NodeClient.SentenceOf(body)),
-                _ => throw new CommandFailed($"{node} answered {(int)status} to {path}: {NodeClient.SentenceOf(body)}"),
+                HttpStatusCode.ServiceUnavailable => new StoreReply(Outcome.Failed, Error: answer.Sentence),
+                HttpStatusCode.GatewayTimeout => new StoreReply(noAnswer, Error: answer.Sentence),
+                _ => throw new CommandFailed($"{node} answered {answer.Status} to {request.Path}: {answer.Sentence}"),
             };
         }
         catch (NodeSilent e)
@@ -115,7 +113,7 @@ internal sealed class StoreClients(NodeClient nodes, int replicas, TimeSpan time
             Call(node, "put", key, put.Set("value", string.Join(' ', seen.Add(item))), stopped);
 
         private Task<StoreReply> Call(string node, string operation, string key, Map<string, string> arguments, CancellationToken stopped) => lab.Send(
-            node, $"scenarios/{scenario}/operations", new OperationCall(operation, arguments.Set("key", $"{_number}-{key}").ToDictionary(), lab.Timeout),
+            node, OperationClient.RequestFor(scenario, operation, arguments.Set("key", $"{_number}-{key}").ToDictionary(), lab.Timeout),
             writes: operation == "put", stopped);
     }
 
@@ -127,11 +125,15 @@ internal sealed class StoreClients(NodeClient nodes, int replicas, TimeSpan time
 
         public override Task<StoreReply> ReadAll(string node, string key, CancellationToken stopped) => Get(node, key, "all", stopped);
 
-        public override Task<StoreReply> Add(string node, string key, Set<int> seen, int item, CancellationToken stopped) => lab.Send(
-            node, $"crdt/{type}/{key}", new CrdtCall(Merges ? "add" : "put", null, Merges ? $"{item}" : string.Join(' ', seen.Add(item)), "local", lab.Timeout),
-            writes: true, stopped);
+        public override Task<StoreReply> Add(string node, string key, Set<int> seen, int item, CancellationToken stopped)
+        {
+            var value = Merges ? $"{item}" : string.Join(' ', seen.Add(item));
+            var call = new CrdtCall(Merges ? "add" : "put", null, value, "local", Durations.Format(lab.Timeout));
+            return lab.Send(node, new NodeRequest($"crdt/{type}/{key}", call, lab.Timeout), writes: true, stopped);
+        }
 
-        private Task<StoreReply> Get(string node, string key, string level, CancellationToken stopped) =>
-            lab.Send(node, $"crdt/{type}/{key}?read={level}&timeout={lab.Timeout}", null, writes: false, stopped);
+        private Task<StoreReply> Get(string node, string key, string level, CancellationToken stopped) => lab.Send(
+            node, new NodeRequest($"crdt/{type}/{key}?read={level}&timeout={Durations.Format(lab.Timeout)}", null, lab.Timeout),
+            writes: false, stopped);
     }
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using ActorLab.Algorithms.Nakamoto;
-using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
@@ -61,12 +60,12 @@ internal sealed class RaceTrack : IAsyncDisposable
     private static async Task<RaceResult> Ask(NodeClient nodes, Attack attack, CancellationToken stopped)
     {
         var (operation, arguments) = RaceOnCluster.CallOf(attack);
-        var call = new OperationCall(operation, arguments.ToDictionary(pair => pair.Key, pair => $"{pair.Value}"), "60s");
+        var request = OperationClient.RequestFor(
+            RaceScenario.Name, operation, arguments.ToDictionary(pair => pair.Key, pair => $"{pair.Value}"), TimeSpan.FromSeconds(60));
         try
         {
-            var (status, body) = await nodes.Ask(
-                Racer.Start.Node.Name, HttpMethod.Post, $"scenarios/{RaceScenario.Name}/operations", call, TimeSpan.FromSeconds(65), stopped).ConfigureAwait(false);
-            return (int)status == NodeAnswer.Done ? RaceOnCluster.ResultOf(attack, body!) : throw Unfinished(NodeClient.SentenceOf(body));
+            var answer = await nodes.Operate(Racer.Start.Node.Name, request, stopped).ConfigureAwait(false);
+            return answer.Outcome == Outcome.Ok ? RaceOnCluster.ResultOf(attack, answer.Body!) : throw Unfinished(answer.Sentence);
         }
         catch (NodeSilent silent)
         {

@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Net;
 using System.Text.Json.Nodes;
-using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -108,14 +106,14 @@ internal sealed class LabSessions(TemporaryLab bench) : ISessionDatabase
     private async Task<JsonNode> Call(int node, string operation, (string Name, string? Value)[] arguments, CancellationToken stopped)
     {
         var watch = Stopwatch.StartNew();
-        var call = new OperationCall(operation, arguments.Where(one => one.Value is not null).ToDictionary(one => one.Name, one => one.Value!), Durations.Format(Limit));
-        var (status, body) = await NodeSurvey.Awaited(
-            bench.Parts.Nodes.Ask($"n{node}", HttpMethod.Post, $"scenarios/{Scenario}/operations", call, Limit + NodeClient.AnswerLimit, stopped), writes: true).ConfigureAwait(false);
+        var given = arguments.Where(one => one.Value is not null).ToDictionary(one => one.Name, one => one.Value!);
+        var asked = bench.Parts.Nodes.Operate($"n{node}", OperationClient.RequestFor(Scenario, operation, given, Limit), stopped);
+        var answer = await NodeSurvey.Awaited(asked, writes: true).ConfigureAwait(false);
 
         // Conflicts and timeouts both abort, but a timeout takes its time.
-        var isConflict = status == HttpStatusCode.ServiceUnavailable && operation is "write" or "commit" && watch.Elapsed < Limit / 2;
-        return body is not null && (status == HttpStatusCode.OK || isConflict)
+        var isConflict = answer.Status == NodeAnswer.SurelyNotDone && operation is "write" or "commit" && watch.Elapsed < Limit / 2;
+        return answer.Body is { } body && (answer.Outcome == Outcome.Ok || isConflict)
             ? body
-            : throw new CommandFailed($"n{node} could not {operation}: {NodeClient.SentenceOf(body)}");
+            : throw new CommandFailed($"n{node} could not {operation}: {answer.Sentence}");
     }
 }
