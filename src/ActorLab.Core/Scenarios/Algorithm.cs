@@ -27,6 +27,9 @@ public sealed record Algorithm(string Name, string Summary)
     /// <summary>What nodes run.</summary>
     public Seq<ClusterForm> OnCluster { get; init; }
 
+    /// <summary>What <c>lab experiment</c> measures of it.</summary>
+    public Seq<Experiment> Experiments { get; init; }
+
     /// <summary>The forms of <see cref="OnCluster"/>, each with its <see cref="TestForm.Family"/>.</summary>
     internal IEnumerable<ClusterForm> Forms => OnCluster.Select(form => form with
     {

@@ -44,18 +44,23 @@ internal sealed record Panel(string Title, string Sentence, IReadOnlyList<Plot> 
 /// <summary><c>lab experiment</c>.</summary>
 internal static class ExperimentCommand
 {
-    public static Command Build(StartLab start) => new("experiment", "Measure what a theorem means for real stores, side by side.")
+    /// <inheritdoc cref="AlgorithmExperiments.Of" path="/exception" />
+    public static Command Build(AlgorithmSet algorithms, StartLab start, Func<PbmIo> openIo)
     {
-        For(new CapExperiment(), start),
-        For(new PacelcExperiment(), start),
-        For(new DoubleSpendExperiment(), start),
-        For(new SelfishMiningExperiment(), start),
-        For(new FinalityExperiment(), start),
-        For(new IsolationExperiment(), start),
-        For(new BenOrExperiment(), start),
-    };
+        var command = new Command("experiment", "Run a measurement that an algorithm brings, such as what a theorem means for real stores.");
+        var experiments = AlgorithmExperiments.Of(algorithms.All);
+        foreach (var experiment in experiments)
+        {
+            command.Subcommands.Add(For(experiment, start, openIo));
+        }
 
-    private static Command For(IExperiment experiment, StartLab start)
+        command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput(experiments.Count == 0
+            ? "No algorithm of this program has an experiment: add one to its Experiments."
+            : $"lab experiment needs the name of one: {string.Join(", ", experiments.Select(experiment => experiment.Name))}.")));
+        return command;
+    }
+
+    private static Command For(IExperiment experiment, StartLab start, Func<PbmIo> openIo)
     {
         var html = new Option<string?>("--html") { Description = "Write one offline page with plots", HelpName = "FILE" };
         var json = Switches.Flag("--json", "Print the figures as one JSON object");
@@ -70,7 +75,8 @@ internal static class ExperimentCommand
             using var signals = new StopSignals();
             try
             {
-                await Run(experiment, start, given, given.GetValue(html), given.GetValue(json), signals.Token).ConfigureAwait(false);
+                await Run(experiment, start, openIo(), given, given.GetValue(html), given.GetValue(json), signals.Token)
+                    .ConfigureAwait(false);
                 return ExitCode.Success;
             }
             catch (OperationCanceledException) when (signals.Token.IsCancellationRequested)
@@ -82,14 +88,13 @@ internal static class ExperimentCommand
     }
 
     private static async Task Run(
-        IExperiment experiment, StartLab start, ParseResult given, string? page, bool json, CancellationToken stopped)
+        IExperiment experiment, StartLab start, PbmIo io, ParseResult given, string? page, bool json, CancellationToken stopped)
     {
         if (page is not null)
         {
             WholeFile.Try(page, "The page");
         }
 
-        var io = PbmIo.OfProcess();
         var renderer = json ? new PlainRenderer(TextWriter.Null, io.Error) : Renderers.For(io, json: false);
         var said = new List<Output>();
         var output = new ExperimentOutput(one =>

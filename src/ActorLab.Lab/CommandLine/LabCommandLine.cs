@@ -28,7 +28,7 @@ public static class LabCommandLine
         ["diagram"] = () => DiagramCommand.Build(),
         ["judge"] = () => JudgeCommand.Build(),
         ["bench"] = () => BenchCommand.Build(AlgorithmIndex.Known, TemporaryPage.Start),
-        ["experiment"] = () => Experiment.ExperimentCommand.Build(TemporaryPage.Start),
+        ["experiment"] = () => Experiment.ExperimentCommand.Build(AlgorithmIndex.Known, TemporaryPage.Start, PbmIo.OfProcess),
         ["node"] = NodeCommand.Build,
     };
 
