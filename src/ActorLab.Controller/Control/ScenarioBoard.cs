@@ -64,6 +64,13 @@ public sealed class ScenarioBoard
         }
     }
 
+    /// <inheritdoc cref="RequireRunning"/>
+    internal ScenarioPlan PlanOf(string name)
+    {
+        RequireRunning(name);
+        return Current.Scenarios.FirstOrDefault(plan => plan.Name == name) ?? throw new CommandFailed($"{name} has just stopped.");
+    }
+
     /// <summary>Plans a scenario; nodes that run get it with the next <see cref="Fan"/>.</summary>
     /// <param name="name">One of the catalogue, or a variant that <c>lab check</c> knows.</param>
     /// <param name="parameters">Those that are missing have their defaults.</param>

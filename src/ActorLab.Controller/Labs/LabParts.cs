@@ -7,8 +7,8 @@ using Serilog;
 namespace ActorLab.Lab;
 
 /// <summary>
-/// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. No part gets this
-/// object; each has the few others that it needs.
+/// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. None of these parts gets
+/// this object; each has the few others that it needs.
 /// </summary>
 internal sealed class LabParts : IAsyncDisposable
 {

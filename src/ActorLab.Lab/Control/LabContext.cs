@@ -11,7 +11,7 @@ public sealed class LabContext : IAsyncDisposable
 {
     private LabContext(LabParts parts)
     {
-        Parts = parts;
+        (Parts, Live, Front) = (parts, new LiveLab(parts), new FrontDoor(this));
     }
 
     public required DataFolder Folder { get; init; }
@@ -38,9 +38,9 @@ public sealed class LabContext : IAsyncDisposable
     public required ILogger Log { get; init; }
 
     /// <summary>What the live page needs.</summary>
-    internal LiveLab Live { get; private set; } = null!;
+    internal LiveLab Live { get; }
 
-    internal FrontDoor Front { get; private set; } = null!;
+    internal FrontDoor Front { get; }
 
     internal LabParts Parts { get; }
 
@@ -84,7 +84,7 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>Adds what the console and the live page need to the parts of a lab.</summary>
     internal static LabContext Over(LabParts parts)
     {
-        var lab = new LabContext(parts)
+        return new LabContext(parts)
         {
             Folder = parts.Folder,
             Setup = parts.Setup,
@@ -97,9 +97,6 @@ public sealed class LabContext : IAsyncDisposable
             Player = parts.Player,
             Log = parts.Log,
         };
-        lab.Live = new LiveLab(lab);
-        lab.Front = new FrontDoor(lab);
-        return lab;
     }
 
     public async ValueTask DisposeAsync()

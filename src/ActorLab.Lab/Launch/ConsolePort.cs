@@ -68,7 +68,7 @@ public sealed class ConsolePort : IAsyncDisposable
             (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command));
         application.MapConsole(console);
         lab.Front.Map(application);
-        new LiveRoutes(lab, application.Lifetime.ApplicationStopping).Map(application, console);
+        new LiveRoutes(lab.Parts, lab.Live, application.Lifetime.ApplicationStopping).Map(application, console);
         application.MapGet("/lab", async (CancellationToken stopped) =>
             Results.Json(await LabReport.Of(lab, stopped).ConfigureAwait(false), OutputJson.Options));
         application.MapPost("/lab/stop", () =>

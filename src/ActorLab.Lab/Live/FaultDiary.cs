@@ -30,10 +30,10 @@ internal static class FaultDiary
 {
     public const string Cuts = "cuts";
 
-    public static IEnumerable<TraceLine> Lives(LabContext lab) => lab.Supervisor.Names.SelectMany(lab.Supervisor.Lives.Of).OrderBy(line => line.At);
+    public static IEnumerable<TraceLine> Lives(LabParts lab) => lab.Supervisor.Names.SelectMany(lab.Supervisor.Lives.Of).OrderBy(line => line.At);
 
-    public static IReadOnlyList<DatedFault> Of(LabContext lab) =>
-        [.. Lives(lab).Select(OfNode).Concat(OfEdits(lab.Faults.Edits, lab.Ids)).OrderBy(fault => fault.At)];
+    public static IReadOnlyList<DatedFault> Of(LabParts lab) =>
+        [.. Lives(lab).Select(OfNode).Concat(OfEdits(lab.Faults.Edits, lab.Survey.Ids)).OrderBy(fault => fault.At)];
 
     /// <summary>Those in force at a moment, and all later ones.</summary>
     public static IEnumerable<DatedFault> InForceFrom(IReadOnlyList<DatedFault> faults, long from) =>

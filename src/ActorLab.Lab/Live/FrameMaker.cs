@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Puts a frame together from the nodes, the judge and the faults. It waits briefly for each of them, and never long.</summary>
-internal sealed class FrameMaker(LabContext lab)
+internal sealed class FrameMaker(LabParts lab, LiveLab live)
 {
     private const int MaxBands = 100;
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
@@ -17,7 +17,7 @@ internal sealed class FrameMaker(LabContext lab)
     /// <returns>The frame, and whether more is going on than the messages of a lab at rest.</returns>
     public async Task<(LiveFrame Frame, bool IsBusy)> Next(CancellationToken stopped)
     {
-        _judging = _judging.IsCompleted ? lab.Live.Judge.CatchUp() : _judging;
+        _judging = _judging.IsCompleted ? live.Judge.CatchUp() : _judging;
         await Task.WhenAll(_nodes.Select(node => node.Ask(stopped)).Append(_judging)).WaitAsync(Patience, stopped)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var changed = _nodes.Count(node => node.Collect());
@@ -28,7 +28,7 @@ internal sealed class FrameMaker(LabContext lab)
             [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))],
             [.. FaultDiary.Bands(FaultDiary.Of(lab), now - OperationLog.WindowMicros).TakeLast(MaxBands)],
             [.. lab.Board.Current.Scenarios.Select(plan => Of(plan, now))]);
-        lab.Live.Experiment?.Invoke(new OutputWriter(output => frame.Experiment.Add(OutputJson.Write(output))));
+        live.Experiment?.Invoke(new OutputWriter(output => frame.Experiment.Add(OutputJson.Write(output))));
         _last = now;
         return (frame, changed > 0 || flaps);
     }
@@ -48,16 +48,16 @@ internal sealed class FrameMaker(LabContext lab)
             parts.Add(new PartFrame(node.Node, seen.Caption, seen.Leads, seen.Trouble, seen.Rows ?? [], activity.Sent, activity.Messages, activity.Highlights));
             if (activity.Operations.Count > 0)
             {
-                lab.Live.Operations.Add(plan.Name, activity.Counts, activity.Operations.Select(one =>
+                live.Operations.Add(plan.Name, activity.Counts, activity.Operations.Select(one =>
                     new LoggedOperation(now - (one.Age * 1000), node.Node, SafeText.Escape(one.Command), one.Outcome, SafeText.Escape(one.Answer), one.Millis)));
             }
         }
 
         var gap = _nodes.Select(node => node.Of(plan)?.Gap).FirstOrDefault(reason => reason is not null);
-        var (operations, periods) = lab.Live.Operations.Read(plan.Name, now);
+        var (operations, periods) = live.Operations.Read(plan.Name, now);
         return new ScenarioFrame(
             plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
-            lab.Live.Loads.CanLoad(plan) ? form.Live.Rate : null, lab.Live.Loads.Of(plan.Name),
-            parts, lab.Live.Judge.Find(plan)?.Verdicts(now, gap), operations, periods);
+            live.Loads.CanLoad(plan) ? form.Live.Rate : null, live.Loads.Of(plan.Name),
+            parts, live.Judge.Find(plan)?.Verdicts(now, gap), operations, periods);
     }
 }

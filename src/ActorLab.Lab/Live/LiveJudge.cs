@@ -4,7 +4,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Lab;
 
 /// <summary>Keeps a <see cref="RunWatch"/> for each scenario. One that stops and starts on the same disks keeps its watch.</summary>
-internal sealed class LiveJudge(LabContext lab, CancellationToken ended) : IDisposable
+internal sealed class LiveJudge(LabParts lab, CancellationToken ended) : IDisposable
 {
     /// <summary>Without a page the feeds are still read this often, so that a page that opens late finds no gap.</summary>
     private static readonly TimeSpan Unwatched = TimeSpan.FromMinutes(1);

@@ -6,16 +6,16 @@ namespace ActorLab.Lab;
 /// <summary>The parts of a lab that its live page needs. They do next to nothing while no page is open.</summary>
 internal sealed class LiveLab : IAsyncDisposable
 {
-    private readonly LabContext _lab;
+    private readonly LabParts _lab;
     private readonly CancellationTokenSource _ended = new();
     private readonly Task _running;
 
-    public LiveLab(LabContext lab)
+    public LiveLab(LabParts lab)
     {
         _lab = lab;
         Judge = new LiveJudge(lab, _ended.Token);
-        Loads = new SteadyLoads(lab, _ended.Token);
-        Stream = new FrameStream(new FrameMaker(lab).Next, lab.Log);
+        Loads = new SteadyLoads(lab, Operations, _ended.Token);
+        Stream = new FrameStream(new FrameMaker(lab, this).Next, lab.Log);
         _running = Task.WhenAll(Judge.KeepUp(), Stream.Run(_ended.Token));
     }
 

@@ -29,12 +29,13 @@ internal sealed class LivePicture
     }
 
     /// <param name="lab">The lab.</param>
+    /// <param name="judge">Has the turns.</param>
     /// <param name="plan">What runs.</param>
     /// <param name="property">A broken property whose moment is wanted; null for the present.</param>
     /// <param name="stopped">Ends it.</param>
-    public static async Task<Picture> Of(LabContext lab, ScenarioPlan plan, string? property, CancellationToken stopped)
+    public static async Task<Picture> Of(LabParts lab, LiveJudge judge, ScenarioPlan plan, string? property, CancellationToken stopped)
     {
-        var watch = lab.Live.Judge.Find(plan);
+        var watch = judge.Find(plan);
         var broken = watch?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Name == property && verdict.Standing == Standing.Broken);
         var turns = broken is not null ? watch!.SceneOf(broken.Name) : watch is { HasGap: false } ? watch.Recent.All() : null;
         if (turns is not { Count: > 0 })
@@ -56,24 +57,26 @@ internal sealed class LivePicture
         picture.AddFaults(faults, broken?.At ?? long.MaxValue);
         return new Picture
         {
-            Title = $"{plan.Name} from {LivePalette.TimeOf(picture._began)} to {LivePalette.TimeOf(turns[^1].At)}",
+            Title = $"{plan.Name} from {TimeOf(picture._began)} to {TimeOf(turns[^1].At)}",
             Source = PictureSource.Cluster,
             Events = picture._events.Events(),
             Violation = broken is null ? null : new PictureViolation(broken.Name, broken.Claim, broken.Sentence, last),
         };
     }
 
+    public static string TimeOf(long micros) => $"{DateTime.UnixEpoch.AddMicroseconds(micros).ToLocalTime():HH:mm:ss}";
+
     /// <summary>Without a whole feed there are no states, but each node still has its own trace.</summary>
-    private static async Task<Picture> OfTraces(LabContext lab, string scenario, CancellationToken stopped)
+    private static async Task<Picture> OfTraces(LabParts lab, string scenario, CancellationToken stopped)
     {
-        var traces = await lab.AskAll(Read, stopped).ConfigureAwait(false);
-        var picture = ClusterPicture.Of(scenario, [.. traces.SelectMany((trace, ring) => (trace.Answer ?? []).Select(line => (ring, TracePalette.EventOf(line))))]);
+        var traces = await lab.Survey.AskAll(Read, stopped).ConfigureAwait(false);
+        var picture = ClusterPicture.Of(scenario, [.. traces.SelectMany((trace, ring) => (trace.Answer ?? []).Select(line => (ring, NodeTraces.EventOf(line))))]);
         return picture with { Remarks = picture.Remarks.Add("From the traces of the nodes that answer, which have no states.") };
 
         async Task<List<TraceLine>> Read(string node, CancellationToken token)
         {
             var lines = new List<TraceLine>();
-            await foreach (var line in TracePalette.All(lab, node, scenario, token).ConfigureAwait(false))
+            await foreach (var line in NodeTraces.All(lab.Nodes, node, scenario, token).ConfigureAwait(false))
             {
                 lines.Add(line);
             }

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Routing;
 namespace ActorLab.Lab;
 
 /// <summary>The live page on the console's port. <see cref="LabSecurity"/> stands before it.</summary>
-internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
+internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken closing)
 {
     private const int MaxCodeBytes = 256;
 
@@ -24,7 +24,7 @@ internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
         routes.MapGroup(PageAccess.Api).AddEndpointFilter(async (call, next) =>
         {
             var result = await next(call).ConfigureAwait(false);
-            lab.Live.Stream.Wake();
+            live.Stream.Wake();
             return result;
         }).MapConsole(console);
     }
@@ -35,7 +35,7 @@ internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
         try
         {
             var code = await JsonSerializer.DeserializeAsync<string>(context.Request.Body, cancellationToken: context.RequestAborted).ConfigureAwait(false);
-            await (lab.Live.Access.Exchange(code ?? "") is { } token
+            await (live.Access.Exchange(code ?? "") is { } token
                 ? context.Response.WriteAsJsonAsync(new { token })
                 : LabSecurity.RefuseWith(context, StatusCodes.Status401Unauthorized, "This link was already used, or has expired.")).ConfigureAwait(false);
         }
@@ -54,7 +54,7 @@ internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
 
     private async Task Frames(HttpContext context)
     {
-        if (lab.Live.Stream.Join() is not { } frames)
+        if (live.Stream.Join() is not { } frames)
         {
             await LabSecurity.RefuseWith(context, StatusCodes.Status429TooManyRequests, $"{FrameStream.MaxReaders} pages are already open: close one.").ConfigureAwait(false);
             return;
@@ -66,7 +66,7 @@ internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
             context.Response.ContentType = "application/x-ndjson";
             context.Response.Headers.CacheControl = "no-store";
             var token = LabSecurity.BearerOf(context.Request);
-            while (await frames.ReadAsync(ended.Token).ConfigureAwait(false) is var line && lab.Live.Access.Admits(token))
+            while (await frames.ReadAsync(ended.Token).ConfigureAwait(false) is var line && live.Access.Admits(token))
             {
                 await context.Response.Body.WriteAsync(line, ended.Token).ConfigureAwait(false);
             }
@@ -77,7 +77,7 @@ internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
         }
         finally
         {
-            lab.Live.Stream.Leave(frames);
+            live.Stream.Leave(frames);
         }
     }
 
@@ -87,8 +87,8 @@ internal sealed class LiveRoutes(LabContext lab, CancellationToken closing)
         byte[] data;
         try
         {
-            var plan = LivePalette.PlanOf(lab, context.Request.Query["scenario"].ToString());
-            data = DiagramData.Of(new Drawing(await LivePicture.Of(lab, plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false)));
+            var plan = lab.Board.PlanOf(context.Request.Query["scenario"].ToString());
+            data = DiagramData.Of(new Drawing(await LivePicture.Of(lab, live.Judge, plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false)));
         }
         catch (Exception e) when (e is BadInput or CommandFailed)
         {

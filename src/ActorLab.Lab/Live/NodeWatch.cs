@@ -4,7 +4,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Lab;
 
 /// <summary>Asks one node for glimpses, one question at a time, and keeps the last answer for when the node is gone.</summary>
-internal sealed class NodeWatch(LabContext lab, string node)
+internal sealed class NodeWatch(LabParts lab, string node)
 {
     private Task<List<Glimpse>>? _asked;
     private Dictionary<string, Glimpse> _last = [];

@@ -12,7 +12,7 @@ internal sealed class RunWatch : IDisposable
     private static readonly TimeSpan Slice = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SearchTime = TimeSpan.FromSeconds(1);
 
-    private readonly LabContext _lab;
+    private readonly LabParts _lab;
     private readonly FeedReader _reader;
     private readonly FollowedRun _run;
     private readonly List<HistoryWatch> _histories;
@@ -21,7 +21,7 @@ internal sealed class RunWatch : IDisposable
     private long _through;
     private long _lastEnd;
 
-    public RunWatch(LabContext lab, ScenarioPlan plan)
+    public RunWatch(LabParts lab, ScenarioPlan plan)
     {
         var form = AlgorithmIndex.Catalogue.Find(plan.Name);
         (_lab, Plan, Scenario) = (lab, plan, lab.Board.Build(plan));

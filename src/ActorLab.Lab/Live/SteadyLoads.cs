@@ -10,7 +10,7 @@ namespace ActorLab.Lab;
 internal sealed record LoadStatus(int Rate, string? Remark = null);
 
 /// <summary>Users who keep a scenario busy at a steady rate. A load ends with its scenario.</summary>
-internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
+internal sealed class SteadyLoads(LabParts lab, OperationLog operations, CancellationToken ended)
 {
     public const int MaxRate = 500;
     private const int MaxUsers = 256;
@@ -26,8 +26,9 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
 
     public bool CanLoad(ScenarioPlan plan) => UsersOf(plan) is { Clients: not null } or { Form.Live.Load: not null };
 
+    /// <summary>The palette is for users who type commands.</summary>
     /// <exception cref="CommandFailed">The scenario describes no load.</exception>
-    public void Set(ScenarioPlan plan, int rate)
+    public void Set(ScenarioPlan plan, int rate, Func<LabScenario, Palette> paletteOf)
     {
         if (!CanLoad(plan))
         {
@@ -41,7 +42,7 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
 
         if (rate > 0)
         {
-            _ = Run(plan, _loads[plan.Name] = new Load { Status = new LoadStatus(rate) });
+            _ = Run(plan, _loads[plan.Name] = new Load { Status = new LoadStatus(rate) }, paletteOf);
         }
     }
 
@@ -57,13 +58,13 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
             : new RunClients((node, request, stopped) => Ask(plan.Name, node, request, stopped), workload, plan.Start) { KeepsHistory = false });
     }
 
-    private async Task Run(ScenarioPlan plan, Load load)
+    private async Task Run(ScenarioPlan plan, Load load, Func<LabScenario, Palette> paletteOf)
     {
         var (users, pace) = (UsersOf(plan), new Pace(Math.Min(MaxUsers, PatientSeconds * load.Status.Rate), load.Status.Rate));
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ended, load.Over.Token);
         try
         {
-            var operate = users.Clients is { } clients ? clients.Operator(users: 1, ended) : Typist(users, load);
+            var operate = users.Clients is { } clients ? clients.Operator(users: 1, ended) : Typist(users, load, paletteOf);
             await pace.Drive(async _ => lab.Board.Current.Scenarios.Contains(plan) && await operate(0).ConfigureAwait(false), over.Token).ConfigureAwait(false);
         }
         catch (Exception e) when (e is not OperationCanceledException)
@@ -90,17 +91,17 @@ internal sealed class SteadyLoads(LabContext lab, CancellationToken ended)
         }
         catch (NodeSilent e) when (!e.NeverAsked && lab.Supervisor[node.Name].Life != NodeLife.Paused)
         {
-            lab.Live.Operations.Unanswered(scenario, node.Name, "an operation of the load", e.Message);
+            operations.Unanswered(scenario, node.Name, "an operation of the load", e.Message);
             throw;
         }
     }
 
     /// <summary>Types the commands of <see cref="LiveForm.Load"/>. Only one that is not understood would go unseen on the page.</summary>
-    private Func<int, Task<bool>> Typist(Users users, Load load)
+    private Func<int, Task<bool>> Typist(Users users, Load load, Func<LabScenario, Palette> paletteOf)
     {
         var undrawn = (LabScenario)users.Form with { Operations = [.. users.Form.Operations.Select(kind => kind with { IsDrawn = false })] };
-        var console = new ConsoleHost(new PaletteSet([ScenarioPalette.Of(lab, undrawn) with { Name = Palette }]));
-        var nodes = Seq.ToSeq(lab.Ids);
+        var console = new ConsoleHost(new PaletteSet([paletteOf(undrawn) with { Name = Palette }]));
+        var nodes = Seq.ToSeq(lab.Survey.Ids);
         return async _ =>
         {
             var number = users.NextNumber();

@@ -28,7 +28,7 @@ internal static class ClocksPalette
         foreach (var node in lab.Running)
         {
             c.Progress($"reading the trace of {node}");
-            await foreach (var line in TracePalette.All(lab, node, null, stopped, clocks: true).ConfigureAwait(false))
+            await foreach (var line in NodeTraces.All(lab.Nodes, node, null, stopped, clocks: true).ConfigureAwait(false))
             {
                 lines.Add((node, line));
             }
@@ -67,7 +67,7 @@ internal static class ClocksPalette
             new[] { ("first", first), ("second", second) }.Select(named => new Cell[]
             {
                 Cell.Strong(c.Text(named.Item1)), named.Item2.Clock!.Lamport, $"{named.Item2.Clock.ToEvent().Vector}",
-                SafeText.Shorten(EventText.Line(TracePalette.EventOf(named.Item2).Trace), 120),
+                SafeText.Shorten(EventText.Line(NodeTraces.EventOf(named.Item2).Trace), 120),
             }));
         c.Say(order switch
         {
@@ -83,7 +83,7 @@ internal static class ClocksPalette
         LabContext lab, CommandContext c, List<(string Node, TraceLine Line)> lines, (string Node, long Index) cause, (string Node, long Index) effect)
     {
         var rings = lab.Running.ToList();
-        var picture = ClusterPicture.Of("", [.. lines.Select(line => (rings.IndexOf(line.Node), TracePalette.EventOf(line.Line)))], out var places);
+        var picture = ClusterPicture.Of("", [.. lines.Select(line => (rings.IndexOf(line.Node), NodeTraces.EventOf(line.Line)))], out var places);
         var clocks = new TraceClocks(Seq.ToSeq(picture.Events.Select(known => known.Trace)));
         var path = clocks.Path(places[Place(lines, cause)], places[Place(lines, effect)]);
         foreach (var step in path)

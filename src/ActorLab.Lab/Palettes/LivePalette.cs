@@ -39,7 +39,7 @@ internal static class LivePalette
             Handler = AtOnce(c =>
             {
                 var rate = (int)c.Integer("rate");
-                lab.Live.Loads.Set(PlanOf(lab, c.Text("scenario")), rate);
+                SetLoad(lab, lab.Board.PlanOf(c.Text("scenario")), rate);
                 c.Line(rate == 0 ? "the load is off" : $"{Counted.Of(rate, "command")} a second");
             }),
         },
@@ -48,25 +48,19 @@ internal static class LivePalette
             Parameters = [Parameter.Choice("mutant", "which", [.. LiveMutants.All.Select(one => one.Name)])],
             Example = $"live break {LiveMutants.All.FirstOrDefault().Name}",
             GoesOn = "The load has ended, but the mutant keeps running: scenario list shows its name, and scenario stop ends it.",
-            Handler = LabPalettes.OrFailed((c, stopped) => LiveMutants.Break(lab, c.Text("mutant"), c, stopped)),
+            Handler = LabPalettes.OrFailed((c, stopped) => BreakCommand.Break(lab, c.Text("mutant"), c, stopped)),
         },
         new Command("plan", "Prints the lab's faults so far, with their times, as a plan for fault run.")
         {
             Example = "live plan",
-            Handler = AtOnce(c => c.Data(FaultDiary.Of(lab) is { Count: > 0 } faults
+            Handler = AtOnce(c => c.Data(FaultDiary.Of(lab.Parts) is { Count: > 0 } faults
                 ? JsonSerializer.SerializeToNode(FaultDiary.PlanOf(faults), FaultJson.Options)!.AsObject()
                 : throw new CommandFailed("There has been no fault yet: kill a node or cut a link first."))),
         },
     ]);
 
-    /// <inheritdoc cref="ScenarioBoard.RequireRunning"/>
-    public static ScenarioPlan PlanOf(LabContext lab, string scenario)
-    {
-        lab.Board.RequireRunning(scenario);
-        return lab.Board.Current.Scenarios.FirstOrDefault(plan => plan.Name == scenario) ?? throw new CommandFailed($"{scenario} has just stopped.");
-    }
-
-    public static string TimeOf(long micros) => $"{DateTime.UnixEpoch.AddMicroseconds(micros).ToLocalTime():HH:mm:ss}";
+    /// <inheritdoc cref="SteadyLoads.Set"/>
+    public static void SetLoad(LabContext lab, ScenarioPlan plan, int rate) => lab.Live.Loads.Set(plan, rate, form => ScenarioPalette.Of(lab, form));
 
     private static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
     {
@@ -76,7 +70,7 @@ internal static class LivePalette
 
     private static async Task Verdict(LabContext lab, CommandContext c, CancellationToken stopped)
     {
-        var (plan, asked) = (PlanOf(lab, c.Text("scenario")), TraceRing.Now);
+        var (plan, asked) = (lab.Board.PlanOf(c.Text("scenario")), TraceRing.Now);
         var statuses = await lab.Statuses(stopped).ConfigureAwait(false);
         var gap = statuses.SelectMany(status => status.Answer?.Roles ?? []).FirstOrDefault(role => role.Scenario == plan.Name && role.FeedGap is not null)?.FeedGap;
         await lab.Live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
@@ -96,8 +90,8 @@ internal static class LivePalette
     private static Cell WordsOf(LiveVerdict verdict) => verdict.Standing switch
     {
         Standing.Holds => Cell.Good("holds"),
-        Standing.Broken => Cell.Bad($"broken since {TimeOf(verdict.At)}"),
-        Standing.NotJudged => Cell.Warn(verdict.At == 0 ? "not judged" : $"not judged since {TimeOf(verdict.At)}"),
+        Standing.Broken => Cell.Bad($"broken since {LivePicture.TimeOf(verdict.At)}"),
+        Standing.NotJudged => Cell.Warn(verdict.At == 0 ? "not judged" : $"not judged since {LivePicture.TimeOf(verdict.At)}"),
         _ => Cell.Dim("not judged"),
     };
 }

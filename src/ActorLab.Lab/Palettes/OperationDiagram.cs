@@ -20,9 +20,9 @@ internal static class OperationDiagram
             c.Progress($"reading the trace of {node}");
             try
             {
-                await foreach (var line in TracePalette.All(lab, node, scenario.Name, stopped, since).ConfigureAwait(false))
+                await foreach (var line in NodeTraces.All(lab.Nodes, node, scenario.Name, stopped, since).ConfigureAwait(false))
                 {
-                    lines.Add((ring, TracePalette.EventOf(line)));
+                    lines.Add((ring, NodeTraces.EventOf(line)));
                 }
             }
             catch (NodeSilent e)

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using ActorLab.Cluster;
 using ActorLab.Console;
@@ -9,7 +8,6 @@ namespace ActorLab.Lab;
 /// <summary><c>trace</c>: every turn, message and timer of the nodes.</summary>
 internal static class TracePalette
 {
-    private const int Page = 10_000;
 
     public static Palette For(LabContext lab) => new("trace", "What the roles of the nodes did: turns, messages, timers.",
     [
@@ -53,7 +51,7 @@ internal static class TracePalette
         {
             var last = new Queue<TraceLine>();
             var (filter, newest) = (c.Flag("heartbeats") ? null : new HeartbeatFilter(), -1L);
-            await foreach (var line in All(lab, node, ScenarioOf(c), stopped).ConfigureAwait(false))
+            await foreach (var line in NodeTraces.All(lab.Nodes, node, ScenarioOf(c), stopped).ConfigureAwait(false))
             {
                 newest = line.Index;
                 if (filter?.Hides(line) == true)
@@ -86,41 +84,11 @@ internal static class TracePalette
         }
     }
 
-    /// <summary>What the node still has of its trace, page by page; lines that come meanwhile are not chased for ever.</summary>
-    /// <param name="lab">The lab.</param>
-    /// <param name="node">Whose trace.</param>
-    /// <param name="scenario">Only what this one does, and what befalls the node; null for all.</param>
-    /// <param name="stopped">Ends it.</param>
-    /// <param name="since">Nothing before this moment; null for all that there is.</param>
-    /// <param name="clocks">With the clocks of their turns.</param>
-    internal static async IAsyncEnumerable<TraceLine> All(
-        LabContext lab, string node, string? scenario, [EnumeratorCancellation] CancellationToken stopped, DateTime? since = null,
-        bool clocks = false)
-    {
-        var after = -1L;
-        int count;
-        do
-        {
-            count = 0;
-            await foreach (var line in lab.Nodes.Trace(node, after, Page, follow: false, stopped, since, clocks).ConfigureAwait(false))
-            {
-                if (Wanted(scenario, line))
-                {
-                    yield return line;
-                }
-
-                after = line.Index;
-                count++;
-            }
-        }
-        while (count == Page);
-    }
-
     private static async Task Follow(LabContext lab, CommandContext c, string node, long after, HeartbeatFilter? filter, CancellationToken stopped)
     {
-        await foreach (var line in lab.Nodes.Trace(node, after, Page, follow: true, stopped).ConfigureAwait(false))
+        await foreach (var line in lab.Nodes.Trace(node, after, NodeTraces.Page, follow: true, stopped).ConfigureAwait(false))
         {
-            if (Wanted(ScenarioOf(c), line) && filter?.Hides(line) != true)
+            if (NodeTraces.Wanted(ScenarioOf(c), line) && filter?.Hides(line) != true)
             {
                 Show(c, node, line);
                 await c.Room(stopped).ConfigureAwait(false);
@@ -128,18 +96,7 @@ internal static class TracePalette
         }
     }
 
-    /// <summary>A line as pictures take it.</summary>
-    internal static PictureEvent EventOf(TraceLine line) => new(new TraceEvent(
-        line.Index, line.At, Enum.Parse<TraceKind>(line.Kind, ignoreCase: true), DiagramFile.AddressOf(line.Where),
-        line.Peer is null ? null : DiagramFile.AddressOf(line.Peer), line.Message, line.Cause, line.Text, UInt128.Zero))
-    {
-        Highlight = line.Highlight,
-    };
-
     private static string? ScenarioOf(CommandContext c) => c.TextOrNull("scenario") is { } name ? Aliases.Scenario(name) : null;
-
-    private static bool Wanted(string? scenario, TraceLine line) =>
-        scenario is null || line.Scenario is null || line.Scenario == scenario;
 
     private static void Show(CommandContext c, string node, TraceLine line) => c.Line(
         Cell.Dim($"{TimeOf(line):HH:mm:ss.ffffff}  {$"{node}:{line.Index}",-9} "),
@@ -189,7 +146,7 @@ internal static class TracePalette
             var count = 0;
             try
             {
-                await foreach (var line in All(lab, node, ScenarioOf(c), stopped).ConfigureAwait(false))
+                await foreach (var line in NodeTraces.All(lab.Nodes, node, ScenarioOf(c), stopped).ConfigureAwait(false))
                 {
                     await file.WriteLineAsync(JsonSerializer.Serialize(line, NodeJson.Options).AsMemory(), stopped).ConfigureAwait(false);
                     count++;
