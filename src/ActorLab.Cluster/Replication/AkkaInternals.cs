@@ -45,7 +45,7 @@ internal static class MapInternals<TKey, TValue>
     public static extern ref ORDictionary<TKey, LWWRegister<TValue>> Underlying(LWWDictionary<TKey, TValue> map);
 }
 
-/// <summary>The same for the types of a <see cref="Replica"/>.</summary>
+/// <summary>The same for the types of a <c>Replica</c>.</summary>
 internal static class AkkaInternals
 {
     public static ImmutableDictionary<string, VersionVector> Dots(ORSet<string> set) => SetInternals<string>.Dots(set);

@@ -24,7 +24,7 @@ internal static class DataWeight
         // The keys of a map are a set beside it.
         LWWDictionary<string, string> map => AkkaInternals.Underlying(map).Entries.Sum(entry => (2 * Of(entry.Key)) + Of(entry.Value.Value)),
         ORMultiValueDictionary<string, string> map => AkkaInternals.Underlying(map).Entries.Sum(entry => (2 * Of(entry.Key)) + Of(entry.Value)),
-        _ => SharedType.MostBytes, // a counter has a number for each node
+        _ => 1_000, // a counter has a number for each node
     };
 
     private static long Of(ORSet<string> set) => AkkaInternals.Dots(set).Sum(element => Of(element.Key));

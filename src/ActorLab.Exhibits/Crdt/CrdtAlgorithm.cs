@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>Conflict-free replicated data types: data that needs no agreement.</summary>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Cluster.Crdt;
 

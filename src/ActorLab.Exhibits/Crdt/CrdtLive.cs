@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Cluster.Crdt;
 

@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>Users who update every type, on few enough keys that they get in each other's way.</summary>

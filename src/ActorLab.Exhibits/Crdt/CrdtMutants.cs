@@ -1,3 +1,6 @@
+using ActorLab.Core;
+using Timer = ActorLab.Core.Timer;
+
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>Wrong variants, each of which a property must catch.</summary>

@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>An update as it was taken.</summary>

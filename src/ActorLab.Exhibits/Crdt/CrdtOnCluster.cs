@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>Akka's own replicator on each node.</summary>

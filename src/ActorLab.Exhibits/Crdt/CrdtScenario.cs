@@ -1,3 +1,4 @@
+using ActorLab.Core;
 using static ActorLab.Cluster.Crdt.CrdtUpdate;
 
 namespace ActorLab.Cluster.Crdt;

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Console;
 using Akka.Actor;
 using Akka.DistributedData;
+using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorLab.Cluster.Crdt;
 

@@ -1,3 +1,4 @@
+using ActorLab.Core;
 using MemoryPack;
 
 namespace ActorLab.Cluster.Crdt;

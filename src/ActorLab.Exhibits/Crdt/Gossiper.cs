@@ -1,5 +1,8 @@
+using ActorLab.Core;
 using MemoryPack;
 using static ActorLab.Cluster.Crdt.GossipMessage;
+using Address = ActorLab.Core.Address;
+using Timer = ActorLab.Core.Timer;
 
 namespace ActorLab.Cluster.Crdt;
 

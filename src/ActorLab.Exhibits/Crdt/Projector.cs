@@ -1,3 +1,4 @@
+using ActorLab.Core;
 using Akka.Cluster;
 using Akka.DistributedData;
 

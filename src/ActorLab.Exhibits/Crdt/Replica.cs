@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorLab.Core;
 using Akka.DistributedData;
 
 namespace ActorLab.Cluster.Crdt;

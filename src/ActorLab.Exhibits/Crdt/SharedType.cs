@@ -2,9 +2,11 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorLab.Core;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.DistributedData;
+using AkkaAddress = Akka.Actor.Address;
 
 namespace ActorLab.Cluster.Crdt;
 

@@ -1,4 +1,6 @@
+using ActorLab.Core;
 using Akka.Cluster;
+using AkkaAddress = Akka.Actor.Address;
 
 namespace ActorLab.Cluster.Crdt;
 
