@@ -64,7 +64,8 @@ internal sealed class ClusterKeeper(LabParts lab)
         }
 
         var before = Processes;
-        var living = (await lab.Survey.Statuses(stopped).ConfigureAwait(false)).Where(one => one.Node.Life is not (NodeLife.Stopped or NodeLife.Failed))
+        var living = (await lab.Survey.Statuses(stopped).ConfigureAwait(false))
+            .Where(one => one.Node.Life is not (NodeLife.Stopped or NodeLife.Failed))
             .ToDictionary(one => one.Node.Name);
         foreach (var (node, _) in living.Values.Where(one => one.Answer?.ClusterStatus == "Up"))
         {

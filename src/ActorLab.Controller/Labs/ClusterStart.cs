@@ -110,7 +110,8 @@ internal sealed class ClusterStart(LabParts lab)
 
     private async Task<LaunchProgress> Look(CancellationToken stopped)
     {
-        var statuses = (await lab.Survey.Statuses(stopped).ConfigureAwait(false)).Where(status => _wanted.Contains(status.Node.Name)).ToList();
+        var statuses = (await lab.Survey.Statuses(stopped).ConfigureAwait(false)).Where(status => _wanted.Contains(status.Node.Name))
+            .ToList();
         var up = statuses.Where(status => status.Answer?.ClusterStatus == "Up").ToList();
         up.ForEach(status => lab.Setup.Joined(status.Node));
         var leaders = up.Count > 0 ? await lab.Survey.Leaders(stopped).ConfigureAwait(false) : null;

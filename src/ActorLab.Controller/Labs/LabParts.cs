@@ -95,7 +95,9 @@ internal sealed class LabParts : IAsyncDisposable
     public static Serilog.Core.Logger LogIn(DataFolder folder) =>
         new LoggerConfiguration().WriteTo.File(folder.Log, outputTemplate: LogTemplate).CreateLogger();
 
-    /// <summary>Runs until it is stopped: brings the plans to nodes that lack them, and keeps the running nodes in one Akka cluster.</summary>
+    /// <summary>
+    /// Runs until it is stopped: brings the plans to nodes that lack them, and keeps the running nodes in one Akka cluster.
+    /// </summary>
     public Task KeepUp(CancellationToken stopped) =>
         Task.WhenAll(Faults.Reconcile(stopped), Board.Reconcile(stopped), new ClusterKeeper(this).Run(stopped));
 

@@ -87,7 +87,8 @@ internal sealed class CentralLog : IAsyncDisposable
             await _exporting.WaitAsync().ConfigureAwait(false);
             try
             {
-                if (Export is null && _folder.Run.State == LabState.Ready && _sources.Exists(source => !source.IsLocal && IsRunning(source)))
+                if (Export is null && _folder.Run.State == LabState.Ready
+                    && _sources.Exists(source => !source.IsLocal && IsRunning(source)))
                 {
                     await Read(long.MaxValue, CancellationToken.None).ConfigureAwait(false);
                 }
@@ -137,7 +138,9 @@ internal sealed class CentralLog : IAsyncDisposable
     {
         try
         {
-            return IsRunning(source) ? await _nodes.Read<LogPage>(source.Node, $"log?after={source.Position}", stopped).ConfigureAwait(false) : null;
+            return IsRunning(source)
+                ? await _nodes.Read<LogPage>(source.Node, $"log?after={source.Position}", stopped).ConfigureAwait(false)
+                : null;
         }
         catch (NodeSilent)
         {

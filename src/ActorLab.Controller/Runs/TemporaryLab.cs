@@ -67,7 +67,8 @@ internal sealed class TemporaryLab : IAsyncDisposable
     /// <param name="folder">The caller's, which is emptied first and stays afterwards; null for one that goes with the lab.</param>
     /// <param name="names">Of the nodes; n1, n2 and so on if not given.</param>
     public static async Task<TemporaryLab> Assemble(
-        ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, string? folder = null, IEnumerable<NodeId>? names = null)
+        ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, string? folder = null,
+        IEnumerable<NodeId>? names = null)
     {
         var root = folder ?? Directory.CreateTempSubdirectory("actorlab-lab-").FullName;
         TemporaryLab? lab = null;

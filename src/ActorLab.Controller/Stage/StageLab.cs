@@ -53,8 +53,8 @@ internal sealed partial class StageLab : IAsyncDisposable
         for (var attempt = 1; ; attempt++)
         {
             var lab = new StageLab(await TemporaryLab.Assemble(
-                catalogue, options, board => board.Start(AlgorithmSet.AsChecked + request.Run, request.Parameters, fresh: false), root, nodes)
-                .ConfigureAwait(false));
+                catalogue, options, board => board.Start(AlgorithmSet.AsChecked + request.Run, request.Parameters, fresh: false),
+                root, nodes).ConfigureAwait(false));
             try
             {
                 await Task.WhenAll(lab._supervisor.Names.Select(lab._supervisor.Start)).ConfigureAwait(false);

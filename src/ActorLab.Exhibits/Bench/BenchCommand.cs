@@ -101,7 +101,8 @@ internal static class BenchCommand
         var trials = Switches.Number("--trials", "How often to start", 5, 1, 100);
         return Build("start", "From the first process to a leader.", [nodes, trials, store], (parsed, stopped) =>
             RestBench.Start(
-                start, parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(trials), parsed.GetRequiredValue(store), Renderer(), stopped));
+                start, parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(trials), parsed.GetRequiredValue(store), Renderer(),
+                stopped));
     }
 
     private static Command Check(AlgorithmSet algorithms)

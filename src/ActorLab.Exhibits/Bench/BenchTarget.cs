@@ -68,7 +68,8 @@ internal class LabTarget : BenchTarget
 
     public override int PortOf(string member) => _bench.Parts.Setup.Ports[member].ClientPort;
 
-    public override async Task<string> Leader(CancellationToken stopped) => (await _bench.Leader("raft", stopped).ConfigureAwait(false)).Node;
+    public override async Task<string> Leader(CancellationToken stopped) =>
+        (await _bench.Leader("raft", stopped).ConfigureAwait(false)).Node;
 
     public override Task<IReadOnlyDictionary<string, long>> Syncs(CancellationToken stopped) => _bench.Commits(stopped);
 

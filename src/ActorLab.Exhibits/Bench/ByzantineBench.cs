@@ -62,7 +62,8 @@ internal static class ByzantineBench
         var leader = await bench.Leader(scenario, stopped).ConfigureAwait(false);
         var (millis, failures) = (new ConcurrentQueue<double>(), 0);
         var writers = new RunClients(
-            (node, request, token) => bench.Parts.Nodes.Operate(node.Name, request, token), new Puts(scenario, leader.Node, clients), seed: 0)
+            (node, request, token) => bench.Parts.Nodes.Operate(node.Name, request, token),
+            new Puts(scenario, leader.Node, clients), seed: 0)
         {
             KeepsHistory = false,
             Ended = put =>
@@ -100,7 +101,8 @@ internal static class ByzantineBench
         public Call Next(Address client, long number, int seed)
         {
             var arguments = new Dictionary<string, string> { ["key"] = client.Role, ["value"] = Value };
-            return new Call(client, "put", OperationClient.RequestFor(scenario, "put", arguments, Limit), _ => new CallEnd(Outcome.Ok, null));
+            var request = OperationClient.RequestFor(scenario, "put", arguments, Limit);
+            return new Call(client, "put", request, _ => new CallEnd(Outcome.Ok, null));
         }
     }
 }

@@ -38,7 +38,8 @@ internal static class RestBench
         var seconds = new List<double>();
         for (var trial = 1; trial <= trials; trial++)
         {
-            await using var bench = await start(new UpOptions { Shape = new LabShape(nodes, store) }, _ => { }, stopped).ConfigureAwait(false);
+            await using var bench = await start(new UpOptions { Shape = new LabShape(nodes, store) }, _ => { }, stopped)
+                .ConfigureAwait(false);
             seconds.Add(bench.StartTook.TotalSeconds);
             renderer.Show(new Output.Progress($"trial {trial} of {trials}: {seconds[^1]:0.0} s"));
         }

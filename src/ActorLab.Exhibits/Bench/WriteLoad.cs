@@ -65,7 +65,8 @@ internal static class WriteLoad
             var processor = Processor(target);
             var watch = Stopwatch.StartNew();
             var writers = connections.ConvertAll(grpc => new Writer(grpc, target.Token, micros));
-            await new Pace(clients).Drive(client => writers[client].Write(next(client, watch.Elapsed), stopped), stopped).ConfigureAwait(false);
+            await new Pace(clients).Drive(client => writers[client].Write(next(client, watch.Elapsed), stopped), stopped)
+                .ConfigureAwait(false);
             stopped.ThrowIfCancellationRequested();
             var took = watch.Elapsed;
             var spent = Processor(target) - processor;

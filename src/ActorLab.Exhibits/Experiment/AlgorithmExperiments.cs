@@ -23,13 +23,16 @@ internal static class AlgorithmExperiments
         (BenOrAlgorithm.Value, new BenOrExperiment()),
     ];
 
-    /// <summary>A classic is known by its first family, so it keeps its experiments when a program adds a mutant or an alias to it.</summary>
+    /// <summary>
+    /// A classic is known by its first family, so it keeps its experiments when a program adds a mutant or an alias to it.
+    /// </summary>
     /// <exception cref="BadInput">One is declared wrongly, or two have the same name.</exception>
     public static IReadOnlyList<IExperiment> Of(Seq<Algorithm> algorithms)
     {
         IReadOnlyList<IExperiment> all =
         [
-            .. OfClassics.Where(one => algorithms.Any(known => known.Families.Contains(one.Owner.Families[0]))).Select(one => one.Experiment),
+            .. OfClassics.Where(one => algorithms.Any(known => known.Families.Contains(one.Owner.Families[0])))
+                .Select(one => one.Experiment),
             .. algorithms.SelectMany(algorithm => algorithm.Experiments).Select(declared => new OwnExperiment(declared)),
         ];
         return all.CountBy(one => one.Name).FirstOrDefault(same => same.Value > 1).Key is { } twice

@@ -47,7 +47,8 @@ internal static class ExperimentCommand
     /// <inheritdoc cref="AlgorithmExperiments.Of" path="/exception" />
     public static Command Build(AlgorithmSet algorithms, StartLab start, Func<PbmIo> openIo)
     {
-        var command = new Command("experiment", "Run a measurement that an algorithm brings, such as what a theorem means for real stores.");
+        var command = new Command(
+            "experiment", "Run a measurement that an algorithm brings, such as what a theorem means for real stores.");
         var experiments = AlgorithmExperiments.Of(algorithms.All);
         foreach (var experiment in experiments)
         {

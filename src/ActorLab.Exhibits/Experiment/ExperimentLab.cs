@@ -78,7 +78,8 @@ internal sealed class ExperimentLab : IAsyncDisposable
     public Task Cut(Sides sides, CancellationToken stopped)
     {
         var minority = sides.Minority.Select(node => new NodeId(node)).ToSet();
-        return Apply($"split {sides}", plan => plan with { Cuts = Partition.Split(Lab.Survey.Ids, [minority, Lab.Survey.Ids.Except(minority)]) }, stopped);
+        var cuts = Partition.Split(Lab.Survey.Ids, [minority, Lab.Survey.Ids.Except(minority)]);
+        return Apply($"split {sides}", plan => plan with { Cuts = cuts }, stopped);
     }
 
     public Task Heal(CancellationToken stopped) => Apply("heal", plan => plan with { Cuts = [] }, stopped);

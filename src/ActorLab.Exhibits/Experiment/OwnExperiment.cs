@@ -18,8 +18,8 @@ internal sealed partial class OwnExperiment : IExperiment
         var names = declared.Parameters.Select(parameter => parameter.Name).ToList();
         if (names.Prepend(declared.Name).FirstOrDefault(name => !Word().IsMatch(name)) is { } odd)
         {
-            throw new BadInput(
-                $"An experiment or a parameter of one is called \"{SafeText.Shorten(odd, 60)}\": use lowercase letters, digits and hyphens.");
+            throw new BadInput($"An experiment or a parameter of one is called \"{SafeText.Shorten(odd, 60)}\": "
+                + "use lowercase letters, digits and hyphens.");
         }
 
         if (names.Concat(["html", "json", "help"]).CountBy(name => name).FirstOrDefault(same => same.Value > 1).Key is { } twice)

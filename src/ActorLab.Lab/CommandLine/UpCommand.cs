@@ -54,7 +54,8 @@ internal static class UpCommand
             "up",
             "Start the nodes as processes on loopback, supervise them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
-        foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls, Settings, Hocon, .. MachineSwitches.All, Background])
+        foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
+            Settings, Hocon, .. MachineSwitches.All, Background])
         {
             command.Options.Add(option);
         }

@@ -5,7 +5,9 @@ using Serilog;
 
 namespace ActorLab.Lab;
 
-/// <summary>A running lab, as palettes and the launcher see it: its parts, its live page and its front door. Its end is the end of its nodes.</summary>
+/// <summary>
+/// A running lab, as palettes and the launcher see it: its parts, its live page and its front door. Its end is the end of its nodes.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LabContext : IAsyncDisposable
 {
@@ -107,7 +109,8 @@ public sealed class LabContext : IAsyncDisposable
     }
 
     /// <inheritdoc cref="NodeSurvey.AskAll" />
-    public Task<IReadOnlyList<(NodeInfo Node, T? Answer)>> AskAll<T>(Func<string, CancellationToken, Task<T>> ask, CancellationToken stopped)
+    public Task<IReadOnlyList<(NodeInfo Node, T? Answer)>> AskAll<T>(
+        Func<string, CancellationToken, Task<T>> ask, CancellationToken stopped)
         where T : class => Parts.Survey.AskAll(ask, stopped);
 
     public Task<IReadOnlyList<(NodeInfo Node, NodeStatus? Answer)>> Statuses(CancellationToken stopped) => Parts.Survey.Statuses(stopped);

@@ -35,7 +35,8 @@ internal sealed class SpreadLab(LabAddress lab)
         new(Options, (parsed, whyNot) => Of(parsed, whyNot) is not { } spread ? null : (work, threads, stopped) =>
         {
             var packed = new SpreadWork(
-                work.Count, work.MaxPerJob, (first, count) => pack(work.JobOf(first, count)), (first, result) => work.Collect(first, unpack(result)));
+                work.Count, work.MaxPerJob, (first, count) => pack(work.JobOf(first, count)),
+                (first, result) => work.Collect(first, unpack(result)));
             return spread.Share(packed with { UsesAllCores = usesAllCores }, unit, threads, stopped);
         });
 

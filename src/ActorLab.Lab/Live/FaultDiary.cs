@@ -30,7 +30,8 @@ internal static class FaultDiary
 {
     public const string Cuts = "cuts";
 
-    public static IEnumerable<TraceLine> Lives(LabParts lab) => lab.Supervisor.Names.SelectMany(lab.Supervisor.Lives.Of).OrderBy(line => line.At);
+    public static IEnumerable<TraceLine> Lives(LabParts lab) =>
+        lab.Supervisor.Names.SelectMany(lab.Supervisor.Lives.Of).OrderBy(line => line.At);
 
     public static IReadOnlyList<DatedFault> Of(LabParts lab) =>
         [.. Lives(lab).Select(OfNode).Concat(OfEdits(lab.Faults.Edits, lab.Survey.Ids)).OrderBy(fault => fault.At)];

@@ -70,7 +70,8 @@ internal sealed class LivePicture
     private static async Task<Picture> OfTraces(LabParts lab, string scenario, CancellationToken stopped)
     {
         var traces = await lab.Survey.AskAll(Read, stopped).ConfigureAwait(false);
-        var picture = ClusterPicture.Of(scenario, [.. traces.SelectMany((trace, ring) => (trace.Answer ?? []).Select(line => (ring, NodeTraces.EventOf(line))))]);
+        var picture = ClusterPicture.Of(
+            scenario, [.. traces.SelectMany((trace, ring) => (trace.Answer ?? []).Select(line => (ring, NodeTraces.EventOf(line))))]);
         return picture with { Remarks = picture.Remarks.Add("From the traces of the nodes that answer, which have no states.") };
 
         async Task<List<TraceLine>> Read(string node, CancellationToken token)

@@ -88,7 +88,8 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         try
         {
             var plan = lab.Board.PlanOf(context.Request.Query["scenario"].ToString());
-            data = DiagramData.Of(new Drawing(await LivePicture.Of(lab, live.Judge, plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false)));
+            data = DiagramData.Of(new Drawing(await LivePicture.Of(
+                lab, live.Judge, plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false)));
         }
         catch (Exception e) when (e is BadInput or CommandFailed)
         {

@@ -83,7 +83,8 @@ internal static class ClocksPalette
         LabContext lab, CommandContext c, List<(string Node, TraceLine Line)> lines, (string Node, long Index) cause, (string Node, long Index) effect)
     {
         var rings = lab.Running.ToList();
-        var picture = ClusterPicture.Of("", [.. lines.Select(line => (rings.IndexOf(line.Node), NodeTraces.EventOf(line.Line)))], out var places);
+        var picture = ClusterPicture.Of(
+            "", [.. lines.Select(line => (rings.IndexOf(line.Node), NodeTraces.EventOf(line.Line)))], out var places);
         var clocks = new TraceClocks(Seq.ToSeq(picture.Events.Select(known => known.Trace)));
         var path = clocks.Path(places[Place(lines, cause)], places[Place(lines, effect)]);
         foreach (var step in path)

@@ -60,7 +60,8 @@ internal static class LivePalette
     ]);
 
     /// <inheritdoc cref="SteadyLoads.Set"/>
-    public static void SetLoad(LabContext lab, ScenarioPlan plan, int rate) => lab.Live.Loads.Set(plan, rate, form => ScenarioPalette.Of(lab, form));
+    public static void SetLoad(LabContext lab, ScenarioPlan plan, int rate) =>
+        lab.Live.Loads.Set(plan, rate, form => ScenarioPalette.Of(lab, form));
 
     private static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
     {

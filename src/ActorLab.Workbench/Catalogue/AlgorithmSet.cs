@@ -6,7 +6,9 @@ using ActorLab.Simulation;
 
 namespace ActorLab.Lab;
 
-/// <summary>Finds the parts of some algorithms by name. Each part is indexed on first use, so a command pays only for what it needs.</summary>
+/// <summary>
+/// Finds the parts of some algorithms by name. Each part is indexed on first use, so a command pays only for what it needs.
+/// </summary>
 /// <param name="load">Called once, when the first of them is needed.</param>
 internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
 {
@@ -20,7 +22,8 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
     /// <summary>Sorted by name, without mutants.</summary>
     public IReadOnlyList<ScenarioFamily> Families => field ??=
     [
-        .. All.SelectMany(algorithm => algorithm.Families).Concat(RegisterModels.All).OrderBy(family => family.Name, StringComparer.Ordinal),
+        .. All.SelectMany(algorithm => algorithm.Families).Concat(RegisterModels.All)
+            .OrderBy(family => family.Name, StringComparer.Ordinal),
     ];
 
     public IReadOnlyList<Mutant> Mutants => field ??= [.. All.SelectMany(algorithm => algorithm.Mutants)];

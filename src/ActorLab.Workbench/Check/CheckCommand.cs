@@ -135,7 +135,8 @@ internal static class CheckCommand
     {
         if (target.Valency is null)
         {
-            var known = CheckFamily.All(algorithms).Where(one => one.With(new Dictionary<string, int>(), new CheckWorld()).Valency is not null);
+            var known = CheckFamily.All(algorithms)
+                .Where(one => one.With(new Dictionary<string, int>(), new CheckWorld()).Valency is not null);
             throw new BadInput(
                 $"{request.Name} does not define what a state has decided, so it has no valency. "
                 + $"Consensus scenarios are: {string.Join(", ", known.Select(one => one.Name))}.");

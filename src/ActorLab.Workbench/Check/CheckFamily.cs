@@ -64,7 +64,8 @@ public sealed record CheckFamily(
     /// <summary>The parameters, filled in.</summary>
     /// <exception cref="BadInput">An unknown name, or a value out of range.</exception>
     public static ScenarioArguments ArgumentsOf(
-        string name, Seq<ScenarioParameter> parameters, IReadOnlyDictionary<string, int> values) => GivenValues.ArgumentsOf(name, parameters, values);
+        string name, Seq<ScenarioParameter> parameters, IReadOnlyDictionary<string, int> values) =>
+        GivenValues.ArgumentsOf(name, parameters, values);
 
     /// <inheritdoc cref="Find(string)" />
     internal static CheckFamily Find(AlgorithmSet algorithms, string name) =>

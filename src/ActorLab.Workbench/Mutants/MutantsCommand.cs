@@ -94,10 +94,12 @@ internal static class MutantsCommand
             return algorithms.Mutants;
         }
 
-        var asked = algorithms.Mutants.Where(mutant => mutant.Family.Name == name || AlgorithmSet.OriginalOf(mutant) == algorithms.FamilyName(name)).ToList();
+        var asked = algorithms.Mutants.Where(mutant =>
+            mutant.Family.Name == name || AlgorithmSet.OriginalOf(mutant) == algorithms.FamilyName(name)).ToList();
         return asked.Count > 0 ? asked : throw new BadInput(Suggest.Unknown(
             "algorithm with mutants", name,
-            algorithms.Mutants.Select(AlgorithmSet.OriginalOf).Distinct().Concat(name.Contains(':') ? algorithms.Mutants.Select(mutant => mutant.Family.Name) : [])));
+            algorithms.Mutants.Select(AlgorithmSet.OriginalOf).Distinct()
+                .Concat(name.Contains(':') ? algorithms.Mutants.Select(mutant => mutant.Family.Name) : [])));
     }
 
     private static Instrument[] Instruments(string[] names)

@@ -72,7 +72,9 @@ internal static class ReplayCommand
             return stage(request, parsed.GetRequiredValue(Keep), renderer);
         }
 
-        return Task.FromResult(script is null ? Run(algorithms, path, parsed, renderer) : RunPure(algorithms, path, script, parsed, renderer));
+        return Task.FromResult(script is null
+            ? Run(algorithms, path, parsed, renderer)
+            : RunPure(algorithms, path, script, parsed, renderer));
     }
 
     private static int RunPure(AlgorithmSet algorithms, string path, ScriptFile script, ParseResult parsed, IRenderer renderer)

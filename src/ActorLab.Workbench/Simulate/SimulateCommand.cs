@@ -38,7 +38,8 @@ internal static class SimulateCommand
             + $"Faults, with their default rates:\n{FaultList.Help}\n\n"
             + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be judged, or it was interrupted before anything was found.");
         command.Arguments.Add(Name);
-        foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json, .. spread.Options])
+        foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json,
+            .. spread.Options])
         {
             command.Options.Add(option);
         }
@@ -184,11 +185,12 @@ internal sealed class SimulateJob(
     private SimulationSummary RunSpread(int runs, Stopwatch watch, ShareWork<SeedRange, SummaryPart> share)
     {
         var summary = new SimulationSummary(scenario, options);
-        var work = new DivisibleWork<SeedRange, SummaryPart>(runs, SeedRange.MaxCount, (first, n) => SeedRange.Of(request, first, n), (_, part) =>
-        {
-            summary.Add(part);
-            view.Progress(summary, runs, watch.Elapsed);
-        });
+        var work = new DivisibleWork<SeedRange, SummaryPart>(
+            runs, SeedRange.MaxCount, (first, count) => SeedRange.Of(request, first, count), (_, part) =>
+            {
+                summary.Add(part);
+                view.Progress(summary, runs, watch.Elapsed);
+            });
         summary.AddStopped(share(work, threads, stopped));
         return summary;
     }

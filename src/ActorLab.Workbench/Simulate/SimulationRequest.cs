@@ -53,7 +53,8 @@ public sealed record SimulationRequest(
     /// <summary>What is in force from the start strikes at time 0.</summary>
     private Seq<ScriptedFault> ScriptOf(AlgorithmSet algorithms, FaultPlan plan, Scenario scenario, FaultOptions faults)
     {
-        new FaultPlanCheck(scenario.Nodes, scenario.Name, name => ScenarioNamed(algorithms, name, scenario), () => [scenario]).Require(plan);
+        new FaultPlanCheck(scenario.Nodes, scenario.Name, name => ScenarioNamed(algorithms, name, scenario), () => [scenario])
+            .Require(plan);
         if (scenario.Network.FifoPerLink && plan.Links.Concat(plan.Schedule.SelectMany(fault => (fault.Action as FaultAction.SetLinks)?.Rules ?? []))
                 .FirstOrDefault(rule => rule is LinkRule.Reorder && rule.IsOf(scenario.Name)) is { } reorder)
         {

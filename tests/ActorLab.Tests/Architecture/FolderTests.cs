@@ -41,7 +41,8 @@ public sealed class FolderTests
     public void Below_the_program_the_algorithms_are_an_argument()
     {
         var below = Uses.Value.Where(use => !use.File.StartsWith($"{Program}/", StringComparison.Ordinal)).ToList();
-        var readers = below.Where(use => use.Used.Name == "ProgramDefaults").Select(use => use.Within).ToHashSet(SymbolEqualityComparer.Default);
+        var readers = below.Where(use => use.Used.Name == "ProgramDefaults").Select(use => use.Within)
+            .ToHashSet(SymbolEqualityComparer.Default);
         Assert.NotEmpty(readers);
         Assert.All(readers, reader => Assert.Equal(
             (Accessibility.Public, Accessibility.Public), (reader?.DeclaredAccessibility, reader?.ContainingType.DeclaredAccessibility)));
@@ -51,12 +52,15 @@ public sealed class FolderTests
     /// <summary>A line for each pair of folders on a cycle.</summary>
     private static List<string> Cycles(IEnumerable<SourceUse> uses)
     {
-        var edges = uses.GroupBy(use => (From: FolderOf(use.File), To: FolderOf(use.DeclaredIn))).Where(edge => edge.Key.From != edge.Key.To).ToList();
+        var edges = uses.GroupBy(use => (From: FolderOf(use.File), To: FolderOf(use.DeclaredIn)))
+            .Where(edge => edge.Key.From != edge.Key.To).ToList();
         var next = edges.ToLookup(edge => edge.Key.From, edge => edge.Key.To);
         return [.. edges.Where(edge => Reaches(edge.Key.To, edge.Key.From, [])).Select(edge =>
-            $"{edge.Key.From} uses {edge.Key.To}: {string.Join(", ", edge.Select(use => $"{use.Used.Name} in {use.File}").Distinct().Take(3))}")];
+            $"{edge.Key.From} uses {edge.Key.To}: "
+            + string.Join(", ", edge.Select(use => $"{use.Used.Name} in {use.File}").Distinct().Take(3)))];
 
-        bool Reaches(string from, string goal, HashSet<string> seen) => from == goal || (seen.Add(from) && next[from].Any(to => Reaches(to, goal, seen)));
+        bool Reaches(string from, string goal, HashSet<string> seen) =>
+            from == goal || (seen.Add(from) && next[from].Any(to => Reaches(to, goal, seen)));
     }
 
     private static string FolderOf(string file) => string.Join('/', file.Split('/').Take(2));

@@ -6,7 +6,9 @@ namespace ActorLab.Tests.Architecture;
 /// <summary>An algorithm is its folder and one line: only one list of the lab names those that ship.</summary>
 public sealed partial class OneListTests
 {
-    /// <summary>The store is no algorithm, but what several of them replicate. Code for a single algorithm belongs to the exhibits.</summary>
+    /// <summary>
+    /// The store is no algorithm, but what several of them replicate. Code for a single algorithm belongs to the exhibits.
+    /// </summary>
     [Theory]
     [InlineData("ActorLab.Workbench")]
     [InlineData("ActorLab.Lab")]

@@ -66,7 +66,8 @@ public sealed class OwnExperimentTests : IDisposable
         await Refused("is called \"two dice\"", [Dice with { Name = "two dice" }]);
         await Refused("two options --sides", [Dice with { Parameters = [Sides, Sides] }]);
         await Refused("two options --json", [Dice with { Parameters = [Sides with { Name = "json" }] }]);
-        var thrown = await Assert.ThrowsAsync<CommandFailed>(() => Run([Dice with { Run = (_, _, _) => throw new IOException("It fell.") }], "dice"));
+        var thrown = await Assert.ThrowsAsync<CommandFailed>(() =>
+            Run([Dice with { Run = (_, _, _) => throw new IOException("It fell.") }], "dice"));
         Assert.Equal("The experiment dice failed: IOException: It fell.", thrown.Message);
 
         static async Task Refused(string sentence, Seq<ActorLab.Core.Experiment> experiments, params string[] arguments) => Assert.Contains(

@@ -27,8 +27,10 @@ public sealed class FormCommandTests
     {
         var client = new RoleStatus("raft", "n1/client", 3, true, false, null);
         Assert.Null(NodeSurvey.HaltOf(StatusWith(client), "raft"));
-        Assert.Equal("The disk is full.", NodeSurvey.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, "The disk is full.")), "raft"));
-        Assert.Equal("n1/server is halted.", NodeSurvey.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, null)), "raft"));
+        Assert.Equal("The disk is full.",
+            NodeSurvey.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, "The disk is full.")), "raft"));
+        Assert.Equal("n1/server is halted.",
+            NodeSurvey.HaltOf(StatusWith(client, new RoleStatus("raft", "n1/server", 3, false, true, null)), "raft"));
     }
 
     [Theory]

@@ -14,11 +14,13 @@ public sealed class LongRunsTests
     [InlineData("raft:forgets-its-vote", 121, 1_000)]
     [InlineData("multi-paxos", 121, null)] // has no such parameter
     public void Servers_compact_their_logs_in_runs_of_more_than_two_minutes(string name, int seconds, int? entries) =>
-        Assert.Equal(entries, LongRuns.With(AlgorithmIndex.Family(name), Nothing, TimeSpan.FromSeconds(seconds)).TryGetValue("compact", out var given) ? given : null);
+        Assert.Equal(entries, LongRuns.With(AlgorithmIndex.Family(name), Nothing, TimeSpan.FromSeconds(seconds))
+            .TryGetValue("compact", out var given) ? given : null);
 
     [Fact]
     public void What_is_set_counts() =>
-        Assert.Equal(0, LongRuns.With(AlgorithmIndex.Family("raft"), new Dictionary<string, int> { ["compact"] = 0 }, TimeSpan.FromHours(1))["compact"]);
+        Assert.Equal(0, LongRuns.With(
+            AlgorithmIndex.Family("raft"), new Dictionary<string, int> { ["compact"] = 0 }, TimeSpan.FromHours(1))["compact"]);
 
     /// <summary>New keys would make another run of a seed.</summary>
     [Theory]

@@ -295,7 +295,8 @@ public sealed class SimulateCommandTests
         var lines = new Lines();
         var file = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid():N}", "a.json");
         var job = new SimulateJob(
-            AlgorithmIndex.Known, request, scenario, options, new SimulateView(lines, json: false), file, 1, TimeSpan.FromMinutes(2), CancellationToken.None);
+            AlgorithmIndex.Known, request, scenario, options, new SimulateView(lines, json: false), file, 1, TimeSpan.FromMinutes(2),
+            CancellationToken.None);
         Assert.Equal(code, job.RunOne());
         Assert.StartsWith($"! The {what} could not be written to {file}: ", lines.Texts[^1], StringComparison.Ordinal);
         Assert.Equal(code, job.RunMany(1));
@@ -412,7 +413,8 @@ public sealed class SimulateCommandTests
             var said = new Lines();
             var request = new SimulationRequest("ping-pong", new Dictionary<string, int>(), 1, options.VirtualTime, TimeSpan.Zero, "none", null);
             var job = new SimulateJob(
-                AlgorithmIndex.Known, request, Toys.Conversation() with { Properties = [property] }, options, new SimulateView(said, json: false), null, 1, TimeSpan.FromSeconds(1), default);
+                AlgorithmIndex.Known, request, Toys.Conversation() with { Properties = [property] }, options,
+                new SimulateView(said, json: false), null, 1, TimeSpan.FromSeconds(1), default);
             return (said.Texts, runs is { } many ? job.RunMany(many) : job.RunOne());
         }
     }

@@ -103,7 +103,8 @@ public sealed class JoinTests : IAsyncLifetime, IMachineEvents
             routes.MapCall("/join", (JoinRequest request, HttpContext _) => Task.FromResult(new JoinReply(request.Proof)));
         });
 
-        await Refused("not the lab that made this code", new LabMembership(AlgorithmIndex.Known, other.Port.EndPoint, "ada", ada.Port, ada.Folder, JoinCode.New).Join(CancellationToken.None));
+        await Refused("not the lab that made this code", new LabMembership(
+            AlgorithmIndex.Known, other.Port.EndPoint, "ada", ada.Port, ada.Folder, JoinCode.New).Join(CancellationToken.None));
         Assert.Null(ada.Folder.LabFingerprint);
     }
 

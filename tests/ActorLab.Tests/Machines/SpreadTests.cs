@@ -22,7 +22,8 @@ public sealed class SpreadTests
         var parts = new SimulationSummary(scenario, options);
         foreach (var (skip, count) in new[] { (1, 2), (0, 1) })
         {
-            parts.Add(OverTheWire(await OverTheWire(new SpreadJob(SeedRange.Of(request, skip, count))).Run(AlgorithmIndex.Known, CancellationToken.None)).Runs!);
+            parts.Add(OverTheWire(await OverTheWire(new SpreadJob(SeedRange.Of(request, skip, count)))
+                .Run(AlgorithmIndex.Known, CancellationToken.None)).Runs!);
         }
 
         var whole = Simulator.RunMany(scenario, options, [0, 1, 2]);

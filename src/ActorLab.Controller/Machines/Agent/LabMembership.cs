@@ -74,7 +74,8 @@ internal sealed class LabMembership(
             var isKnown = await http.Call<bool>("known", name, CallLimit, stopped).ConfigureAwait(false) && shown == folder.LabFingerprint;
             var secret = isKnown ? null : code() ?? throw new BadInput($"The lab at {lab} does not know this machine: add --code, which pbm node invite prints there.");
             var request = new JoinRequest(
-            name, LabVersion.WithBuild(algorithms), port.EndPoint.Port, Environment.ProcessorCount, secret?.MachineProof(shown!, port.Fingerprint));
+            name, LabVersion.WithBuild(algorithms), port.EndPoint.Port, Environment.ProcessorCount,
+            secret?.MachineProof(shown!, port.Fingerprint));
             var reply = await http.Call<JoinReply>("join", request, CallLimit, stopped).ConfigureAwait(false);
             if (secret is not null)
             {

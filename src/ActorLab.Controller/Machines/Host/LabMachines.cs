@@ -6,7 +6,8 @@ namespace ActorLab.Lab;
 
 /// <summary>The other machines, as the rest of the lab uses them. A lab without <c>--listen</c> has none.</summary>
 internal sealed class LabMachines(
-    DataFolder folder, UpOptions options, NodePreparation setup, Supervisor supervisor, ScenarioBoard board, FaultPlans faults, string token)
+    DataFolder folder, UpOptions options, NodePreparation setup, Supervisor supervisor, ScenarioBoard board, FaultPlans faults,
+    string token)
     : IAsyncDisposable
 {
     private readonly Lock _lock = new();

@@ -28,10 +28,12 @@ internal sealed class MachineGathering(
 
         await WaitForMachines(stopped).ConfigureAwait(false);
         var joined = Door.Machines.Where(machine => machine.IsPresent).Select(machine => machine.Name);
-        var placement = data.Run.Placement ?? NodePlacement.Evenly(supervisor.Names, [.. Options.ConsoleOnly ? joined : joined.Prepend(MachineIdentity.ConsoleName)]);
+        var placement = data.Run.Placement
+            ?? NodePlacement.Evenly(supervisor.Names, [.. Options.ConsoleOnly ? joined : joined.Prepend(MachineIdentity.ConsoleName)]);
         Door.AddressesAreFixed = true;
         var endpoints = EndPointsOf(placement);
-        await FirewallCheck.Run(Door, supervisor.Names.Except(asked.Without).ToLookup(node => placement[node], node => endpoints[node])).ConfigureAwait(false);
+        await FirewallCheck.Run(Door, supervisor.Names.Except(asked.Without).ToLookup(node => placement[node], node => endpoints[node]))
+            .ConfigureAwait(false);
         data.Update(run => run with { Placement = placement });
         setup.Remoting = endpoints;
         view.Line($"Nodes: {string.Join("; ", placement.GroupBy(node => node.Value, node => node.Key).Select(nodes => $"{string.Join(", ", nodes)} on {nodes.Key}"))}.");

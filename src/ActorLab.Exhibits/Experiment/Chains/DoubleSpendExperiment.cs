@@ -32,7 +32,8 @@ internal sealed class DoubleSpendExperiment : IExperiment
     public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var (attack, races) = (new DoubleSpend(given.GetValue(_share), given.GetValue(_confirmations)), given.GetValue(_races));
-        await using var track = await RaceTrack.Open(start, given.GetValue(_onCluster), given.GetValue(_seed), stopped).ConfigureAwait(false);
+        await using var track = await RaceTrack.Open(start, given.GetValue(_onCluster), given.GetValue(_seed), stopped)
+            .ConfigureAwait(false);
         var results = await track.Run(attack, races, output, stopped).ConfigureAwait(false);
         var (q, margin) = (attack.Share / 100.0, MarginOf(races));
         var rows = Enumerable.Range(0, attack.Confirmations + 1).Select(z => new Row(

@@ -43,7 +43,9 @@ internal sealed class RaceTrack : IAsyncDisposable
         {
             output.Progress($"{attack.Share} % of the power: {batch[0]} of {races} races");
             await Parallel.ForEachAsync(batch, parallel, async (i, token) =>
-                results[i] = _bench is null ? Simulate(attack, _nextSeed + i) : await Ask(_bench.Parts.Nodes, attack, token).ConfigureAwait(false))
+                results[i] = _bench is null
+                    ? Simulate(attack, _nextSeed + i)
+                    : await Ask(_bench.Parts.Nodes, attack, token).ConfigureAwait(false))
                 .ConfigureAwait(false);
         }
 

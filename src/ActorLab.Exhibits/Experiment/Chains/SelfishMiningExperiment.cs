@@ -29,7 +29,8 @@ internal sealed class SelfishMiningExperiment : IExperiment
     public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
         var (gamma, races, rows) = (given.GetValue(_gamma), given.GetValue(_races), new List<Row>());
-        await using var track = await RaceTrack.Open(start, given.GetValue(_onCluster), given.GetValue(_seed), stopped).ConfigureAwait(false);
+        await using var track = await RaceTrack.Open(start, given.GetValue(_onCluster), given.GetValue(_seed), stopped)
+            .ConfigureAwait(false);
         foreach (var share in given.GetRequiredValue(_shares).ToSet())
         {
             var attack = new SelfishMine(share, gamma, BlocksPerRace);
