@@ -7,8 +7,7 @@ internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
 {
     private ConsolePort? _console;
 
-    /// <summary>The lab as palettes and the live page see it. Dispose the <see cref="TemporaryLab"/>, not this.</summary>
-    public LabContext Lab { get; } = LabContext.Over(temporary.Parts);
+    private LabContext Lab { get; } = LabContext.Over(temporary.Parts);
 
     public Action<OutputWriter>? Figures
     {

@@ -51,7 +51,7 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
         var watch = lab.Live.Judge.Find(plan);
         var property = result.Findings.Where(one => watch?.SceneOf(one.Name) is not null).MinBy(one => one.At)?.Name;
         return watch is { Recent.Added: > 0 } && (property is not null || result.Failure?.Basis == Basis.Nodes)
-            ? await LivePicture.Of(lab, plan, property, CancellationToken.None).ConfigureAwait(false)
+            ? await LivePicture.Of(lab.Parts, lab.Live.Judge, plan, property, CancellationToken.None).ConfigureAwait(false)
             : null;
     }
 }

@@ -65,7 +65,7 @@ internal sealed class TestDesk(LabContext lab)
         try
         {
             await (ranBefore ? Task.CompletedTask : ScenarioPalette.StartFresh(lab, name, subject.Parameters, stopped)).ConfigureAwait(false);
-            return await tester.Test(LivePalette.PlanOf(lab, name), folder, text => _progress = text, stopped).ConfigureAwait(false);
+            return await tester.Test(lab.Board.PlanOf(name), folder, text => _progress = text, stopped).ConfigureAwait(false);
         }
         finally
         {

@@ -19,7 +19,7 @@ internal sealed class OwnTestLab : ITestHost
 {
     private TemporaryLab? _lab;
 
-    private LabContext Lab => ((TemporaryPage)_lab!.Page!).Lab;
+    private LabContext Lab { get; set; } = null!;
 
     public async Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
@@ -28,6 +28,7 @@ internal sealed class OwnTestLab : ITestHost
         {
             progress($"starting {Counted.Of(subject.Nodes, "node")}");
             _lab = await Start(subject, request, stopped).ConfigureAwait(false);
+            Lab = LabContext.Over(_lab.Parts);
             Lab.Supervisor.RestartFailed = true;
         }
         else
@@ -47,8 +48,12 @@ internal sealed class OwnTestLab : ITestHost
 
     public async ValueTask DisposeAsync()
     {
-        await (_lab?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
-        _lab = null;
+        if (_lab is not null)
+        {
+            await Lab.Live.DisposeAsync().ConfigureAwait(false);
+            await _lab.DisposeAsync().ConfigureAwait(false);
+            _lab = null;
+        }
     }
 
     private static Task<TemporaryLab> Start(TestSubject subject, TestRequest request, CancellationToken stopped)
@@ -59,7 +64,7 @@ internal sealed class OwnTestLab : ITestHost
             Run = [],
             Settings = subject.Form.IsSharded ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
         };
-        return TemporaryPage.Start(options, Prepare, stopped);
+        return TemporaryLab.Start(AlgorithmIndex.Catalogue, options, Prepare, stopped);
 
         void Prepare(ScenarioBoard board) => TestSetup.Of(
             subject, request, board, board.Start(subject.Form.Name, subject.Parameters, fresh: true), NodeId.Range(subject.Nodes).ToSet(), options.Shape);
