@@ -21,7 +21,7 @@ public static class Conformance
     public static ConformanceResult Replay(
         Scenario scenario, IReadOnlyList<RecordingFile> recordings, bool draws = false, bool comparesStates = true, CancellationToken stopped = default)
     {
-        var replays = scenario.Placements.Select(placement => (placement.Address, Replay: new RoleReplay(placement, comparesStates))).ToList();
+        var replays = scenario.Placements.Select(placement => (placement.Address, Replay: new RecordedRole(placement, comparesStates))).ToList();
         var byName = replays.ToDictionary(pair => pair.Address.ToString(), pair => pair.Replay, StringComparer.Ordinal);
         foreach (var recording in recordings)
         {
@@ -46,7 +46,7 @@ public static class Conformance
     }
 
     private static void Take(
-        Scenario scenario, RecordingFile recording, Dictionary<string, RoleReplay> byName, CancellationToken stopped)
+        Scenario scenario, RecordingFile recording, Dictionary<string, RecordedRole> byName, CancellationToken stopped)
     {
         RecordedLine? before = null;
         foreach (var (number, line) in recording.Lines)
@@ -89,11 +89,11 @@ public static class Conformance
         }
     }
 
-    private static IEnumerable<RoleReplay> OfNode(Scenario scenario, RecordingFile recording, Dictionary<string, RoleReplay> byName) =>
+    private static IEnumerable<RecordedRole> OfNode(Scenario scenario, RecordingFile recording, Dictionary<string, RecordedRole> byName) =>
         scenario.Placements.Where(placement => placement.Address.Node == recording.Node).Select(placement => byName[placement.Address.ToString()]);
 
     /// <summary>What befalls all roles of a node. A process whose end nobody saw ended before the next one began.</summary>
-    private static void TakeProcess(IEnumerable<RoleReplay> roles, int number, RecordedLine line, RecordedLine? before)
+    private static void TakeProcess(IEnumerable<RecordedRole> roles, int number, RecordedLine line, RecordedLine? before)
     {
         if (line is not (RecordedLine.Start or RecordedLine.End))
         {
@@ -119,7 +119,7 @@ public static class Conformance
     /// role sent after the last of these, the end of its recording was cut off.
     /// </summary>
     private static void RequireWhole(
-        IReadOnlyList<RecordingFile> recordings, RoleReplay? replay, TurnName receipt, Address role, long number)
+        IReadOnlyList<RecordingFile> recordings, RecordedRole? replay, TurnName receipt, Address role, long number)
     {
         var sender = recordings.First(recording => recording.Node == role.Node);
         var last = (replay?.Items ?? []).OfType<ReplayedTurn>().Where(turn => turn.Counts).SelectMany(turn => turn.Recorded.Sent ?? [])
@@ -134,7 +134,7 @@ public static class Conformance
     }
 
     private static IEnumerable<string> Remarks(
-        Scenario scenario, IReadOnlyList<RecordingFile> recordings, List<(Address Address, RoleReplay Replay)> replays, Merge merge)
+        Scenario scenario, IReadOnlyList<RecordingFile> recordings, List<(Address Address, RecordedRole Replay)> replays, Merge merge)
     {
         var missing = scenario.Nodes.Where(node => recordings.All(recording => recording.Node != node)).ToList();
         if (missing.Count > 0)

@@ -2,7 +2,7 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>The world of a recorded run, turn by turn, with what the scenario's observers make of it.</summary>
+/// <summary>The world of a replayed run, turn by turn, with what the scenario's observers make of it.</summary>
 internal sealed class RecordedWorld : IWorld
 {
     private readonly Scenario _scenario;
@@ -15,11 +15,15 @@ internal sealed class RecordedWorld : IWorld
     {
         _scenario = scenario;
         _observed = [.. scenario.Observers.Select(observer => observer.Initial)];
+        ObservedBefore = [.. _observed];
         Addresses = Seq.ToSeq(scenario.Placements.Select(placement => placement.Address).Order());
     }
 
     /// <inheritdoc />
     public Seq<Address> Addresses { get; }
+
+    /// <summary>What each observer had before the last turn.</summary>
+    public object[] ObservedBefore { get; }
 
     /// <summary>Every role has booted once: before, there is no world.</summary>
     public bool IsWhole => _states.Count == Addresses.Count;
@@ -52,6 +56,7 @@ internal sealed class RecordedWorld : IWorld
         var seen = _scenario.Seen(happening);
         for (var i = 0; i < _observed.Length; i++)
         {
+            ObservedBefore[i] = _observed[i];
             _observed[i] = _scenario.Observers[i].After(_observed[i], seen);
         }
     }

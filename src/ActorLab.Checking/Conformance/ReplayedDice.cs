@@ -16,7 +16,7 @@ internal sealed class ReplayedDice(int[] recorded) : IChoices
     {
         if (_next + 1 >= recorded.Length || recorded[_next + 1] != options)
         {
-            throw new TurnAsksForMore($"it makes a choice among {options} options that is not in the recording");
+            throw new TurnMismatch($"it makes a choice among {options} options that is not in the recording");
         }
 
         var chosen = recorded[_next];
@@ -24,6 +24,3 @@ internal sealed class ReplayedDice(int[] recorded) : IChoices
         return chosen;
     }
 }
-
-/// <summary>A replayed turn asks for what the recorded one did not ask for.</summary>
-internal sealed class TurnAsksForMore(string what) : Exception(what);

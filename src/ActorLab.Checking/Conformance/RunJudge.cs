@@ -2,42 +2,65 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>Judges the properties of a scenario after every turn of a run, and keeps where each was first violated or reached.</summary>
+/// <summary>
+/// Judges the properties of a scenario on the world of a replayed run, recorded or live, and keeps where each was first violated or reached.
+/// The caller has it look after each turn that counts, and after each crash.
+/// </summary>
 internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
 {
-    private readonly RecordedVerdict?[] _decided = new RecordedVerdict?[scenario.Properties.Count];
-    private bool _hasLooked;
+    private readonly List<Property> _open = [.. scenario.Properties.Where(property => property is Property.Always or Property.Sometimes)];
+    private readonly Dictionary<Property, RecordedVerdict> _decided = [];
 
-    public void Look(TurnName turn)
+    /// <summary>How many worlds were judged.</summary>
+    public long Looks { get; private set; }
+
+    /// <summary>The properties that a later world could still violate or reach.</summary>
+    public IReadOnlyList<Property> Open => _open;
+
+    public Seq<RecordedVerdict> Verdicts => scenario.Properties.Select(property => _decided.GetValueOrDefault(property) ?? Undisputed(property)).ToSeq();
+
+    /// <summary>Returns the verdicts that the present world decides. A property that throws is violated.</summary>
+    /// <param name="turn">What led to this world; null in a live run, whose turns have no lines.</param>
+    public Seq<RecordedVerdict> Look(TurnName? turn)
     {
+        Seq<RecordedVerdict> decided = [];
         if (!world.IsWhole)
         {
-            return;
+            return decided;
         }
 
-        _hasLooked = true;
-        for (var i = 0; i < _decided.Length; i++)
+        Looks++;
+        for (var i = _open.Count - 1; i >= 0; i--)
         {
-            _decided[i] ??= Decide(scenario.Properties[i], turn);
+            if (Decide(_open[i], turn) is { } verdict)
+            {
+                decided = decided.Add(_decided[_open[i]] = verdict);
+                _open.RemoveAt(i);
+            }
         }
+
+        return decided;
     }
 
-    public Seq<RecordedVerdict> Verdicts => scenario.Properties.Select((property, i) => _decided[i] ?? new RecordedVerdict(
-        property,
-        property switch
-        {
-            Property.Temporal or Property.OfRuns => VerdictKind.Skipped,
-            _ when !_hasLooked => VerdictKind.Undecided,
-            Property.Always { Covers: { } covers } when world.CountOf(covers) == 0 => VerdictKind.Undecided,
-            Property.Always => VerdictKind.Holds,
-            _ => VerdictKind.NeverReached,
-        },
-        null, null)
-    {
-        Evidence = _hasLooked && property is Property.Always { Covers: { } coverage } ? world.SentenceOf(coverage) : null,
-    }).ToSeq();
+    /// <summary>Judges nothing from here on.</summary>
+    public void Close() => _open.Clear();
 
-    private RecordedVerdict? Decide(Property property, TurnName turn)
+    /// <summary>How much an invariant was judged on, and a sentence that says so.</summary>
+    public (long Count, string Sentence) EvidenceFor(Property.Always property) => property.Covers is { } covers
+        ? (world.CountOf(covers), world.SentenceOf(covers))
+        : (Looks, $"Judged after each of {Looks:N0} turns.");
+
+    /// <summary>The verdict on a property that no world decided.</summary>
+    private RecordedVerdict Undisputed(Property property) => property switch
+    {
+        Property.Temporal or Property.OfRuns => new(property, VerdictKind.Skipped, null, null),
+        _ when Looks == 0 => new(property, VerdictKind.Undecided, null, null),
+        Property.Always always when EvidenceFor(always) is var (count, sentence) =>
+            new(property, count > 0 ? VerdictKind.Holds : VerdictKind.Undecided, null, null) { Evidence = always.Covers is null ? null : sentence },
+        _ => new(property, VerdictKind.NeverReached, null, null),
+    };
+
+    private RecordedVerdict? Decide(Property property, TurnName? turn)
     {
         try
         {

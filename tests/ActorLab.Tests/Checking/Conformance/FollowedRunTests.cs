@@ -40,10 +40,12 @@ public sealed class FollowedRunTests
     {
         NotJudged("has not started", Keeping);
         NotJudged("earlier lab", Keeping, Boot(3));
-        NotJudged("Turn 2 of n1/keeper is missing", Keeping, Boot(0), Keep(3, 1));
+        NotJudged("Turn 3 of n1/keeper does not replay: it follows turn 1", Keeping, Boot(0), Keep(3, 1));
         NotJudged("a message from a turn", Keeping, Boot(0), Keep(2, 1) with { Sender = Self, Envelope = 7 });
-        NotJudged("none of its known turns", Keeping, Boot(0), Boot(4));
-        NotJudged("not deterministic", Keeping, Boot(0), Keep(2, 1) with { Effects = 1 });
+        NotJudged("not the disk after any turn", Keeping, Boot(0), Boot(4));
+        NotJudged("it has 0 effects instead of 1", Keeping, Boot(0), Keep(2, 1) with { Effects = 1 });
+        NotJudged("timer tick expires but is not armed", Keeping, Boot(0), Keep(2, 1) with { Sender = null, Timer = new("tick", TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1)) });
+        NotJudged("does not read its clock", Keeping, Boot(0), Keep(2, 1) with { Clock = [1, 2] });
         NotJudged("could not be replayed", Keeping, Boot(0), Keep(2, 1) with { Payload = [99] });
         NotJudged("Too fast", Keeping, Boot(0), new FeedEntry.Gap("Too fast."), Keep(2, 10), new FeedEntry.Durable(0, 2));
         NotJudged("synchronous", Keeping with { Timing = Timing.SynchronousRounds }, Boot(0));
@@ -55,6 +57,15 @@ public sealed class FollowedRunTests
             Assert.Null(run.BreachOf(Small));
             Assert.Contains(why, run.DoubtOf(Small)?.Sentence, StringComparison.Ordinal);
         }
+    }
+
+    [Fact]
+    public void An_invariant_that_throws_is_broken_as_in_a_recording()
+    {
+        var throwing = new Property.Always("Throwing", "It throws.", _ => throw new InvalidOperationException("No."));
+        var run = Follow(Keeping with { Properties = [throwing, Small] }, Boot(0));
+        Assert.Equal("After n1/keeper booted, its check threw InvalidOperationException: No.", run.BreachOf(throwing)?.Sentence);
+        Assert.Null(run.DoubtOf(Small));
     }
 
     private static FollowedRun Follow(Scenario scenario, params FeedEntry[] feed)

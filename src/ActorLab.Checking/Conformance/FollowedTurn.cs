@@ -1,0 +1,17 @@
+using ActorLab.Core;
+
+namespace ActorLab.Checking;
+
+/// <summary>A turn of a running cluster, taken again.</summary>
+/// <param name="At">When it ran, in microseconds since the Unix epoch.</param>
+/// <param name="Entry">What its node wrote.</param>
+/// <param name="Happening">What came of it.</param>
+/// <param name="Bytes">About how much memory it keeps alive: its input, and what it allocated.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record FollowedTurn(long At, FeedEntry.Turn Entry, Happening Happening, long Bytes);
+
+/// <summary>Something that is the case from a moment on.</summary>
+/// <param name="At">Microseconds since the Unix epoch.</param>
+/// <param name="Sentence">What.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record Since(long At, string Sentence);
