@@ -21,7 +21,10 @@ internal abstract record Edn
     }
 
     /// <summary>A string, a number, a keyword without its colon, true or false.</summary>
-    public sealed record Atom(string Value, bool IsKeyword = false) : Edn
+    /// <param name="Value">Its text.</param>
+    /// <param name="IsKeyword">Whether it had a colon.</param>
+    /// <param name="IsBare">Whether it had neither quotes nor a colon, as a number has.</param>
+    public sealed record Atom(string Value, bool IsKeyword = false, bool IsBare = false) : Edn
     {
         public override string Text => Value;
     }
@@ -126,7 +129,7 @@ internal sealed class Atoms
     {
         if (text.Length is < LeastDigits or > 18 || text[0] == '0')
         {
-            return Of(text);
+            return Of(text, isBare: true);
         }
 
         var number = 0L;
@@ -134,7 +137,7 @@ internal sealed class Atoms
         {
             if (!char.IsAsciiDigit((char)digit))
             {
-                return Of(text);
+                return Of(text, isBare: true);
             }
 
             number = (number * 10) + digit - '0';
@@ -144,14 +147,14 @@ internal sealed class Atoms
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public Edn.Atom Of(ReadOnlySpan<byte> text, bool isKeyword = false)
+    public Edn.Atom Of(ReadOnlySpan<byte> text, bool isKeyword = false, bool isBare = false)
     {
         if (text.Length > MostBytes)
         {
-            return new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword);
+            return new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword, isBare);
         }
 
-        var hash = ((ulong)text.Length << 1) | (isKeyword ? 1ul : 0);
+        var hash = ((ulong)text.Length << 2) | (isKeyword ? 1ul : 0) | (isBare ? 2ul : 0);
         var rest = text;
         for (; rest.Length >= sizeof(ulong); rest = rest[sizeof(ulong)..])
         {
@@ -168,10 +171,10 @@ internal sealed class Atoms
 
         // The hash of a short text holds all its bytes, its length and its kind.
         var isKnown = known.Hash == hash && known.Length == text.Length && known.Atom is { } atom
-            && (text.Length < sizeof(ulong) || (atom.IsKeyword == isKeyword && IsAsciiOf(text, atom.Value)));
+            && (text.Length < sizeof(ulong) || (atom.IsKeyword == isKeyword && atom.IsBare == isBare && IsAsciiOf(text, atom.Value)));
         if (!isKnown)
         {
-            known = new Entry(hash, text.Length, new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword));
+            known = new Entry(hash, text.Length, new Edn.Atom(Encoding.UTF8.GetString(text), isKeyword, isBare));
         }
 
         return known.Atom!;

@@ -4,7 +4,7 @@ namespace ActorLab.Checking;
 
 /// <summary>
 /// A command in Jepsen's terms, for the <see cref="PlainJudges"/>. Its value, and the <see cref="HistoryOperation.Reply"/>, are plain values:
-/// null, a number, a string, a boolean, JSON, or a list or dictionary of those. As in files, 3 and "3" are the same value.
+/// null, a number, a string, a boolean, JSON, or a list or dictionary of those. As elements, 3 and "3" differ.
 /// Values that were read from a file are opaque, and print as their text.
 /// </summary>
 /// <param name="F">The function, such as <c>add</c> or <c>read</c>.</param>
@@ -27,7 +27,7 @@ public sealed record PlainCall(string F, string? Key = null, object? Value = nul
         {
             Outcome.Unknown => $"{asked}: unknown",
             Outcome.Failed => $"{asked}: failed",
-            _ when value is not Edn.Nil && (reply is Edn.Nil || Edn.AreSame(value, reply)) => asked,
+            _ when value is not Edn.Nil && (reply is Edn.Nil || value.Id() == reply.Id()) => asked,
             _ => $"{asked}: {reply.Brief(MaxLetters)}",
         };
     }

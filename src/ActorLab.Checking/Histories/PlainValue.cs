@@ -18,7 +18,7 @@ internal static class PlainValue
     /// <exception cref="ArgumentException">It is nested too deep.</exception>
     public static Edn Of(object? value) => Of(value, 0);
 
-    /// <summary>Null if it is not a whole number.</summary>
+    /// <summary>Null if it is neither a whole number nor the text of one.</summary>
     public static long? Integer(this Edn value) => value switch
     {
         Edn.Whole whole => whole.Value,
@@ -30,7 +30,7 @@ internal static class PlainValue
 
     public static PlainId Id(this Edn value) => value switch
     {
-        _ when value.Integer() is { } number => new(number, null),
+        _ when value.Number() is { } number => new(number, null),
         Edn.Atom atom => new(0, atom.Value),
         _ => new(1, Spell(new StringBuilder(), value).ToString()),
     };
@@ -40,7 +40,7 @@ internal static class PlainValue
     {
         if (value is not Edn.Vector { Items: var items })
         {
-            return SafeText.Shorten(value.Text is "" ? "\"\"" : value.Text ?? "nil", max);
+            return SafeText.Shorten(value.Text is "" || value.Integer() != value.Number() ? $"\"{value.Text}\"" : value.Text ?? "nil", max);
         }
 
         var (text, shown) = (new StringBuilder("["), 0);
@@ -71,7 +71,7 @@ internal static class PlainValue
 
                 json.WriteEndObject();
                 break;
-            case var _ when value.Integer() is { } number:
+            case var _ when value.Number() is { } number:
                 json.WriteNumberValue(number);
                 break;
             default:
@@ -79,6 +79,9 @@ internal static class PlainValue
                 break;
         }
     }
+
+    /// <summary>A node that answers "3" for 3 has lost its element, so the two differ here, unlike in the models of linearizability.</summary>
+    private static long? Number(this Edn value) => value is Edn.Whole or Edn.Atom { IsBare: true } ? value.Integer() : null;
 
     private static Edn Of(object? value, int depth) => value switch
     {
@@ -95,12 +98,12 @@ internal static class PlainValue
             JsonValueKind.Array => new Edn.Vector([.. json.EnumerateArray().Select(item => Of(item, depth + 1))]),
             JsonValueKind.Object => new Edn.Map([.. json.EnumerateObject().Select(field => (field.Name, Of(field.Value, depth + 1)))]),
             JsonValueKind.String => new Edn.Atom(json.GetString()!),
-            JsonValueKind.Number => new Edn.Atom(Encoding.ASCII.GetString(JsonNumber.Plain(Encoding.ASCII.GetBytes(json.GetRawText())))),
+            JsonValueKind.Number => new Edn.Atom(Encoding.ASCII.GetString(JsonNumber.Plain(Encoding.ASCII.GetBytes(json.GetRawText()))), IsBare: true),
             JsonValueKind.True or JsonValueKind.False => new Edn.Atom(json.GetRawText()),
             _ => Edn.None,
         },
         IEnumerable items => Collection([.. items.Cast<object?>()], depth + 1),
-        _ => new Edn.Atom(Convert.ToString(value, CultureInfo.InvariantCulture) ?? ""),
+        _ => new Edn.Atom(Convert.ToString(value, CultureInfo.InvariantCulture) ?? "", IsBare: value is IConvertible),
     };
 
     /// <summary>Dictionaries and Core's maps have only their pairs in common.</summary>
@@ -122,6 +125,6 @@ internal static class PlainValue
         Edn.Vector vector => vector.Items.Aggregate(text.Append('['), Spell).Append(']'),
         Edn.Map map => map.Fields.OrderBy(field => field.Name, StringComparer.Ordinal)
             .Aggregate(text.Append('{'), (before, field) => Spell(Spell(before, new Edn.Atom(field.Name)), field.Value)).Append('}'),
-        _ => value.Text is { } word ? text.Append(word.Length).Append(':').Append(word) : text.Append('-'),
+        _ => value.Text is { } word ? text.Append(word.Length).Append(value.Number() is null ? ':' : '#').Append(word) : text.Append('-'),
     };
 }

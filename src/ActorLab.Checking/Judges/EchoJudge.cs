@@ -14,8 +14,8 @@ internal sealed class EchoJudge() : PlainJudge("echo", "Every request is answere
         foreach (var echo in operations)
         {
             var (sent, reply) = (echo.Value, echo.Reply);
-            var heard = !Edn.AreSame(sent, reply) && reply is Edn.Map message && message["echo"] is { } inner ? inner : reply;
-            var isWrong = echo.IsOk ? !Edn.AreSame(sent, heard) : answered > 0 && findings.Options.Strict != false;
+            var heard = sent.Id() != reply.Id() && reply is Edn.Map message && message["echo"] is { } inner ? inner : reply;
+            var isWrong = echo.IsOk ? sent.Id() != heard.Id() : answered > 0 && findings.Options.Strict != false;
             findings.Count(echo.IsOk ? "wrong" : "unanswered", !echo.IsOk || isWrong ? 1 : 0);
             if (isWrong && findings.IsFirst(echo))
             {

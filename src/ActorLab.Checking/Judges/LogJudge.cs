@@ -94,6 +94,7 @@ internal sealed class LogJudge() : PlainJudge(
     }
 
     /// <summary>The last poll by a client that went back to the beginning to read everything, and the keys whose end it has reached.</summary>
+    /// <remarks>Maelstrom 0.2.3 records final polls without their answers. They show nothing.</remarks>
     private static (PlainOperation? Poll, HashSet<string> Keys) LastFinalPoll(List<PlainOperation> operations)
     {
         var assigns = new Dictionary<Address, PlainOperation>();
@@ -105,7 +106,7 @@ internal sealed class LogJudge() : PlainJudge(
                 assigns[operation.Operation.Client] = operation;
             }
             else if (operation is { F: "poll", IsOk: true } && assigns.TryGetValue(operation.Operation.Client, out var assign)
-                && assign is { IsOk: true, Call.IsFinal: true })
+                && assign is { IsOk: true, Call.IsFinal: true } && operation.Reply is Edn.Vector { Items: [Edn.Vector { Items: [_, Edn.Map] }] })
             {
                 last = (assign, operation);
             }

@@ -134,15 +134,20 @@ internal static class BenchCommand
     {
         var rounds = Switches.Number("--rounds", "How many rounds", 9, 1, 100);
         var operations = Switches.Number("--operations", "Operations or transactions in a history", 10_000, 10, 1_000_000);
-        var only = Switches.Choice("--only", "Which judge to measure", "both", "linearizable", "isolation", "both");
-        return Build("judge", "How long it takes to judge histories for linearizability and for isolation.", [rounds, operations, only], (parsed, stopped) =>
+        var only = Switches.Choice("--only", "Which judges to measure; both is the first two", "both", "linearizable", "isolation", "both", "plain");
+        return Build("judge", "How long it takes to judge histories: linearizability, isolation, and the plain judges.", [rounds, operations, only], (parsed, stopped) =>
         {
-            if (parsed.GetRequiredValue(only) != "isolation")
+            if (parsed.GetRequiredValue(only) is "linearizable" or "both")
             {
                 JudgeBench.Run(parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(operations), Renderer(), stopped);
             }
 
-            if (parsed.GetRequiredValue(only) != "linearizable")
+            if (parsed.GetRequiredValue(only) == "plain")
+            {
+                PlainBench.Run(parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(operations), Renderer(), stopped);
+            }
+
+            if (parsed.GetRequiredValue(only) is "isolation" or "both")
             {
                 IsolationBench.Run(parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(operations), Renderer(), stopped);
             }

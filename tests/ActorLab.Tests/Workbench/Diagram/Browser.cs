@@ -54,12 +54,16 @@ public sealed class Browser : IAsyncLifetime
     /// <summary>Opens the page of a picture, as from a disk with no network.</summary>
     public async Task<IPage> Open(Picture picture, string asks = "")
     {
-        var path = Path.Combine(_folder.FullName, $"{Guid.NewGuid():N}.html");
-        await using (var file = File.Create(path))
-        {
-            DiagramHtml.Write(file, picture);
-        }
+        var page = await Open(path => WholeFile.Write(path, "The diagram", file => DiagramHtml.Write(file, picture)), asks);
+        await Until(page, "window.diagram && window.diagram.openedAfter");
+        return page;
+    }
 
+    /// <summary>Opens any page that is written to the given path.</summary>
+    public async Task<IPage> Open(Action<string> write, string asks = "")
+    {
+        var path = Path.Combine(_folder.FullName, $"{Guid.NewGuid():N}.html");
+        write(path);
         var context = await _browser!.NewContextAsync(new BrowserNewContextOptions
         {
             ViewportSize = new ViewportSize { Width = 1400, Height = 900 },
@@ -69,7 +73,6 @@ public sealed class Browser : IAsyncLifetime
         page.PageError += (_, error) => Errors.Add(error);
         page.Console += (_, message) => Errors.AddRange(message.Type == "error" ? [message.Text] : []);
         await page.GotoAsync($"file://{path}{asks}");
-        await Until(page, "window.diagram && window.diagram.openedAfter");
         return page;
     }
 

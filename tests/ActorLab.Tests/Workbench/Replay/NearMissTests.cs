@@ -9,7 +9,7 @@ public sealed class NearMissTests : IDisposable
 {
     private static readonly string[] Commands =
     [
-        "replay", "diagram", "replay-game", "judge isolation", "judge linearizable --model register", "judge linearizable", "judge", "simulate raft --plan",
+        "replay", "diagram", "replay-game", "judge isolation", "judge linearizable --model register", "judge linearizable", "judge echo", "simulate raft --plan",
         "simulate", "check",
     ];
 
