@@ -176,7 +176,8 @@ public sealed class FollowedRun
         }
     }
 
-    private void Count(FollowedTurn turn, bool isUp)
+    /// <summary>Lets a turn happen to the world that the invariants see.</summary>
+    internal void Count(FollowedTurn turn, bool isUp)
     {
         if (_judge.Open.Count == 0)
         {

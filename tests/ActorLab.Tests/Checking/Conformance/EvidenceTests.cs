@@ -20,7 +20,7 @@ public sealed class EvidenceTests
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new("", time: 2, quiet: 1));
         var property = scenario.Properties.OfType<Property.Always>().Single(one => one.Name == name);
 
-        Assert.Equal((0, "No answer has been judged yet."), new InvariantWatch(scenario, new LiveForm()).EvidenceFor(property));
+        Assert.Equal((0, "No answer has been judged yet."), new FollowedRun(scenario, new LiveForm()).EvidenceFor(property));
         Assert.Equal(Finding.NotJudged, new SimulationRun(scenario, options).Result().FindingOf(name));
         Assert.Equal(Finding.Held, Simulator.Run(scenario, options).FindingOf(name));
         Assert.Matches(@"^Judged on \d+ answers?\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
@@ -41,7 +41,7 @@ public sealed class EvidenceTests
         var scenario = CampProperties.Counting(CampScenario.Family.With(("nodes", 3), ("orders", 14)));
         var watch = Follow(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(60) }, GeneralsLive.Form);
 
-        Assert.Contains("beyond the bound. The paper promises nothing", watch.BreachOf(scenario.Properties[1])?.Sentence, StringComparison.Ordinal);
+        Assert.Contains("beyond the bound. The paper promises nothing", watch.BreachOf((Property.Always)scenario.Properties[1])?.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -51,17 +51,17 @@ public sealed class EvidenceTests
         var world = new RecordedWorld(scenario = TxProperties.JudgingAll(scenario));
         var judge = new RunJudge(scenario, world);
         Simulator.Run(scenario, options with { Properties = [], Watch = turn => world.Happens(turn.AsHappening()) });
-        judge.Look(default!);
+        judge.Look(null);
 
         var isolation = judge.Verdicts.Single(verdict => verdict.Property.Name == Mutant.Isolation);
         Assert.Equal(VerdictKind.Undecided, isolation.Kind);
         Assert.Matches(@"Not judged: \d+ transactions below read-committed", isolation.Evidence);
     }
 
-    private static InvariantWatch Follow(Scenario scenario, SimulationOptions options, LiveForm form)
+    private static FollowedRun Follow(Scenario scenario, SimulationOptions options, LiveForm form)
     {
-        var watch = new InvariantWatch(scenario, form);
-        Simulator.Run(scenario, options with { Properties = [], Watch = turn => watch.Happens(new FollowedTurn(1, null!, turn.AsHappening(), 0), isUp: true) });
+        var watch = new FollowedRun(scenario, form);
+        Simulator.Run(scenario, options with { Properties = [], Watch = turn => watch.Count(new FollowedTurn(1, null!, turn.AsHappening(), 0), isUp: true) });
         return watch;
     }
 }
