@@ -42,6 +42,5 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(0, await page.Locator("img").CountAsync());
         Assert.Equal("8px", await page.EvaluateAsync<string>("getComputedStyle(document.querySelector('.verdict.Broken')).borderLeftWidth"));
         Assert.Contains("Content Security Policy", Assert.Single(browser.Errors), StringComparison.Ordinal);
-        report.Save("/tmp/judges-all.html"); // LOOK
     }
 }
