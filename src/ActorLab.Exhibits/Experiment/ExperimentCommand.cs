@@ -118,7 +118,7 @@ internal static class ExperimentCommand
         if (page is not null)
         {
             findings.PageOf(experiment.Question, said).Save(page);
-            renderer.Show(new Output.Line([$"The plots are in {page}."]));
+            renderer.Show(new Output.Line([findings.Panels.Count > 0 ? $"The plots are in {page}." : $"The page is in {page}."]));
         }
     }
 }
