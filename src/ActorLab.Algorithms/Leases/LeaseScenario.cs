@@ -29,7 +29,9 @@ public static class LeaseScenario
         given => With(given))
     {
         Paper = "Gray and Cheriton, Leases, 1989; Burrows, The Chubby Lock Service, 2006",
-        Load = scenario => new ClientLoad([.. scenario.Workload.Select(planned => planned.Target)], (_, client, number) => Update(client.Node, number))
+        Load = scenario => new ClientLoad(
+            [.. scenario.Placements.Select(placed => placed.Address).Where(address => address.Role == LockClient.RoleName)],
+            (_, client, number) => Update(client.Node, number))
         {
             FirstNumber = 2,
             Think = Wait.Millis(50, 400),

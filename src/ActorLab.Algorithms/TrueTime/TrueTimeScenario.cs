@@ -33,7 +33,12 @@ public static class TrueTimeScenario
         given => With(given, options => new TimeDaemon(options)))
     {
         Paper = "Corbett and others, Spanner: Google's Globally-Distributed Database, 2012, section 3",
-        Load = scenario => new ClientLoad([.. scenario.Workload.Select(planned => planned.Target)], (_, _, number) => new Invoke(number, new Now())) { FirstNumber = 2 },
+        Load = scenario => new ClientLoad(
+            [.. scenario.Placements.Select(placed => placed.Address).Where(address => address.Role == TimeDaemon.RoleName)],
+            (_, _, number) => new Invoke(number, new Now()))
+        {
+            FirstNumber = 2,
+        },
     };
 
     /// <summary>For a cluster: a daemon on each node.</summary>

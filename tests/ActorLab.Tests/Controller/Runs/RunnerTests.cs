@@ -1,0 +1,126 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+using static ActorLab.Testing.Names;
+
+namespace ActorLab.Tests.Runs;
+
+public sealed class RunnerTests
+{
+    private static readonly ScriptedFault CutOffN1 = new(TimeSpan.Zero, new FaultAction.Cut([new Link(n1, n2)]));
+
+    [Fact]
+    public async Task A_killed_node_is_started_again_and_has_to_serve()
+    {
+        var result = await Do(new FakeNodes().Run(new ScriptedFault(TimeSpan.Zero, new FaultAction.Crash(n1))));
+
+        Assert.Equal(RunVerdict.Holds, result.Verdict);
+        Assert.StartsWith("killed n1, the leader", Assert.Single(result.Faults).Effect);
+        Assert.All(result.Recovery!.Served, node => Assert.NotNull(node.After));
+        Assert.All(
+            result.History.Operations.Where(one => one.Client.Node == n1 && one.Outcome == Outcome.Ok),
+            one => Assert.True(one.CompletedAt >= result.HealedAt));
+    }
+
+    [Fact]
+    public async Task A_node_that_runs_and_never_serves_breaks_recovery()
+    {
+        var result = await Do(new FakeNodes { Refuses = node => node == n2 }.Run() with { RecoversWithin = TimeSpan.FromSeconds(2) });
+
+        Assert.Equal(RunVerdict.Broken, result.Verdict);
+        Assert.Matches(@"^Recovery: n2 did not serve within 2s, .* No leader is known\.$", result.Sentence);
+    }
+
+    [Fact]
+    public void A_process_that_never_starts_is_no_verdict_on_the_algorithm()
+    {
+        var served = new History([new HistoryOperation(new Address(n1, "client"), 1, "get", 0, 1, Outcome.Ok, "")]);
+
+        Assert.Equal(RunVerdict.Undecided, new Recovery([(n1, 5), (n2, null)], AllUp: null, TimeSpan.FromSeconds(1)).Judge(served).Verdict);
+    }
+
+    [Fact]
+    public async Task A_run_in_which_nothing_succeeded_is_undecided()
+    {
+        var result = await Do(new FakeNodes { Refuses = _ => true }.Run() with { RecoversWithin = TimeSpan.FromMilliseconds(200) });
+
+        Assert.Equal(RunVerdict.Undecided, result.Verdict);
+        Assert.StartsWith("No operation succeeded", result.Sentence);
+    }
+
+    [Fact]
+    public async Task Recovery_alone_is_not_green() =>
+        Assert.Equal(RunVerdict.Undecided, (await Do(new FakeNodes { Findings = [new("Own", Basis.Turns, RunVerdict.NotReached, "")] }.Run())).Verdict);
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    public async Task Turns_that_were_not_judged_matter_only_without_a_judge_of_the_history(bool hasJudge, bool holds)
+    {
+        var run = new FakeNodes { Findings = [new("Own", Basis.Turns, RunVerdict.Undecided, "The feed has a gap.")] }.Run();
+
+        var result = await Do(hasJudge ? run with { Judges = [_ => new RunFinding("Echo", Basis.Clients, RunVerdict.Holds, "")] } : run);
+
+        Assert.Equal(holds ? RunVerdict.Holds : RunVerdict.Undecided, result.Verdict);
+    }
+
+    [Theory]
+    [InlineData(true, "cut links of n1, the leader; 1 message lost")]
+    [InlineData(false, "cut links of n1, the leader; 0 messages lost")]
+    public async Task A_fault_bites_only_if_something_comes_of_it(bool talks, string effect)
+    {
+        var bite = Assert.Single((await Do(new FakeNodes { TalksOverCuts = talks }.Run(CutOffN1))).Faults);
+
+        Assert.Equal((talks, effect), (bite.DidBite, bite.Effect));
+    }
+
+    [Fact]
+    public async Task An_interrupted_run_is_judged_and_its_faults_are_taken_back()
+    {
+        using var stop = new CancellationTokenSource();
+        var (nodes, asked, judged) = (new FakeNodes(), 0, 0);
+        nodes.Asked = () => _ = Interlocked.Increment(ref asked) == 10 ? stop.CancelAsync() : null;
+        var run = nodes.Run(CutOffN1) with { Time = TimeSpan.FromHours(1), Judges = [Count] };
+
+        var result = await Runner.Do(run, _ => { }, stop.Token);
+
+        Assert.Equal(RunVerdict.Undecided, result.Verdict);
+        Assert.StartsWith("The run was interrupted", result.Sentence);
+        Assert.InRange(judged, 10, int.MaxValue);
+        Assert.True(nodes.IsTakenBack);
+
+        RunFinding Count(History history) => new("Echo", Basis.Clients, RunVerdict.Holds, $"{judged = history.Operations.Count}");
+    }
+
+    [Fact]
+    public async Task What_the_nodes_find_broken_ends_the_run()
+    {
+        var run = new FakeNodes { Findings = [new("Own", Basis.Turns, RunVerdict.Broken, "Two leaders.")] }.Run() with { Time = TimeSpan.FromHours(1) };
+
+        var result = await Do(run);
+
+        Assert.Equal("Own: Two leaders.", result.Sentence);
+        Assert.Null(result.Recovery);
+    }
+
+    [Fact]
+    public async Task The_seed_decides_what_each_client_asks_for()
+    {
+        var firsts = await Task.WhenAll(new[] { 7, 7, 8 }.Select(async seed =>
+            (await Do(new FakeNodes().Run() with { Seed = seed })).History.Operations.First(one => one.Client.Node == n2).Command));
+
+        Assert.Equal(firsts[0], firsts[1]);
+        Assert.NotEqual(firsts[0], firsts[2]);
+    }
+
+    [Fact]
+    public async Task A_pace_never_runs_ahead_of_its_rate()
+    {
+        var (began, done) = (System.Diagnostics.Stopwatch.StartNew(), 0);
+
+        await new Pace(Clients: 8, Rate: 200).Drive(_ => Task.FromResult(Interlocked.Increment(ref done) < 40), CancellationToken.None);
+
+        Assert.InRange(done, 40, 10 + (200 * began.Elapsed.TotalSeconds));
+    }
+
+    private static Task<RunResult> Do(Run run) => Runner.Do(run, _ => { }, CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(1));
+}
