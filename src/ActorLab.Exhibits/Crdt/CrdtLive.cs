@@ -8,13 +8,11 @@ namespace ActorLab.Cluster.Crdt;
 internal static class CrdtLive
 {
     private const int MaxValues = 8;
-    private static readonly string[] Groceries = ["milk", "tea", "rice", "figs", "salt"];
 
     public static LiveForm Form { get; } = new()
     {
         Legend = $"The first {MaxValues} values of each replica. Differences are underlined. Akka's gossip is not drawn.",
-        Rate = 1,
-        Load = (n, _) => n % 2 == 0 ? "counter add likes 1" : $"set {(n % 6 == 5 ? "remove" : "add")} cart {Groceries[n % Groceries.Length]}",
+        Rate = 5,
     };
 
     public static async Task<Seq<StateRow>> Rows(LabNode node, HostedScenario running)

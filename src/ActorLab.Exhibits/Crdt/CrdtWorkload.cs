@@ -13,6 +13,8 @@ namespace ActorLab.Lab;
 /// <param name="name">Begins the names of its values, which nobody else may write to.</param>
 internal sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
 {
+    public const string EndlessClaim = "A read of all replicas counts every acknowledged add, and none twice.";
+
     private const string Counter = "counter";
     private const string Set = "set";
 
@@ -26,7 +28,7 @@ internal sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
     public static Seq<Func<History, RunFinding>> Judges { get; } =
     [
         history => Judge("Set", "set", Only(Set, history)),
-        history => Judge("Counter", "counter", Only(Counter, history)),
+        JudgeCounter,
         history => Judge("Convergence", "convergence", history),
     ];
 
@@ -61,6 +63,8 @@ internal sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
             _ => Add(client, $"{Set}{set}", $"{client.Node}-{number}"),
         };
     }
+
+    public static RunFinding JudgeCounter(History history) => Judge("Counter", "counter", Only(Counter, history));
 
     private static History Only(string type, History history) => new([.. history.Operations.Where(one => TypeOf(((PlainCall)one.Command).Key!) == type)]);
 

@@ -58,6 +58,6 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
         return new ScenarioFrame(
             plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
             live.Loads.CanLoad(plan) ? form.Live.Rate : null, live.Loads.Of(plan.Name),
-            parts, live.Judge.Find(plan)?.Verdicts(now, gap), operations, periods);
+            parts, live.Verdicts(plan, now, gap), operations, periods);
     }
 }

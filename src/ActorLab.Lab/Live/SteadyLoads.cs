@@ -24,7 +24,11 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
 
     public LoadStatus? Of(string scenario) => _loads.GetValueOrDefault(scenario)?.Status;
 
-    public bool CanLoad(ScenarioPlan plan) => UsersOf(plan) is { Clients: not null } or { Form.Live.Load: not null };
+    public bool CanLoad(ScenarioPlan plan) => UsersOf(plan) is { Clients: not null } or { Judged: not null } or { Form.Live.Load: not null };
+
+    /// <summary>What the history of a scenario's load says; null if its turns are judged instead.</summary>
+    public IReadOnlyList<LiveVerdict>? Verdicts(ScenarioPlan plan, long now) =>
+        UsersOf(plan).Judged is { } judged ? [judged.Verdict(CrdtWorkload.EndlessClaim, now)] : null;
 
     /// <summary>The palette is for users who type commands.</summary>
     /// <exception cref="CommandFailed">The scenario describes no load.</exception>
@@ -53,9 +57,17 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
     private Users Hire(ScenarioPlan plan)
     {
         var form = AlgorithmIndex.Catalogue.Find(plan.Name);
+        if (Workloads.IsReplicator(form))
+        {
+            var judged = new JudgedLoad(lab.Supervisor, name => ClientsOf(new CrdtWorkload(lab.Survey.Ids, name) { IsEndless = true }, true), CrdtWorkload.JudgeCounter);
+            return new Users(plan, form, null) { Judged = judged };
+        }
+
         var workload = form.Live.Load is null ? new RoleWorkload(plan.Name, new ScenarioLoad(form, lab.Board.Build(plan), plan.Parameters)) : null;
-        return new Users(plan, form, workload is not { Clients.IsEmpty: false } ? null
-            : new RunClients((node, request, stopped) => Ask(plan.Name, node, request, stopped), workload, plan.Start) { KeepsHistory = false });
+        return new Users(plan, form, workload is { Clients.IsEmpty: false } ? ClientsOf(workload, keepsHistory: false) : null);
+
+        RunClients ClientsOf(IWorkload asked, bool keepsHistory) =>
+            new((node, request, stopped) => Ask(plan.Name, node, request, stopped), asked, plan.Start) { KeepsHistory = keepsHistory };
     }
 
     private async Task Run(ScenarioPlan plan, Load load, Func<LabScenario, Palette> paletteOf)
@@ -64,7 +76,7 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ended, load.Over.Token);
         try
         {
-            var operate = users.Clients is { } clients ? clients.Operator(users: 1, ended) : Typist(users, load, paletteOf);
+            var operate = users.Judged is { } judged ? _ => judged.Operate(ended) : users.Clients?.Operator(users: 1, ended) ?? Typist(users, load, paletteOf);
             await pace.Drive(async _ => lab.Board.Current.Scenarios.Contains(plan) && await operate(0).ConfigureAwait(false), over.Token).ConfigureAwait(false);
         }
         catch (Exception e) when (e is not OperationCanceledException)
@@ -120,6 +132,8 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
     private sealed record Users(ScenarioPlan Plan, ScenarioEntry Form, RunClients? Clients)
     {
         private long _number = -1;
+
+        public JudgedLoad? Judged { get; init; }
 
         public long NextNumber() => Interlocked.Increment(ref _number);
     }

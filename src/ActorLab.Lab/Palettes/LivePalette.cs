@@ -75,7 +75,7 @@ internal static class LivePalette
         var statuses = await lab.Statuses(stopped).ConfigureAwait(false);
         var gap = statuses.SelectMany(status => status.Answer?.Roles ?? []).FirstOrDefault(role => role.Scenario == plan.Name && role.FeedGap is not null)?.FeedGap;
         await lab.Live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
-        var verdicts = lab.Live.Judge.Find(plan)?.Verdicts(asked, gap) ?? [];
+        var verdicts = lab.Live.Verdicts(plan, asked, gap) ?? [];
         if (verdicts.Count == 0)
         {
             throw new CommandFailed($"{plan.Name} has no properties that can be judged on a cluster.");
