@@ -139,7 +139,7 @@ internal sealed class Runner
             .. byClients,
             .. (await own.ConfigureAwait(false))
                 .Where(one => !byClients.Any(other => other.Name == one.Name && (one.Verdict != RunVerdict.Broken || other.Verdict == RunVerdict.Broken)))
-                .Select(one => one with { At = one.At - _clients.Began }),
+                .Select(one => one with { At = one.At is { } at ? Math.Max(0, at - _clients.Began) : null }),
             .. recovery is null ? [] : Seq.Of(recovery.Judge(history)),
         ];
     }

@@ -20,7 +20,7 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
     {
         using var nodes = new LabRunNodes(lab, plan);
         var run = TestSetup.Of(subject, request, lab.Board, plan, lab.Ids, lab.Options.Shape).On(nodes);
-        var result = Excused(await Runner.Do(run, progress, stopped).ConfigureAwait(false));
+        var result = Excused(await WithClockBound(lab.Board.Build(plan).Clocks, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false));
         var record = TestRecord.Of(request, subject.Promise, lab.Ids.Count, result) with { Folder = folder };
         progress("writing the report");
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
@@ -34,6 +34,29 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
         {
             return record with { Folder = null, NotKept = e.Message };
         }
+    }
+
+    /// <summary>A scenario that says how far its roles trust their clocks gets that bound for the run, in the place of the lab's.</summary>
+    private async Task<RunResult> WithClockBound(PhysicalClocks? clocks, Func<Task<RunResult>> run)
+    {
+        if (clocks is not { Error: > 0 })
+        {
+            return await run().ConfigureAwait(false);
+        }
+
+        var before = lab.Faults.Current.Clocks.Bound;
+        try
+        {
+            await Set(clocks.Error * clocks.Tick).ConfigureAwait(false);
+            return await run().ConfigureAwait(false);
+        }
+        finally
+        {
+            await Set(before).ConfigureAwait(false);
+        }
+
+        Task Set(TimeSpan? bound) =>
+            lab.Faults.Change("test: bound of the clocks", plan => plan with { Clocks = plan.Clocks with { Bound = bound } }, CancellationToken.None);
     }
 
     /// <summary>Nodes that fail because their disk is full say nothing about the algorithm.</summary>

@@ -35,7 +35,7 @@ internal static class ProcessFaults
     }
 
     /// <summary>The faults under which the simulator catches a mutant, slowed down where processes cannot follow.</summary>
-    public static FaultOptions Like(FaultOptions simulated) => simulated with
+    public static FaultOptions Like(FaultOptions simulated, Scenario scenario) => simulated with
     {
         CrashEvery = AtLeast(simulated.CrashEvery, TimeSpan.FromSeconds(4)),
         PartitionEvery = AtLeast(simulated.PartitionEvery, Quickest),
@@ -44,7 +44,9 @@ internal static class ProcessFaults
         SlowEvery = AtLeast(simulated.SlowEvery, Quickest),
         SlowFor = Stretched(simulated.SlowFor, simulated.SlowEvery),
         PauseEvery = AtLeast(simulated.PauseEvery, Quickest),
-        ClockEvery = AtLeast(simulated.ClockEvery, Quickest),
+
+        // The simulator sets such clocks off from the start.
+        ClockEvery = scenario.Clocks is { ReallyOff: > 0 } ? Quickest : AtLeast(simulated.ClockEvery, Quickest),
     };
 
     public static TimeSpan ClockErrorOf(TestForm test, Scenario scenario) =>

@@ -59,6 +59,11 @@ internal sealed class TestDesk(LabContext lab)
     private async Task<TestRecord> Test(TestRequest request, string folder, CancellationToken stopped)
     {
         var subject = TestSubject.Of(request);
+        if (subject.Form.Name.StartsWith(AlgorithmIndex.AsChecked, StringComparison.Ordinal) && subject.Nodes > lab.Ids.Count)
+        {
+            throw new BadInput($"{request.Name} needs {subject.Nodes} nodes, and that lab has {lab.Ids.Count}: leave --against out.");
+        }
+
         var hasRoles = subject.Form.Started is null; // others keep their data under names of the run
         var name = hasRoles ? AlgorithmIndex.AsTested + subject.Form.Name : subject.Form.Name;
         var (tester, ranBefore) = (new LabTester(lab, subject, request), !hasRoles && lab.Board.Runs(name));

@@ -19,7 +19,9 @@ internal sealed record TestSetup(Func<IRunNodes, Run> On)
     {
         var scenario = board.Build(plan);
         var (workload, judges) = Workloads.Of(subject.Form, scenario, plan, ids);
-        if (workload.Clients.IsEmpty && workload.First.IsEmpty)
+
+        // A mutant whose roles act by themselves can still be caught. It cannot be found to hold.
+        if (workload.Clients.IsEmpty && workload.First.IsEmpty && subject.Mutant is null)
         {
             throw new BadInput($"{request.Name} has no workload, so a test would have nothing to judge: give its family a Load, or its scenario a Workload.");
         }

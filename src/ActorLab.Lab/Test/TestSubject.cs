@@ -61,7 +61,7 @@ internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<strin
         var given = request.Plan is { } path ? SimulateCommand.PlanIn(path) : FaultPlan.None;
         var isUsual = request is { Faults: null, Plan: null };
         var faults = isUsual && Mutant is not null
-            ? Rules.IsEmpty ? ProcessFaults.Like(Mutant.Simulate.Faults) : FaultOptions.None
+            ? Rules.IsEmpty ? ProcessFaults.Like(Mutant.Simulate.Faults, scenario) : FaultOptions.None
             : ProcessFaults.Parse(request.Faults ?? (isUsual ? ProcessFaults.All : ProcessFaults.None), Form.Test, scenario, request.Time);
         given = isUsual ? given with { Links = [.. Rules.Select((rule, i) => rule with { Id = $"l{i + 1}" })] } : given;
         if (given.Schedule.FirstOrDefault(fault => fault.At > request.Time) is { } late)

@@ -7,6 +7,9 @@ namespace ActorLab.Lab;
 /// <summary>What <c>lab test</c> shows in the terminal.</summary>
 internal sealed class TestView(IRenderer renderer, bool isTerminal)
 {
+    /// <summary>A broken invariant may list much of a state. The page has all of it.</summary>
+    private const int MaxLetters = 400;
+
     /// <summary>A log gets a sign of life now and then; a terminal overwrites its line.</summary>
     private readonly TimeSpan _between = TimeSpan.FromSeconds(isTerminal ? 0.2 : 10);
 
@@ -48,12 +51,12 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
     /// <summary>One of several runs.</summary>
     public void ShowBriefly(TestRecord record) => _output.Line(
         $"seed {record.Seed}: ", WordOf(record.Verdict),
-        record.Verdict == RunVerdict.Holds ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}" : $". {record.Sentence}");
+        record.Verdict == RunVerdict.Holds ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}" : $". {SafeText.Shorten(record.Sentence, MaxLetters)}");
 
     public void Show(TestRecord record)
     {
         _output.Line($"{record.Name} on {Counted.Of(record.Nodes, "node")}, seed {record.Seed}: ", WordOf(record.Verdict));
-        _output.Line(record.Sentence, Tone.Strong);
+        _output.Line(SafeText.Shorten(record.Sentence, MaxLetters), Tone.Strong);
         Row("promise", record.Promise);
         Row("operations", OperationsOf(record));
         Row("faults", FaultsOf(record));
