@@ -23,6 +23,8 @@ internal sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnl
     /// <summary>Null if no operation of the scenario is ever answered.</summary>
     public ClientLoad? Load { get; } = form.Test.LoadOf(scenario) ?? Repeating(scenario.Workload);
 
+    public bool RepeatsPlanned => form.Test.LoadOf(scenario) is null;
+
     public Seq<PlannedOperation> Planned => scenario.Workload;
 
     /// <summary>Null if it guarantees nothing about histories.</summary>

@@ -21,6 +21,9 @@ internal interface IWorkload
     /// <summary>The mean time between an answer and the next operation of a client.</summary>
     TimeSpan Think { get; }
 
+    /// <summary>False for operations that were meant to be sent once: a healthy node may then refuse them for good.</summary>
+    bool CanAlwaysSucceed => true;
+
     /// <summary>Sent once, all at the start.</summary>
     Seq<Call> First => [];
 

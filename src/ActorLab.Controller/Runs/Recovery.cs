@@ -56,7 +56,10 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
         return new Recovery(all, allUp ?? (served.Count == all.Count ? served.Values.Max() : null), run.RecoversWithin);
     }
 
-    public RunFinding Judge(History history)
+    /// <summary>What never worked has not failed to recover, so that is undecided.</summary>
+    /// <param name="history">Of the run.</param>
+    /// <param name="canAlwaysSucceed">See <see cref="IWorkload.CanAlwaysSucceed"/>.</param>
+    public RunFinding Judge(History history, bool canAlwaysSucceed = true)
     {
         var late = Served.Where(one => one.After is null).Select(one => one.Node).ToList();
         if (late.Count == 0)
@@ -65,12 +68,16 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
                 + $"The limit is {Durations.Format(Limit)} from when all processes are up.");
         }
 
-        var why = history.Operations.LastOrDefault(one => one.Client.Node == late[0] && one.Reason is not ("" or RunClients.Abandoned))?.Reason;
-        return AllUp is null
-            ? Finding(RunVerdict.Undecided, $"Not all processes were up {Durations.Format(StartLimit)} after the faults ended: this machine may be too busy.")
-            : Finding( // What never worked has not failed to recover.
-                history.Operations.Any(one => one.Outcome == Outcome.Ok) ? RunVerdict.Broken : RunVerdict.Undecided,
-                $"{string.Join(", ", late)} did not serve within {Durations.Format(Limit)}, though all was healed and all processes were up. {why}".TrimEnd());
+        if (AllUp is null)
+        {
+            return Finding(RunVerdict.Undecided, $"Not all processes were up {Durations.Format(StartLimit)} after the faults ended: this machine may be too busy.");
+        }
+
+        var last = history.Operations.LastOrDefault(one => one.Client.Node == late[0] && one.Reason is not ("" or RunClients.Abandoned));
+        var sentence = $"{string.Join(", ", late)} did not serve within {Durations.Format(Limit)}, though all was healed and all processes were up. {last?.Reason}".TrimEnd();
+        return !canAlwaysSucceed && last?.Outcome == Outcome.Failed
+            ? Finding(RunVerdict.Undecided, $"{sentence} That may be right, because the planned operations were repeated: give the family a Load.")
+            : Finding(history.Operations.Any(one => one.Outcome == Outcome.Ok) ? RunVerdict.Broken : RunVerdict.Undecided, sentence);
     }
 
     private static RunFinding Finding(RunVerdict verdict, string sentence) => new(Name, Basis.Nodes, verdict, sentence);

@@ -17,6 +17,8 @@ internal sealed class RoleWorkload(string scenario, ScenarioLoad load) : IWorklo
 
     public TimeSpan Think => load.Load?.Think is { } think ? TimeSpan.FromMicroseconds((think.Least + think.Most) / 2) : TimeSpan.Zero;
 
+    public bool CanAlwaysSucceed => !load.RepeatsPlanned;
+
     public Seq<Call> First => [.. load.Planned.Select((planned, place) => CallOf(planned.Target, new Draw(planned.Target.Role, place, null)))];
 
     public Call Next(Address client, long number, int seed) => CallOf(client, new Draw(client.Role, load.Load!.FirstNumber + number, seed));

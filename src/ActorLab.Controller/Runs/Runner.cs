@@ -140,7 +140,7 @@ internal sealed class Runner
             .. (await own.ConfigureAwait(false))
                 .Where(one => !byClients.Any(other => other.Name == one.Name && (one.Verdict != RunVerdict.Broken || other.Verdict == RunVerdict.Broken)))
                 .Select(one => one with { At = one.At is { } at ? Math.Max(0, at - _clients.Began) : null }),
-            .. recovery is null ? [] : Seq.Of(recovery.Judge(history)),
+            .. recovery is null ? [] : Seq.Of(recovery.Judge(history, _run.Workload.CanAlwaysSucceed)),
         ];
     }
 }

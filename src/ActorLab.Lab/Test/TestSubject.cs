@@ -23,7 +23,8 @@ internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<strin
     /// <summary>The family with which the simulator runs the same roles; null if there is none.</summary>
     public ScenarioFamily? Family => Mutant?.Family ?? Form.Test.Family;
 
-    public string Promise => Mutant is null ? Form.Test.Promise : $"It is wrong on purpose, and ignores this: {Mutant.GivesUp}";
+    public string Promise => Mutant is null ? Form.Test.Promise
+        : $"None: it is wrong on purpose, and should break {string.Join(" or ", Mutant.Breaks)}. It ignores this: {Mutant.GivesUp}";
 
     /// <exception cref="BadInput">There is no such thing, or its parameters do not fit.</exception>
     public static TestSubject Of(TestRequest request)

@@ -39,6 +39,17 @@ public sealed class RunnerTests
     }
 
     [Fact]
+    public void An_operation_that_was_meant_to_be_sent_once_may_be_refused_for_good()
+    {
+        var first = new HistoryOperation(new Address(n1, "client"), 1, "leave", 0, 1, Outcome.Ok, "");
+        var history = new History([first, first with { Number = 2, Outcome = Outcome.Failed, Reason = "It has left." }]);
+        var recovery = new Recovery([(n1, null)], AllUp: 0, TimeSpan.FromSeconds(1));
+
+        Assert.Equal(RunVerdict.Broken, recovery.Judge(history).Verdict);
+        Assert.Equal(RunVerdict.Undecided, recovery.Judge(history, canAlwaysSucceed: false).Verdict);
+    }
+
+    [Fact]
     public async Task A_run_in_which_nothing_succeeded_is_undecided()
     {
         var result = await Do(new FakeNodes { Refuses = _ => true }.Run() with { RecoversWithin = TimeSpan.FromMilliseconds(200) });
