@@ -74,7 +74,7 @@ internal sealed class JsonReader(TextWindow text, Atoms atoms)
                     return _event;
                 }
 
-                text.More();
+                text.Double();
             }
         }
         catch (JsonException error)

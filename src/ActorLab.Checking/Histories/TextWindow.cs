@@ -10,8 +10,9 @@ internal sealed class TextWindow(Stream text)
 {
     /// <summary>No event is that long.</summary>
     private const int MostBytes = 16 << 20;
+    private const int FirstBytes = 1 << 16;
 
-    private byte[] _buffer = new byte[1 << 16];
+    private byte[] _buffer = new byte[FirstBytes];
     private int _from;
     private int _to;
     private int _end;
@@ -63,6 +64,16 @@ internal sealed class TextWindow(Stream text)
         _end = _to;
         IsLast = read == 0;
         return !IsLast;
+    }
+
+    /// <summary>For a reader that starts over when an event is cut off: a long one is then read a few times, not once for each 64 KiB.</summary>
+    /// <exception cref="FormatException">An event is too long, or what comes is no text.</exception>
+    public void Double()
+    {
+        var wanted = Length < FirstBytes ? 0 : Math.Min(2 * Length, MostBytes);
+        while (More() && Length < wanted)
+        {
+        }
     }
 
     /// <summary>Passes what is done with.</summary>

@@ -16,10 +16,9 @@ internal sealed class LogJudge() : PlainJudge(
     {
         findings.Declare("sent", "polled", "lost", "doubled", "reordered", "skipped", "overwritten", "never-sent", "unseen");
         var logs = new Dictionary<string, KeyLog>();
-        var working = operations.FindAll(one => one.F is "send" or "poll" or "txn");
-        foreach (var operation in working)
+        foreach (var operation in operations.Where(one => one.F is "send" or "txn"))
         {
-            foreach (var step in operation.F == "poll" ? [] : StepsOf(operation, operation.Value))
+            foreach (var step in StepsOf(operation, operation.Value))
             {
                 if (step is Edn.Vector { Items: [{ Text: "send" }, { Text: { } key }, var message] })
                 {
@@ -28,7 +27,7 @@ internal sealed class LogJudge() : PlainJudge(
             }
         }
 
-        var answered = working.FindAll(one => one.IsOk);
+        var answered = operations.Where(HasRecords);
         foreach (var operation in answered.OrderBy(one => one.End))
         {
             foreach (var record in RecordsOf(operation))
@@ -44,7 +43,7 @@ internal sealed class LogJudge() : PlainJudge(
             log.FindLost(assigned.Contains(key) ? lastPoll : null);
         }
 
-        findings.Judged(findings["polled"] + findings["lost"] + findings["overwritten"] + findings["reordered"] > 0 ? answered.Count : 0);
+        findings.Judged(findings["polled"] + findings["lost"] + findings["overwritten"] + findings["reordered"] > 0 ? answered.Count() : 0);
 
         KeyLog LogOf(string key) => logs.GetValueOrDefault(key) ?? (logs[key] = new KeyLog(key, findings));
     }
@@ -67,7 +66,7 @@ internal sealed class LogJudge() : PlainJudge(
                 polled.Remove(client);
             }
 
-            foreach (var record in operation is { IsOk: true, F: "send" or "poll" or "txn" } ? RecordsOf(operation) : [])
+            foreach (var record in HasRecords(operation) ? RecordsOf(operation) : [])
             {
                 var now = new Position(record.Offset, operation);
                 if (record.IsPolled)
@@ -94,7 +93,7 @@ internal sealed class LogJudge() : PlainJudge(
     }
 
     /// <summary>The last poll by a client that went back to the beginning to read everything, and the keys whose end it has reached.</summary>
-    /// <remarks>Maelstrom 0.2.3 records final polls without their answers. They show nothing.</remarks>
+    /// <remarks>Some of Maelstrom's stores have final polls without their answers. They show nothing.</remarks>
     private static (PlainOperation? Poll, HashSet<string> Keys) LastFinalPoll(List<PlainOperation> operations)
     {
         var assigns = new Dictionary<Address, PlainOperation>();
@@ -116,6 +115,8 @@ internal sealed class LogJudge() : PlainJudge(
             ? (poll, [.. keys.Items.Select(key => key.Text ?? "nil").Except(RecordsOf(poll).Select(record => record.Key))])
             : (null, []);
     }
+
+    private static bool HasRecords(PlainOperation operation) => operation is { IsOk: true, F: "send" or "poll" or "txn" };
 
     private static Edn[] StepsOf(PlainOperation operation, Edn value) => value is Edn.Vector { Items: var steps }
         && Array.TrueForAll(steps, step => step is Edn.Vector { Items: [{ Text: "send" }, { Text: not null }, _] or [{ Text: "poll" }] or [{ Text: "poll" }, _] })

@@ -62,7 +62,8 @@ public abstract class PlainJudge
     public HistoryVerdict Explain(History history, PlainOptions? options = null)
     {
         var findings = new PlainFindings(options ?? new PlainOptions());
-        var (whole, keys, leftOut) = (new List<PlainOperation>(), new Dictionary<string, List<PlainOperation>>(), new Dictionary<string, int>());
+        var whole = new List<PlainOperation>(history.Operations.Count);
+        var (keys, leftOut) = (new Dictionary<string, List<PlainOperation>>(), new Dictionary<string, int>());
         foreach (var (place, operation) in history.Operations.Index())
         {
             if (operation.Command is not PlainCall call || !(Functions.Length == 0 || Functions.Contains(call.F)))

@@ -100,6 +100,15 @@ public sealed class SmallHistoryTests : IDisposable
     }
 
     [Fact]
+    public void A_read_longer_than_the_window_of_the_reader_keeps_every_element()
+    {
+        var set = PlainJudges.Named("set");
+        var history = PlainGenerator.Of("set", 1, 60_000);
+        ActorLab.Lab.HistoryFile.Save(_file, history);
+        Assert.Equal(set.Explain(history).Figures, set.Explain(Histories.Load(_file, set)).Figures);
+    }
+
+    [Fact]
     public void Unknown_functions_are_named() => Assert.StartsWith(
         "Left out: 1 operation that the judge set does not know (refresh).", Judge("set", "add 1; refresh; read = [1]").Remarks[0], StringComparison.Ordinal);
 
