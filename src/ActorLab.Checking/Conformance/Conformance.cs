@@ -21,7 +21,8 @@ public static class Conformance
     public static ConformanceResult Replay(
         Scenario scenario, IReadOnlyList<RecordingFile> recordings, bool draws = false, bool comparesStates = true, CancellationToken stopped = default)
     {
-        var replays = scenario.Placements.Select(placement => (placement.Address, Replay: new RecordedRole(placement, comparesStates))).ToList();
+        var replays =
+            scenario.Placements.Select(placement => (placement.Address, Replay: new RecordedRole(placement, comparesStates))).ToList();
         var byName = replays.ToDictionary(pair => pair.Address.ToString(), pair => pair.Replay, StringComparer.Ordinal);
         foreach (var recording in recordings)
         {

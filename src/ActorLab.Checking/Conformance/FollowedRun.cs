@@ -64,7 +64,8 @@ public sealed class FollowedRun
 
     /// <summary>Whether an entry receives a message that no entry so far has sent.</summary>
     public bool IsEarly(FeedEntry entry) =>
-        Gap is null && entry is FeedEntry.Turn { Sender: { } sender } turn && _lastSent.TryGetValue(sender, out var last) && turn.Envelope > last;
+        Gap is null && entry is FeedEntry.Turn { Sender: { } sender } turn && _lastSent.TryGetValue(sender, out var last)
+            && turn.Envelope > last;
 
     public void Take(long at, FeedEntry entry)
     {

@@ -2,7 +2,9 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>Gives the recorded lines of one role to a <see cref="RoleReplay{T}"/>, and keeps what came of them. It needs nothing of other roles.</summary>
+/// <summary>
+/// Gives the recorded lines of one role to a <see cref="RoleReplay{T}"/>, and keeps what came of them. It needs nothing of other roles.
+/// </summary>
 internal sealed class RecordedRole(Placement placement, bool comparesStates)
 {
     private readonly RoleReplay<ReplayedTurn> _replay = new(placement);
@@ -106,7 +108,12 @@ internal sealed class RecordedRole(Placement placement, bool comparesStates)
         }
         catch (TurnMismatch mismatch)
         {
-            return new ReplayedTurn(turn, name) { Difference = new ConformanceDifference(name, mismatch.Message), Input = input, Before = before };
+            return new ReplayedTurn(turn, name)
+            {
+                Difference = new ConformanceDifference(name, mismatch.Message),
+                Input = input,
+                Before = before,
+            };
         }
     }
 
@@ -134,7 +141,8 @@ internal sealed class RecordedRole(Placement placement, bool comparesStates)
     {
         return turn.Input switch
         {
-            TurnInput.Deliver => Message(() => new Input.Deliver(Address.Parse(turn.Sender ?? ""), placement.Role.ReadStoredMessage(turn.Payload))),
+            TurnInput.Deliver =>
+                Message(() => new Input.Deliver(Address.Parse(turn.Sender ?? ""), placement.Role.ReadStoredMessage(turn.Payload))),
             TurnInput.Operation => Message(() => new Input.Deliver(Address.Outside, placement.Role.ReadStoredMessage(turn.Payload))),
             TurnInput.Finish => _replay.Finish(Message(() => (IWork)placement.Role.ReadStoredMessage(turn.Payload))),
             _ => _replay.Expire(turn.Timer),
@@ -177,7 +185,8 @@ internal sealed class RecordedRole(Placement placement, bool comparesStates)
             return came == turn.Error
                 ? new ReplayedTurn(turn, name) { Input = input, Before = before, Error = came }
                 : throw new TurnMismatch(
-                    $"{ReplayWords.WordsOf(input)}: it throws {came}, where {(turn.Error is null ? "it did not" : $"it threw {turn.Error}")}");
+                    $"{ReplayWords.WordsOf(input)}: it throws {came}, "
+                        + $"where {(turn.Error is null ? "it did not" : $"it threw {turn.Error}")}");
         }
     }
 

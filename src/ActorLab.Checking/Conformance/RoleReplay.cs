@@ -8,8 +8,10 @@ namespace ActorLab.Checking;
 internal sealed class TurnMismatch(string what) : Exception(what);
 
 /// <summary>
-/// Takes the turns of one role again, and decides which of them count: as on its node, a turn waits until its disk and those of all turns before
-/// it are durable. Recordings (<see cref="RecordedRole"/>) and live feeds (<see cref="FollowedRun"/>) are its two sources. Whatever does not fit
+/// Takes the turns of one role again, and decides which of them count: as on its node, a turn waits until its disk and those of all turns
+/// before
+/// it are durable. Recordings (<see cref="RecordedRole"/>) and live feeds (<see cref="FollowedRun"/>) are its two sources. Whatever does
+/// not fit
 /// is a <see cref="TurnMismatch"/>.
 /// </summary>
 /// <typeparam name="T">What the source keeps of a turn.</typeparam>
@@ -36,7 +38,8 @@ internal sealed class RoleReplay<T>(Placement placement)
     public IEnumerable<T> Waiting => _waiting.Select(one => one.Turn);
 
     /// <summary>
-    /// Begins a life. Each turn is reported before it is written, so the disk is that after one of the turns so far, and not before the last one
+    /// Begins a life. Each turn is reported before it is written, so the disk is that after one of the turns so far, and not before the
+    /// last one
     /// known to be durable.
     /// </summary>
     /// <param name="disk">What the role boots from.</param>
@@ -51,8 +54,8 @@ internal sealed class RoleReplay<T>(Placement placement)
             if (kept == 0)
             {
                 throw new TurnMismatch(
-                    "it boots from a disk that is not the disk after any turn since the last one that was durable (was it run without recording "
-                    + $"in between?): {ReplayWords.Few(Canonical.Differences(known, disk))}");
+                    "it boots from a disk that is not the disk after any turn since the last one that was durable "
+                    + $"(was it run without recording in between?): {ReplayWords.Few(Canonical.Differences(known, disk))}");
             }
         }
 
@@ -69,7 +72,8 @@ internal sealed class RoleReplay<T>(Placement placement)
     {
         if (number != _number + 1)
         {
-            throw new TurnMismatch(_number == 0 ? "a boot is the first turn of its life" : $"it follows turn {_number}: something between is missing");
+            throw new TurnMismatch(
+                _number == 0 ? "a boot is the first turn of its life" : $"it follows turn {_number}: something between is missing");
         }
 
         _number = number;
@@ -110,7 +114,8 @@ internal sealed class RoleReplay<T>(Placement placement)
         if (difference is not null)
         {
             throw new TurnMismatch(
-                Determinism.WhyNot(Address, Role, before, input, dice.Shown, step)?.TrimEnd('.') ?? $"{ReplayWords.WordsOf(input)}: {difference}");
+                Determinism.WhyNot(Address, Role, before, input, dice.Shown, step)?.TrimEnd('.')
+                    ?? $"{ReplayWords.WordsOf(input)}: {difference}");
         }
 
         State = step.State;

@@ -3,7 +3,8 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// Judges the properties of a scenario on the world of a replayed run, recorded or live, and keeps where each was first violated or reached.
+/// Judges the properties of a scenario on the world of a replayed run, recorded or live, and keeps where each was first violated or
+/// reached.
 /// The caller has it look after each turn that counts, and after each crash.
 /// </summary>
 internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
@@ -17,7 +18,8 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
     /// <summary>The properties that a later world could still violate or reach.</summary>
     public IReadOnlyList<Property> Open => _open;
 
-    public Seq<RecordedVerdict> Verdicts => scenario.Properties.Select(property => _decided.GetValueOrDefault(property) ?? Undisputed(property)).ToSeq();
+    public Seq<RecordedVerdict> Verdicts =>
+        scenario.Properties.Select(property => _decided.GetValueOrDefault(property) ?? Undisputed(property)).ToSeq();
 
     /// <summary>Returns the verdicts that the present world decides. A property that throws is violated.</summary>
     /// <param name="turn">What led to this world; null in a live run, whose turns have no lines.</param>
@@ -56,7 +58,10 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
         Property.Temporal or Property.OfRuns => new(property, VerdictKind.Skipped, null, null),
         _ when Looks == 0 => new(property, VerdictKind.Undecided, null, null),
         Property.Always always when EvidenceFor(always) is var (count, sentence) =>
-            new(property, count > 0 ? VerdictKind.Holds : VerdictKind.Undecided, null, null) { Evidence = always.Covers is null ? null : sentence },
+            new(property, count > 0 ? VerdictKind.Holds : VerdictKind.Undecided, null, null)
+            {
+                Evidence = always.Covers is null ? null : sentence,
+            },
         _ => new(property, VerdictKind.NeverReached, null, null),
     };
 

@@ -5,7 +5,8 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// Reads the histories that Jepsen, Maelstrom and the lab write: docs/judging.md has the formats. The times of the operations keep the order
+/// Reads the histories that Jepsen, Maelstrom and the lab write: docs/judging.md has the formats. The times of the operations keep the
+/// order
 /// of their events in the file.
 /// </summary>
 public static class Histories
@@ -17,20 +18,25 @@ public static class Histories
     /// <param name="model">One of <see cref="HistoryModel.Textbook"/>. It says what the functions in the file mean.</param>
     /// <exception cref="FormatException">The file is missing, empty or damaged. The message has the line.</exception>
     /// <exception cref="ArgumentException">The model has no file format.</exception>
-    public static History Load(string path, HistoryModel model) => Load(path, new ObjectWords(model), IsRegister(model), "auto", KeyedValues.Auto).History;
+    public static History Load(string path, HistoryModel model) =>
+        Load(path, new ObjectWords(model), IsRegister(model), "auto", KeyedValues.Auto).History;
 
     /// <summary>Reads a history of <see cref="PlainCall"/>s. Its times are microseconds, if the file has times.</summary>
     /// <param name="path">The file.</param>
     /// <param name="judge">The judge that it is for, which knows whether a pair can be a key with a value.</param>
     /// <exception cref="FormatException">The file is missing, empty or damaged. The message has the line.</exception>
-    public static History Load(string path, PlainJudge judge) => Load(path, new PlainWords(), judge.MayBeKeyed, "auto", KeyedValues.Auto).History;
+    public static History Load(string path, PlainJudge judge) =>
+        Load(path, new PlainWords(), judge.MayBeKeyed, "auto", KeyedValues.Auto).History;
 
     /// <summary>Reads a history of transactions, for <see cref="IsolationChecker"/>.</summary>
     /// <param name="path">The file.</param>
-    /// <exception cref="FormatException">The file is missing, empty or damaged, or does not say when transactions began or who ran them.</exception>
+    /// <exception cref="FormatException">
+    /// The file is missing, empty or damaged, or does not say when transactions began or who ran them.
+    /// </exception>
     public static History LoadTransactions(string path) => TxnFile.Load(path) is { HasRealTime: true, HasProcesses: true } file
         ? file.History
-        : throw new FormatException($"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation judges such a file.");
+        : throw new FormatException(
+            $"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation judges such a file.");
 
     internal static FileHistory Load(string path, IWords words, bool mayBeKeyed, string format, string keyed) => Read(
         path, text => new HistoryReader(words, keepsTimes: words is PlainWords).Read(
@@ -73,5 +79,6 @@ public static class Histories
         $"{SafeText.Shorten(path, 200)} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, objects in JSON, "
         + "or lines such as w(1,1,0,0).");
 
-    internal static bool IsRegister(HistoryModel model) => model.Name == ValueModel.Register.Name || model.Name == ValueModel.CasRegister.Name;
+    internal static bool IsRegister(HistoryModel model) =>
+        model.Name == ValueModel.Register.Name || model.Name == ValueModel.CasRegister.Name;
 }

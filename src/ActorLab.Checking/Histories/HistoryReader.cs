@@ -4,7 +4,9 @@ namespace ActorLab.Checking;
 
 /// <summary>Makes a history of recorded events: whose completion belongs to which invocation, and what both mean.</summary>
 /// <param name="words">What the functions mean.</param>
-/// <param name="keepsTimes">Whether the history's times are microseconds, not the places of the events. Either way they keep the file's order.</param>
+/// <param name="keepsTimes">
+/// Whether the history's times are microseconds, not the places of the events. Either way they keep the file's order.
+/// </param>
 internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
 {
     public const int MostOperations = 1_000_000;
@@ -75,7 +77,8 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
         words.AreKeyed = areKeyed;
         if (areKeyed && choice == KeyedValues.Auto)
         {
-            _remarks.Add("All values are pairs and were read as [key value], and each key is judged on its own. Use --keyed no to read them as plain values.");
+            _remarks.Add("All values are pairs and were read as [key value], and each key is judged on its own. "
+                + "Use --keyed no to read them as plain values.");
         }
     }
 

@@ -16,7 +16,9 @@ internal static class HistoryWriter
     public delegate bool Words(Utf8JsonWriter json, HistoryOperation operation, bool isEnd);
 
     /// <param name="file">Where to.</param>
-    /// <param name="history">Transactions and plain calls have a form here. Other commands are written as their text, and marked as unjudged.</param>
+    /// <param name="history">
+    /// Transactions and plain calls have a form here. Other commands are written as their text, and marked as unjudged.
+    /// </param>
     /// <param name="judge">See <see cref="JudgeField"/>.</param>
     /// <param name="others">The form of further commands.</param>
     public static void Write(Stream file, History history, string? judge, Words? others = null)
@@ -30,7 +32,8 @@ internal static class HistoryWriter
             json.WriteNumber("time", at);
             json.WriteString("process", operation.Client.ToString());
             json.WriteNumber("op", operation.Number);
-            json.WriteString("type", !isEnd ? "invoke" : operation.Outcome switch { Outcome.Ok => "ok", Outcome.Failed => "fail", _ => "info" });
+            json.WriteString(
+                "type", !isEnd ? "invoke" : operation.Outcome switch { Outcome.Ok => "ok", Outcome.Failed => "fail", _ => "info" });
             if (others?.Invoke(json, operation, isEnd) != true)
             {
                 WriteCommand(json, operation, isEnd);

@@ -3,7 +3,8 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// A command in Jepsen's terms, for the <see cref="PlainJudges"/>. Its value, and the <see cref="HistoryOperation.Reply"/>, are plain values:
+/// A command in Jepsen's terms, for the <see cref="PlainJudges"/>. Its value, and the <see cref="HistoryOperation.Reply"/>, are plain
+/// values:
 /// null, a number, a string, a boolean, JSON, or a list or dictionary of those. As elements, 3 and "3" differ.
 /// Values that were read from a file are opaque, and print as their text.
 /// </summary>

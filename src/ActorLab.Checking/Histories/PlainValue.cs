@@ -80,7 +80,9 @@ internal static class PlainValue
         }
     }
 
-    /// <summary>A node that answers "3" for 3 has lost its element, so the two differ here, unlike in the models of linearizability.</summary>
+    /// <summary>
+    /// A node that answers "3" for 3 has lost its element, so the two differ here, unlike in the models of linearizability.
+    /// </summary>
     private static long? Number(this Edn value) => value is Edn.Whole or Edn.Atom { IsBare: true } ? value.Integer() : null;
 
     private static Edn Of(object? value, int depth) => value switch
@@ -98,7 +100,8 @@ internal static class PlainValue
             JsonValueKind.Array => new Edn.Vector([.. json.EnumerateArray().Select(item => Of(item, depth + 1))]),
             JsonValueKind.Object => new Edn.Map([.. json.EnumerateObject().Select(field => (field.Name, Of(field.Value, depth + 1)))]),
             JsonValueKind.String => new Edn.Atom(json.GetString()!),
-            JsonValueKind.Number => new Edn.Atom(Encoding.ASCII.GetString(JsonNumber.Plain(Encoding.ASCII.GetBytes(json.GetRawText()))), IsBare: true),
+            JsonValueKind.Number =>
+                new Edn.Atom(Encoding.ASCII.GetString(JsonNumber.Plain(Encoding.ASCII.GetBytes(json.GetRawText()))), IsBare: true),
             JsonValueKind.True or JsonValueKind.False => new Edn.Atom(json.GetRawText()),
             _ => Edn.None,
         },

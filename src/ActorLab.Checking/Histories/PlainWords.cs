@@ -3,7 +3,9 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>Takes any function with any value: what they mean is up to the judge. Values are kept as they are, so equal ones are shared.</summary>
+/// <summary>
+/// Takes any function with any value: what they mean is up to the judge. Values are kept as they are, so equal ones are shared.
+/// </summary>
 internal sealed class PlainWords : IWords
 {
     private const int LongList = 16;
@@ -54,7 +56,9 @@ internal sealed class PlainWords : IWords
                 }
 
                 ref var list = ref Recent(hash.ToHashCode());
-                return list is Edn.Vector known && known.Items.AsSpan().SequenceEqual(items, ReferenceEqualityComparer.Instance) ? known : list = value;
+                return list is Edn.Vector known && known.Items.AsSpan().SequenceEqual(items, ReferenceEqualityComparer.Instance)
+                    ? known
+                    : list = value;
             case Edn.Map { Fields: var fields }:
                 for (var i = 0; i < fields.Length; i++)
                 {

@@ -66,7 +66,9 @@ internal sealed class TextWindow(Stream text)
         return !IsLast;
     }
 
-    /// <summary>For a reader that starts over when an event is cut off: a long one is then read a few times, not once for each 64 KiB.</summary>
+    /// <summary>
+    /// For a reader that starts over when an event is cut off: a long one is then read a few times, not once for each 64 KiB.
+    /// </summary>
     /// <exception cref="FormatException">An event is too long, or what comes is no text.</exception>
     public void Double()
     {

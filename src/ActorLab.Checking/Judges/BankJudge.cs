@@ -3,7 +3,8 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>Transfers between accounts, and reads of all balances at once. Whatever became of a transfer, the sum stays the same.</summary>
-internal sealed class BankJudge() : PlainJudge("bank", "Every read of all accounts has the same sum, and no account is overdrawn.", "transfer", "read")
+internal sealed class BankJudge()
+    : PlainJudge("bank", "Every read of all accounts has the same sum, and no account is overdrawn.", "transfer", "read")
 {
     private const int MaxTransfersShown = 4;
 
@@ -27,8 +28,10 @@ internal sealed class BankJudge() : PlainJudge("bank", "Every read of all accoun
             var (figure, what) = read switch
             {
                 { Nil: { } account } => ("nil-balance", $"has no balance for account {account}"),
-                _ when read.Sum != total => ("wrong-total", $"sums to {read.Sum}, but {(given is null ? "other reads sum to" : "the total is")} {total}"),
-                { Overdrawn: var (account, balance) } when !findings.Options.AllowsNegative => ("negative", $"has {balance} in account {account}"),
+                _ when read.Sum != total =>
+                    ("wrong-total", $"sums to {read.Sum}, but {(given is null ? "other reads sum to" : "the total is")} {total}"),
+                { Overdrawn: var (account, balance) } when !findings.Options.AllowsNegative =>
+                    ("negative", $"has {balance} in account {account}"),
                 _ => ("", ""),
             };
             if (figure.Length > 0)
@@ -44,7 +47,8 @@ internal sealed class BankJudge() : PlainJudge("bank", "Every read of all accoun
             var right = reads.Where(read => read.Sum == total && read.Operation != culprit).Select(read => (PlainOperation?)read.Operation)
                 .MinBy(read => Math.Abs(read!.Value.End - culprit.Start));
             var since = Math.Min(right?.Start ?? long.MinValue, culprit.Start);
-            var between = operations.Where(one => one is { F: "transfer", HasFailed: false } && one.Start <= culprit.End && one.End >= since);
+            var between = operations.Where(
+                one => one is { F: "transfer", HasFailed: false } && one.Start <= culprit.End && one.End >= since);
             findings.Fault(culprit, $"A read by {culprit.Who} {fault}.", [right, .. between.TakeLast(MaxTransfersShown)]);
         }
     }
@@ -69,9 +73,12 @@ internal sealed class BankJudge() : PlainJudge("bank", "Every read of all accoun
             foreach (var (name, value) in balances)
             {
                 var account = SafeText.Shorten(name, 40);
-                var balance = value is Edn.Nil ? 0 : value.Integer() ?? throw read.Malformed($"account {account} has {value.Brief()}, not a whole number");
+                var balance = value is Edn.Nil
+                    ? 0
+                    : value.Integer() ?? throw read.Malformed($"account {account} has {value.Brief()}, not a whole number");
                 reading = new Reading(
-                    read, reading.Sum + balance, reading.Nil ?? (value is Edn.Nil ? account : null), reading.Overdrawn ?? (balance < 0 ? (account, balance) : null));
+                    read, reading.Sum + balance, reading.Nil ?? (value is Edn.Nil ? account : null),
+                    reading.Overdrawn ?? (balance < 0 ? (account, balance) : null));
             }
 
             return reading;

@@ -3,7 +3,8 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// Replicas of any data type. A replica is the node of a client, and whatever is not a <c>read</c> or a <c>get</c> is a write. Each replica's
+/// Replicas of any data type. A replica is the node of a client, and whatever is not a <c>read</c> or a <c>get</c> is a write. Each
+/// replica's
 /// last read counts if it is final, or, in a history without final reads, if it began after the last write.
 /// </summary>
 internal sealed class ConvergenceJudge() : PlainJudge("convergence", "After the last write, the last reads of all replicas agree.")
@@ -22,7 +23,7 @@ internal sealed class ConvergenceJudge() : PlainJudge("convergence", "After the 
         var quietFrom = lastWrite.Operation.CompletedAt ?? lastWrite.Start;
         var asked = operations.FindAll(one => IsRead(one) && one.Start > quietFrom && (one.Call.IsFinal || !hasFinal));
         var isSet = writes.Exists(write => write.F is "add" or "broadcast" or "remove");
-        var last = asked.Where(read => read.IsOk).GroupBy(read => read.Operation.Client.Node).Select(node => node.Last()).OrderBy(read => read.End).ToList();
+        var last = asked.Where(read => read.IsOk).GroupBy(NodeOf).Select(node => node.Last()).OrderBy(read => read.End).ToList();
         var camps = last.GroupBy(read => IdOf(read.Reply, isSet)).OrderByDescending(camp => camp.Count()).ToList();
         findings.Count("last-reads", last.Count);
         findings.Judged(last.Count > 1 ? last.Count : 0);
@@ -30,18 +31,24 @@ internal sealed class ConvergenceJudge() : PlainJudge("convergence", "After the 
         {
             var (usual, odd) = (most.First(), next.First());
             findings.Count("disagree", last.Count - most.Count());
-            findings.Fault(odd.End >= usual.End ? odd : usual, $"The replicas differ after the last write: {Difference(odd, usual, isSet)}.", lastWrite, usual, odd);
+            findings.Fault(
+                odd.End >= usual.End ? odd : usual, $"The replicas differ after the last write: {Difference(odd, usual, isSet)}.",
+                lastWrite, usual, odd);
         }
-        else if (hasFinal && asked.Select(read => read.Operation.Client.Node).Except(last.Select(read => read.Operation.Client.Node)).ToList() is [var mute, ..])
+        else if (hasFinal && asked.Select(NodeOf).Except(last.Select(NodeOf)).ToList() is [var mute, ..])
         {
-            findings.Doubt($"The final read of {SafeText.Shorten(mute.Name, 60)} was not answered, so it is not known whether all replicas agree.");
+            findings.Doubt(
+                $"The final read of {SafeText.Shorten(mute.Name, 60)} was not answered, so it is not known whether all replicas agree.");
         }
     }
 
     private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) =>
-        ($"The replicas agree in {Counted.Of(findings["last-reads"], "last read")}.", "No two replicas were read after an acknowledged write and all others");
+        ($"The replicas agree in {Counted.Of(findings["last-reads"], "last read")}.",
+            "No two replicas were read after an acknowledged write and all others");
 
     private static bool IsRead(PlainOperation operation) => operation.F is "read" or "get";
+
+    private static NodeId NodeOf(PlainOperation operation) => operation.Operation.Client.Node;
 
     private static PlainId IdOf(Edn value, bool isSet) => isSet && value is Edn.Vector { Items: var items }
         ? new Edn.Vector([.. items.DistinctBy(item => item.Id()).OrderBy(item => item.Text, StringComparer.Ordinal)]).Id()
@@ -50,7 +57,8 @@ internal sealed class ConvergenceJudge() : PlainJudge("convergence", "After the 
     /// <summary>Two long sets look alike when they are abridged, so an element is named that only one has.</summary>
     private static string Difference(PlainOperation one, PlainOperation other, bool isSet)
     {
-        return (isSet ? Extra(one, other) ?? Extra(other, one) : null) ?? $"{one.Who} read {one.Reply.Brief()}, and {other.Who} read {other.Reply.Brief()}";
+        return (isSet ? Extra(one, other) ?? Extra(other, one) : null)
+            ?? $"{one.Who} read {one.Reply.Brief()}, and {other.Who} read {other.Reply.Brief()}";
 
         static string? Extra(PlainOperation has, PlainOperation lacks) => (has.Reply, lacks.Reply) is (Edn.Vector more, Edn.Vector fewer)
             && more.Items.ExceptBy(fewer.Items.Select(item => item.Id()), item => item.Id()).FirstOrDefault() is { } extra

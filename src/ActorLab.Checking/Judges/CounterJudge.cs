@@ -4,7 +4,8 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// A counter that starts at 0. A fresh read counts every add that was acknowledged before it began, and any of those that had begun when it ended.
+/// A counter that starts at 0. A fresh read counts every add that was acknowledged before it began, and any of those that had begun when it
+/// ended.
 /// A history with final reads is that of an eventually consistent counter: only they have to be fresh.
 /// </summary>
 internal sealed class CounterJudge() : PlainJudge(
@@ -24,18 +25,23 @@ internal sealed class CounterJudge() : PlainJudge(
             var isFresh = allAreFresh || (hasFinal ? read.Call.IsFinal : read.Place == reads[^1].Place);
             var (sure, possible) = (acknowledged.Before(isFresh ? read.Start : long.MinValue), begun.Before(read.End + 1));
             var (low, high) = (sure.Up + possible.Down, sure.Down + possible.Up);
-            var value = read.Reply is Edn.Nil ? 0 : read.Reply.Integer() ?? throw read.Malformed($"the answer is {read.Reply.Brief()}, not a whole number");
-            var isInGap = value >= low && value <= high && isFresh && sure.Count == acknowledged.Count && !unknown.Value.Reach(value - sure.Up - sure.Down);
+            var value = read.Reply is Edn.Nil
+                ? 0
+                : read.Reply.Integer() ?? throw read.Malformed($"the answer is {read.Reply.Brief()}, not a whole number");
+            var isInGap = value >= low && value <= high && isFresh && sure.Count == acknowledged.Count
+                && !unknown.Value.Reach(value - sure.Up - sure.Down);
             var isWrong = value < low || value > high || isInGap;
             hasEvidence |= sure.Count > 0 || isWrong;
             findings.Count("fresh-reads", isFresh ? 1 : 0);
             findings.Count("wrong", isWrong ? 1 : 0);
             if (isWrong && findings.IsFirst(read))
             {
-                var why = isInGap ? $"the acknowledged adds sum to {sure.Up + sure.Down}, and no choice of the unknown ones makes up the difference"
+                var why = isInGap
+                    ? $"the acknowledged adds sum to {sure.Up + sure.Down}, and no choice of the unknown ones makes up the difference"
                     : low == high ? $"the adds before it sum to {low}"
                     : $"the adds that can have happened by then leave it between {low} and {high}";
-                findings.Fault(read, $"{(read.Call.IsFinal ? "The final read" : "A read")} by {read.Who} returned {value}, but {why}.", sure.Last, possible.Last);
+                findings.Fault(read, $"{(read.Call.IsFinal ? "The final read" : "A read")} by {read.Who} returned {value}, but {why}.",
+                    sure.Last, possible.Last);
             }
         }
 
@@ -51,10 +57,12 @@ internal sealed class CounterJudge() : PlainJudge(
 
     private protected override (string Holds, string Lacks) Conclude(PlainFindings findings) => (
         $"{Counted.Of(findings["reads"], "read")} of {Counted.Of(findings["acknowledged"], "acknowledged add")}: "
-        + (findings["fresh-reads"] == findings["reads"] ? "each is within its bounds." : $"none is impossible, and the final {findings["fresh-reads"]:N0} count them all."),
+        + (findings["fresh-reads"] == findings["reads"]
+            ? "each is within its bounds." : $"none is impossible, and the final {findings["fresh-reads"]:N0} count them all."),
         "No read that has to be fresh follows an acknowledged add");
 
-    private static long DeltaOf(PlainOperation add) => add.Value.Integer() ?? throw add.Malformed($"the value is {add.Value.Brief()}, not a whole number");
+    private static long DeltaOf(PlainOperation add) =>
+        add.Value.Integer() ?? throw add.Malformed($"the value is {add.Value.Brief()}, not a whole number");
 
     /// <summary>The increments and the decrements before any time.</summary>
     private sealed class Sums
@@ -87,7 +95,9 @@ internal sealed class CounterJudge() : PlainJudge(
         }
     }
 
-    /// <summary>The sums of the subsets of some numbers, one bit each. Where that would take too long, every sum counts as possible.</summary>
+    /// <summary>
+    /// The sums of the subsets of some numbers, one bit each. Where that would take too long, every sum counts as possible.
+    /// </summary>
     private sealed class Subsets
     {
         private const long MaxWork = 1 << 26;
@@ -117,6 +127,7 @@ internal sealed class CounterJudge() : PlainJudge(
         }
 
         public bool Reach(Int128 sum) =>
-            _bits is null || (sum - _least is var bit && bit >= 0 && bit / 8 < _bits.Length && ((_bits[(int)(bit / 8)] >> (int)(bit % 8)) & 1) == 1);
+            _bits is null
+                || (sum - _least is var bit && bit >= 0 && bit / 8 < _bits.Length && ((_bits[(int)(bit / 8)] >> (int)(bit % 8)) & 1) == 1);
     }
 }

@@ -19,7 +19,8 @@ internal sealed class EchoJudge() : PlainJudge("echo", "Every request is answere
             findings.Count(echo.IsOk ? "wrong" : "unanswered", !echo.IsOk || isWrong ? 1 : 0);
             if (isWrong && findings.IsFirst(echo))
             {
-                findings.Fault(echo, $"The echo of {sent.Brief()} by {echo.Who} {(echo.IsOk ? $"came back as {heard.Brief()}" : "was not answered")}.");
+                findings.Fault(echo,
+                    $"The echo of {sent.Brief()} by {echo.Who} {(echo.IsOk ? $"came back as {heard.Brief()}" : "was not answered")}.");
             }
         }
 

@@ -20,7 +20,9 @@ public sealed record HistoryVerdict(string Judge, HistoryStanding Standing, stri
     /// <summary>When the first impossible answer came, in the history's time. Null unless it is broken.</summary>
     public long? At { get; init; }
 
-    /// <summary>The few operations that prove it broken, as indexes into <see cref="History.Operations"/>. The impossible one is last.</summary>
+    /// <summary>
+    /// The few operations that prove it broken, as indexes into <see cref="History.Operations"/>. The impossible one is last.
+    /// </summary>
     public Seq<int> Proof { get; init; }
 
     /// <summary>Counts, and latencies in milliseconds, by names such as <c>lost</c> and <c>stable-ms-max</c>.</summary>

@@ -18,7 +18,9 @@ internal sealed record JudgeChoice(string Judge, IReadOnlyList<string[]> Switche
     /// <summary>What a file may say about how it is judged. Nothing here names a file or lifts a limit.</summary>
     private static readonly string[] SwitchesOfFiles = ["--model", "--level", "--initial", "--strict", "--total", "--keyed"];
 
-    /// <summary>Reads as many events as it takes. They should be read as transactions, which need neither a function nor a process.</summary>
+    /// <summary>
+    /// Reads as many events as it takes. They should be read as transactions, which need neither a function nor a process.
+    /// </summary>
     /// <returns>The choice, or else the functions that no judge fits.</returns>
     /// <exception cref="FormatException">The file is damaged, or names a judge that does not exist.</exception>
     public static (JudgeChoice? Choice, string Functions) For(IEnumerable<HistoryLine> events)
@@ -105,9 +107,11 @@ internal sealed record JudgeChoice(string Judge, IReadOnlyList<string[]> Switche
                 { } number when number.Integer() is not null => "counter",
                 _ => null,
             }
-            : (_samples.ContainsKey("send") || _samples.ContainsKey("poll")) && _samples.Keys.All(PlainJudges.Named("log").Functions.Contains) ? "log"
+            : (_samples.ContainsKey("send") || _samples.ContainsKey("poll"))
+                && _samples.Keys.All(PlainJudges.Named("log").Functions.Contains) ? "log"
             : null;
 
-        private bool Fits(string needed, params string[] others) => _samples.ContainsKey(needed) && _samples.Keys.All(f => f == needed || others.Contains(f));
+        private bool Fits(string needed, params string[] others) =>
+            _samples.ContainsKey(needed) && _samples.Keys.All(f => f == needed || others.Contains(f));
     }
 }

@@ -36,7 +36,12 @@ internal sealed class KeyLog(string key, PlainFindings findings)
         findings.Count(record.IsPolled ? "polled" : "sent");
         if (message.Send is not { HasFailed: false } send || send.Start > by.End)
         {
-            var why = message.Send switch { null => "which nobody sent", { HasFailed: true } => "though its send failed", _ => "before it was sent" };
+            var why = message.Send switch
+            {
+                null => "which nobody sent",
+                { HasFailed: true } => "though its send failed",
+                _ => "before it was sent",
+            };
             Fault("never-sent", by, () => $"A {by.F} by {by.Who} returned {message} of {Name}, {why}.", message.Send);
         }
 
@@ -75,14 +80,18 @@ internal sealed class KeyLog(string key, PlainFindings findings)
             Fault("reordered", now.By, () => $"The messages of {Name} are reordered: {now.By.Who} polled offset {before.Offset}, "
                 + $"and then {now.Offset}.", before.By);
         }
-        else if (now.Offset - 1 != before.Offset && _slots[Offsets[Array.BinarySearch(Offsets, before.Offset) + 1]] is var next && next.Offset < now.Offset)
+        else if (now.Offset - 1 != before.Offset && _slots[Offsets[Array.BinarySearch(Offsets, before.Offset) + 1]] is var next
+            && next.Offset < now.Offset)
         {
-            Fault("skipped", now.By, () => $"Message {next.Message} of {Name} is {(next.PolledBy is null ? "lost" : "skipped")}: {next.By.Who} saw it at "
+            Fault("skipped", now.By, () =>
+                $"Message {next.Message} of {Name} is {(next.PolledBy is null ? "lost" : "skipped")}: {next.By.Who} saw it at "
                 + $"offset {next.Offset}, but {now.By.Who} polled offset {before.Offset}, and then {now.Offset}.", next.By, before.By);
         }
     }
 
-    /// <summary>A message that nobody polled is lost if a later one was polled, or if a client read to the end after it was acknowledged.</summary>
+    /// <summary>
+    /// A message that nobody polled is lost if a later one was polled, or if a client read to the end after it was acknowledged.
+    /// </summary>
     /// <param name="atEnd">A final poll that found nothing more in this log.</param>
     public void FindLost(PlainOperation? atEnd)
     {
@@ -95,7 +104,8 @@ internal sealed class KeyLog(string key, PlainFindings findings)
             }
             else if (later is { PolledBy: { } poll, Offset: var offset })
             {
-                Fault("lost", poll.End >= slot.By.End ? poll : slot.By, () => $"{Lost(slot)}, but nobody polled it, and {poll.Who} polled offset {offset}.", slot.By, poll);
+                Fault("lost", poll.End >= slot.By.End ? poll : slot.By,
+                    () => $"{Lost(slot)}, but nobody polled it, and {poll.Who} polled offset {offset}.", slot.By, poll);
             }
             else if (atEnd is { } last && last.Start > slot.By.End)
             {
@@ -107,7 +117,8 @@ internal sealed class KeyLog(string key, PlainFindings findings)
             }
         }
 
-        string Lost(Slot slot) => $"Message {slot.Message} of {Name} is lost: its send by {slot.By.Who} was acknowledged at offset {slot.Offset}";
+        string Lost(Slot slot) =>
+            $"Message {slot.Message} of {Name} is lost: its send by {slot.By.Who} was acknowledged at offset {slot.Offset}";
     }
 
     private Message MessageOf(Edn value) => _messages.GetValueOrDefault(value.Id()) ?? (_messages[value.Id()] = new Message(value));

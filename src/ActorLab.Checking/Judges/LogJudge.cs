@@ -53,7 +53,9 @@ internal sealed class LogJudge() : PlainJudge(
         + (findings["unseen"] > 0 ? $", but nobody polled as far as the last {findings["unseen"]:N0}." : "."),
         "No poll returned a message");
 
-    /// <summary>A client's position is forgotten when it may have moved: by an assign, a poll without an answer, or a subscription's rebalancing.</summary>
+    /// <summary>
+    /// A client's position is forgotten when it may have moved: by an assign, a poll without an answer, or a subscription's rebalancing.
+    /// </summary>
     private static void FollowClients(List<PlainOperation> operations, Dictionary<string, KeyLog> logs)
     {
         var isSubscribed = operations.Exists(one => one.F == "subscribe");
@@ -92,7 +94,9 @@ internal sealed class LogJudge() : PlainJudge(
         }
     }
 
-    /// <summary>The last poll by a client that went back to the beginning to read everything, and the keys whose end it has reached.</summary>
+    /// <summary>
+    /// The last poll by a client that went back to the beginning to read everything, and the keys whose end it has reached.
+    /// </summary>
     /// <remarks>Some of Maelstrom's stores have final polls without their answers. They show nothing.</remarks>
     private static (PlainOperation? Poll, HashSet<string> Keys) LastFinalPoll(List<PlainOperation> operations)
     {
@@ -105,7 +109,8 @@ internal sealed class LogJudge() : PlainJudge(
                 assigns[operation.Operation.Client] = operation;
             }
             else if (operation is { F: "poll", IsOk: true } && assigns.TryGetValue(operation.Operation.Client, out var assign)
-                && assign is { IsOk: true, Call.IsFinal: true } && operation.Reply is Edn.Vector { Items: [Edn.Vector { Items: [_, Edn.Map] }] })
+                && assign is { IsOk: true, Call.IsFinal: true }
+                && operation.Reply is Edn.Vector { Items: [Edn.Vector { Items: [_, Edn.Map] }] })
             {
                 last = (assign, operation);
             }
@@ -119,7 +124,8 @@ internal sealed class LogJudge() : PlainJudge(
     private static bool HasRecords(PlainOperation operation) => operation is { IsOk: true, F: "send" or "poll" or "txn" };
 
     private static Edn[] StepsOf(PlainOperation operation, Edn value) => value is Edn.Vector { Items: var steps }
-        && Array.TrueForAll(steps, step => step is Edn.Vector { Items: [{ Text: "send" }, { Text: not null }, _] or [{ Text: "poll" }] or [{ Text: "poll" }, _] })
+        && Array.TrueForAll(steps, step =>
+            step is Edn.Vector { Items: [{ Text: "send" }, { Text: not null }, _] or [{ Text: "poll" }] or [{ Text: "poll" }, _] })
         ? steps
         : throw operation.Malformed($"{value.Brief()} is not a list of steps such as [[:send key message] [:poll]]");
 
@@ -150,7 +156,8 @@ internal sealed class LogJudge() : PlainJudge(
             }
         }
 
-        LogRecord RecordOf(string key, Edn pair, bool isPolled) => pair is Edn.Vector { Items: [var offset, var message] } && offset.Integer() is { } at
+        LogRecord RecordOf(string key, Edn pair, bool isPolled) =>
+            pair is Edn.Vector { Items: [var offset, var message] } && offset.Integer() is { } at
             ? new LogRecord(key, at, message, isPolled)
             : throw operation.Malformed($"{pair.Brief()} is not [offset message]");
     }

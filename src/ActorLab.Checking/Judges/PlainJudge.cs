@@ -32,16 +32,19 @@ public static class PlainJudges
 
     /// <exception cref="ArgumentException">No judge has that name.</exception>
     public static PlainJudge Named(string name) => All.FirstOrDefault(judge => judge.Name == name)
-        ?? throw new ArgumentException($"There is no judge \"{SafeText.Shorten(name, 60)}\". Known: {string.Join(", ", All.Select(one => one.Name))}.");
+        ?? throw new ArgumentException(
+            $"There is no judge \"{SafeText.Shorten(name, 60)}\". Known: {string.Join(", ", All.Select(one => one.Name))}.");
 }
 
 /// <summary>
-/// Judges a history of <see cref="PlainCall"/>s without a search: a few passes over each key's operations, and a sort by time. An operation that
+/// Judges a history of <see cref="PlainCall"/>s without a search: a few passes over each key's operations, and a sort by time. An operation
+/// that
 /// failed had no effect. One of unknown outcome may take effect at any time after its invocation, or never.
 /// </summary>
 public abstract class PlainJudge
 {
-    private protected PlainJudge(string name, string claim, params string[] functions) => (Name, Claim, Functions) = (name, claim, functions);
+    private protected PlainJudge(string name, string claim, params string[] functions) =>
+        (Name, Claim, Functions) = (name, claim, functions);
 
     /// <summary>As in <c>lab judge NAME</c>.</summary>
     public string Name { get; }
@@ -55,7 +58,9 @@ public abstract class PlainJudge
     /// <summary>Whether values that are all pairs mean [key value].</summary>
     internal virtual bool MayBeKeyed => true;
 
-    /// <summary>Judges each key on its own. Operations with other functions, or other commands, are left out, and a remark says so.</summary>
+    /// <summary>
+    /// Judges each key on its own. Operations with other functions, or other commands, are left out, and a remark says so.
+    /// </summary>
     /// <param name="history">Its times are microseconds. Two operations that share a moment overlap.</param>
     /// <param name="options">Null for the defaults.</param>
     /// <exception cref="UnjudgeableHistory">A value does not have the shape that its function needs.</exception>

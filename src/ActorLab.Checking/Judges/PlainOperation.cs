@@ -33,7 +33,8 @@ internal readonly record struct PlainOperation(int Place, HistoryOperation Opera
     };
 
     /// <summary>Jepsen's clients are bare numbers.</summary>
-    public static string NameOf(Address client) => SafeText.Shorten(string.IsNullOrEmpty(client.Role) ? $"process {client}" : $"{client}", 60);
+    public static string NameOf(Address client) =>
+        SafeText.Shorten(string.IsNullOrEmpty(client.Role) ? $"process {client}" : $"{client}", 60);
 
     public UnjudgeableHistory Malformed(string what) => new(Place, $"The {SafeText.Shorten(F, 40)} by {Who} cannot be judged: {what}.");
 }

@@ -3,7 +3,8 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// What goes in must come out, by a <c>dequeue</c> or by a <c>drain</c>, which answers all that was left. Elements that come out twice or out of
+/// What goes in must come out, by a <c>dequeue</c> or by a <c>drain</c>, which answers all that was left. Elements that come out twice or
+/// out of
 /// order are counted, and break only a strict queue. A value may be enqueued several times.
 /// </summary>
 internal sealed class QueueJudge() : PlainJudge(
@@ -38,7 +39,8 @@ internal sealed class QueueJudge() : PlainJudge(
         + $"{findings["doubled"]:N0} came twice and {findings["reordered"]:N0} out of order.",
         "Nothing came out of the queue");
 
-    private static bool Empties(PlainOperation one) => one is { IsOk: true } and ({ F: "drain" } or { F: "dequeue", Call.IsFinal: true, Reply: Edn.Nil });
+    private static bool Empties(PlainOperation one) =>
+        one is { IsOk: true } and ({ F: "drain" } or { F: "dequeue", Call.IsFinal: true, Reply: Edn.Nil });
 
     private static Element ElementOf(Dictionary<PlainId, Element> elements, Edn value) =>
         elements.GetValueOrDefault(value.Id()) ?? (elements[value.Id()] = new Element(value));
@@ -55,7 +57,12 @@ internal sealed class QueueJudge() : PlainJudge(
             findings.Judged(1);
             if (element.In is not { HasFailed: false } enqueue || enqueue.Start > dequeue.End)
             {
-                var why = element.In switch { null => "which nobody enqueued", { HasFailed: true } => "though its enqueue failed", _ => "before it was enqueued" };
+                var why = element.In switch
+                {
+                    null => "which nobody enqueued",
+                    { HasFailed: true } => "though its enqueue failed",
+                    _ => "before it was enqueued",
+                };
                 findings.Count("never-enqueued");
                 findings.Fault(dequeue, $"A {dequeue.F} by {dequeue.Who} returned {item.Brief()}, {why}.", element.In);
             }
@@ -122,11 +129,13 @@ internal sealed class QueueJudge() : PlainJudge(
 
         if (drain is not { } last)
         {
-            findings.Doubt($"{Counted.Of(count, "acknowledged element")} never came out, but no drain succeeded, so they may still be in the queue.");
+            findings.Doubt(
+                $"{Counted.Of(count, "acknowledged element")} never came out, but no drain succeeded, so they may still be in the queue.");
         }
         else if (count <= unknown.Count || unknown.Exists(one => one.F == "drain"))
         {
-            findings.Doubt($"{Counted.Of(count, "acknowledged element")} never came out, but dequeues of unknown outcome may have taken them.");
+            findings.Doubt(
+                $"{Counted.Of(count, "acknowledged element")} never came out, but dequeues of unknown outcome may have taken them.");
         }
         else
         {
@@ -136,8 +145,10 @@ internal sealed class QueueJudge() : PlainJudge(
             findings.Fault(
                 last,
                 unknown.Count == 0
-                    ? $"Element {value} is lost: its enqueue by {enqueue.Who} was acknowledged, and it had not come out when {last.Who} emptied the queue."
-                    : $"Elements are lost: {count:N0} never came out, such as {value}, and dequeues of unknown outcome explain at most {unknown.Count:N0}.",
+                    ? $"Element {value} is lost: its enqueue by {enqueue.Who} was acknowledged, "
+                        + $"and it had not come out when {last.Who} emptied the queue."
+                    : $"Elements are lost: {count:N0} never came out, such as {value}, "
+                        + $"and dequeues of unknown outcome explain at most {unknown.Count:N0}.",
                 enqueue);
         }
     }

@@ -3,11 +3,13 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// A set that only grows. An element is known from its acknowledgement, or from the end of the first read that shows it. A read that begins later
+/// A set that only grows. An element is known from its acknowledgement, or from the end of the first read that shows it. A read that begins
+/// later
 /// and lacks it is stale. If that read is a final one, or the last of a history without final reads, the element is lost.
 /// </summary>
 internal sealed class SetJudge() : PlainJudge(
-    "set", "Every acknowledged element is in the final reads, and no read shows an element that was never added.", "add", "broadcast", "read", "remove")
+    "set", "Every acknowledged element is in the final reads, and no read shows an element that was never added.",
+    "add", "broadcast", "read", "remove")
 {
     private static readonly (string Name, double Share)[] Quantiles = [("median", 0.5), ("p95", 0.95), ("p99", 0.99), ("max", 1)];
 
@@ -59,7 +61,8 @@ internal sealed class SetJudge() : PlainJudge(
 
         var stale = findings["stale"] > 0 ? $", and {findings["stale"]:N0} showed up late" : "";
         return (
-            $"{Counted.Of(findings["reads"], "read")} of {Counted.Of(findings["stable"], "element")}: none was lost or came from nowhere{stale}.",
+            $"{Counted.Of(findings["reads"], "read")} of {Counted.Of(findings["stable"], "element")}: "
+                + $"none was lost or came from nowhere{stale}.",
             "No read shows an element or follows an acknowledged one");
     }
 
@@ -68,7 +71,8 @@ internal sealed class SetJudge() : PlainJudge(
         var elements = new Dictionary<PlainId, Element>();
         foreach (var add in operations.Where(one => one.F != "read"))
         {
-            var value = add.F == "remove" ? throw add.Malformed("this judge is for sets that only grow; convergence compares the replicas of any set")
+            var value = add.F == "remove"
+                ? throw add.Malformed("this judge is for sets that only grow; convergence compares the replicas of any set")
                 : add.Value is Edn.Nil ? throw add.Malformed("it has no value")
                 : add.Value;
             var element = elements.GetValueOrDefault(value.Id()) ?? (elements[value.Id()] = new Element(value));
@@ -117,7 +121,9 @@ internal sealed class SetJudge() : PlainJudge(
             return;
         }
 
-        var lateBy = element.Run < reads.Count && reads[element.Run].Start > element.KnownAt ? reads[element.Run].Start - element.KnownAt : 0;
+        var lateBy = element.Run < reads.Count && reads[element.Run].Start > element.KnownAt
+            ? reads[element.Run].Start - element.KnownAt
+            : 0;
         findings.Count("stale", lateBy > 0 ? 1 : 0);
         if (lateBy > 0 && findings.Options.Strict == true)
         {
@@ -141,7 +147,8 @@ internal sealed class SetJudge() : PlainJudge(
             {
                 var before = known.F == "read" ? $"a read by {known.Who} had shown it" : $"its {known.F} by {known.Who} was acknowledged";
                 findings.Fault(
-                    read, $"Element {element.Value.Brief()} {fate}: {which.ToLowerInvariant()} by {read.Who} lacks it, and began after {before}.",
+                    read, $"Element {element.Value.Brief()} {fate}: {which.ToLowerInvariant()} by {read.Who} lacks it, "
+                        + $"and began after {before}.",
                     element.Add, known, element.LastShownBy);
             }
         }

@@ -15,7 +15,8 @@ internal sealed class UniqueIdsJudge() : PlainJudge("unique-ids", "No id is hand
             if (!owners.TryAdd(id, operation) && doubled.Add(id) && findings.IsFirst(operation))
             {
                 findings.Fault(
-                    operation, $"The id {operation.Reply.Brief()} was given to {owners[id].Who}, and then again to {operation.Who}.", owners[id]);
+                    operation, $"The id {operation.Reply.Brief()} was given to {owners[id].Who}, and then again to {operation.Who}.",
+                    owners[id]);
             }
         }
 

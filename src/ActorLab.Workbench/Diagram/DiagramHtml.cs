@@ -6,11 +6,14 @@ namespace ActorLab.Lab;
 /// <summary>A picture as a page that fills its window: alone in a file, or in a frame of a report or of the live page.</summary>
 internal static class DiagramHtml
 {
-    private static readonly string[] Programs = ["model.js", "words.js", "view.js", "marks.js", "underway.js", "panel.js", "controls.js", "start.js"];
+    private static readonly string[] Programs =
+        ["model.js", "words.js", "view.js", "marks.js", "underway.js", "panel.js", "controls.js", "start.js"];
 
     private static string Style => field ??= ReportPage.Colours + ReportPage.Resource("diagram/diagram.css");
 
-    private static string Program => field ??= $"\n\"use strict\";\n(() => {{\n{string.Concat(Programs.Select(name => ReportPage.Resource($"diagram/{name}")))}\n}})();\n";
+    private static string Program =>
+        field ??= $"\n\"use strict\";\n(() => "
+            + $"{{\n{string.Concat(Programs.Select(name => ReportPage.Resource($"diagram/{name}")))}\n}})();\n";
 
     public static void Write(Stream file, Picture picture) => Write(file, picture.Title, DiagramData.Of(new Drawing(picture)));
 
@@ -40,7 +43,8 @@ internal static class DiagramHtml
     private static void Write(Stream file, string title, byte[] data)
     {
         var body = new ReportPart(ReportPage.Resource("diagram/diagram.html")) { Scripts = [Program] };
-        file.Write(Encoding.UTF8.GetBytes($"{ReportPage.Head(title, Style, body)}{body.Html}<script type=\"application/json\" id=\"data\">"));
+        file.Write(Encoding.UTF8.GetBytes(
+            $"{ReportPage.Head(title, Style, body)}{body.Html}<script type=\"application/json\" id=\"data\">"));
         file.Write(data);
         file.Write(Encoding.UTF8.GetBytes($"</script>\n<script>{Program}</script>\n</body>\n</html>\n"));
     }

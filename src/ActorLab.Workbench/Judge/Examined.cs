@@ -6,8 +6,12 @@ namespace ActorLab.Lab;
 
 /// <summary>A verdict on the history of a run, with what a report needs besides.</summary>
 /// <param name="Verdict">Its indexes fit both the history that was given and <paramref name="History"/>.</param>
-/// <param name="History">The same operations, in the judge's terms: a quorum's commands as those of a store, statements as transactions.</param>
-/// <param name="Words">What follows <c>lab judge</c> to judge it again, such as <c>set --strict yes</c>; null if its commands have no file format.</param>
+/// <param name="History">
+/// The same operations, in the judge's terms: a quorum's commands as those of a store, statements as transactions.
+/// </param>
+/// <param name="Words">
+/// What follows <c>lab judge</c> to judge it again, such as <c>set --strict yes</c>; null if its commands have no file format.
+/// </param>
 /// <param name="Picture">The operations around the failure, or the cycle. Empty unless the history is broken.</param>
 internal sealed record Examined(HistoryVerdict Verdict, History History, string? Words, ReportPart Picture)
 {
@@ -22,7 +26,8 @@ internal sealed record Examined(HistoryVerdict Verdict, History History, string?
             options?.Total is { } total ? $"--total {total}" : null,
             options?.AllowsNegative == true ? "--allow-negative" : null,
         ];
-        return new Examined(verdict, history, string.Join(' ', words.OfType<string>()), PlainPage.Proof(new FileHistory(history, []), verdict));
+        return new Examined(
+            verdict, history, string.Join(' ', words.OfType<string>()), PlainPage.Proof(new FileHistory(history, []), verdict));
     }
 
     /// <summary>Writes the history so that <c>lab judge FILE</c> judges it in the same way.</summary>

@@ -37,7 +37,8 @@ public static class HistoryFile
     };
 
     /// <summary>
-    /// Writes a history as JSON lines: one for each invocation and completion. Commands of the key-value store, transactions and plain calls
+    /// Writes a history as JSON lines: one for each invocation and completion. Commands of the key-value store, transactions and plain
+    /// calls
     /// can be judged again from the file. Any other command is written as its text.
     /// </summary>
     /// <exception cref="CommandFailed">The file cannot be written.</exception>
@@ -75,8 +76,10 @@ public static class HistoryFile
         return JudgeChoice.For(HistoryText.Read(text, format, areTransactions: true)) switch
         {
             (null, "") => throw new BadInput($"{name} has no operations that any judge knows; docs/judging.md has the formats."),
-            (null, var functions) => throw new BadInput($"The operations of {name} ({functions}) do not tell which judge fits: name one, as in lab judge set FILE."),
-            var (choice, _) when IsPipe(path) => throw new BadInput($"A pipe can be read only once, so name its judge: lab judge {choice.Judge} FILE."),
+            (null, var functions) => throw new BadInput(
+                $"The operations of {name} ({functions}) do not tell which judge fits: name one, as in lab judge set FILE."),
+            var (choice, _) when IsPipe(path) =>
+                throw new BadInput($"A pipe can be read only once, so name its judge: lab judge {choice.Judge} FILE."),
             var (choice, _) => choice,
         };
     }));

@@ -9,7 +9,9 @@ internal abstract class HistoryJudge(string name, string claim)
     /// <summary>A run whose history takes longer is not judged. A few hundred operations take milliseconds.</summary>
     protected static readonly TimeSpan TimePerRun = TimeSpan.FromSeconds(20);
 
-    /// <summary>The limit of <see cref="Examine"/> for a verdict, and again for finding the first impossible answer among several.</summary>
+    /// <summary>
+    /// The limit of <see cref="Examine"/> for a verdict, and again for finding the first impossible answer among several.
+    /// </summary>
     protected static readonly TimeSpan TimePerReport = TimeSpan.FromSeconds(60), TimeForFirst = TimeSpan.FromSeconds(10);
 
     /// <summary>For hosts that judge a history once, when the run is over.</summary>

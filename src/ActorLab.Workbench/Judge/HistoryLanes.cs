@@ -29,7 +29,8 @@ internal sealed class HistoryLanes
         _columns[operation.InvokedAt], operation.Outcome == Outcome.Unknown ? Width - 6 : _columns[operation.CompletedAt!.Value]);
 
     /// <summary>What matters is which event came first: each gets as much room as the words of the bars that end there need.</summary>
-    private static (Dictionary<long, int> Columns, int Width) ColumnsOf(Seq<HistoryOperation> operations, IReadOnlyList<int> shown, Func<int, int> widthOf)
+    private static (Dictionary<long, int> Columns, int Width) ColumnsOf(
+        Seq<HistoryOperation> operations, IReadOnlyList<int> shown, Func<int, int> widthOf)
     {
         var columns = new Dictionary<long, int>();
         var ends = shown.Where(i => operations[i].Outcome != Outcome.Unknown)

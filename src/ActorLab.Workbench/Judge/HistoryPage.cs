@@ -15,7 +15,8 @@ internal static class HistoryPage
     private const int MaxLetters = 18;
     private const int MaxLettersOfFault = 2_000;
 
-    private const string Cut = "<span><svg width=\"8\" height=\"16\"><line class=\"cut\" x1=\"4\" x2=\"4\" y1=\"0\" y2=\"16\"/></svg>where the prefix ends</span>";
+    private const string Cut =
+        "<span><svg width=\"8\" height=\"16\"><line class=\"cut\" x1=\"4\" x2=\"4\" y1=\"0\" y2=\"16\"/></svg>where the prefix ends</span>";
     private const string Place = "<span><b>7</b>its place in the order</span>";
 
     public static ReportPage Of(Judgement judged)
@@ -24,13 +25,15 @@ internal static class HistoryPage
         var shown = ShownOf(judged, MaxBars);
         var drawn = judged.Result.Culprit?.Object is { Length: > 0 } key
             ? Paragraph("Drawn: key ", Cell.Strong(key), $", {shown.Count} of its "
-                + $"{Counted.Of(judged.Operations.Count(operation => judged.Model.ObjectOf(operation) == key), "operation")}. The history has {all}.")
+                + $"{Counted.Of(judged.Operations.Count(operation => judged.Model.ObjectOf(operation) == key), "operation")}. "
+                + $"The history has {all}.")
             : Paragraph($"Drawn: {shown.Count} of {all}.");
         var hover = Paragraph(Cell.Dim("Hover over a bar for its details and its lines in the file."));
         return new ReportPage($"Linearizability: {judged.Model.Name}", Section("", drawn, Lanes(judged, shown), hover))
         {
             Banner = new Banner(
-                judged.Standing, JudgeView.WordOf(judged.Result.Verdict), judged.Sentence, string.Join(' ', [$"{judged.Coverage}.", .. judged.Remarks])),
+                judged.Standing, JudgeView.WordOf(judged.Result.Verdict), judged.Sentence,
+                string.Join(' ', [$"{judged.Coverage}.", .. judged.Remarks])),
             Command = judged.Command,
         };
     }
@@ -49,11 +52,14 @@ internal static class HistoryPage
             }
         }
 
-        var bars = shown.ToDictionary(i => i, i => new Bar(LabelOf(judged, i), judged.Describe(i), numbers[i], culprit is not null && numbers[i] == 0));
+        var bars = shown.ToDictionary(
+            i => i, i => new Bar(LabelOf(judged, i), judged.Describe(i), numbers[i], culprit is not null && numbers[i] == 0));
         var lanes = LanesDrawing.Of(judged.Operations, bars, culprit?.Broken?.Operation);
         if (culprit?.Broken is not { } broken)
         {
-            var order = judged.Standing == HistoryStanding.Holds ? Paragraph("The numbers give an order, per key, that explains every reply.") : Empty;
+            var order = judged.Standing == HistoryStanding.Holds
+                ? Paragraph("The numbers give an order, per key, that explains every reply.")
+                : Empty;
             return Join(order, lanes, LanesDrawing.Legend(Place));
         }
 
@@ -63,7 +69,8 @@ internal static class HistoryPage
                 Cell.Strong(judged.State), ". In red, fitting no order: ", Cell.Strong(judged.Describe(broken.Operation)), "."),
             lanes,
             LanesDrawing.Legend(
-                LanesDrawing.Swatch("bad", "its answer fits no order"), LanesDrawing.Swatch("ok other", "faded: not in the order of the prefix"), Cut, Place));
+                LanesDrawing.Swatch("bad", "its answer fits no order"),
+                LanesDrawing.Swatch("ok other", "faded: not in the order of the prefix"), Cut, Place));
     }
 
     /// <summary>The operations of the object that is broken; of many, those around the fault.</summary>
@@ -78,7 +85,8 @@ internal static class HistoryPage
         var end = judged.Operations[broken.Operation].CompletedAt!.Value;
         var own = all.Where(i => culprit.Object is null || judged.Model.ObjectOf(judged.Operations[i]) == culprit.Object).ToList();
         var (early, late) = (own.Where(i => judged.Operations[i].InvokedAt <= end), own.Where(i => judged.Operations[i].InvokedAt > end));
-        return [.. early.Where(i => i != broken.Operation).TakeLast(max - BarsAfterFault - 1).Append(broken.Operation).Order(), .. late.Take(BarsAfterFault)];
+        return [.. early.Where(i => i != broken.Operation).TakeLast(max - BarsAfterFault - 1).Append(broken.Operation).Order(),
+            .. late.Take(BarsAfterFault)];
     }
 
     /// <summary>What a bar says: without the key where all are of one.</summary>

@@ -18,9 +18,11 @@ internal static class JudgeCommand
     public static readonly Argument<string> Path = new("file") { Description = "A history: what Jepsen writes, EDN, or JSON" };
     public static readonly Option<string> Format = Switches.Choice("--format", "The file's format", "auto", HistoryText.Formats);
     public static readonly Option<string> Keyed = Switches.Choice(
-        "--keyed", "Whether values are [key value], of many objects; auto: if all are pairs", KeyedValues.Auto, KeyedValues.Auto, KeyedValues.Yes, KeyedValues.No);
+        "--keyed", "Whether values are [key value], of many objects; auto: if all are pairs", KeyedValues.Auto, KeyedValues.Auto,
+        KeyedValues.Yes, KeyedValues.No);
 
-    public static readonly Option<string> TimeLimit = Switches.Text("--time-limit", "Give up after this long, such as 500ms, 10s or 5m", "TIME", "60s");
+    public static readonly Option<string> TimeLimit = Switches.Text(
+        "--time-limit", "Give up after this long, such as 500ms, 10s or 5m", "TIME", "60s");
     public static readonly Option<string> Html = Switches.Text("--html", "Draw the history into this file", "FILE", "none");
     public static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
@@ -29,8 +31,12 @@ internal static class JudgeCommand
         // The file, and the switches of a judge that is not known yet.
         var words = new Argument<string[]>("file") { Arity = ArgumentArity.ZeroOrMore, Hidden = true };
         var command = new Command(
-            "judge", "Judge recorded histories.\nlab judge FILE picks the judge from the operations, and takes that judge's switches.") { words, Format, Html, Json };
-        foreach (var judge in (Command[])[LinearizableCommand.Build(), IsolationCommand.Build(), .. PlainJudges.All.Select(PlainCommand.Build)])
+            "judge", "Judge recorded histories.\nlab judge FILE picks the judge from the operations, and takes that judge's switches.")
+        {
+            words, Format, Html, Json,
+        };
+        foreach (var judge in (Command[])[LinearizableCommand.Build(), IsolationCommand.Build(),
+            .. PlainJudges.All.Select(PlainCommand.Build)])
         {
             judge.Validators.Add(RefuseWordsBefore);
             command.Subcommands.Add(judge);
@@ -76,7 +82,8 @@ internal static class JudgeCommand
 
     /// <summary>The command line that judges the file again.</summary>
     public static string CommandOf(ParseResult parsed) => string.Join(' ', ((string[])
-        ["lab", "judge", parsed.CommandResult.Command.Name, parsed.GetRequiredValue(Path), .. SwitchesOf(parsed)]).Select(DiagramOutputs.Quoted));
+        ["lab", "judge", parsed.CommandResult.Command.Name, parsed.GetRequiredValue(Path), .. SwitchesOf(parsed)])
+        .Select(DiagramOutputs.Quoted));
 
     public static string InitialHint(string initial) =>
         $"The registers may have started with other values: try --initial {DiagramOutputs.Quoted(SafeText.Shorten(initial, 200))}.";
@@ -86,7 +93,8 @@ internal static class JudgeCommand
         var text = parsed.GetRequiredValue(TimeLimit);
         var unit = text.TrimStart("0123456789.".ToCharArray());
         var factor = unit switch { "ms" => 0.001, "s" => 1, "m" => 60, "h" => 3600, _ => 0 };
-        return factor > 0 && double.TryParse(text[..^unit.Length], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
+        return factor > 0
+            && double.TryParse(text[..^unit.Length], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
             && number > 0 && number * factor <= 1e6
             ? TimeSpan.FromSeconds(number * factor)
             : throw new BadInput($"--time-limit needs a time such as 500ms, 10s or 5m, not \"{SafeText.Shorten(text, 60)}\".");
@@ -108,10 +116,12 @@ internal static class JudgeCommand
 
         var choice = HistoryFile.ChoiceFor(path, parsed.GetRequiredValue(Format));
         string[] chosen = [.. choice.Switches.Where(one => !rest.Any(word => word.Split('=')[0] == one[0])).SelectMany(one => one)];
-        var again = command.Parse([choice.Judge, path, .. chosen, .. rest, .. SwitchesOf(parsed)], new ParserConfiguration { ResponseFileTokenReplacer = null });
+        var again = command.Parse(
+            [choice.Judge, path, .. chosen, .. rest, .. SwitchesOf(parsed)], new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (again.UnmatchedTokens is [var unknown, ..])
         {
-            throw new BadInput(Suggest.Unknown($"switch of lab judge {choice.Judge}", unknown, again.CommandResult.Command.Options.Select(one => one.Name)));
+            throw new BadInput(Suggest.Unknown(
+                $"switch of lab judge {choice.Judge}", unknown, again.CommandResult.Command.Options.Select(one => one.Name)));
         }
 
         if (again.Errors is [var error, ..])
@@ -129,7 +139,8 @@ internal static class JudgeCommand
 
     private static void RefuseWordsBefore(CommandResult judge)
     {
-        if (judge.Parent is CommandResult parent && parent.Children.Any(child => child is ArgumentResult { Tokens.Count: > 0 } or OptionResult { Implicit: false }))
+        if (judge.Parent is CommandResult parent
+            && parent.Children.Any(child => child is ArgumentResult { Tokens.Count: > 0 } or OptionResult { Implicit: false }))
         {
             judge.AddError($"The name of the judge comes first: lab judge {judge.Command.Name} FILE, and then the switches.");
         }

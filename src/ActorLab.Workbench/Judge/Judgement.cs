@@ -43,9 +43,11 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
 
     /// <summary>The impossible answer, or how much was judged, or why nothing was decided.</summary>
     public string Sentence => Result.Culprit?.Broken is { Operation: var place }
-        ? $"The answer \"{TextOf(place)}\" to {PlainOperation.NameOf(Operations[place].Client)} is impossible: the operations before it leave {State}, "
+        ? $"The answer \"{TextOf(place)}\" to {PlainOperation.NameOf(Operations[place].Client)} is impossible: "
+            + $"the operations before it leave {State}, "
             + "and no other order explains it."
-        : Result.Reason ?? $"One order of the operations explains {Counted.Of(Result.Judged, "answer")}{(Objects == 1 ? "" : $" on {Objects:N0} keys")}.";
+        : Result.Reason ?? $"One order of the operations explains "
+            + $"{Counted.Of(Result.Judged, "answer")}{(Objects == 1 ? "" : $" on {Objects:N0} keys")}.";
 
     /// <summary>The state before the answer that fits no order. A long one keeps the part where the two differ.</summary>
     public string State => Abridge.Around(Result.Culprit!.Broken!.State, Difference.InState, MaxLetters);

@@ -22,8 +22,10 @@ internal sealed class LanesDrawing
     private const int LetterWidth = 7;
 
     /// <summary>A long history is opened where it breaks.</summary>
-    private const string ToTheFault = "{ const box = document.currentScript.previousElementSibling, bad = box.querySelector('.bad').getBoundingClientRect(), "
-        + "view = box.getBoundingClientRect(); box.scrollTo(Math.min(bad.right - view.right + 160, bad.left - view.left - 130), bad.bottom - view.bottom + 60); }";
+    private const string ToTheFault =
+        "{ const box = document.currentScript.previousElementSibling, bad = box.querySelector('.bad').getBoundingClientRect(), "
+        + "view = box.getBoundingClientRect(); box.scrollTo(Math.min(bad.right - view.right + 160, bad.left - view.left - 130), "
+        + "bad.bottom - view.bottom + 60); }";
 
     private readonly StringBuilder _html = new();
     private readonly Seq<HistoryOperation> _operations;
@@ -57,14 +59,17 @@ internal sealed class LanesDrawing
     ]));
 
     public static string Swatch(string style, string meaning) =>
-        $"<span><svg width=\"26\" height=\"16\"><rect class=\"{style}\" x=\"1\" y=\"1\" width=\"24\" height=\"14\" rx=\"3\"/></svg>{meaning}</span>";
+        $"<span><svg width=\"26\" height=\"16\"><rect class=\"{style}\" x=\"1\" y=\"1\" width=\"24\" height=\"14\" "
+            + $"rx=\"3\"/></svg>{meaning}</span>";
 
     private static int WidthOf(Bar bar) =>
-        ((SafeText.Escape(bar.Label).Length + (bar.Number > 0 ? bar.Number.ToString(CultureInfo.InvariantCulture).Length + 1 : 0)) * LetterWidth) + 8;
+        ((SafeText.Escape(bar.Label).Length
+            + (bar.Number > 0 ? bar.Number.ToString(CultureInfo.InvariantCulture).Length + 1 : 0)) * LetterWidth) + 8;
 
     private ReportPart Render()
     {
-        _html.Append($"<div class=\"scroll history\"><div class=\"lanes\"><div class=\"names\"><svg width=\"{NamesWidth}\" height=\"{Height}\">");
+        _html.Append(
+            $"<div class=\"scroll history\"><div class=\"lanes\"><div class=\"names\"><svg width=\"{NamesWidth}\" height=\"{Height}\">");
         foreach (var (lane, (name, _)) in _lanes.Lanes.Index())
         {
             _html.Append($"<text x=\"4\" y=\"{(lane * LaneHeight) + 19}\"><title>{Escape(name)}</title>")
@@ -93,7 +98,8 @@ internal sealed class LanesDrawing
     {
         var (bar, (from, to)) = (_bars[i], _lanes.BarOf(_operations[i]));
         var kind = _operations[i].Outcome switch { Outcome.Ok => "ok", Outcome.Unknown => "unknown", _ => "failed" };
-        _html.Append($"<g><title>{Escape(bar.Title)}</title><rect class=\"{(i == _culprit ? "bad" : bar.IsFaded ? $"{kind} other" : kind)}\" ")
+        _html.Append(
+            $"<g><title>{Escape(bar.Title)}</title><rect class=\"{(i == _culprit ? "bad" : bar.IsFaded ? $"{kind} other" : kind)}\" ")
             .Append($"x=\"{from}\" y=\"{top + 4}\" width=\"{Math.Max(to - from, 6)}\" height=\"{LaneHeight - 8}\" rx=\"3\"/>")
             .Append($"<text x=\"{from + 3}\" y=\"{top + 19}\">{(bar.Number > 0 ? $"<tspan class=\"place\">{bar.Number}</tspan> " : "")}")
             .Append($"{Escape(bar.Label)}</text></g>\n");

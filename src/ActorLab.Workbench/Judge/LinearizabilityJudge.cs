@@ -24,7 +24,8 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
     public override Examined Examine(History history, CancellationToken stopped = default)
     {
         history = translate is null ? history : new History([.. history.Operations.Select(Translate)]);
-        var (all, limits) = (history.Operations, new LinearizabilityOptions { TimeLimit = TimePerReport, MemoryBytes = 512 << 20, Cancellation = stopped });
+        var (all, limits) =
+            (history.Operations, new LinearizabilityOptions { TimeLimit = TimePerReport, MemoryBytes = 512 << 20, Cancellation = stopped });
         var places = Enumerable.Range(0, all.Count).Where(i => commands.IsInstanceOfType(all[i].Command)).ToList();
         var judged = JudgementOf(places.Select(i => all[i]), limits);
         var verdict = new HistoryVerdict(JudgeChoice.Linearizable, judged.Standing, judged.Sentence, judged.Result.Judged)
@@ -39,7 +40,8 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
         }
 
         if (FirstBrokenKey(judged, limits) is { } key && key != judged.Result.Culprit.Object
-            && places.FindAll(i => model.ObjectOf(all[i]) == key) is var own && JudgementOf(own.Select(i => all[i]), limits) is { Result.Culprit: not null } earlier)
+            && places.FindAll(i => model.ObjectOf(all[i]) == key) is var own
+            && JudgementOf(own.Select(i => all[i]), limits) is { Result.Culprit: not null } earlier)
         {
             (places, judged) = (own, earlier);
         }
@@ -120,7 +122,8 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
             var at = judged.Operations[place].CompletedAt;
             judged = JudgementOf(
                 judged.Operations.Where(one => one.InvokedAt < at && model.ObjectOf(one) != broken)
-                    .Select(one => one is { Outcome: Outcome.Ok } && one.CompletedAt >= at ? one with { Outcome = Outcome.Unknown, Reply = null } : one),
+                    .Select(one => one is { Outcome: Outcome.Ok } && one.CompletedAt >= at
+                        ? one with { Outcome = Outcome.Unknown, Reply = null } : one),
                 limits with { TimeLimit = TimeForFirst });
             key = judged.Result.Culprit?.Object ?? key;
         }

@@ -11,7 +11,8 @@ namespace ActorLab.Lab;
 internal static class LinearizableCommand
 {
     private static readonly Option<string> Model = Switches.Text(
-        "--model", $"The model to check it against: {string.Join(", ", HistoryFile.Descriptions.Select(model => model.Name))}", "NAME", "none");
+        "--model", $"The model to check it against: {string.Join(", ", HistoryFile.Descriptions.Select(model => model.Name))}", "NAME",
+        "none");
 
     private static readonly Option<string> Initial = Switches.Text("--initial", "What a register holds at the start", "VALUE", "nil");
 
@@ -19,7 +20,8 @@ internal static class LinearizableCommand
     {
         var command = new Command(
             "linearizable",
-            "Whether a history is linearizable: whether each operation can have taken effect at one moment between its call and its return.\n"
+            "Whether a history is linearizable: "
+                + "whether each operation can have taken effect at one moment between its call and its return.\n"
             + "Models:\n" + string.Join("\n", HistoryFile.Descriptions.Select(model => $"  {model.Name,-13} {model.Summary}"))
             + "\nExit code: 0 linearizable, 1 not, 2 bad input, 3 not decided: nothing to judge, or a limit was reached.")
         {
@@ -72,7 +74,8 @@ internal static class LinearizableCommand
         var name = parsed.GetRequiredValue(Model);
         if (name == "none")
         {
-            throw new BadInput($"lab judge linearizable needs --model: {string.Join(", ", HistoryFile.Descriptions.Select(known => known.Name))}.");
+            throw new BadInput(
+                $"lab judge linearizable needs --model: {string.Join(", ", HistoryFile.Descriptions.Select(known => known.Name))}.");
         }
 
         var model = HistoryFile.ModelNamed(name, parsed.GetRequiredValue(Initial));
@@ -94,7 +97,8 @@ internal static class LinearizableCommand
         }
 
         return Show(
-            new Judgement(history, model, result, CommandOf(parsed)) { Hint = HintOf(history.History, name, result) }, html, parsed.GetRequiredValue(Json),
+            new Judgement(history, model, result, CommandOf(parsed)) { Hint = HintOf(history.History, name, result) }, html,
+            parsed.GetRequiredValue(Json),
             Renderers.For(PbmIo.OfProcess(), json: false));
     }
 }

@@ -12,7 +12,8 @@ namespace ActorLab.Lab;
 /// <summary><c>lab judge set</c>, and the commands of the other <see cref="PlainJudges"/>.</summary>
 internal static class PlainCommand
 {
-    private static readonly Option<string> Total = Switches.Text("--total", "The sum of all accounts; auto: the sum that most reads have", "N", "auto");
+    private static readonly Option<string> Total = Switches.Text(
+        "--total", "The sum of all accounts; auto: the sum that most reads have", "N", "auto");
     private static readonly Option<bool> AllowNegative = Switches.Flag("--allow-negative", "Accounts may be overdrawn");
 
     public static Command Build(PlainJudge judge)
@@ -25,7 +26,8 @@ internal static class PlainCommand
             "echo" => Strict("Whether a request without an answer breaks it; auto: yes"),
             _ => null,
         };
-        var command = new Command(judge.Name, $"{judge.Claim}\nExit code: 0 it holds, 1 it is broken, 2 bad input, 3 undecided.") { JudgeCommand.Path };
+        var command = new Command(judge.Name,
+            $"{judge.Claim}\nExit code: 0 it holds, 1 it is broken, 2 bad input, 3 undecided.") { JudgeCommand.Path };
         Option?[] options =
         [
             strict, .. judge is BankJudge ? [Total, AllowNegative] : Array.Empty<Option>(), judge.MayBeKeyed ? JudgeCommand.Keyed : null,
@@ -47,7 +49,9 @@ internal static class PlainCommand
         static Option<string> Strict(string description) => Switches.Choice("--strict", description, "auto", "auto", "yes", "no");
     }
 
-    /// <exception cref="BadInput">A value does not have the shape that the judge needs, or the judge knows none of the functions.</exception>
+    /// <exception cref="BadInput">
+    /// A value does not have the shape that the judge needs, or the judge knows none of the functions.
+    /// </exception>
     public static HistoryVerdict Judge(PlainJudge judge, string path, FileHistory file, PlainOptions options)
     {
         var name = SafeText.Shorten(path, 200);
@@ -72,7 +76,8 @@ internal static class PlainCommand
         var (path, html) = (parsed.GetRequiredValue(JudgeCommand.Path), JudgeCommand.PageOf(parsed, JudgeCommand.Html));
         FirstCollection.PostponeFor(path);
         var file = HistoryFile.LoadPlain(
-            path, judge, parsed.GetRequiredValue(JudgeCommand.Format), judge.MayBeKeyed ? parsed.GetRequiredValue(JudgeCommand.Keyed) : KeyedValues.No);
+            path, judge, parsed.GetRequiredValue(JudgeCommand.Format),
+            judge.MayBeKeyed ? parsed.GetRequiredValue(JudgeCommand.Keyed) : KeyedValues.No);
         var watch = Stopwatch.StartNew();
         var verdict = Judge(judge, path, file, options);
         var elapsed = watch.Elapsed;
@@ -84,7 +89,8 @@ internal static class PlainCommand
 
         if (html is not null)
         {
-            renderer.Show(JudgeCommand.Save(PlainPage.Of(judge, file, verdict, Path.GetFileName(path)) with { Command = JudgeCommand.CommandOf(parsed) }, html));
+            renderer.Show(JudgeCommand.Save(
+                PlainPage.Of(judge, file, verdict, Path.GetFileName(path)) with { Command = JudgeCommand.CommandOf(parsed) }, html));
         }
 
         if (parsed.GetRequiredValue(JudgeCommand.Json))
@@ -104,7 +110,8 @@ internal static class PlainCommand
         .. verdict.Proof.Select(i => new Cell($"  {PlainPage.Describe(file, i)}", i == verdict.Proof.Last ? Tone.Bad : default)),
         .. verdict.Remarks.Select(remark => Cell.Warn(remark)),
         string.Join(", ", verdict.Figures.Select(figure => $"{figure.Key} {PlainPage.TextOf(figure.Value)}")),
-        $"{PlainPage.Totals(file.History, verdict)}; read in {file.Reading.TotalMilliseconds:N0} ms, judged in {elapsed.TotalMilliseconds:N0} ms",
+        $"{PlainPage.Totals(file.History, verdict)}; read in {file.Reading.TotalMilliseconds:N0} ms, "
+            + $"judged in {elapsed.TotalMilliseconds:N0} ms",
     ];
 
     private static string JsonOf(FileHistory file, HistoryVerdict verdict, TimeSpan elapsed) => JsonSerializer.Serialize(

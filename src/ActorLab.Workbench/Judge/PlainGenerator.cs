@@ -4,7 +4,8 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>
-/// Histories for the <see cref="PlainJudges"/>, recorded from a correct object: ten clients on three nodes, whose operations overlap. Some writes
+/// Histories for the <see cref="PlainJudges"/>, recorded from a correct object: ten clients on three nodes, whose operations overlap. Some
+/// writes
 /// fail, and some have an unknown outcome and take effect or not. The final reads come last.
 /// </summary>
 internal sealed class PlainGenerator
@@ -40,8 +41,10 @@ internal sealed class PlainGenerator
             "convergence" => generator.Registers(),
             _ => throw new ArgumentException($"There is no generator for the judge {judge}."),
         };
-        generator.Run([.. Enumerable.Range(0, Clients).Select(client => generator.Client(client, Endless(client), operations - finals.Length))]);
-        generator.Run([.. finals.Select((step, i) => generator.Client(i % Nodes, [step with { Call = step.Call with { IsFinal = true } }], operations))]);
+        generator.Run(
+            [.. Enumerable.Range(0, Clients).Select(client => generator.Client(client, Endless(client), operations - finals.Length))]);
+        generator.Run([.. finals.Select((step, i) =>
+            generator.Client(i % Nodes, [step with { Call = step.Call with { IsFinal = true } }], operations))]);
         return new History([.. generator._history]);
 
         static Step Echo(string text) => new(new("echo", null, text), () => text);
@@ -86,7 +89,9 @@ internal sealed class PlainGenerator
         var elements = new List<long>();
         var read = new Step(new("read"), elements.ToArray);
         return (
-            _ => _random.Next(_operations > 10_000 ? _operations / 3 : 3) == 0 ? read : Write(new("add", null, _next), _next++, elements.Add),
+            _ => _random.Next(_operations > 10_000 ? _operations / 3 : 3) == 0
+                ? read
+                : Write(new("add", null, _next), _next++, elements.Add),
             [read, read, read]);
     }
 
@@ -152,7 +157,9 @@ internal sealed class PlainGenerator
         var reads = Enumerable.Range(0, Keys).Select(key => new Step(new("read", $"k{key}"), () => values[key])).ToArray();
         return (_ => Next(_random.Next(Keys)), [.. reads.SelectMany(read => Enumerable.Repeat(read, Nodes))]);
 
-        Step Next(int key) => _random.Next(2) == 0 ? reads[key] : Write(reads[key].Call with { F = "write", Value = ++_next }, _next, value => values[key] = value);
+        Step Next(int key) => _random.Next(2) == 0
+            ? reads[key]
+            : Write(reads[key].Call with { F = "write", Value = ++_next }, _next, value => values[key] = value);
     }
 
     private static Step Write<T>(PlainCall call, T value, Action<T> apply) => new(

@@ -34,7 +34,8 @@ internal static class PlainPage
         var (operations, culprit) = (file.History.Operations, verdict.Proof.Last);
         var bars = verdict.Proof.Index().ToDictionary(one => one.Item, one => BarOf(one.Item, one.Index + 1));
         var key = ((PlainCall)operations[culprit].Command).Key;
-        var (before, after) = (Enumerable.Range(1, culprit).Select(i => culprit - i), Enumerable.Range(culprit + 1, operations.Count - culprit - 1));
+        var (before, after) =
+            (Enumerable.Range(1, culprit).Select(i => culprit - i), Enumerable.Range(culprit + 1, operations.Count - culprit - 1));
         foreach (var i in Near(before).Concat(Near(after)))
         {
             bars.TryAdd(i, BarOf(i, 0));
@@ -43,25 +44,30 @@ internal static class PlainPage
         return Join(
             Steps(verdict.Proof.Select(i => Describe(file, i))),
             LanesDrawing.Of(operations, bars, culprit),
-            LanesDrawing.Legend(LanesDrawing.Swatch("bad", "the impossible answer"), LanesDrawing.Swatch("ok other", "faded: not part of the proof")));
+            LanesDrawing.Legend(
+                LanesDrawing.Swatch("bad", "the impossible answer"), LanesDrawing.Swatch("ok other", "faded: not part of the proof")));
 
-        IEnumerable<int> Near(IEnumerable<int> places) => places.Where(i => operations[i].Command is PlainCall call && call.Key == key).Take(Neighbours);
+        IEnumerable<int> Near(IEnumerable<int> places) =>
+            places.Where(i => operations[i].Command is PlainCall call && call.Key == key).Take(Neighbours);
 
         Bar BarOf(int i, int number) =>
-            new(SafeText.Shorten(PlainCall.Describe(operations[i]), number > 0 ? MaxLettersOfProof : MaxLetters), Describe(file, i), number, number == 0);
+            new(SafeText.Shorten(PlainCall.Describe(operations[i]), number > 0 ? MaxLettersOfProof : MaxLetters), Describe(file, i), number,
+                number == 0);
     }
 
     /// <summary>One operation with its client and its place.</summary>
     public static string Describe(FileHistory file, int place)
     {
         var operation = file.History.Operations[place];
-        return $"{PlainOperation.NameOf(operation.Client)}  {SafeText.Shorten(PlainCall.Describe(operation), 300)}  ({file.PlaceOf(operation)})";
+        return $"{PlainOperation.NameOf(operation.Client)}  {SafeText.Shorten(PlainCall.Describe(operation), 300)}  "
+            + $"({file.PlaceOf(operation)})";
     }
 
     /// <summary>Such as <c>9 operations, 5 answers judged, 1 failed, 2 unknown</c>.</summary>
     public static string Totals(History history, HistoryVerdict verdict) =>
         $"{Counted.Of(history.Operations.Count, "operation")}, {Counted.Of(verdict.Judged, "answer")} judged, "
-        + $"{history.Operations.Count(one => one.Outcome == Outcome.Failed):N0} failed, {history.Operations.Count(one => one.Outcome == Outcome.Unknown):N0} unknown";
+        + $"{history.Operations.Count(one => one.Outcome == Outcome.Failed):N0} failed, "
+        + $"{history.Operations.Count(one => one.Outcome == Outcome.Unknown):N0} unknown";
 
     public static string TextOf(double figure) => figure.ToString("#,0.###", CultureInfo.InvariantCulture);
 }

@@ -69,7 +69,8 @@ internal sealed class StoreWords : IWords
         }
 
         var fields = FieldsOf(command).Where(field => !isEnd || field.Name is "f" or "key");
-        foreach (var (name, value) in isEnd && operation is { Outcome: Outcome.Ok, Reply: KvReply reply } ? fields.Concat(FieldsOf(reply)) : fields)
+        foreach (var (name, value) in isEnd && operation is { Outcome: Outcome.Ok, Reply: KvReply reply }
+            ? fields.Concat(FieldsOf(reply)) : fields)
         {
             json.WritePropertyName(name);
             JsonSerializer.Serialize(json, value);

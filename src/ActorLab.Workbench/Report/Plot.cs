@@ -37,7 +37,9 @@ internal sealed record Axis(string Label, double Min, double Max, bool IsLogarit
     private static double StepFor(double range) => PowerBelow(range) * ((range / PowerBelow(range)) switch { < 1.3 => 0.2, < 3 => 0.5, < 6 => 1, _ => 2 });
 }
 
-/// <summary>Up to four series, drawn as SVG for <see cref="ReportPart.Plots"/>. Bands may overlap: their labels stand in rows above the plot.</summary>
+/// <summary>
+/// Up to four series, drawn as SVG for <see cref="ReportPart.Plots"/>. Bands may overlap: their labels stand in rows above the plot.
+/// </summary>
 internal sealed record Plot(Axis X, Axis Y, IReadOnlyList<Series> Series, IReadOnlyList<Band> Bands)
 {
     private const int Left = 46, Top = 38, Bottom = 164, Legend = 198, RowHeight = 17, MaxRows = 8, MaxLetters = 36;
@@ -93,10 +95,13 @@ internal sealed record Plot(Axis X, Axis Y, IReadOnlyList<Series> Series, IReadO
 
     private string Draw((Band Band, double Middle, int? Row) label, int index)
     {
-        var (from, to, y) = (AtX(label.Band.From), Math.Max(AtX(label.Band.To), AtX(label.Band.From) + 2), Top - (RowHeight * (label.Row ?? 0)));
-        var shade = Invariant($"<path class='band{index % 2}' d='M{from} {y - 2}H{to}V{Bottom}H{from}Z'>") + $"<title>{ReportPart.Escape(label.Band.Label)}</title></path>";
+        var (from, to, y) =
+            (AtX(label.Band.From), Math.Max(AtX(label.Band.To), AtX(label.Band.From) + 2), Top - (RowHeight * (label.Row ?? 0)));
+        var shade = Invariant($"<path class='band{index % 2}' d='M{from} {y - 2}H{to}V{Bottom}H{from}Z'>")
+            + $"<title>{ReportPart.Escape(label.Band.Label)}</title></path>";
         return label.Row is null ? shade
-            : shade + Invariant($"<path class='span' d='M{from + 0.5} {y - 2}H{to - 0.5}'/>") + Text(label.Middle, y - 6, "middle", SafeText.Shorten(label.Band.Label, MaxLetters));
+            : shade + Invariant($"<path class='span' d='M{from + 0.5} {y - 2}H{to - 0.5}'/>")
+                + Text(label.Middle, y - 6, "middle", SafeText.Shorten(label.Band.Label, MaxLetters));
     }
 
     private string Draw(Series series, int index)
@@ -104,7 +109,8 @@ internal sealed record Plot(Axis X, Axis Y, IReadOnlyList<Series> Series, IReadO
         var points = series.Points.Select(point => (X: AtX(point.X), Y: AtY(point.Y))).ToList();
         var line = series.Marker == Marker.Line ? $"<polyline points='{string.Join(' ', points.Select(point => Invariant($"{point.X},{point.Y}")))}'/>" : "";
         var key = Left + 4 + (index * (IsWide ? 150 : 92));
-        var symbols = points.Distinct().Select(point => Symbol(series.Marker, point.X, point.Y)).Append(Symbol(series.Marker, key, Legend - 4));
+        var symbols = points.Distinct().Select(point => Symbol(series.Marker, point.X, point.Y))
+            .Append(Symbol(series.Marker, key, Legend - 4));
         return $"<g class='series{index}'>{line}{string.Concat(symbols)}</g>" + Text(key + 9, Legend, "start", series.Name);
     }
 

@@ -18,7 +18,8 @@ internal sealed record Banner(HistoryStanding Standing, string Headline, params 
 }
 
 /// <summary>
-/// Every page that the lab writes: one file, light or dark as the reader prefers. Its policy lets it load nothing, and allows only the scripts
+/// Every page that the lab writes: one file, light or dark as the reader prefers. Its policy lets it load nothing, and allows only the
+/// scripts
 /// and styles that its parts declare, by their hashes.
 /// </summary>
 internal sealed record ReportPage(string Title, params IReadOnlyList<ReportPart> Parts)

@@ -63,7 +63,8 @@ internal sealed record ReportPart(string Html)
         + $"<pre>{string.Join('\n', lines.Select(line => string.Join('\t', line.Split('\t').Select(Escape))))}</pre></details>");
 
     /// <summary>Side by side, as far as there is room.</summary>
-    public static ReportPart Plots(params IEnumerable<Plot> plots) => new($"<div class=\"plots\">{string.Concat(plots.Select(plot => plot.ToSvg()))}</div>");
+    public static ReportPart Plots(params IEnumerable<Plot> plots) =>
+        new($"<div class=\"plots\">{string.Concat(plots.Select(plot => plot.ToSvg()))}</div>");
 
     /// <summary>What the terminal showed. Progress is of no interest afterwards.</summary>
     public static ReportPart Of(Output output) => output switch

@@ -89,7 +89,8 @@ internal sealed class CycleDrawing
             _ => (from.X, from.Y + lower, to.X + BoxWidth, to.Y + lower, 180),
         };
         var place = x == tipX ? $"x=\"{x + 10}\" y=\"{((y + tipY) / 2) + 4}\"" : $"x=\"{(x + tipX) / 2}\" y=\"{y - 8}\" text-anchor=\"middle\"";
-        _svg.Append($"<g class=\"edge {edge.Label}{(edge.IsInferred ? " inferred" : "")}\"><title>{ReportPart.Escape(edge.ToString())}</title>")
+        _svg.Append(
+            $"<g class=\"edge {edge.Label}{(edge.IsInferred ? " inferred" : "")}\"><title>{ReportPart.Escape(edge.ToString())}</title>")
             .Append($"<path d=\"M{x} {y}H{tipX}V{tipY}\"/><polygon points=\"1,0 -11,-6 -11,6\" transform=\"translate({tipX} {tipY}) rotate({angle})\"/>")
             .Append($"<text {place}>{Fit($"{number}. {edge.Label} {edge.Earlier?.Key}", 18)}</text></g>");
     }

@@ -63,7 +63,8 @@ internal static class IsolationCommand
         IsolationView.Show(report, renderer);
         if (html is not null)
         {
-            renderer.Show(JudgeCommand.Save(IsolationPage.Of(report, Path.GetFileName(path)) with { Command = JudgeCommand.CommandOf(parsed) }, html));
+            renderer.Show(JudgeCommand.Save(
+                IsolationPage.Of(report, Path.GetFileName(path)) with { Command = JudgeCommand.CommandOf(parsed) }, html));
         }
 
         if (parsed.GetRequiredValue(JudgeCommand.Json))

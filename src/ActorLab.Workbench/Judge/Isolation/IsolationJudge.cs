@@ -41,20 +41,28 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         var (options, level) = (_options with { TimeLimit = TimePerReport, Cancellation = stopped }, guarantee.Level);
         var all = history.Operations.Select(one => (Txn: TxnOf(one), Given: one)).ToList();
         var places = Enumerable.Range(0, all.Count).Where(i => all[i].Txn is not null).ToList();
-        var (transactions, judged) = (new History([.. places.Select(i => all[i].Txn!)]), new History([.. all.Select(one => one.Txn ?? one.Given)]));
+        var (transactions, judged) =
+            (new History([.. places.Select(i => all[i].Txn!)]), new History([.. all.Select(one => one.Txn ?? one.Given)]));
         var words = $"{JudgeChoice.Isolation} --level {level}"
-            + (guarantee.Initial.IsEmpty ? "" : $" --initial {string.Join(',', guarantee.Initial.Select(pair => $"{pair.Key}={pair.Value}"))}");
+            + (guarantee.Initial.IsEmpty
+                ? "" : $" --initial {string.Join(',', guarantee.Initial.Select(pair => $"{pair.Key}={pair.Value}"))}");
         var (result, doubt) = Check(history, transactions, options, isPartial: false);
-        var verdict = new HistoryVerdict(JudgeChoice.Isolation, HistoryStanding.Undecided, doubt ?? result!.Reason ?? "", result?.Judged ?? 0);
+        var verdict = new HistoryVerdict(
+            JudgeChoice.Isolation, HistoryStanding.Undecided, doubt ?? result!.Reason ?? "", result?.Judged ?? 0);
         if (doubt is not null || result!.Holds[level] != false)
         {
-            var holds = verdict with { Standing = HistoryStanding.Holds, Sentence = $"{Counted.Of(verdict.Judged, "committed transaction")} satisfy {level}." };
+            var holds = verdict with
+            {
+                Standing = HistoryStanding.Holds,
+                Sentence = $"{Counted.Of(verdict.Judged, "committed transaction")} satisfy {level}.",
+            };
             return new Examined(doubt is null && result!.Judged > 0 ? holds : verdict, judged, words, ReportPart.Empty);
         }
 
         (result, _) = Earliest(transactions, result, options with { TimeLimit = TimeForFirst }, TimeForFirst);
         var anomaly = result.Anomalies.First(one => level.Implies(one.RulesOut));
-        var proof = anomaly.Transactions.OrderBy(txn => transactions.Operations[txn].CompletedAt ?? long.MinValue).TakeLast(IsolationReport.MaxShown).ToList();
+        var proof = anomaly.Transactions.OrderBy(txn => transactions.Operations[txn].CompletedAt ?? long.MinValue)
+            .TakeLast(IsolationReport.MaxShown).ToList();
         var last = transactions.Operations[proof[^1]];
         verdict = verdict with
         {
@@ -64,7 +72,8 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
             At = last.CompletedAt ?? last.InvokedAt,
             Proof = [.. proof.Select(txn => places[txn])],
         };
-        return new Examined(verdict, judged, words, IsolationPage.Cycles(new IsolationReport(new FileHistory(transactions, []), result, null), anomaly));
+        return new Examined(
+            verdict, judged, words, IsolationPage.Cycles(new IsolationReport(new FileHistory(transactions, []), result, null), anomaly));
     }
 
     private HistoryJudgement Judge(History history, bool isPartial)
@@ -136,7 +145,8 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         var cycles = anomaly.Cycles.Select((cycle, i) => $"{IsolationReport.CaseOf(anomaly, i)} {string.Join("; ", IsolationReport.StepsOf(cycle))}.".TrimStart());
         var names = IsolationReport.Abridged(
             anomaly.Transactions, txn => $"{Anomaly.NameOf(txn)} is operation {history.Operations[txn].Number} of {history.Operations[txn].Client}");
-        return new HistoryFault(string.Join(' ', [$"{IsolationReport.TitleOf(anomaly)}.", anomaly.Summary, .. cycles, $"{string.Join(", ", names)}."]), at);
+        return new HistoryFault(
+            string.Join(' ', [$"{IsolationReport.TitleOf(anomaly)}.", anomaly.Summary, .. cycles, $"{string.Join(", ", names)}."]), at);
     }
 
     /// <summary>Forgets the later completions. A transaction of unknown outcome matters only if its writes were read.</summary>

@@ -17,7 +17,8 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
         : Result.Strongest is null ? null
         : Result.Holds[IsolationLevel.StrictSerializable] != false;
 
-    public HistoryStanding Standing => Passes switch { true => HistoryStanding.Holds, false => HistoryStanding.Broken, null => HistoryStanding.Undecided };
+    public HistoryStanding Standing =>
+        Passes switch { true => HistoryStanding.Holds, false => HistoryStanding.Broken, null => HistoryStanding.Undecided };
 
     public int Exit => JudgeCommand.CodeOf(Standing);
 
@@ -72,7 +73,8 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
         }
 
         var (from, to) = (File.LineAt(operation.InvokedAt), File.LineAt(operation.CompletedAt ?? operation.InvokedAt));
-        return $"process {SafeText.Shorten(operation.Client.ToString(), 40)}, {(from == to ? $"line {from}" : $"lines {from} and {to}")}{end}";
+        return $"process {SafeText.Shorten(operation.Client.ToString(), 40)}, "
+            + $"{(from == to ? $"line {from}" : $"lines {from} and {to}")}{end}";
     }
 
     /// <summary>A line for each transaction of an anomaly. Whatever is abridged keeps what the summary and the dependencies shown refer to.</summary>

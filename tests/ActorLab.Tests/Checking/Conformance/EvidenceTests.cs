@@ -41,7 +41,8 @@ public sealed class EvidenceTests
         var scenario = CampProperties.Counting(CampScenario.Family.With(("nodes", 3), ("orders", 14)));
         var watch = Follow(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(60) }, GeneralsLive.Form);
 
-        Assert.Contains("beyond the bound. The paper promises nothing", watch.BreachOf((Property.Always)scenario.Properties[1])?.Sentence, StringComparison.Ordinal);
+        Assert.Contains("beyond the bound. The paper promises nothing", watch.BreachOf((Property.Always)scenario.Properties[1])?.Sentence,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -61,7 +62,8 @@ public sealed class EvidenceTests
     private static FollowedRun Follow(Scenario scenario, SimulationOptions options, LiveForm form)
     {
         var watch = new FollowedRun(scenario, form);
-        Simulator.Run(scenario, options with { Properties = [], Watch = turn => watch.Count(new FollowedTurn(1, null!, turn.AsHappening(), 0), isUp: true) });
+        Simulator.Run(scenario,
+            options with { Properties = [], Watch = turn => watch.Count(new FollowedTurn(1, null!, turn.AsHappening(), 0), isUp: true) });
         return watch;
     }
 }

@@ -44,7 +44,8 @@ public sealed class FollowedRunTests
         NotJudged("a message from a turn", Keeping, Boot(0), Keep(2, 1) with { Sender = Self, Envelope = 7 });
         NotJudged("not the disk after any turn", Keeping, Boot(0), Boot(4));
         NotJudged("it has 0 effects instead of 1", Keeping, Boot(0), Keep(2, 1) with { Effects = 1 });
-        NotJudged("timer tick expires but is not armed", Keeping, Boot(0), Keep(2, 1) with { Sender = null, Timer = new("tick", TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1)) });
+        NotJudged("timer tick expires but is not armed", Keeping, Boot(0),
+            Keep(2, 1) with { Sender = null, Timer = new("tick", TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1)) });
         NotJudged("does not read its clock", Keeping, Boot(0), Keep(2, 1) with { Clock = [1, 2] });
         NotJudged("could not be replayed", Keeping, Boot(0), Keep(2, 1) with { Payload = [99] });
         NotJudged("Too fast", Keeping, Boot(0), new FeedEntry.Gap("Too fast."), Keep(2, 10), new FeedEntry.Durable(0, 2));

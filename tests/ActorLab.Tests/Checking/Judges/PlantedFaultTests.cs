@@ -38,7 +38,8 @@ public sealed class PlantedFaultTests : IDisposable
         var history = PlainGenerator.Of(name, 1, Operations);
         foreach (var outcome in new[] { Outcome.Failed, Outcome.Unknown })
         {
-            var verdict = PlainJudges.Named(name).Explain(new History([.. history.Operations.Select(one => one with { Outcome = outcome, Reply = null })]));
+            var verdict = PlainJudges.Named(name).Explain(
+                new History([.. history.Operations.Select(one => one with { Outcome = outcome, Reply = null })]));
             Assert.Equal((HistoryStanding.Undecided, 0), (verdict.Standing, verdict.Judged));
         }
 
@@ -68,10 +69,12 @@ public sealed class PlantedFaultTests : IDisposable
         {
             var (all, random) = (PlainGenerator.Of(name, seed, Operations).Operations, new Random(seed));
             var (place, reply) = Enumerable.Range(0, all.Count).Where(i => all[i].Outcome == Outcome.Ok)
-                .Select(i => (Place: i, Reply: Plant($"{name} {fault}", all, all[i]))).Where(one => one.Reply is not null).MinBy(_ => random.Next());
+                .Select(i => (Place: i, Reply: Plant($"{name} {fault}", all, all[i]))).Where(one => one.Reply is not null).MinBy(
+                    _ => random.Next());
             var verdict = JudgeTwice(name, new History(all.SetItem(place, all[place] with { Reply = reply })));
             Assert.True(
-                verdict is { Standing: HistoryStanding.Broken, Proof.Count: <= 6 } && verdict.Figures[fault] > 0 && verdict.Proof.Contains(place)
+                verdict is { Standing: HistoryStanding.Broken, Proof.Count: <= 6 } && verdict.Figures[fault] > 0
+                    && verdict.Proof.Contains(place)
                 && verdict.At == all[verdict.Proof.Last].CompletedAt,
                 $"Seed {seed}, operation {place}: {verdict}");
         }
@@ -81,7 +84,8 @@ public sealed class PlantedFaultTests : IDisposable
     private static object? Plant(string fault, Seq<HistoryOperation> all, HistoryOperation operation)
     {
         var before = all.Where(one => one is { Outcome: Outcome.Ok } && one.CompletedAt < operation.InvokedAt);
-        var (call, polled) = ((PlainCall)operation.Command, operation.Reply is object[][] and [["poll", KeyValuePair<int, List<long[]>>[] and [var pair]]] ? pair : default);
+        var (call, polled) = ((PlainCall)operation.Command,
+            operation.Reply is object[][] and [["poll", KeyValuePair<int, List<long[]>>[] and [var pair]]] ? pair : default);
         var acknowledged = before.Select(one => ((PlainCall)one.Command).Value).OfType<long>();
         return (fault, operation.Reply) switch
         {
@@ -97,7 +101,8 @@ public sealed class PlantedFaultTests : IDisposable
             ("log skipped", _) when polled.Value is [var first, _, _, ..] records && all.Any(one => Acknowledges(one, records[1])) =>
                 Poll([first, .. records[2..]]),
             ("log reordered", _) when polled.Value is [var first, var second, .. var rest] => Poll([.. rest, second, first]),
-            ("log overwritten", _) when polled.Value is [var first, var second, .. var rest] && before.Any(one => Acknowledges(one, first)) =>
+            ("log overwritten", _) when polled.Value is [var first, var second, .. var rest]
+                && before.Any(one => Acknowledges(one, first)) =>
                 Poll([[first[0], second[1]], second, .. rest]),
             ("echo wrong", string text) => text + "!",
             ("convergence disagree", long value) when call.IsFinal => value + 1,
@@ -106,9 +111,11 @@ public sealed class PlantedFaultTests : IDisposable
 
         long[]? Without(long[] items) => items.Intersect(acknowledged).ToList() is [.., var known] ? [.. items.Except([known])] : null;
 
-        object Poll(List<long[]> records) => new[] { new object[] { "poll", new Dictionary<int, List<long[]>> { [polled.Key] = records } } };
+        object Poll(List<long[]> records) =>
+            new[] { new object[] { "poll", new Dictionary<int, List<long[]>> { [polled.Key] = records } } };
 
-        static bool Acknowledges(HistoryOperation send, long[] record) => send.Reply is object[][] and [["send", _, var sent]] && sent == record;
+        static bool Acknowledges(HistoryOperation send, long[] record) =>
+            send.Reply is object[][] and [["send", _, var sent]] && sent == record;
     }
 
     /// <summary>Judges strictly, in memory and from a saved file, which must agree.</summary>
@@ -118,7 +125,8 @@ public sealed class PlantedFaultTests : IDisposable
         var verdict = judge.Explain(history, Strict);
         HistoryFile.Save(_file, history);
         var again = judge.Explain(Histories.Load(_file, judge), Strict);
-        Assert.Equal((verdict.Standing, verdict.Sentence, verdict.Judged, verdict.Proof), (again.Standing, again.Sentence, again.Judged, again.Proof));
+        Assert.Equal((verdict.Standing, verdict.Sentence, verdict.Judged, verdict.Proof),
+            (again.Standing, again.Sentence, again.Judged, again.Proof));
         Assert.Equal(verdict.Figures, again.Figures);
         return verdict;
     }

@@ -14,18 +14,21 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
     public async Task All_parts_work_offline_under_the_policy_and_text_stays_text()
     {
         var history = PlainGenerator.Of("unique-ids", 1, 40).Operations;
-        var doubled = Examined.By(PlainJudges.Named("unique-ids"), new History([.. history.Select(one => one.Number % 20 < 2 ? one with { Reply = Evil } : one)]));
+        var doubled = Examined.By(PlainJudges.Named("unique-ids"),
+            new History([.. history.Select(one => one.Number % 20 < 2 ? one with { Reply = Evil } : one)]));
         var cycle = new IsolationJudge(new HistoryGuarantee.Isolated(IsolationLevel.Serializable))
             .Examine(TxnGenerator.Of(1, new TxnShape { Transactions = 20, Anomalies = ["G2-item"] }));
         Series rate = new(Evil, Marker.Line, [.. Enumerable.Range(0, 61).Select(second => ((double)second, second % 20 * 5.0))]);
         Band[] faults = [new(2, 3, "kill n1"), new(3, 20, Evil), new(4, 4, "pause n2"), new(40, 70, "cut n1 | n2 n3")];
         var report = new ReportPage(
             Evil,
-            ReportPart.Section(Evil, ReportPart.Plots(new Plot(Axis.UpTo("seconds", 60), Axis.UpTo(Evil, 100), [rate], faults) { IsWide = true })),
+            ReportPart.Section(
+                Evil, ReportPart.Plots(new Plot(Axis.UpTo("seconds", 60), Axis.UpTo(Evil, 100), [rate], faults) { IsWide = true })),
             ReportPart.Section("Lanes", doubled.Picture),
             ReportPart.Section("Cycle", cycle.Picture),
             ReportPart.Section("Diagram", DiagramHtml.Embedded(Samples.Raft with { Title = Evil })),
-            ReportPart.Section("Text", ReportPart.Table(new Output.Table([Evil], [[Evil]])), ReportPart.Log(Evil, [Evil, "a\tb\u001b[31m"], isOpen: true)),
+            ReportPart.Section(
+                "Text", ReportPart.Table(new Output.Table([Evil], [[Evil]])), ReportPart.Log(Evil, [Evil, "a\tb\u001b[31m"], isOpen: true)),
             new ReportPart("<script>document.title = 'undeclared'</script>"))
         {
             Banner = Banner.Of(doubled.Verdict),
@@ -40,7 +43,8 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(Evil, await page.TitleAsync());
         Assert.Equal($"{Evil}\na\tb\\x1b[31m", await page.Locator("pre").TextContentAsync());
         Assert.Equal(0, await page.Locator("img").CountAsync());
-        Assert.Equal("8px", await page.EvaluateAsync<string>("getComputedStyle(document.querySelector('.verdict.Broken')).borderLeftWidth"));
+        Assert.Equal(
+            "8px", await page.EvaluateAsync<string>("getComputedStyle(document.querySelector('.verdict.Broken')).borderLeftWidth"));
         Assert.Contains("Content Security Policy", Assert.Single(browser.Errors), StringComparison.Ordinal);
     }
 }

@@ -70,7 +70,8 @@ public sealed class ExperimentTests
     {
         const string text = "<b>";
         var plot = new Plot(new Axis(text, 0, 1), new Axis(text, 0, 1), [new Series(text, Marker.Line, [(0, 1)])], [new Band(0, 1, text)]);
-        var page = new Findings(text, [new Panel(text, text, [plot])]).PageOf(text, [new Output.Line([text]), new Output.Table([text], [[text]])]).ToHtml();
+        var page = new Findings(text, [new Panel(text, text, [plot])]).PageOf(text,
+            [new Output.Line([text]), new Output.Table([text], [[text]])]).ToHtml();
         Assert.DoesNotContain(text, page, StringComparison.Ordinal);
     }
 

@@ -46,7 +46,8 @@ public sealed class ChoiceTests : IDisposable
     [InlineData("add 1; read = [1]", "--json set FILE", "The name of the judge comes first")]
     [InlineData("add 1; read = [1]", "countr FILE", "Did you mean counter?")]
     [InlineData("add 1; read = [1]", "counter FILE", "is a history for the judge set: lab judge set")]
-    [InlineData("add 1; add x; read = 1", "counter FILE", "Line 4: The add by process 1 cannot be judged: the value is x, not a whole number.")]
+    [InlineData(
+        "add 1; add x; read = 1", "counter FILE", "Line 4: The add by process 1 cannot be judged: the value is x, not a whole number.")]
     [InlineData("add 1; read = x", "set FILE", "Line 4: The read by process 1 cannot be judged: the answer is x, not a list.")]
     [InlineData("add; read = []", "set FILE", "Line 1: The add by process 0 cannot be judged: it has no value.")]
     [InlineData("transfer {}; read = {0 x}", "bank FILE", "account 0 has x, not a whole number.")]
@@ -97,9 +98,11 @@ public sealed class ChoiceTests : IDisposable
             (new KvCommand.Put("long", "1"), new KvReply.Done()), (client, null), (new KvCommand.Put("long", "2"), new KvReply.Done()),
             (new KvCommand.Get("long"), new KvReply.Found("1")), (new KvCommand.Get("short"), new KvReply.Found("3")),
         ];
-        var history = new History([.. steps.Select((step, i) => new HistoryOperation(client, i, step.Command, 10 * i, (10 * i) + 5, Outcome.Ok, step.Reply))]);
+        var history = new History(
+            [.. steps.Select((step, i) => new HistoryOperation(client, i, step.Command, 10 * i, (10 * i) + 5, Outcome.Ok, step.Reply))]);
         var examined = LinearizabilityJudge.OfStore.Examine(history);
-        Assert.Equal((HistoryStanding.Broken, 35, Seq.Of(0, 2, 3)), (examined.Verdict.Standing, examined.Verdict.At, examined.Verdict.Proof));
+        Assert.Equal(
+            (HistoryStanding.Broken, 35, Seq.Of(0, 2, 3)), (examined.Verdict.Standing, examined.Verdict.At, examined.Verdict.Proof));
         Assert.StartsWith("The answer \"get long: 1\" to n1/client is impossible", examined.Verdict.Sentence, StringComparison.Ordinal);
         Assert.Contains("<rect class=\"bad\"", examined.Picture.Html, StringComparison.Ordinal);
         examined.Save(File);
@@ -127,7 +130,8 @@ public sealed class ChoiceTests : IDisposable
     private async Task<(int Exit, string Error)> Run(string words)
     {
         var error = new StringWriter();
-        var exit = await LabCommandLine.Run(["judge", .. words.Split(' ').Select(word => word.Replace("FILE", File, StringComparison.Ordinal))], error);
+        var exit = await LabCommandLine.Run(
+            ["judge", .. words.Split(' ').Select(word => word.Replace("FILE", File, StringComparison.Ordinal))], error);
         return (exit, error.ToString());
     }
 }

@@ -20,7 +20,8 @@ public sealed class EvidenceTests : IDisposable
         var judged = Judge(text, "kv-store");
         Assert.Equal((LinearizabilityVerdict.Unknown, coverage), (judged.Result.Verdict, judged.Coverage));
         Assert.StartsWith(reason, judged.Result.Reason, StringComparison.Ordinal);
-        Assert.Contains($"<div class=\"verdict Undecided\"><b>unknown</b><p>{reason}", HistoryPage.Of(judged).ToHtml(), StringComparison.Ordinal);
+        Assert.Contains(
+            $"<div class=\"verdict Undecided\"><b>unknown</b><p>{reason}", HistoryPage.Of(judged).ToHtml(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -52,7 +53,8 @@ public sealed class EvidenceTests : IDisposable
     {
         var judged = Judge(string.Concat(operations.Split(", ").Select(one => one.Split(' ', 2)).Select(words => Done(words[0], words[1]))), "cas-register");
         Assert.Equal(LinearizabilityVerdict.NotLinearizable, judged.Result.Verdict);
-        Assert.Equal(initial is null ? null : JudgeCommand.InitialHint(initial), LinearizableCommand.HintOf(judged.File.History, "cas-register", judged.Result));
+        Assert.Equal(initial is null
+            ? null : JudgeCommand.InitialHint(initial), LinearizableCommand.HintOf(judged.File.History, "cas-register", judged.Result));
     }
 
     private static string Done(string function, string value) =>

@@ -49,7 +49,8 @@ public sealed class JudgeCommandTests : IDisposable
     [InlineData("{:process 0 :type :invoke :f :write", "register", "Line 1: this value has no closing '}'.")]
     [InlineData("{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :okay :f :write}", "register", "Line 2: the type of an event is")]
     [InlineData("{:process 0 :type :invoke :f :write :value 1}\n\n{:process 0 :type :invoke :f :read}", "register", "Line 3: process 0 invokes an operation while the one from line 1 is still open.")]
-    [InlineData("{:process 0 :type :ok :f :write :value 1}", "register", "Line 1: process 0 has no open operation that could be ok. The verdict depends on when operations began")]
+    [InlineData("{:process 0 :type :ok :f :write :value 1}", "register",
+        "Line 1: process 0 has no open operation that could be ok. The verdict depends on when operations began")]
     [InlineData("{:process 0 :type :invoke :f :append :value 1}", "register", "Line 1: the model register has read, write, not \"append\". Try --model kv.")]
     [InlineData("{:process 0 :type :invoke :f :cas :value 1}", "cas-register", "Line 1: the value of cas is [from to], not 1.")]
     [InlineData("{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :write :value 1}", "register", "Line 2: process 0 invoked read in line 1, but this completes write.")]
@@ -148,7 +149,8 @@ public sealed class JudgeCommandTests : IDisposable
         var html = HistoryPage.Of(Judged(file, "kv")).ToHtml();
         Assert.Contains($">read: {value}</text>", html, StringComparison.Ordinal);
         Assert.Contains("<tspan class=\"place\">1</tspan> write 2</text>", html, StringComparison.Ordinal);
-        Assert.Contains("Drawn: key <span class=\"Strong\">b</span>, 2 of its 2 operations. The history has 3 operations on 2 keys.", html, StringComparison.Ordinal);
+        Assert.Contains("Drawn: key <span class=\"Strong\">b</span>, 2 of its 2 operations. The history has 3 operations on 2 keys.", html,
+            StringComparison.Ordinal);
         Assert.Contains("To repeat: <code>lab judge linearizable h --model kv</code>", html, StringComparison.Ordinal);
         Assert.Contains("(lines 6 to 7)", html, StringComparison.Ordinal);
         Assert.Contains(".names { position: sticky;", html, StringComparison.Ordinal);
