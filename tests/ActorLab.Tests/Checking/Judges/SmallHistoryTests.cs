@@ -1,4 +1,5 @@
 using ActorLab.Checking;
+using ActorLab.Lab;
 
 namespace ActorLab.Tests.Judges;
 
@@ -125,7 +126,7 @@ public sealed class SmallHistoryTests : IDisposable
     {
         var set = PlainJudges.Named("set");
         var history = PlainGenerator.Of("set", 1, 60_000);
-        ActorLab.Lab.HistoryFile.Save(_file, history);
+        HistoryFile.Save(_file, history);
         Assert.Equal(set.Explain(history).Figures, set.Explain(Histories.Load(_file, set)).Figures);
     }
 
