@@ -65,7 +65,10 @@ public sealed class FaultPlayer : IAsyncDisposable
 
     /// <summary>Begins to play; ends when what is in force from the start has reached the nodes.</summary>
     /// <exception cref="CommandFailed">A plan is being played.</exception>
-    public async Task Start(FaultPlan plan, CancellationToken stopped)
+    public Task Start(FaultPlan plan, CancellationToken stopped) => Start(plan, () => Task.CompletedTask, stopped);
+
+    /// <summary>The same, with something to do under the faults of time 0 before the schedule's clock starts.</summary>
+    internal async Task Start(FaultPlan plan, Func<Task> begin, CancellationToken stopped)
     {
         await _one.WaitAsync(stopped).ConfigureAwait(false);
         try
@@ -89,6 +92,7 @@ public sealed class FaultPlayer : IAsyncDisposable
                 await Strike(i, stopped).ConfigureAwait(false);
             }
 
+            await begin().ConfigureAwait(false);
             _watch.Restart(); // what is in force from the start is in force
             _playing = Task.Run(() => Play(_stop.Token), CancellationToken.None);
         }

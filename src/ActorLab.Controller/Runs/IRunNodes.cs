@@ -7,6 +7,10 @@ internal interface IRunNodes : IFaultTarget
 {
     Set<NodeId> Ids { get; }
 
+    /// <summary>Starts what is tested, afresh. The faults of time 0 are in force, so its very first messages meet them.</summary>
+    /// <exception cref="Console.CommandFailed">It does not start.</exception>
+    Task Begin(CancellationToken stopped);
+
     /// <exception cref="NodeSilent">The node did not answer.</exception>
     Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped);
 

@@ -23,13 +23,21 @@ internal sealed class Runner
     /// <param name="run">What to do.</param>
     /// <param name="progress">Told what is going on, about once a second.</param>
     /// <param name="stopped">Ends it early: what has happened is judged.</param>
+    /// <exception cref="OperationCanceledException">It was stopped before it began.</exception>
     public static async Task<RunResult> Do(Run run, Action<string> progress, CancellationToken stopped)
     {
         var bites = new BiteWatch(run.Nodes);
         await using var player = new FaultPlayer(bites, Serilog.Core.Logger.None);
+        try
+        {
+            await player.Start(run.Faults, () => run.Nodes.Begin(stopped), stopped).ConfigureAwait(false);
+        }
+        catch
+        {
+            await run.Nodes.TakeBack(CancellationToken.None).ConfigureAwait(false);
+            throw;
+        }
 
-        // The run begins when the faults of time 0 are in force. That takes milliseconds, so it is not interrupted.
-        await player.Start(run.Faults, CancellationToken.None).ConfigureAwait(false);
         return await new Runner(run, bites, progress).Do(player, stopped).ConfigureAwait(false);
     }
 

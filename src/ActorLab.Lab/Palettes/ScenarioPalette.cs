@@ -89,17 +89,6 @@ internal static class ScenarioPalette
         c.Line("The scenarios of lab check --list also run, without commands of their own. If the name is taken above, write check:NAME.", Tone.Dim);
     }
 
-    /// <summary>Starts a scenario with empty disks, also one that runs.</summary>
-    internal static Task StartFresh(LabContext lab, string name, IReadOnlyDictionary<string, int> parameters, CancellationToken stopped)
-    {
-        if (lab.Board.Runs(name))
-        {
-            lab.Board.Stop(name);
-        }
-
-        return Start(lab, name, parameters, fresh: true, new OutputWriter(_ => { }), stopped);
-    }
-
     /// <summary>Ends when all roles run.</summary>
     internal static async Task Start(
         LabContext lab, string name, IReadOnlyDictionary<string, int> parameters, bool fresh, OutputWriter c, CancellationToken stopped)

@@ -14,23 +14,43 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
 
     private readonly LabContext _lab;
-    private readonly ScenarioPlan _plan;
     private readonly FaultStriker _striker;
     private readonly bool _hasRoles;
     private readonly Dictionary<string, (int Starts, Dictionary<(string Rule, string Link), long> Hits)> _seen = [];
     private readonly ConcurrentQueue<RunFinding> _mishaps = [];
     private Map<string, long> _hits = [];
 
+    /// <param name="lab">Whose processes.</param>
+    /// <param name="plan">What <see cref="Begin"/> starts.</param>
     public LabRunNodes(LabContext lab, ScenarioPlan plan)
     {
-        (_lab, _plan, _striker) = (lab, plan, new FaultStriker(lab.Supervisor, lab.Faults));
+        (_lab, Plan, _striker) = (lab, plan, new FaultStriker(lab.Supervisor, lab.Faults));
         _hasRoles = !lab.Board.Build(plan).Placements.IsEmpty;
         lab.Supervisor.EndedUnexpectedly += Note;
     }
 
+    /// <summary>The scenario, with the number of its run once that has begun.</summary>
+    public ScenarioPlan Plan { get; private set; }
+
     public Set<NodeId> Ids => _lab.Ids;
 
     public void Dispose() => _lab.Supervisor.EndedUnexpectedly -= Note;
+
+    /// <summary>A scenario without roles is not started anew: its workload writes under names of its own.</summary>
+    public async Task Begin(CancellationToken stopped)
+    {
+        if (_hasRoles && _lab.Board.Runs(Plan.Name))
+        {
+            _lab.Board.Stop(Plan.Name);
+        }
+
+        if (!_lab.Board.Runs(Plan.Name))
+        {
+            await ScenarioPalette.Start(_lab, Plan.Name, Plan.Parameters, fresh: true, new OutputWriter(_ => { }), stopped).ConfigureAwait(false);
+        }
+
+        Plan = _lab.Board.PlanOf(Plan.Name);
+    }
 
     public Task Strike(FaultAction action, CancellationToken stopped) => _striker.Strike(action, stopped);
 
@@ -43,7 +63,7 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
         try
         {
             var status = await _lab.Nodes.Status(node.Name, stopped).ConfigureAwait(false);
-            return status.Scenarios.Any(_plan.Same) && status.Roles.All(role => role.Scenario != _plan.Name || role is { Running: true, Trouble: null });
+            return status.Scenarios.Any(Plan.Same) && status.Roles.All(role => role.Scenario != Plan.Name || role is { Running: true, Trouble: null });
         }
         catch (NodeSilent)
         {
@@ -56,7 +76,7 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
         using var glance = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         glance.CancelAfter(Glance);
         var nodes = _lab.Supervisor.Nodes.Where(node => node.Life == NodeLife.Running).ToList();
-        var leader = OrNull(_lab.Leader(_plan.Name, glance.Token));
+        var leader = OrNull(_lab.Leader(Plan.Name, glance.Token));
         foreach (var (node, status) in nodes.Zip(await Task.WhenAll(nodes.Select(node => OrNull(_lab.Nodes.LinkFaults(node.Name, glance.Token)!))).ConfigureAwait(false)))
         {
             if (status is not null)
@@ -74,14 +94,14 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
     public async Task<Seq<RunFinding>> Judge(CancellationToken stopped)
     {
         var asked = TraceRing.Now;
-        var roles = (await _lab.Statuses(stopped).ConfigureAwait(false)).SelectMany(one => one.Answer?.Roles ?? []).Where(role => role.Scenario == _plan.Name).ToList();
+        var roles = (await _lab.Statuses(stopped).ConfigureAwait(false)).SelectMany(one => one.Answer?.Roles ?? []).Where(role => role.Scenario == Plan.Name).ToList();
         if (roles.FirstOrDefault(role => role.Halted || role.Broke is not null) is { } failed)
         {
             _mishaps.Enqueue(new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{failed.Address} failed: {failed.HaltReason ?? failed.Broke}") { At = asked });
         }
 
-        await _lab.Live.Judge.CatchUp(_plan.Name).WaitAsync(stopped).ConfigureAwait(false);
-        var verdicts = _lab.Live.Judge.Find(_plan)?.Verdicts(asked, roles.Select(role => role.FeedGap).FirstOrDefault(gap => gap is not null)) ?? [];
+        await _lab.Live.Judge.CatchUp(Plan.Name).WaitAsync(stopped).ConfigureAwait(false);
+        var verdicts = _lab.Live.Judge.Find(Plan)?.Verdicts(asked, roles.Select(role => role.FeedGap).FirstOrDefault(gap => gap is not null)) ?? [];
         return [.. verdicts.Select(FindingOf), .. _mishaps.OrderByDescending(one => one.Verdict).Take(1)];
     }
 

@@ -12,19 +12,20 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
 {
     private const long MinFreeBytes = 8 << 20;
 
-    /// <param name="plan">The scenario, which has just started with empty disks.</param>
+    /// <param name="name">Under which the nodes run the scenario. Its disks are emptied.</param>
     /// <param name="folder">Where the run is kept.</param>
     /// <param name="progress">Told what is going on.</param>
     /// <param name="stopped">Ends it early: what has happened is judged and kept.</param>
-    public async Task<TestRecord> Test(ScenarioPlan plan, string folder, Action<string> progress, CancellationToken stopped)
+    public async Task<TestRecord> Test(string name, string folder, Action<string> progress, CancellationToken stopped)
     {
+        var plan = new ScenarioPlan(name, subject.Parameters);
         using var nodes = new LabRunNodes(lab, plan);
         var run = TestSetup.Of(subject, request, lab.Board, plan, lab.Ids, lab.Options.Shape).On(nodes);
         var result = Excused(await WithClockBound(lab.Board.Build(plan).Clocks, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false));
         var record = TestRecord.Of(request, subject.Promise, lab.Ids.Count, result) with { Folder = folder };
         progress("writing the report");
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
-        var picture = await PictureOf(plan, result).ConfigureAwait(false);
+        var picture = await PictureOf(nodes.Plan, result).ConfigureAwait(false);
         try
         {
             TestFolder.Write(record, run.Faults, new TestPage(record, result, logs, picture));

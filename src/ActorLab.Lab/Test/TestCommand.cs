@@ -9,6 +9,10 @@ namespace ActorLab.Lab;
 /// <summary><c>lab test</c>.</summary>
 internal static class TestCommand
 {
+    /// <summary>What takes the place of one run of a minute where the subject <see cref="TestSubject.ActsOnce"/>.</summary>
+    private const int ShortRuns = 40;
+
+    private static readonly TimeSpan ShortTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LongestTime = TimeSpan.FromHours(6);
 
     private static readonly Argument<string> Name = new("name") { Arity = ArgumentArity.ZeroOrOne, Description = "An algorithm, or a mutant such as raft:forgets-its-vote" };
@@ -61,7 +65,7 @@ internal static class TestCommand
 
         var (request, junit) = (RequestOf(parsed), Given(parsed, JUnit));
         var shrinkTime = parsed.GetRequiredValue(ShrinkTime) is "0" or "0s" ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, parsed.GetRequiredValue(ShrinkTime));
-        _ = TestSubject.Of(request);
+        var retries = TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => IsGiven(parsed, option));
         await using var host = HostOf(parsed);
         if (junit is not null)
         {
@@ -70,8 +74,8 @@ internal static class TestCommand
 
         TestFolder.Try(root);
         using var signals = new StopSignals();
-        var job = new TestJob(host, view, root, signals.Token);
-        await job.Run(request, parsed.GetRequiredValue(Runs), shrinkTime).ConfigureAwait(false);
+        var job = new TestJob(host, view, root, signals.Token) { StopsAtFailure = retries };
+        await job.Run(retries ? request with { Time = ShortTime } : request, retries ? ShortRuns : parsed.GetRequiredValue(Runs), shrinkTime).ConfigureAwait(false);
         if (junit is not null && job.Records.Count > 0)
         {
             JUnitFile.Write(junit, job.Records);

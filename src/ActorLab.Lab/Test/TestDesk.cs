@@ -66,11 +66,10 @@ internal sealed class TestDesk(LabContext lab)
 
         var hasRoles = subject.Form.Started is null; // others keep their data under names of the run
         var name = hasRoles ? AlgorithmIndex.AsTested + subject.Form.Name : subject.Form.Name;
-        var (tester, ranBefore) = (new LabTester(lab, subject, request), !hasRoles && lab.Board.Runs(name));
+        var ranBefore = !hasRoles && lab.Board.Runs(name);
         try
         {
-            await (ranBefore ? Task.CompletedTask : ScenarioPalette.StartFresh(lab, name, subject.Parameters, stopped)).ConfigureAwait(false);
-            return await tester.Test(lab.Board.PlanOf(name), folder, text => _progress = text, stopped).ConfigureAwait(false);
+            return await new LabTester(lab, subject, request).Test(name, folder, text => _progress = text, stopped).ConfigureAwait(false);
         }
         finally
         {

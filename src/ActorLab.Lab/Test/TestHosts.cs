@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// <summary>Where the runs of <c>lab test</c> take place.</summary>
 internal interface ITestHost : IAsyncDisposable
 {
-    /// <inheritdoc cref="LabTester.Test"/>
+    /// <summary>Does one run, and keeps it in the folder. If it is stopped, what has happened is judged and kept.</summary>
     /// <exception cref="BadInput">The request makes no sense.</exception>
     /// <exception cref="CommandFailed">The nodes did not start.</exception>
     /// <exception cref="OperationCanceledException">It was stopped before the run began.</exception>
@@ -31,12 +31,8 @@ internal sealed class OwnTestLab : ITestHost
             Lab = LabContext.Over(_lab.Parts);
             Lab.Supervisor.RestartFailed = true;
         }
-        else
-        {
-            await ScenarioPalette.StartFresh(Lab, subject.Form.Name, subject.Parameters, stopped).ConfigureAwait(false);
-        }
 
-        var record = await new LabTester(Lab, subject, request).Test(Lab.Board.Current.Scenarios[0], folder, progress, stopped).ConfigureAwait(false);
+        var record = await new LabTester(Lab, subject, request).Test(subject.Form.Name, folder, progress, stopped).ConfigureAwait(false);
         var statuses = await Lab.Statuses(CancellationToken.None).ConfigureAwait(false);
         if (record.Recovery.Values.Contains(null) || statuses.Any(status => status.Answer?.ClusterStatus != "Up"))
         {
@@ -66,7 +62,8 @@ internal sealed class OwnTestLab : ITestHost
         };
         return TemporaryLab.Start(AlgorithmIndex.Catalogue, options, Prepare, stopped);
 
+        // What makes no sense is refused before any process starts.
         void Prepare(ScenarioBoard board) => TestSetup.Of(
-            subject, request, board, board.Start(subject.Form.Name, subject.Parameters, fresh: true), NodeId.Range(subject.Nodes).ToSet(), options.Shape);
+            subject, request, board, new ScenarioPlan(subject.Form.Name, subject.Parameters), NodeId.Range(subject.Nodes).ToSet(), options.Shape);
     }
 }

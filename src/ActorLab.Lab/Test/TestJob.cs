@@ -7,6 +7,8 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
 {
     private const int Undecided = 3;
 
+    public bool StopsAtFailure { get; init; }
+
     public List<TestRecord> Records { get; } = [];
 
     /// <summary>Why not all was done, or not all is kept; null if it was.</summary>
@@ -37,7 +39,7 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
 
     private async Task RunAll(TestRequest first, int runs)
     {
-        for (var run = 0; run < runs && Trouble is null; run++)
+        for (var run = 0; run < runs && Trouble is null && !(StopsAtFailure && Exit == ExitCode.Failed); run++)
         {
             stopped.ThrowIfCancellationRequested();
             var request = first with { Seed = first.Seed + run };

@@ -23,6 +23,10 @@ internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<strin
     /// <summary>The family with which the simulator runs the same roles; null if there is none.</summary>
     public ScenarioFamily? Family => Mutant?.Family ?? Form.Test.Family;
 
+    /// <summary>Whether it is a mutant without steady users, whose roles do their work once: a long run gives it only one chance.</summary>
+    public bool ActsOnce => Mutant is { Family: var family } && Recipe is null
+        && new ScenarioLoad(Form, family.With(Parameters.ToMap(pair => pair.Key, pair => pair.Value)), Parameters).Load is null;
+
     public string Promise => Mutant is null ? Form.Test.Promise
         : $"None: it is wrong on purpose, and should break {string.Join(" or ", Mutant.Breaks)}. It ignores this: {Mutant.GivesUp}";
 

@@ -38,6 +38,8 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
         RecoversWithin = TimeSpan.FromSeconds(20),
     };
 
+    public Task Begin(CancellationToken stopped) => Task.CompletedTask;
+
     public Call Next(Address client, long number, int seed) =>
         new(client, seed, new NodeRequest("echo", seed, TimeSpan.FromSeconds(1)), answer => new CallEnd(Outcome.Ok, (int)answer.Body!));
 
