@@ -34,7 +34,9 @@ public static class TrueTimeScenario
     {
         Paper = "Corbett and others, Spanner: Google's Globally-Distributed Database, 2012, section 3",
         Load = scenario => new ClientLoad(
-            [.. scenario.Placements.Select(placed => placed.Address).Where(address => address.Role == TimeDaemon.RoleName)],
+            scenario.Workload.IsEmpty
+                ? [.. scenario.Placements.Select(placed => placed.Address).Where(address => address.Role == TimeDaemon.RoleName)]
+                : [.. scenario.Workload.Select(planned => planned.Target)],
             (_, _, number) => new Invoke(number, new Now()))
         {
             FirstNumber = 2,
