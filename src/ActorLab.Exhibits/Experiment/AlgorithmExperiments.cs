@@ -31,7 +31,7 @@ internal static class AlgorithmExperiments
     {
         IReadOnlyList<IExperiment> all =
         [
-            .. OfClassics.Where(one => algorithms.Any(known => known.Families.Contains(one.Owner.Families[0])))
+            .. (algorithms.IsEmpty ? [] : OfClassics).Where(one => algorithms.Any(known => known.Families.Contains(one.Owner.Families[0])))
                 .Select(one => one.Experiment),
             .. algorithms.SelectMany(algorithm => algorithm.Experiments).Select(declared => new OwnExperiment(declared)),
         ];

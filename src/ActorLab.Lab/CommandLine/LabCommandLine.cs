@@ -12,24 +12,24 @@ namespace ActorLab.Lab;
 public static class LabCommandLine
 {
     /// <summary>Commands of other assemblies are lambdas, so that only the assembly of the one that is asked for is loaded.</summary>
-    private static readonly OrderedDictionary<string, Func<Command>> Commands = new()
+    private static readonly OrderedDictionary<string, Func<AlgorithmSet, Command>> Commands = new()
     {
         ["up"] = UpCommand.Build,
-        ["join"] = JoinCommand.Build,
-        ["down"] = DownCommand.Build,
-        ["status"] = StatusCommand.Build,
-        ["pbm"] = PbmCommand.Build,
-        ["check"] = () => CheckCommand.Build(AlgorithmIndex.Known),
-        ["simulate"] = () => SimulateCommand.Build(AlgorithmIndex.Known, SpreadLab.ForSeeds),
-        ["test"] = () => TestCommand.Build(),
-        ["replay"] = () => ReplayCommand.Build(AlgorithmIndex.Recorded, new StagedRun(AlgorithmIndex.Recorded).Run),
-        ["replay-game"] = () => ReplayGameCommand.Build(),
-        ["mutants"] = () => MutantsCommand.Build(AlgorithmIndex.Known, SpreadLab.ForMutants),
-        ["diagram"] = () => DiagramCommand.Build(),
-        ["judge"] = () => JudgeCommand.Build(),
-        ["bench"] = () => BenchCommand.Build(AlgorithmIndex.Known, TemporaryPage.Start),
-        ["experiment"] = () => Experiment.ExperimentCommand.Build(AlgorithmIndex.Known, TemporaryPage.Start, PbmIo.OfProcess),
-        ["node"] = NodeCommand.Build,
+        ["join"] = _ => JoinCommand.Build(),
+        ["down"] = _ => DownCommand.Build(),
+        ["status"] = _ => StatusCommand.Build(),
+        ["pbm"] = _ => PbmCommand.Build(),
+        ["check"] = known => CheckCommand.Build(known),
+        ["simulate"] = known => SimulateCommand.Build(known, SpreadLab.ForSeeds),
+        ["test"] = _ => TestCommand.Build(),
+        ["replay"] = _ => ReplayCommand.Build(AlgorithmIndex.Recorded, new StagedRun(AlgorithmIndex.Recorded).Run),
+        ["replay-game"] = _ => ReplayGameCommand.Build(),
+        ["mutants"] = known => MutantsCommand.Build(known, SpreadLab.ForMutants),
+        ["diagram"] = _ => DiagramCommand.Build(),
+        ["judge"] = _ => JudgeCommand.Build(),
+        ["bench"] = known => BenchCommand.Build(known, TemporaryPage.Start),
+        ["experiment"] = known => Experiment.ExperimentCommand.Build(known, TemporaryPage.Start, PbmIo.OfProcess),
+        ["node"] = _ => NodeCommand.Build(),
     };
 
     /// <summary>Runs one command line.</summary>
@@ -46,7 +46,10 @@ public static class LabCommandLine
                 return await PbmProgram.Run([.. arguments.Skip(1)]).ConfigureAwait(false);
             }
 
-            var root = Build(arguments.Count > 0 ? arguments[0] : "");
+            // The list of commands names no algorithm, and building them all would take most of its time.
+            var root = arguments is [] or ["--help" or "-h"]
+                ? Build("", new AlgorithmSet(() => []))
+                : Build(arguments[0], AlgorithmIndex.Known);
             parsed = root.Parse(arguments.Count == 0 ? ["--help"] : arguments);
             if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
             {
@@ -111,7 +114,7 @@ public static class LabCommandLine
         error.HResult == 32 || error.Message.Contains("Broken pipe", StringComparison.Ordinal);
 
     /// <summary>Builds only the command that was asked for, if there is one: the help texts of others load every algorithm.</summary>
-    private static RootCommand Build(string first)
+    private static RootCommand Build(string first, AlgorithmSet known)
     {
         var root = new RootCommand(
             "ActorLab: run classic distributed algorithms on a real cluster of processes on this machine, break them, and see whether their guarantees held.\n\n"
@@ -125,7 +128,7 @@ public static class LabCommandLine
             + "mutants), the violation did not recur (replay --on-cluster), or the memory ran out. Each command's --help says more.");
         foreach (var command in Commands.TryGetValue(first, out var only) ? [only] : Commands.Values.ToArray())
         {
-            root.Subcommands.Add(command());
+            root.Subcommands.Add(command(known));
         }
 
         return root;

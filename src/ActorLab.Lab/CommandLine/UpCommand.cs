@@ -10,8 +10,6 @@ namespace ActorLab.Lab;
 internal static class UpCommand
 {
     private static readonly Option<int> Nodes = Switches.Number("--nodes", "How many nodes", 5, 1, 9);
-    private static readonly Option<string> Run = Switches.Text(
-        "--run", $"Scenarios to start, separated by commas, or none: {string.Join(", ", AlgorithmIndex.FormNames)}, or one from lab check --list (as {AlgorithmIndex.AsChecked}NAME if the name is taken)", "NAMES", "raft");
     private static readonly Option<string> Store = new("--store")
     {
         Description = "Where they keep their disks: sqlite, postgres=CONNECTION (both synced on every commit) or memory. "
@@ -48,25 +46,31 @@ internal static class UpCommand
     private static readonly Option<string> Hocon = Switches.Text("--hocon", "A HOCON file that overrides the lab's own, for every node", "FILE", "");
     private static readonly Option<bool> Background = new("--background") { Hidden = true };
 
-    public static Command Build()
+    public static Command Build(AlgorithmSet algorithms)
     {
+        var names = string.Join(", ", algorithms.All.SelectMany(algorithm => algorithm.OnCluster).Select(form => form.Name));
+        var run = Switches.Text(
+            "--run",
+            $"Scenarios to start, separated by commas, or none: {names}, or one from lab check --list "
+            + $"(as {AlgorithmSet.AsChecked}NAME if the name is taken)",
+            "NAMES", "raft");
         var command = new Command(
             "up",
             "Start the nodes as processes on loopback, supervise them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
-        foreach (var option in (Option[])[Nodes, Run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
+        foreach (var option in (Option[])[Nodes, run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
             Settings, Hocon, .. MachineSwitches.All, Background])
         {
             command.Options.Add(option);
         }
 
-        command.SetAction(parsed => Up(Read(parsed)));
+        command.SetAction(parsed => Up(Read(parsed, parsed.GetRequiredValue(run))));
         return command;
     }
 
     private static Task<int> Up(UpOptions options) => options.Detach ? Detached.Start(options) : Launcher.Run(options);
 
-    private static UpOptions Read(ParseResult parsed)
+    private static UpOptions Read(ParseResult parsed, string run)
     {
         var hocon = parsed.GetRequiredValue(Hocon);
         if (hocon.Length > 0 && !File.Exists(hocon))
@@ -92,7 +96,7 @@ internal static class UpCommand
         var machines = MachineSwitches.Read(parsed, parsed.GetRequiredValue(Data));
         return new UpOptions
         {
-            Run = Names(parsed.GetRequiredValue(Run)),
+            Run = Names(run),
             Shape = new LabShape(parsed.GetRequiredValue(Nodes), store),
             Postgres = postgres,
             Data = Path.GetFullPath(parsed.GetRequiredValue(Data)),

@@ -69,8 +69,8 @@ public sealed record CheckFamily(
 
     /// <inheritdoc cref="Find(string)" />
     internal static CheckFamily Find(AlgorithmSet algorithms, string name) =>
-        algorithms.FindFamily(algorithms.FamilyName(name)) is { } family ? Of(family)
-        : ModelList.All.FirstOrDefault(known => known.Name == name) is { } model ? Of(model)
+        ModelList.All.FirstOrDefault(known => known.Name == name) is { } model ? Of(model) // first: it needs no algorithm built
+        : algorithms.FindFamily(algorithms.FamilyName(name)) is { } family ? Of(family)
         : throw new BadInput(Suggest.Unknown("model", name, algorithms.NamesLike(name, algorithms.CheckNames)));
 
     /// <summary>Everything that can be checked, sorted by name.</summary>
