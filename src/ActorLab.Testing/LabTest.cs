@@ -7,7 +7,7 @@ namespace ActorLab.Testing;
 /// <summary><c>lab test</c> from a test: real processes, a workload, seeded faults and a verdict.</summary>
 /// <example>
 /// <code>
-/// var run = await LabTest.Run(typeof(LockAlgorithm), "mylock", "--time", "10s");
+/// var run = await LabTest.Run(typeof(LockAlgorithm), "mylock", "--faults", "slow,delay", "--time", "10s");
 /// run.RequireHolds();
 /// </code>
 /// </example>

@@ -58,7 +58,9 @@ public sealed class ScenarioCatalogue(params IReadOnlyList<ScenarioEntry> entrie
     public Func<string, ScenarioEntry?>? Others { get; init; }
 
     /// <exception cref="NodeRefusal">There is no such scenario.</exception>
-    public ScenarioEntry Find(string name) => entries.FirstOrDefault(entry => entry.Name == name) ?? Others?.Invoke(name)
+    public ScenarioEntry Find(string name) => FindOrNull(name)
         ?? throw new NodeRefusal(
             $"There is no scenario '{name}'. There are: {string.Join(", ", entries.Select(entry => entry.Name))}.");
+
+    internal ScenarioEntry? FindOrNull(string name) => entries.FirstOrDefault(entry => entry.Name == name) ?? Others?.Invoke(name);
 }

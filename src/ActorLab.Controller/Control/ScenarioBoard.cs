@@ -49,7 +49,7 @@ public sealed class ScenarioBoard
     internal ScenarioCatalogue Catalogue { get; }
 
     /// <summary>Null for a scenario without leaders, and for a variant of one.</summary>
-    internal Leading? LeadingOf(string name) => Catalogue.Entries.FirstOrDefault(entry => entry.Name == name)?.Leading;
+    internal Leading? LeadingOf(string name) => Catalogue.FindOrNull(name)?.Leading;
 
     public bool Runs(string name) => Current.Scenarios.Any(plan => plan.Name == name);
 

@@ -43,6 +43,5 @@ internal static class ShardedLab
         }
     }
 
-    private static bool IsSharded(ScenarioCatalogue catalogue, string name) =>
-        catalogue.Entries.Any(entry => entry.Name == name && entry.IsSharded);
+    private static bool IsSharded(ScenarioCatalogue catalogue, string name) => catalogue.FindOrNull(name)?.IsSharded == true;
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorLab.Cluster;
+using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -25,10 +26,23 @@ internal sealed class RoleWorkload(string scenario, ScenarioLoad load) : IWorklo
 
     private Call CallOf(Address client, Draw draw)
     {
-        var message = load.MessageOf(client.Node, draw);
+        var message = MessageOf(client, draw);
         var limit = (message as Invoke)?.Limit ?? UsualLimit;
         limit = limit < MinLimit ? MinLimit : limit > MaxLimit ? MaxLimit : limit;
         return new Call(client, load.CommandOf(client, message), OperationClient.RequestFor(scenario, draw, limit), Read);
+    }
+
+    /// <exception cref="BadInput">The algorithm's load threw.</exception>
+    private object MessageOf(Address client, Draw draw)
+    {
+        try
+        {
+            return load.MessageOf(client.Node, draw);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            throw new BadInput($"The load of {scenario} threw {e.GetType().Name} for operation {draw.Number} of {client}: {e.Message}");
+        }
     }
 
     private CallEnd Read(NodeAnswer answer) => answer.Body.Deserialize<DrawnAnswer>(NodeJson.Options)! switch

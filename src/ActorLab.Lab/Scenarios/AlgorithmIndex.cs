@@ -69,7 +69,7 @@ public static class AlgorithmIndex
     }
 
     private static ScenarioEntry? CopyOf(string name) =>
-        name.StartsWith(AsTested, StringComparison.Ordinal) && Catalogue.Find(name[AsTested.Length..]) is var form
+        name.StartsWith(AsTested, StringComparison.Ordinal) && Catalogue.FindOrNull(name[AsTested.Length..]) is { } form
             ? form with { Name = name, Build = request => form.Build(request) with { Name = name } }
             : null;
 

@@ -8,7 +8,9 @@ namespace ActorLab.Lab;
 internal sealed class LabRunNodes : IRunNodes, IDisposable
 {
     private const string KeepRunning = "Nodes Keep Running";
-    private const int Killed = 128 + 9;
+
+    /// <summary>The exit codes after SIGINT, SIGKILL and SIGTERM. Ctrl-C reaches a node that is just starting.</summary>
+    private static readonly int[] FromOutside = [128 + 2, 128 + 9, 128 + 15];
 
     /// <summary>A node that takes longer to say what it has counted would hold up the next fault.</summary>
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
@@ -157,8 +159,8 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
     {
         if (end.Because is null)
         {
-            _mishaps.Enqueue(end.ExitCode == Killed
-                ? new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Undecided, $"{end.Node} was killed, and not by this test: the machine may be out of memory.")
+            _mishaps.Enqueue(FromOutside.Contains(end.ExitCode)
+                ? new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Undecided, $"{end.Node} was ended from outside the test, with exit code {end.ExitCode}.")
                 : new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{end.Node} exited with code {end.ExitCode}{NodeProcess.ReasonIn(end.LastLines)}")
                 {
                     At = TraceRing.Now,

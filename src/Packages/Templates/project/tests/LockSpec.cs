@@ -21,4 +21,9 @@ public sealed class LockSpec(ITestOutputHelper output)
         var server = spec[n1].Hosted.Role("server")!;
         await Patience.AwaitAssert(() => Assert.Empty(((ServerState)server.DurableState!).Disk.Queue));
     }
+
+    /// <summary>Here each node is a process. With <c>--faults all</c> the lock does not recover, because nobody repeats a lost message.</summary>
+    [Fact]
+    public async Task The_lock_survives_late_messages_on_real_processes() =>
+        (await LabTest.Run(typeof(LockAlgorithm), "mylock", "--faults", "slow,delay", "--clients", "2", "--time", "5s")).RequireHolds();
 }
