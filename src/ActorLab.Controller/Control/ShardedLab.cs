@@ -24,7 +24,7 @@ internal static class ShardedLab
 
         if (!ShardingSetup.IsOn(hocon))
         {
-            throw new BadInput($"{name} needs cluster sharding and a split-brain resolver, and this lab started without them: use lab up --run {name}.");
+            throw new BadInput($"{name} needs cluster sharding and a split-brain resolver, and this lab started without them: use lab up --run {name.Split(':')[^1]}.");
         }
 
         if (folder.Run.Shape.Store == "memory")

@@ -68,7 +68,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
         {
             FaultAction.Crash crash => Stopping("crash", "killed", crash.Node),
             FaultAction.Pause pause => Stopping("pause", "froze", pause.Node),
-            FaultAction.PowerCut => ("crash", $"killed {Counted.Of(before.Running.Count, "node")}", !before.Running.IsEmpty),
+            FaultAction.PowerCut => ("power cut", $"killed {Counted.Of(before.Running.Count, "node")}", !before.Running.IsEmpty),
             FaultAction.Cut cut => Cutting(cut.Links),
             FaultAction.Flap flap => Cutting(flap.Links),
             FaultAction.Slow slow => Striking("slow", (FaultStriker.SlowId(slow.Node), "delayed")),
@@ -79,7 +79,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
             FaultAction.Clock clock => Skewing(clock.Node),
             _ => ("other", "", false),
         };
-        var meanwhile = didBite && failed > 0 && kind is ("crash" or "pause" or "partition") ? $"; {Counted.Of(failed, "operation")} failed meanwhile" : "";
+        var meanwhile = didBite && failed > 0 && kind is ("crash" or "power cut" or "pause" or "partition") ? $"; {Counted.Of(failed, "operation")} failed meanwhile" : "";
         return start.Trouble is { } trouble
             ? new Bite(start.At, end.At, kind, WordsOf(action), $"could not strike: {trouble}", DidBite: false)
             : new Bite(start.At, end.At, kind, WordsOf(action), effect + meanwhile, didBite);

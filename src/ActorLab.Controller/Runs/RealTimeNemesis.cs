@@ -35,16 +35,17 @@ internal static class RealTimeNemesis
             [
                 .. always.Where(action => !FaultSpans.IsRepair(action)).Select(action => new ScriptedFault(TimeSpan.Zero, action)),
                 .. drawn.Decisions!.Faults.Where(fault => fault.At < time)
-                    .Select(fault => new ScriptedFault(TimeSpan.FromMilliseconds((long)fault.At.TotalMilliseconds), WithoutLosses(fault.Action))),
+                    .Select(fault => new ScriptedFault(TimeSpan.FromMilliseconds((long)fault.At.TotalMilliseconds), ForProcesses(fault.Action))),
             ],
         };
     }
 
     /// <summary>What a crash leaves of a write is up to the real disk.</summary>
-    private static FaultAction WithoutLosses(FaultAction action) => action switch
+    private static FaultAction ForProcesses(FaultAction action) => action switch
     {
         FaultAction.Crash crash => new FaultAction.Crash(crash.Node),
         FaultAction.PowerCut => new FaultAction.PowerCut(),
+        FaultAction.Cut { Links.IsEmpty: true } => new FaultAction.Heal(), // a split with all nodes on one side
         _ => action,
     };
 

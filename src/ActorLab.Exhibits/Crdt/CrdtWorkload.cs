@@ -29,7 +29,7 @@ internal sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
     [
         history => Judge("Set", "set", Only(Set, history)),
         JudgeCounter,
-        history => Judge("Convergence", "convergence", history),
+        history => RunFinding.Of("Convergence", Examined.By(PlainJudges.Named("convergence"), history)),
     ];
 
     /// <summary>For a load without an end: only the counter, and reads that ask all replicas, which makes each of them final.</summary>

@@ -33,7 +33,8 @@ internal sealed class LivePicture
     /// <param name="plan">What runs.</param>
     /// <param name="property">A broken property whose moment is wanted; null for the present.</param>
     /// <param name="stopped">Ends it.</param>
-    public static async Task<Picture> Of(LabParts lab, LiveJudge judge, ScenarioPlan plan, string? property, CancellationToken stopped)
+    /// <param name="answer">An impossible answer, and when its client got it: the turn that gave it is marked, if it is among those shown.</param>
+    public static async Task<Picture> Of(LabParts lab, LiveJudge judge, ScenarioPlan plan, string? property, CancellationToken stopped, (Address Client, long At)? answer = null)
     {
         var watch = judge.Find(plan);
         var broken = watch?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Name == property && verdict.Standing == Standing.Broken);
@@ -46,12 +47,14 @@ internal sealed class LivePicture
         var shown = WithChanges(turns);
         var picture = new LivePicture(watch!.Scenario, [.. shown.Select(one => one.Turn)]);
         var faults = new Queue<DatedFault>(FaultDiary.InForceFrom(FaultDiary.Of(lab), picture._began));
-        var last = -1;
+        var (last, answered) = (-1, -1);
         foreach (var (turn, changes) in shown)
         {
             picture.AddFaults(faults, turn.At);
             var place = picture.Add(turn, changes);
             last = turn.At <= broken?.At ? place : last;
+            answered = turn.At <= answer?.At && turn.Happening.Where == answer.Value.Client
+                && turn.Happening.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }) ? place : answered;
         }
 
         picture.AddFaults(faults, broken?.At ?? long.MaxValue);
@@ -60,7 +63,7 @@ internal sealed class LivePicture
             Title = $"{plan.Name} from {TimeOf(picture._began)} to {TimeOf(turns[^1].At)}",
             Source = PictureSource.Cluster,
             Events = picture._events.Events(),
-            Violation = broken is null ? null : new PictureViolation(broken.Name, broken.Claim, broken.Sentence, last),
+            Violation = broken is null ? null : new PictureViolation(broken.Name, broken.Claim, broken.Sentence, answered >= 0 ? answered : last),
         };
     }
 

@@ -76,12 +76,12 @@ internal static class TestCommand
         using var signals = new StopSignals();
         var job = new TestJob(host, view, root, signals.Token) { StopsAtFailure = retries };
         await job.Run(retries ? request with { Time = ShortTime } : request, retries ? ShortRuns : parsed.GetRequiredValue(Runs), shrinkTime).ConfigureAwait(false);
-        if (junit is not null && job.Records.Count > 0)
+        if (junit is not null && job.Reported.Count > 0)
         {
-            JUnitFile.Write(junit, job.Records);
+            JUnitFile.Write(junit, job.Reported);
         }
 
-        foreach (var record in parsed.GetRequiredValue(Json) ? job.Records : [])
+        foreach (var record in parsed.GetRequiredValue(Json) ? job.Reported : [])
         {
             await io.Out.WriteLineAsync(record.ToJson()).ConfigureAwait(false);
         }
@@ -125,6 +125,9 @@ internal static class TestCommand
         {
             Faults = Given(parsed, Faults),
             Plan = Given(parsed, Plan) is { } plan ? Path.GetFullPath(plan) : null,
+            Against = !parsed.GetRequiredValue(Against) ? []
+                : IsGiven(parsed, Port) ? [Against.Name, Port.Name, $"{parsed.GetRequiredValue(Port)}"]
+                : [Against.Name, .. Given(parsed, Data) is { } data ? new[] { Data.Name, Path.GetFullPath(data) } : []],
             Nodes = parsed.GetValue(Nodes),
             Rate = parsed.GetValue(Rate),
             Clients = parsed.GetValue(Clients),

@@ -26,8 +26,7 @@ internal sealed class OwnTestLab : ITestHost
         var subject = TestSubject.Of(request);
         if (_lab is null)
         {
-            progress($"starting {Counted.Of(subject.Nodes, "node")}");
-            _lab = await Start(subject, request, stopped).ConfigureAwait(false);
+            _lab = await Start(subject, request, progress, stopped).ConfigureAwait(false);
             Lab = LabContext.Over(_lab.Parts);
             Lab.Supervisor.RestartFailed = true;
         }
@@ -52,7 +51,7 @@ internal sealed class OwnTestLab : ITestHost
         }
     }
 
-    private static Task<TemporaryLab> Start(TestSubject subject, TestRequest request, CancellationToken stopped)
+    private static async Task<TemporaryLab> Start(TestSubject subject, TestRequest request, Action<string> progress, CancellationToken stopped)
     {
         var options = new UpOptions
         {
@@ -60,10 +59,23 @@ internal sealed class OwnTestLab : ITestHost
             Run = [],
             Settings = subject.Form.IsSharded ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
         };
-        return TemporaryLab.Start(AlgorithmIndex.Catalogue, options, Prepare, stopped);
+        var isSensible = false;
+        try
+        {
+            return await TemporaryLab.Start(AlgorithmIndex.Catalogue, options, Prepare, stopped).ConfigureAwait(false);
+        }
+        catch (Exception e) when (isSensible && e is BadInput or CommandFailed)
+        {
+            // A node that refuses to start, such as on a full disk, is not the user's mistake. Its logs are gone with the lab.
+            throw new CommandFailed(e.Message.Split([" The nodes' logs are in ", " Its full output is in "], StringSplitOptions.None)[0]);
+        }
 
         // What makes no sense is refused before any process starts.
-        void Prepare(ScenarioBoard board) => TestSetup.Of(
-            subject, request, board, new ScenarioPlan(subject.Form.Name, subject.Parameters), NodeId.Range(subject.Nodes).ToSet(), options.Shape);
+        void Prepare(ScenarioBoard board)
+        {
+            TestSetup.Of(subject, request, board, new ScenarioPlan(subject.Form.Name, subject.Parameters), NodeId.Range(subject.Nodes).ToSet(), options.Shape);
+            isSensible = true;
+            progress($"starting {Counted.Of(subject.Nodes, "node")}");
+        }
     }
 }

@@ -7,9 +7,16 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
 {
     private const int Undecided = 3;
 
+    private TestRequest? _pending;
+
     public bool StopsAtFailure { get; init; }
 
     public List<TestRecord> Records { get; } = [];
+
+    /// <summary>For programs: with an undecided record for a run that could not be made, so that it is not simply missing.</summary>
+    public IReadOnlyList<TestRecord> Reported => _pending is { } request && Trouble is { } why
+        ? [.. Records, new(request.Name, request.Seed, request.Command(), RunVerdict.Undecided, why) { Operations = new(0, 0, 0, 0, 0, 0) }]
+        : Records;
 
     /// <summary>Why not all was done, or not all is kept; null if it was.</summary>
     public string? Trouble { get; private set; }
@@ -31,9 +38,11 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
         view.Show(worst);
         if (worst is { Verdict: RunVerdict.Broken, Folder: not null } && shrinkTime > TimeSpan.Zero && !stopped.IsCancellationRequested)
         {
-            await Noting(async () => view.ShowShort(Records[Records.IndexOf(worst)] =
-                await new RedToShort(host, first with { Seed = worst.Seed }, shrinkTime, view.Progress).Shorten(worst, stopped).ConfigureAwait(false)))
-                .ConfigureAwait(false);
+            await Noting(async () =>
+            {
+                var shortened = await new RedToShort(host, first with { Seed = worst.Seed }, shrinkTime, view.Progress).Shorten(worst, stopped).ConfigureAwait(false);
+                view.ShowShort(Records[Records.IndexOf(worst)] = shortened, stopped.IsCancellationRequested);
+            }).ConfigureAwait(false);
         }
     }
 
@@ -43,7 +52,9 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
         {
             stopped.ThrowIfCancellationRequested();
             var request = first with { Seed = first.Seed + run };
+            _pending = request;
             var record = await host.Test(request, TestFolder.For(root, request), view.Progress, stopped).ConfigureAwait(false);
+            _pending = null;
             Records.Add(record);
             Trouble = record.NotKept;
             if (runs > 1)

@@ -72,12 +72,18 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
 /// <summary>Latencies are those of the operations that succeeded.</summary>
 internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, double PerSecond, double MedianMillis, double P99Millis)
 {
+    /// <summary>Those that succeeded before the faults ended. If they are few, the verdict says little about the faults.</summary>
+    public int SucceededUnderFaults { get; init; }
+
     public static OperationFigures Of(RunResult result)
     {
         var micros = result.History.Operations.Where(one => one.Outcome == Outcome.Ok).Select(one => one.CompletedAt!.Value - one.InvokedAt).Order().ToList();
         return new(
             micros.Count, result.Count(Outcome.Failed), result.Count(Outcome.Unknown), Math.Round(micros.Count * 1e6 / Math.Max(1, result.Ended), 1),
-            Millis(micros, 0.5), Millis(micros, 0.99));
+            Millis(micros, 0.5), Millis(micros, 0.99))
+        {
+            SucceededUnderFaults = result.History.Operations.Count(one => one.Outcome == Outcome.Ok && one.CompletedAt <= result.HealedAt),
+        };
     }
 
     /// <summary>A percentile of sorted times; 0 of none.</summary>

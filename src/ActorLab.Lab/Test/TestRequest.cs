@@ -18,6 +18,9 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
     /// <summary>Where that plan will be once the run is kept, if that is elsewhere.</summary>
     public string? ShownPlan { get; init; }
 
+    /// <summary>The words that name a running lab; none for a temporary one.</summary>
+    public IReadOnlyList<string> Against { get; init; } = [];
+
     public int? Nodes { get; init; }
 
     public int? Rate { get; init; }
@@ -39,7 +42,7 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
         ];
         return
         [
-            "lab", "test", Name,
+            "lab", "test", Name, .. Against,
             .. switches.Where(one => one.Value is not null).SelectMany(one => new[] { one.Name, Convert.ToString(one.Value, CultureInfo.InvariantCulture)! }),
         ];
     }

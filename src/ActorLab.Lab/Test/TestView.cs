@@ -26,7 +26,8 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
 
     public static string OperationsOf(TestRecord record) => record.Operations is var figures && figures.Succeeded == 0
         ? $"none succeeded, {figures.Failed:N0} failed, {figures.Unknown:N0} unknown"
-        : $"{figures.Succeeded:N0} succeeded ({figures.PerSecond:#,0.#} a second), {figures.Failed:N0} failed, {figures.Unknown:N0} unknown; "
+        : $"{figures.Succeeded:N0} succeeded ({figures.SucceededUnderFaults:N0} before the healing, {figures.PerSecond:#,0.#} a second), "
+          + $"{figures.Failed:N0} failed, {figures.Unknown:N0} unknown; "
           + $"median {figures.MedianMillis:0.#} ms, 99th percentile {figures.P99Millis:#,0.#} ms";
 
     public static string FaultsOf(TestRecord record) => record.Faults.Count == 0 ? "none"
@@ -68,12 +69,14 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         Row("again", record.Command);
     }
 
-    public void ShowShort(TestRecord record)
+    public void ShowShort(TestRecord record, bool wasInterrupted)
     {
+        const string interrupted = "the search was interrupted";
         Row("shorter", record.Shorter is { } run
             ? $"it fails with {Counted.Of(run.Faults, "fault")} too: {Shown(Path.Combine(run.Folder, TestFolder.Page))}"
-            : "no run with fewer faults failed");
-        Row("replay", record.Replay is { } replay ? $"lab replay {ShellWord.Of(Shown(replay))}" : "the simulator did not fail under these faults");
+            : wasInterrupted ? interrupted : "no run with fewer faults failed");
+        Row("replay", record.Replay is { } replay ? $"lab replay {ShellWord.Of(Shown(replay))}"
+            : wasInterrupted ? interrupted : "the simulator found no failure under these faults");
     }
 
     /// <summary>Each command that was run, with what became of its failures.</summary>

@@ -44,6 +44,20 @@ public sealed class LabTestSpecs : IDisposable
     }
 
     [Fact]
+    public async Task Each_history_of_the_replicator_is_judged_again_from_its_file()
+    {
+        var run = await Test("crdt", "--faults", "partition=1s", "--time", "3s");
+
+        run.RequireHolds();
+        var files = Directory.GetFiles(run.Folder!, "history.*.jsonl");
+        Assert.Equal(3, files.Length);
+        foreach (var file in files)
+        {
+            Assert.Equal(0, await LabCommandLine.Run(["judge", file], TextWriter.Null));
+        }
+    }
+
+    [Fact]
     public async Task Against_a_running_lab_it_leaves_the_data_alone_and_the_nodes_running()
     {
         await using var lab = await LabProcess.Start("--nodes=3");
