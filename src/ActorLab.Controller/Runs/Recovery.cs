@@ -15,6 +15,9 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
 {
     public const string Name = "Recovery";
 
+    /// <summary>After this, the nodes that serve are left alone: one whose operations always lose against theirs is not failing to recover.</summary>
+    private static readonly TimeSpan Contention = TimeSpan.FromSeconds(5);
+
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
@@ -48,6 +51,11 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
             }
 
             allUp ??= waiting.TrueForAll(up.Contains) ? clients.Now - healedAt : null;
+            if (clients.Now - healedAt > allUp + Math.Min(Contention.TotalMicroseconds, run.RecoversWithin.TotalMicroseconds / 2))
+            {
+                clients.Rests = served.ContainsKey;
+            }
+
             await Task.Delay(Poll, stopped).ConfigureAwait(false);
         }
 

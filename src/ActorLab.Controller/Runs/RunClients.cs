@@ -35,6 +35,9 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
     /// <summary>Told of each operation that has ended.</summary>
     public Action<HistoryOperation>? Ended { get; set; }
 
+    /// <summary>The nodes that are asked nothing for now.</summary>
+    public Func<NodeId, bool> Rests { get; set; } = _ => false;
+
     public int Count => _operations.Count;
 
     public long Succeeded => Interlocked.Read(ref _succeeded);
@@ -64,14 +67,19 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
         return async user =>
         {
             var place = (int)((users < clients.Count ? Interlocked.Increment(ref turn) : user) % clients.Count);
-            var number = _drawn.AddOrUpdate(clients[place], 0, (_, last) => last + 1);
-            if ((await Send(workload.Next(clients[place], number, SeedOf(place, number)), stopped).ConfigureAwait(false)).Outcome != Outcome.Ok)
+            if (Rests(clients[place].Node) || (await Send(Next(place), stopped).ConfigureAwait(false)).Outcome != Outcome.Ok)
             {
                 await Task.Delay(Backoff, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
 
             return true;
         };
+
+        Call Next(int place)
+        {
+            var number = _drawn.AddOrUpdate(clients[place], 0, (_, last) => last + 1);
+            return workload.Next(clients[place], number, SeedOf(place, number));
+        }
     }
 
     public async Task<HistoryOperation> Send(Call call, CancellationToken stopped)

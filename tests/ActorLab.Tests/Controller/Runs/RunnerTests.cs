@@ -31,6 +31,17 @@ public sealed class RunnerTests
     }
 
     [Fact]
+    public async Task A_node_that_only_loses_against_the_others_has_recovered()
+    {
+        var othersAsked = 0;
+        var nodes = new FakeNodes { Refuses = node => Interlocked.Exchange(ref othersAsked, node == n2 ? 0 : 1) == 1 && node == n2 };
+
+        var result = await Do(nodes.Run() with { Pace = new Pace(1, 300), RecoversWithin = TimeSpan.FromSeconds(6) });
+
+        Assert.Equal(RunVerdict.Holds, result.Verdict);
+    }
+
+    [Fact]
     public void A_process_that_never_starts_is_no_verdict_on_the_algorithm()
     {
         var served = new History([new HistoryOperation(new Address(n1, "client"), 1, "get", 0, 1, Outcome.Ok, "")]);
