@@ -16,6 +16,12 @@ internal sealed record Bite(long From, long To, string Kind, string Fault, strin
 /// <summary>Passes faults on to the nodes, and looks at the nodes before each, so that it can tell afterwards what each fault did.</summary>
 internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
 {
+    /// <summary>Before a fault, which a longer look would hold up.</summary>
+    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Before a repair: what a busy node has counted would otherwise be lost, and the fault would seem to have done nothing.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
     private readonly List<Moment> _moments = [];
     private int _count;
 
@@ -24,7 +30,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
 
     public async Task Strike(FaultAction action, CancellationToken stopped)
     {
-        var moment = new Moment(action, await nodes.Look(stopped).ConfigureAwait(false), TraceRing.Now);
+        var moment = new Moment(action, await nodes.Look(FaultSpans.IsRepair(action) ? Patience : Glance, stopped).ConfigureAwait(false), TraceRing.Now);
         _moments.Add(moment);
         Interlocked.Add(ref _count, FaultSpans.IsRepair(action) ? 0 : 1);
         try
@@ -39,7 +45,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
 
     public async Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
     {
-        _moments.Add(new Moment(null, await nodes.Look(stopped).ConfigureAwait(false), TraceRing.Now));
+        _moments.Add(new Moment(null, await nodes.Look(Patience, stopped).ConfigureAwait(false), TraceRing.Now));
         return await nodes.TakeBack(stopped).ConfigureAwait(false);
     }
 

@@ -17,8 +17,8 @@ internal interface IRunNodes : IFaultTarget
     /// <summary>Whether a node says that it can work; null while its process does not answer.</summary>
     Task<bool?> IsReady(NodeId node, CancellationToken stopped);
 
-    /// <summary>What shows whether faults bite. It is asked before each fault, so it must be quick.</summary>
-    Task<NodeFacts> Look(CancellationToken stopped);
+    /// <summary>What shows whether faults bite. Of a node that does not answer within the limit, the last counts stand.</summary>
+    Task<NodeFacts> Look(TimeSpan limit, CancellationToken stopped);
 
     /// <summary>What this kind of node knows beside the clients' history, so far. Times are microseconds since the Unix epoch.</summary>
     Task<Seq<RunFinding>> Judge(CancellationToken stopped);

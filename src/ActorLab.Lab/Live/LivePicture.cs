@@ -5,6 +5,23 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
+/// <summary>An answer that a judge of the clients' history found impossible.</summary>
+/// <param name="Operation">With its times in microseconds since the Unix epoch.</param>
+/// <param name="Sentence">Why.</param>
+internal sealed record ImpossibleAnswer(HistoryOperation Operation, string Sentence)
+{
+    /// <summary>The client's turn that gave this reply while the operation was open; if replies were reworded, its last that gave any.</summary>
+    public FollowedTurn? TurnAmong(IReadOnlyList<FollowedTurn> turns)
+    {
+        var answers = (from turn in turns
+                       where turn.Happening.Where == Operation.Client && turn.At >= Operation.InvokedAt && turn.At <= Operation.CompletedAt
+                       from report in turn.Happening.Effects.OfType<Effect.Report>()
+                       where report.Event is HistoryEvent.Completed { Outcome: Outcome.Ok }
+                       select (Turn: turn, ((HistoryEvent.Completed)report.Event).Reply)).ToList();
+        return answers.LastOrDefault(one => Equals(one.Reply, Operation.Reply), answers.LastOrDefault()).Turn;
+    }
+}
+
 /// <summary>The recent past of a running scenario as a space-time diagram.</summary>
 internal sealed class LivePicture
 {
@@ -33,12 +50,17 @@ internal sealed class LivePicture
     /// <param name="plan">What runs.</param>
     /// <param name="property">A broken property whose moment is wanted; null for the present.</param>
     /// <param name="stopped">Ends it.</param>
-    /// <param name="answer">An impossible answer, and when its client got it: the turn that gave it is marked, if it is among those shown.</param>
-    public static async Task<Picture> Of(LabParts lab, LiveJudge judge, ScenarioPlan plan, string? property, CancellationToken stopped, (Address Client, long At)? answer = null)
+    /// <param name="answer">Shown in the place of that moment, if the turn that gave it is still known.</param>
+    public static async Task<Picture> Of(LabParts lab, LiveJudge judge, ScenarioPlan plan, string? property, CancellationToken stopped, ImpossibleAnswer? answer = null)
     {
         var watch = judge.Find(plan);
         var broken = watch?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Name == property && verdict.Standing == Standing.Broken);
         var turns = broken is not null ? watch!.SceneOf(broken.Name) : watch is { HasGap: false } ? watch.Recent.All() : null;
+        if (broken is not null && answer?.TurnAmong(watch!.Recent.All()) is { } answering)
+        {
+            (turns, broken) = (watch.Recent.Around(answering.At), broken with { At = answering.At, Sentence = answer.Sentence });
+        }
+
         if (turns is not { Count: > 0 })
         {
             return await OfTraces(lab, plan.Name, stopped).ConfigureAwait(false);
@@ -47,14 +69,12 @@ internal sealed class LivePicture
         var shown = WithChanges(turns);
         var picture = new LivePicture(watch!.Scenario, [.. shown.Select(one => one.Turn)]);
         var faults = new Queue<DatedFault>(FaultDiary.InForceFrom(FaultDiary.Of(lab), picture._began));
-        var (last, answered) = (-1, -1);
+        var last = -1;
         foreach (var (turn, changes) in shown)
         {
             picture.AddFaults(faults, turn.At);
             var place = picture.Add(turn, changes);
             last = turn.At <= broken?.At ? place : last;
-            answered = turn.At <= answer?.At && turn.Happening.Where == answer.Value.Client
-                && turn.Happening.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }) ? place : answered;
         }
 
         picture.AddFaults(faults, broken?.At ?? long.MaxValue);
@@ -63,7 +83,7 @@ internal sealed class LivePicture
             Title = $"{plan.Name} from {TimeOf(picture._began)} to {TimeOf(turns[^1].At)}",
             Source = PictureSource.Cluster,
             Events = picture._events.Events(),
-            Violation = broken is null ? null : new PictureViolation(broken.Name, broken.Claim, broken.Sentence, answered >= 0 ? answered : last),
+            Violation = broken is null ? null : new PictureViolation(broken.Name, broken.Claim, broken.Sentence, last),
         };
     }
 

@@ -12,9 +12,6 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
     /// <summary>The exit codes after SIGINT, SIGKILL and SIGTERM. Ctrl-C reaches a node that is just starting.</summary>
     private static readonly int[] FromOutside = [128 + 2, 128 + 9, 128 + 15];
 
-    /// <summary>A node that takes longer to say what it has counted would hold up the next fault.</summary>
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
-
     private readonly LabContext _lab;
     private readonly FaultStriker _striker;
     private readonly bool _hasRoles;
@@ -73,10 +70,10 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
         }
     }
 
-    public async Task<NodeFacts> Look(CancellationToken stopped)
+    public async Task<NodeFacts> Look(TimeSpan limit, CancellationToken stopped)
     {
         using var glance = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        glance.CancelAfter(Glance);
+        glance.CancelAfter(limit);
         var nodes = _lab.Supervisor.Nodes.Where(node => node.Life == NodeLife.Running).ToList();
         var leader = OrNull(_lab.Leader(Plan.Name, glance.Token));
         foreach (var (node, status) in nodes.Zip(await Task.WhenAll(nodes.Select(node => OrNull(_lab.Nodes.LinkFaults(node.Name, glance.Token)!))).ConfigureAwait(false)))

@@ -75,9 +75,10 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
         var watch = lab.Live.Judge.Find(plan);
         var property = result.Findings.Where(one => watch?.SceneOf(one.Name) is not null).MinBy(one => one.At)?.Name;
         var answer = result.Findings.FirstOrDefault(one => one.Name == property)?.Evidence is { Verdict.Proof: [.., var impossible] } evidence
-            && evidence.History.Operations[impossible] is { CompletedAt: { } at } operation
-            ? (operation.Client, result.Began + at)
-            : default((Address, long)?);
+            && evidence.History.Operations[impossible] is var operation
+            ? new ImpossibleAnswer(
+                operation with { InvokedAt = result.Began + operation.InvokedAt, CompletedAt = result.Began + operation.CompletedAt }, evidence.Verdict.Sentence)
+            : null;
         return watch is { Recent.Added: > 0 } && (property is not null || result.Failure?.Basis == Basis.Nodes)
             ? await LivePicture.Of(lab.Parts, lab.Live.Judge, plan, property, CancellationToken.None, answer).ConfigureAwait(false)
             : null;

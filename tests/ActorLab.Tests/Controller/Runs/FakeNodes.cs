@@ -75,7 +75,7 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
 
     public Task<bool?> IsReady(NodeId node, CancellationToken stopped) => Task.FromResult(_down.ContainsKey(node) ? null : (bool?)true);
 
-    public Task<NodeFacts> Look(CancellationToken stopped) => Task.FromResult(new NodeFacts(
+    public Task<NodeFacts> Look(TimeSpan limit, CancellationToken stopped) => Task.FromResult(new NodeFacts(
         Ids.Where(node => !_down.ContainsKey(node)).ToSet(), Ids[0], Map.Of((NodeFacts.Cuts, _lost += _isCut && TalksOverCuts ? 1 : 0))));
 
     public Task<Seq<RunFinding>> Judge(CancellationToken stopped) => Task.FromResult(Findings);
