@@ -11,6 +11,9 @@ public static class KvLoad
     /// </summary>
     private const long OperationsPerKeys = 5_000;
 
+    private const int MinKeys = 3;
+    private const int UsersPerKey = 3;
+
     /// <summary>
     /// Every kind of command on a few keys; each write has a value of its own, so that a judge can tell them apart.
     /// </summary>
@@ -20,22 +23,25 @@ public static class KvLoad
     public static ClientLoad? Of(Scenario scenario, string clientRole)
     {
         Seq<Address> clients = [.. scenario.Placements.Select(placement => placement.Address).Where(address => address.Role == clientRole)];
-        return clients.IsEmpty ? null : new ClientLoad(clients, (choices, client, number) =>
-        {
-            var (key, value) = ($"k{choices.Next(3) + (3 * (number / OperationsPerKeys))}", $"{client.Node}-{number}");
-            KvCommand command = choices.Next(10) switch
-            {
-                < 3 => new KvCommand.Put(key, value),
-                < 5 => new KvCommand.Append(key, value),
-                5 => new KvCommand.CompareAndSet(key, choices.Next(2) == 0 ? null : $"{client.Node}-{number - 1}", value),
-                6 => new KvCommand.Delete(key),
-                _ => new KvCommand.Get(key),
-            };
-            return new Invoke(number, command, TimeSpan.FromSeconds(5));
-        })
+        return clients.IsEmpty ? null : new ClientLoad(clients, On(MinKeys))
         {
             FirstNumber = scenario.Workload.Count + 1,
             Think = Wait.Millis(1, 60),
+            NextAmong = users => On(Math.Max(MinKeys, users / UsersPerKey)),
         };
     }
+
+    private static Func<IChoices, Address, long, object> On(int keys) => (choices, client, number) =>
+    {
+        var (key, value) = ($"k{choices.Next(keys) + (keys * (number / OperationsPerKeys))}", $"{client.Node}-{number}");
+        KvCommand command = choices.Next(10) switch
+        {
+            < 3 => new KvCommand.Put(key, value),
+            < 5 => new KvCommand.Append(key, value),
+            5 => new KvCommand.CompareAndSet(key, choices.Next(2) == 0 ? null : $"{client.Node}-{number - 1}", value),
+            6 => new KvCommand.Delete(key),
+            _ => new KvCommand.Get(key),
+        };
+        return new Invoke(number, command, TimeSpan.FromSeconds(5));
+    };
 }

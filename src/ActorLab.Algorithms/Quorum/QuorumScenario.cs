@@ -12,6 +12,9 @@ public static class QuorumScenario
     /// <summary>A write of unknown outcome makes its key harder to judge for ever after, so a long run moves on to new keys.</summary>
     private const int OperationsPerKeys = 200;
 
+    private const int MinKeys = 2;
+    private const int UsersPerKey = 3;
+
     internal static readonly Seq<ScenarioParameter> Quorums =
     [
         new ScenarioParameter("replicas", "N, the replicas of each key; 0 for three, or all nodes if there are fewer", 0, 0, MaxNodes),
@@ -96,14 +99,21 @@ public static class QuorumScenario
         };
     }
 
-    /// <summary>Users on all nodes who read and write two keys. Each write has its own value, so that a judge can tell them apart.</summary>
-    internal static ClientLoad LoadOf(Scenario scenario, Map<string, string> switches) => new([.. scenario.Nodes.Select(Coordinator.At)], (dice, target, number) =>
+    /// <summary>Users on all nodes who read and write a few keys. Each write has its own value, so that a judge can tell them apart.</summary>
+    internal static ClientLoad LoadOf(Scenario scenario, Map<string, string> switches)
     {
-        var given = switches.Set("key", $"k{dice.Next(2) + (2 * (number / OperationsPerKeys))}").Set("value", $"{target.Node}-{number}");
-        var name = dice.Next(3) == 0 ? "put" : "get";
-        return new Invoke(number, scenario.Operations.First(kind => kind.Name == name).Build(given), TimeSpan.FromMilliseconds(600));
-    })
-    {
-        FirstNumber = scenario.Workload.Count + 1,
-    };
+        return new([.. scenario.Nodes.Select(Coordinator.At)], On(MinKeys))
+        {
+            FirstNumber = scenario.Workload.Count + 1,
+            NextAmong = users => On(Math.Max(MinKeys, users / UsersPerKey)),
+        };
+
+        Func<IChoices, Address, long, object> On(int keys) => (dice, target, number) =>
+        {
+            var key = $"k{dice.Next(keys) + (keys * (number / OperationsPerKeys))}";
+            var given = switches.Set("key", key).Set("value", $"{target.Node}-{number}");
+            var name = dice.Next(3) == 0 ? "put" : "get";
+            return new Invoke(number, scenario.Operations.First(kind => kind.Name == name).Build(given), TimeSpan.FromMilliseconds(600));
+        };
+    }
 }

@@ -84,6 +84,12 @@ public static class NodeProgram
             using var collector = IdleCollector.Start();
             var downing = new Downing(ShardingSetup.HasResolver(hocon));
             await using var app = NodeHost.Build(config, builder, hocon, node, peers, downing, token, log);
+            if (limits.BatchScheduling)
+            {
+                // A thread that was being created at the first call has the old policy, and was not listed yet.
+                app.Lifetime.ApplicationStarted.Register(() => BatchScheduling.Begin());
+            }
+
             var exit = await Serve(config, app, node, log, stopped).ConfigureAwait(false);
             if (downing.Verdict is { } verdict)
             {

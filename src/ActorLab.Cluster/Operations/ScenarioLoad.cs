@@ -4,7 +4,8 @@ namespace ActorLab.Cluster;
 /// <param name="Role">Who takes it, on the node that is asked.</param>
 /// <param name="Number">Its number for the load; of a planned one, its place in <see cref="Scenario.Workload"/>.</param>
 /// <param name="Seed">Of the load's random numbers; null for a planned one.</param>
-internal sealed record Draw(string Role, long Number, int? Seed);
+/// <param name="Users">How many ask at once, of all nodes together.</param>
+internal sealed record Draw(string Role, long Number, int? Seed, int Users = 1);
 
 /// <summary>How a <see cref="Draw"/> ended.</summary>
 /// <param name="Outcome">As the client role reported it.</param>
@@ -33,7 +34,8 @@ internal sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnl
     /// <exception cref="FormatException">The workload has no such operation.</exception>
     public object MessageOf(NodeId node, Draw draw) => (draw.Seed, new Address(node, draw.Role)) switch
     {
-        ({ } seed, var client) when Load is not null && Load.Clients.Contains(client) => Load.Next(new Dice(seed), client, draw.Number),
+        ({ } seed, var client) when Load is not null && Load.Clients.Contains(client) =>
+            (Load.NextAmong?.Invoke(draw.Users) ?? Load.Next)(new Dice(seed), client, draw.Number),
         (null, _) when draw.Number >= 0 && draw.Number < Planned.Count => Planned[(int)draw.Number].Message,
         _ => throw new FormatException($"The workload of {scenario.Name} has no such operation."),
     };

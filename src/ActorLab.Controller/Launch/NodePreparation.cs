@@ -59,7 +59,7 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
             throw new BadInput($"{node} was not started: its folder {home} cannot be written ({e.Message}). {DataFolder.Remedy}");
         }
 
-        var start = NodeRuntime.StartInfo(path);
+        var start = NodeRuntime.StartInfo(path, options.HasBriefNodes);
         if (options.Postgres is { } database)
         {
             start.Environment[PostgresStore.Variable] = database;

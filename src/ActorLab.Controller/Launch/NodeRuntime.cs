@@ -9,13 +9,21 @@ internal static class NodeRuntime
     /// Every client waits while a node collects garbage, so nodes do full collections in the background, unless the user has set
     /// <c>DOTNET_gcConcurrent</c>. See docs/decisions/0034-node-pauses.md.
     /// </summary>
-    public static ProcessStartInfo StartInfo(string configFile)
+    /// <param name="configFile">Of the node.</param>
+    /// <param name="isBrief">See <see cref="UpOptions.HasBriefNodes"/>.</param>
+    public static ProcessStartInfo StartInfo(string configFile, bool isBrief = false)
     {
         var start = OwnProgram.StartInfo("node", $"--config={configFile}");
         start.Environment.TryAdd("DOTNET_gcConcurrent", "1");
 
         // .NET listens for debuggers and tracers on three files in the temporary folder, which a killed process leaves behind.
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0");
+        if (isBrief)
+        {
+            // In hexadecimal: .NET counts no calls for 17 minutes, so it compiles no method a second time.
+            start.Environment.TryAdd("DOTNET_TC_CallCountingDelayMs", "FFFFF");
+        }
+
         return start;
     }
 }

@@ -54,6 +54,9 @@ public sealed record UpOptions
     /// <summary>Null for a lab on one machine.</summary>
     internal MachineOptions? Machines { get; init; }
 
+    /// <summary>Whether nodes have little to do and are soon killed, so that optimising their code would cost more than it saves.</summary>
+    internal bool HasBriefNodes { get; init; }
+
     /// <summary>The same as arguments, for the process in the background; the connection string goes another way.</summary>
     public IEnumerable<string> ToArguments()
     {

@@ -34,5 +34,6 @@ internal interface IWorkload
     /// <param name="client">One of <see cref="Clients"/>.</param>
     /// <param name="number">Counts that client's operations from 0.</param>
     /// <param name="seed">Decides what is left to chance.</param>
-    Call Next(Address client, long number, int seed);
+    /// <param name="users">How many ask at once, of all nodes together.</param>
+    Call Next(Address client, long number, int seed, int users);
 }

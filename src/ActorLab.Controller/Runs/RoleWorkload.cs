@@ -22,7 +22,8 @@ internal sealed class RoleWorkload(string scenario, ScenarioLoad load) : IWorklo
 
     public Seq<Call> First => [.. load.Planned.Select((planned, place) => CallOf(planned.Target, new Draw(planned.Target.Role, place, null)))];
 
-    public Call Next(Address client, long number, int seed) => CallOf(client, new Draw(client.Role, load.Load!.FirstNumber + number, seed));
+    public Call Next(Address client, long number, int seed, int users) =>
+        CallOf(client, new Draw(client.Role, load.Load!.FirstNumber + number, seed, users));
 
     private Call CallOf(Address client, Draw draw)
     {

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Nodes, a workload, faults and judges: all that <see cref="Runner"/> needs.</summary>
-internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults, Seq<Func<History, RunFinding>> Judges)
+internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults, Seq<JudgeOfRun> Judges)
 {
     /// <summary>Decides the operations.</summary>
     public required long Seed { get; init; }

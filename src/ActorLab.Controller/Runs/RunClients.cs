@@ -78,7 +78,7 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
         Call Next(int place)
         {
             var number = _drawn.AddOrUpdate(clients[place], 0, (_, last) => last + 1);
-            return workload.Next(clients[place], number, SeedOf(place, number));
+            return workload.Next(clients[place], number, SeedOf(place, number), users);
         }
     }
 

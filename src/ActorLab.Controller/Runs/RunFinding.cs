@@ -1,4 +1,5 @@
 using ActorLab.Checking;
+using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -24,6 +25,9 @@ internal enum Basis
     /// <summary>What the processes did.</summary>
     Nodes,
 }
+
+/// <summary>Judges the clients' history. A search that is stopped is undecided.</summary>
+internal delegate RunFinding JudgeOfRun(History history, CancellationToken stopped);
 
 /// <summary>What one judge says of a run.</summary>
 /// <param name="Name">The judge or the property.</param>

@@ -11,6 +11,9 @@ internal sealed class Runner
     /// <summary>How long operations that are under way at the end may take.</summary>
     private static readonly TimeSpan Drain = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long the judges may go on after an interruption, which is time enough for all but a hopeless search.</summary>
+    private static readonly TimeSpan JudgesGrace = TimeSpan.FromSeconds(3);
+
     private readonly Run _run;
     private readonly RunClients _clients;
     private readonly BiteWatch _bites;
@@ -67,7 +70,7 @@ internal sealed class Runner
 
         _progress($"judging {Counted.Of(_clients.Count, "operation")}");
         var history = _clients.ToHistory();
-        var findings = await Judge(history, recovery, isWhole && recovery is not null).ConfigureAwait(false);
+        var findings = await Judge(history, recovery, isWhole && recovery is not null, stopped).ConfigureAwait(false);
         return new RunResult(_clients.Began, history, _bites.Bites(history, _clients.Began), healedAt, recovery, findings)
         {
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
@@ -136,12 +139,16 @@ internal sealed class Runner
         }
     }
 
-    private async Task<Seq<RunFinding>> Judge(History history, Recovery? recovery, bool isWhole)
+    private async Task<Seq<RunFinding>> Judge(History history, Recovery? recovery, bool isWhole, CancellationToken stopped)
     {
+        using var givenUp = new CancellationTokenSource();
+        await using var grace = stopped.Register(() => givenUp.CancelAfter(JudgesGrace));
         var own = _run.Nodes.Judge(CancellationToken.None);
 
         // Without its last reads, a stale answer would pass for a lost write.
-        Seq<RunFinding> byClients = isWhole || _run.Workload.Last(isFinal: true).IsEmpty ? [.. _run.Judges.Select(judge => judge(history))] : [];
+        Seq<RunFinding> byClients = isWhole || _run.Workload.Last(isFinal: true).IsEmpty
+            ? [.. _run.Judges.Select(judge => judge(history, givenUp.Token))]
+            : [];
         return
         [
             .. byClients,

@@ -21,4 +21,10 @@ public sealed record ClientLoad(Seq<Address> Clients, Func<IChoices, Address, lo
 
     /// <summary>No operation starts later; null for the end of the run.</summary>
     public TimeSpan? Until { get; init; }
+
+    /// <summary>
+    /// Replaces <see cref="Next"/> in <c>lab test</c>, given the number of <c>--clients</c>. Judging linearizability takes time that is
+    /// exponential in the operations open on one key, so a store's load uses more keys for more clients. Null to keep <see cref="Next"/>.
+    /// </summary>
+    public Func<int, Func<IChoices, Address, long, object>>? NextAmong { get; init; }
 }

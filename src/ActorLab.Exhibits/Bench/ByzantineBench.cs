@@ -98,7 +98,7 @@ internal static class ByzantineBench
 
         public TimeSpan Think => TimeSpan.Zero;
 
-        public Call Next(Address client, long number, int seed)
+        public Call Next(Address client, long number, int seed, int users)
         {
             var arguments = new Dictionary<string, string> { ["key"] = client.Role, ["value"] = Value };
             var request = OperationClient.RequestFor(scenario, "put", arguments, Limit);

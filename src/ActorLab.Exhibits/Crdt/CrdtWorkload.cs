@@ -25,11 +25,11 @@ internal sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
 
     private long _lastSet;
 
-    public static Seq<Func<History, RunFinding>> Judges { get; } =
+    public static Seq<JudgeOfRun> Judges { get; } =
     [
-        history => Judge("Set", "set", Only(Set, history)),
-        JudgeCounter,
-        history => RunFinding.Of("Convergence", Examined.By(PlainJudges.Named("convergence"), history)),
+        (history, _) => Judge("Set", "set", Only(Set, history)),
+        (history, _) => JudgeCounter(history),
+        (history, _) => RunFinding.Of("Convergence", Examined.By(PlainJudges.Named("convergence"), history)),
     ];
 
     /// <summary>For a load without an end: only the counter, and reads that ask all replicas, which makes each of them final.</summary>
@@ -46,7 +46,7 @@ internal sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
            select Read(client, key, isFinal),
     ];
 
-    public Call Next(Address client, long number, int seed)
+    public Call Next(Address client, long number, int seed, int users)
     {
         if (IsEndless)
         {

@@ -11,7 +11,7 @@ internal static class Workloads
     /// <param name="scenario">As it was built.</param>
     /// <param name="plan">As it was started.</param>
     /// <param name="nodes">All of the lab.</param>
-    public static (IWorkload Workload, Seq<Func<History, RunFinding>> Judges) Of(ScenarioEntry form, Scenario scenario, ScenarioPlan plan, Set<NodeId> nodes)
+    public static (IWorkload Workload, Seq<JudgeOfRun> Judges) Of(ScenarioEntry form, Scenario scenario, ScenarioPlan plan, Set<NodeId> nodes)
     {
         if (IsReplicator(form))
         {
@@ -20,7 +20,7 @@ internal static class Workloads
 
         var load = new ScenarioLoad(form, scenario, plan.Parameters);
         return (new RoleWorkload(plan.Name, load), HistoryJudge.Of(load.Judged?.Guarantee) is { } judge
-            ? [history => RunFinding.Of(judge.Property.Name, judge.Examine(history))]
+            ? [(history, stopped) => RunFinding.Of(judge.Property.Name, judge.Examine(history, stopped))]
             : []);
     }
 

@@ -105,7 +105,7 @@ internal sealed class LabRunNodes : IRunNodes, IDisposable
     }
 
     private static RunFinding FindingOf(LiveVerdict verdict) => new(
-        verdict.Name,
+        verdict.Name == Recovery.Name ? $"{verdict.Name} (the property)" : verdict.Name,
         Basis.Turns,
         verdict.Standing switch
         {

@@ -17,18 +17,21 @@ internal static class ProcessFaults
 
     private static readonly Wait FlapPeriod = Wait.Millis(FaultPlans.ShortestPeriod.TotalMilliseconds, 400);
 
+    /// <summary>Simulated links take a random time. On loopback, messages would arrive in much the same order in every run.</summary>
+    private static readonly MessageDelay Jitter = new(Wait.Millis(0, 40), HasTail: true);
+
     /// <summary>Reads <c>--faults</c>, in which <c>all</c> is what the algorithm promises to survive.</summary>
     /// <exception cref="BadInput">It makes no sense, or names a fault that processes cannot be given.</exception>
     public static FaultOptions Parse(string text, TestForm test, Scenario scenario, TimeSpan time)
     {
-        if (text.Split(',').Select(part => part.Split('=')[0].Trim()).FirstOrDefault(name => name.StartsWith("disk", StringComparison.Ordinal)) is { } disk)
+        if (text.Split(',').Select(part => part.Split('=')[0].Trim()).FirstOrDefault(FaultList.IsOfDisks) is { } disk)
         {
             throw new BadInput($"lab test cannot strike {SafeText.Shorten(disk, 40)}, because it does not damage real disks: lab simulate can.");
         }
 
         var usual = UsualFor(time);
         var all = test.Within(test.ClockError > TimeSpan.Zero ? usual : usual with { ClockEvery = TimeSpan.Zero });
-        var faults = FaultList.Parse(text, scenario.Network.FifoPerLink, usual, all);
+        var faults = FaultList.Parse(text, scenario.Network.FifoPerLink, usual, all, hasDisks: false);
         return faults.Messages.Reorder > 0 && scenario.Network.FifoPerLink
             ? throw new BadInput($"{scenario.Name} needs links that keep order: leave reorder out.")
             : faults with { Downtime = usual.Downtime, PartitionFor = usual.PartitionFor, FlapPeriod = FlapPeriod, PauseFor = usual.PauseFor, SlowFor = usual.SlowFor };
@@ -37,6 +40,7 @@ internal static class ProcessFaults
     /// <summary>The faults under which the simulator catches a mutant, slowed down where processes cannot follow.</summary>
     public static FaultOptions Like(FaultOptions simulated, Scenario scenario) => simulated with
     {
+        Messages = simulated.Messages with { Delay = simulated.Messages.Delay ?? Jitter },
         CrashEvery = AtLeast(simulated.CrashEvery, TimeSpan.FromSeconds(4)),
         PartitionEvery = AtLeast(simulated.PartitionEvery, Quickest),
         PartitionFor = Stretched(simulated.PartitionFor, simulated.PartitionEvery),

@@ -57,6 +57,7 @@ internal sealed class OwnTestLab : ITestHost
         {
             Shape = new LabShape(subject.Nodes, "sqlite"),
             Run = [],
+            HasBriefNodes = request.Rate is null,
             Settings = subject.Form.IsSharded ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
         };
         var isSensible = false;

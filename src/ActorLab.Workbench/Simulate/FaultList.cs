@@ -46,12 +46,13 @@ internal static class FaultList
     /// <param name="keepsOrder">The scenario needs links that keep order, so that <c>all</c> does not reorder.</param>
     /// <param name="usual">The rates of the faults that are named without one; null for the simulator's.</param>
     /// <param name="all">What <c>all</c> stands for; null for all of <paramref name="usual"/>.</param>
+    /// <param name="hasDisks">Whether the host can damage disks.</param>
     /// <exception cref="BadInput">An unknown name, or a rate that makes no sense.</exception>
-    public static FaultOptions Parse(string text, bool keepsOrder, FaultOptions? usual = null, FaultOptions? all = null)
+    public static FaultOptions Parse(string text, bool keepsOrder, FaultOptions? usual = null, FaultOptions? all = null, bool hasDisks = true)
     {
         usual ??= FaultOptions.All;
         all ??= usual;
-        var (faults, knownFaults) = (FaultOptions.None, KnownWith(usual));
+        var (faults, knownFaults) = (FaultOptions.None, KnownWith(usual).Where(fault => hasDisks || !IsOfDisks(fault.Name)).ToList());
         var names = new HashSet<string>();
         foreach (var part in text.Split(','))
         {
@@ -80,6 +81,8 @@ internal static class FaultList
 
         return faults;
     }
+
+    public static bool IsOfDisks(string name) => name.StartsWith("disk", StringComparison.Ordinal);
 
     /// <summary>How wrong clocks may be in a run with these faults.</summary>
     public static TimeSpan ClockErrorOf(FaultOptions faults) => faults.ClockEvery > TimeSpan.Zero ? ClockError : TimeSpan.Zero;

@@ -90,6 +90,23 @@ public sealed class LivePageSpecs
         Assert.Empty(browser.Errors);
     }
 
+    [ProgramFact("chromium", "chromium")]
+    public async Task The_replicator_has_no_turns_and_is_judged_by_the_history_of_its_load()
+    {
+        await using var lab = await LabProcess.Start("--nodes=2", "--store=memory", "--run=crdt");
+        await using var browser = await LiveBrowser.Start();
+        var page = await browser.Open(await lab.NewLink());
+
+        Assert.Equal(0, (await lab.Pbm("live load crdt 20")).Exit);
+        await page.Shows("#verdict.holds");
+
+        // The judge knows of no such add, so to it the replicas have made one up.
+        Assert.Equal(0, (await lab.Pbm("crdt counter add load 1000000")).Exit);
+        await page.Shows("#verdict.broken", "Counter");
+        Assert.Equal(1, (await lab.Pbm("live verdict crdt")).Exit);
+        Assert.Empty(browser.Errors);
+    }
+
     private static async Task CutOffTheLowerTwo(IPage page)
     {
         var (left, right, lower) = (await Box("n5"), await Box("n2"), await Box("n3"));

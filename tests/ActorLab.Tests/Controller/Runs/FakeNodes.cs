@@ -40,7 +40,7 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
 
     public Task Begin(CancellationToken stopped) => Task.CompletedTask;
 
-    public Call Next(Address client, long number, int seed) =>
+    public Call Next(Address client, long number, int seed, int users) =>
         new(client, seed, new NodeRequest("echo", seed, TimeSpan.FromSeconds(1)), answer => new CallEnd(Outcome.Ok, (int)answer.Body!));
 
     public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped)

@@ -80,7 +80,7 @@ public sealed class RunnerTests
     {
         var run = new FakeNodes { Findings = [new("Own", Basis.Turns, RunVerdict.Undecided, "The feed has a gap.")] }.Run();
 
-        var result = await Do(hasJudge ? run with { Judges = [_ => new RunFinding("Echo", Basis.Clients, RunVerdict.Holds, "")] } : run);
+        var result = await Do(hasJudge ? run with { Judges = [(_, _) => new RunFinding("Echo", Basis.Clients, RunVerdict.Holds, "")] } : run);
 
         Assert.Equal(holds ? RunVerdict.Holds : RunVerdict.Undecided, result.Verdict);
     }
@@ -110,7 +110,26 @@ public sealed class RunnerTests
         Assert.InRange(judged, 10, int.MaxValue);
         Assert.True(nodes.IsTakenBack);
 
-        RunFinding Count(History history) => new("Echo", Basis.Clients, RunVerdict.Holds, $"{judged = history.Operations.Count}");
+        RunFinding Count(History history, CancellationToken _) =>
+            new("Echo", Basis.Clients, RunVerdict.Holds, $"{judged = history.Operations.Count}");
+    }
+
+    [Fact]
+    public async Task An_interruption_ends_a_search_that_would_not_end()
+    {
+        using var stop = new CancellationTokenSource();
+
+        var result = await Runner.Do(new FakeNodes().Run() with { Judges = [Search] }, _ => { }, stop.Token);
+
+        Assert.Equal((RunVerdict.Undecided, "Search: It was stopped."), (result.Verdict, result.Sentence));
+
+        RunFinding Search(History history, CancellationToken stopped)
+        {
+            stop.Cancel();
+            Assert.False(stopped.IsCancellationRequested, "A judge gets some time to finish.");
+            Assert.True(stopped.WaitHandle.WaitOne(TimeSpan.FromMinutes(1)));
+            return new("Search", Basis.Clients, RunVerdict.Undecided, "It was stopped.");
+        }
     }
 
     [Fact]
