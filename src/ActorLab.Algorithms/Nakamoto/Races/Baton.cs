@@ -7,11 +7,17 @@ namespace ActorLab.Algorithms.Nakamoto;
 /// <param name="Attack">What was asked for.</param>
 public sealed record Baton(long Race, Attack Attack)
 {
+    /// <summary>Tells it from an unfinished race that had the same number before the attacker's node restarted.</summary>
+    public int Nonce { get; init; }
+
     /// <summary>What each node has yet to hear, in order.</summary>
     public Map<NodeId, Seq<ChainMessage>> Mail { get; init; }
 
     /// <summary>The nodes that hold a chain for this race.</summary>
     public Set<NodeId> Joined { get; init; }
+
+    /// <summary>How often each node has passed it on. A copy that the network made is behind its receiver's <see cref="Lane.Passes"/>.</summary>
+    public Map<NodeId, int> Passes { get; init; }
 
     /// <summary>Who was drawn to find the next block.</summary>
     public NodeId? Finder { get; init; }
@@ -43,7 +49,14 @@ public sealed record RaceResult(Attack Attack, int Mined, int Outrun, int Height
 }
 
 /// <summary>One node's part in one race.</summary>
-public sealed record Lane(MinerState Miner, Secret Secret);
+public sealed record Lane(MinerState Miner, Secret Secret)
+{
+    /// <summary>See <see cref="Baton.Nonce"/>.</summary>
+    public int Nonce { get; init; }
+
+    /// <summary>How often this node has passed the baton on.</summary>
+    public int Passes { get; init; }
+}
 
 /// <summary>The races under way, and on the attacker's node the last result.</summary>
 public sealed record RacerState(Map<long, Lane> Races, RaceResult? Last) : IInMemory;

@@ -22,7 +22,7 @@ public static class RaceOnCluster
 
     internal static Seq<OperationKind> Operations { get; } = [.. Seq.Of(Spend, Withhold).Select(kind => kind with { Limit = TimeSpan.FromSeconds(60) })];
 
-    internal static ClusterForm Form { get; } = new(RaceScenario.Name, "Proof of work: n1 races the honest miners n2 and n3.", _ => RaceScenario.Build())
+    internal static ClusterForm Form { get; } = new(RaceScenario.Name, "Proof of work: n1 races the honest miners n2 and n3.", _ => RaceScenario.BuildForCluster())
     {
         FirstCommand = "race double-spend 30",
         Test = new TestForm

@@ -46,6 +46,8 @@ public static class RaceScenario
     /// <summary>Three racers that wait for an <see cref="Attack"/> at <see cref="Racer.Start"/>.</summary>
     public static Scenario Build() => Build(setup => new Miner(setup));
 
+    internal static Scenario BuildForCluster() => Build(setup => new Miner(setup), drawsNonces: true);
+
     public static RaceResult? ResultOf(IWorld world) => ((RacerState)world.StateAt(Racer.Start)).Last;
 
     internal static Scenario DoubleSpendWith(ScenarioArguments given, Func<MinerSetup, Miner> miner)
@@ -88,7 +90,7 @@ public static class RaceScenario
         ValidEnd = world => ResultOf(world) is not null,
     };
 
-    private static Scenario Build(Func<MinerSetup, Miner> miner)
+    private static Scenario Build(Func<MinerSetup, Miner> miner, bool drawsNonces = false)
     {
         // The draw stands for the hash power, so the target is easy and never adapts.
         var difficulty = ChainScenario.Easy with { Easiest = Difficulty.BitsFor(2), Period = int.MaxValue };
@@ -96,7 +98,11 @@ public static class RaceScenario
         return new Scenario
         {
             Name = Name,
-            Placements = [.. Racer.Nodes.Select(node => Placement.Of($"{node}/{Racer.RoleName}", new Racer(miners.MinerOn(node))))],
+            Placements =
+            [
+                .. Racer.Nodes.Select(node =>
+                    Placement.Of($"{node}/{Racer.RoleName}", new Racer(miners.MinerOn(node)) { DrawsNonces = drawsNonces })),
+            ],
             Operations = RaceOnCluster.Operations,
             Properties =
             [

@@ -16,10 +16,15 @@ public sealed class Racer(Miner miner) : IRole<RacerState, Baton>, IServes<Racer
 
     private static readonly NodeId Attacker = new("n1"), Honest = new("n2"), Follower = new("n3");
 
+    private static readonly Seq<int> Nonces = [.. Enumerable.Range(0, 10_000)];
+
     public static Set<NodeId> Nodes { get; } = [Attacker, Honest, Follower];
 
     /// <summary>Where races are asked for.</summary>
     public static Address Start { get; } = new(Attacker, RoleName);
+
+    /// <summary>For the cluster, where a node numbers its operations from 1 again after a restart.</summary>
+    internal bool DrawsNonces { get; init; }
 
     public RacerState Boot(Turn<Baton> turn) => new(default, null);
 
@@ -31,7 +36,8 @@ public sealed class Racer(Miner miner) : IRole<RacerState, Baton>, IServes<Racer
             return state;
         }
 
-        var (lane, baton) = (NewLane(turn), new Baton(invoke.Operation, command) { Joined = [Attacker] });
+        var nonce = DrawsNonces ? turn.Choose(Nonces) : 0;
+        var (lane, baton) = (NewLane(turn), new Baton(invoke.Operation, command) { Nonce = nonce, Joined = [Attacker] });
         if (command is DoubleSpend)
         {
             baton = baton.Post(Honest, PayTo("bob")) with { Finder = Attacker };
@@ -43,10 +49,17 @@ public sealed class Racer(Miner miner) : IRole<RacerState, Baton>, IServes<Racer
         NewPayments PayTo(string payee) => new([miner.Wallet.Sign(new ChainCommand.Pay("alice", payee, ChainRules.Endowment), miner.Rules.Genesis.Coins)]);
     }
 
-    public RacerState Receive(RacerState state, Address sender, Baton message, Turn<Baton> turn) =>
-        !message.Joined.Contains(turn.Self.Node) ? Run(state, NewLane(turn), message with { Joined = message.Joined.Add(turn.Self.Node) }, turn)
-        : state.Races.Find(message.Race) is { } lane ? Run(state, lane, message, turn)
-        : state; // A crash took this race's chain, and the user gets no result.
+    public RacerState Receive(RacerState state, Address sender, Baton message, Turn<Baton> turn)
+    {
+        var lane = state.Races.Find(message.Race) is { } known && known.Nonce == message.Nonce ? known : null;
+        if ((lane?.Passes ?? 0) != message.Passes.FindOr(turn.Self.Node, 0))
+        {
+            // A copy would run a second race on the same chains. Or a crash took this race's chain, and the user gets no result.
+            return state;
+        }
+
+        return Run(state, lane ?? NewLane(turn), message with { Joined = message.Joined.Add(turn.Self.Node) }, turn);
+    }
 
     /// <summary>Takes the steps that are this node's, and passes the baton on. The attacker's mail comes first, so it can answer a block in flight.</summary>
     private RacerState Run(RacerState state, Lane lane, Baton baton, Turn<Baton> turn)
@@ -57,7 +70,8 @@ public sealed class Racer(Miner miner) : IRole<RacerState, Baton>, IServes<Racer
             var next = baton.Mail.IsEmpty ? baton.Finder ?? baton.Joined[^1] : baton.Mail.Keys.First();
             if (next != turn.Self.Node)
             {
-                turn.Tell(new Address(next, RoleName), baton);
+                lane = lane with { Nonce = baton.Nonce, Passes = lane.Passes + 1 };
+                turn.Tell(new Address(next, RoleName), baton with { Passes = baton.Passes.Set(turn.Self.Node, lane.Passes) });
                 var races = state.Races.Count < MaxRaces ? state.Races : state.Races.Remove(state.Races.Keys.First());
                 return state with { Races = races.Set(baton.Race, lane) };
             }

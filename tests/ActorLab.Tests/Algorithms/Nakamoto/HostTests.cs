@@ -12,7 +12,7 @@ public sealed class HostTests
     [Theory]
     [InlineData("chain", "", 0, 9_287)]
     [InlineData("chain", "payments=0 blocks=2 syncs=1 forgeries=1", 1, 3_936)]
-    [InlineData("double-spend", "", 0, 217)]
+    [InlineData("double-spend", "", 0, 347)]
     [InlineData("selfish-mining", "", 0, 1_653)]
     public void Every_world_is_safe(string family, string values, int crashes, int distinct) => Check(family, values, crashes, distinct);
 

@@ -44,6 +44,21 @@ public sealed class OddsTests
         Assert.Equal([true, true], summary.Estimates.Select(estimate => estimate.Holds));
     }
 
+    [Fact]
+    public void A_baton_that_arrives_twice_is_passed_on_once()
+    {
+        var scenario = RaceScenario.DoubleSpending.With(("blocks", 20));
+        var twice = FaultOptions.None with { Messages = new MessageFaults { Duplicate = 0.5, Reorder = 0.5 } };
+
+        foreach (var seed in Enumerable.Range(1, 20))
+        {
+            var run = Simulator.Run(scenario, new SimulationOptions { Seed = seed, Faults = twice });
+
+            Assert.Null(run.Violation);
+            Assert.Equal(Outcome.Ok, Assert.Single(run.History.Operations).Outcome);
+        }
+    }
+
     [Theory]
     [InlineData(20, 0, "loses")]
     [InlineData(25, 100, "pays")]
