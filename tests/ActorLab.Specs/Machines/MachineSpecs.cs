@@ -68,6 +68,21 @@ public sealed class MachineSpecs(ITestOutputHelper output)
         Assert.Matches("Spread: .* on ada", await desk.Lab("mutants mutex --any --spread").Output());
     }
 
+    [NetworkFact]
+    public async Task A_test_strikes_the_nodes_of_another_machine()
+    {
+        await using var network = new TestNetwork();
+        var (desk, ada) = (await network.Add("desk", "192.0.2.1"), await network.Add("ada", "192.0.2.2"));
+        var lab = desk.Lab($"up --listen {desk.Address} --nodes 2 --spread --run none {Patient}");
+        ada.Lab($"{(await lab.Prints(JoinLine))[0]} --name ada");
+        await lab.Prints("ready after");
+
+        var report = await desk.Lab("test raft --against --faults power=1,crash=2s --time 4s --json").Output();
+
+        Assert.Contains("killed 2 nodes", report);
+        await desk.PbmUntil("node list", "^ada .* up +n2");
+    }
+
     private static async Task ObeysTheConsole(TestHost desk)
     {
         await desk.Pbm("node pause n5");
