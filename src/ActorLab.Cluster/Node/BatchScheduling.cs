@@ -13,26 +13,28 @@ internal static class BatchScheduling
     private const string Threads = "/proc/self/task";
     private const int Policy = 3; // SCHED_BATCH
 
-    /// <summary>For all threads of this process; those that they start have it from them.</summary>
-    /// <returns>False where the system has no such policy or does not allow it: nothing depends on it.</returns>
-    public static bool Begin()
+    private static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// Sets it for all threads of this process, again and again: new threads mostly inherit it, but some that .NET adds to its pool under
+    /// load have the normal policy.
+    /// </summary>
+    /// <returns>Null where the system has no such policy or does not allow it: nothing depends on it.</returns>
+    public static System.Threading.Timer? Keep() => Set() ? new(_ => Set(), null, RenewEvery, RenewEvery) : null;
+
+    private static bool Set()
     {
         if (!OperatingSystem.IsLinux())
         {
             return false;
         }
 
-        var seen = new HashSet<int>();
         var allowed = false;
         try
         {
-            // Until there is no new one: a thread that did not have it yet may have started another meanwhile.
-            while (Ids().Where(seen.Add).ToList() is { Count: > 0 } threads)
+            foreach (var thread in Ids())
             {
-                foreach (var thread in threads)
-                {
-                    allowed |= SetScheduler(thread, Policy, 0) == 0; // no: it has ended, or none may
-                }
+                allowed |= SetScheduler(thread, Policy, 0) == 0; // no: it has ended, or none may
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -60,7 +60,8 @@ public static class NodeProgram
             var sink = new EventLogSink();
             var log = NodeLogging.Create(config, hocon, sink);
             await using var end = new LogEnd(log);
-            if (limits.BatchScheduling && !BatchScheduling.Begin())
+            await using var batching = limits.BatchScheduling ? BatchScheduling.Keep() : null;
+            if (limits.BatchScheduling && batching is null)
             {
                 log.Information("The threads of {Node} are scheduled normally: this system has no batch scheduling, or does not allow it", config.Name);
             }
@@ -84,12 +85,6 @@ public static class NodeProgram
             using var collector = IdleCollector.Start();
             var downing = new Downing(ShardingSetup.HasResolver(hocon));
             await using var app = NodeHost.Build(config, builder, hocon, node, peers, downing, token, log);
-            if (limits.BatchScheduling)
-            {
-                // A thread that was being created at the first call has the old policy, and was not listed yet.
-                app.Lifetime.ApplicationStarted.Register(() => BatchScheduling.Begin());
-            }
-
             var exit = await Serve(config, app, node, log, stopped).ConfigureAwait(false);
             if (downing.Verdict is { } verdict)
             {
@@ -124,6 +119,12 @@ public static class NodeProgram
         catch (Exception e) when (Sentence(e, config) is null && !stopped.IsCancellationRequested)
         {
             log.Fatal(e, "{Node} broke: {Reason}", config.Name, e.Message);
+            if (!app.Lifetime.ApplicationStarted.IsCancellationRequested)
+            {
+                // Otherwise the launcher would quote the last line of the stack trace.
+                await System.Console.Error.WriteLineAsync($"{config.Name}{RefusalWords}{e.Message.ReplaceLineEndings(" ")}").ConfigureAwait(false);
+            }
+
             return Broke;
         }
     }

@@ -48,10 +48,11 @@ public sealed class ProcessSpecs
         await using var lab = await LabProcess.Start("--nodes=1", "--store=memory", "--settings", $"actorlab.batch-scheduling={setting}");
         Assert.Equal(ExitCode.Success, (await lab.Pbm("raft put a b --timeout=20s")).Exit);
         var node = Assert.Single(await lab.NodePids());
-        var policies = Directory.GetDirectories($"/proc/{node}/task").Select(PolicyOf).Where(one => one is not null).ToList();
-        Assert.True(policies.Count > 3, $"{policies.Count} threads");
         var expected = policy ?? PolicyOf("/proc/self");
-        Assert.All(policies, one => Assert.Equal(expected, one));
+        await lab.Until(
+            () => Directory.GetDirectories($"/proc/{node}/task").Select(PolicyOf).OfType<int>().ToList() is { Count: > 3 } policies
+                && policies.TrueForAll(one => one == expected),
+            LabProcess.StartLimit, $"all threads have policy {expected}");
     }
 
     [Fact]
