@@ -9,7 +9,7 @@ public sealed class ConfigurationPageTests
     [Fact]
     public void Every_setting_on_the_page_exists_and_shows_its_default()
     {
-        var page = File.ReadAllLines(Path.Combine(Root(), "docs", "configuration.md"));
+        var page = File.ReadAllLines(Path.Combine(Root(), "docs", "reference", "configuration.md"));
         var keys = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "hocon")).SelectMany(KeysOf).ToList();
         var rows = page
             .Where(line => line.StartsWith("| `akka", StringComparison.Ordinal) || line.StartsWith("| `actorlab.", StringComparison.Ordinal))

@@ -7,7 +7,7 @@ public sealed record PlainOptions
 {
     /// <summary>
     /// Whether these break it: a stale read of a set or a counter, a doubled or reordered element of a queue, an echo without an answer.
-    /// Null judges as Jepsen and Maelstrom do: see docs/judges.md.
+    /// Null judges as Jepsen and Maelstrom do: see docs/tools/judge-sets-and-queues.md.
     /// </summary>
     public bool? Strict { get; init; }
 

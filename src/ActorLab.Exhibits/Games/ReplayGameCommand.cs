@@ -11,7 +11,7 @@ namespace ActorLab.Lab;
 /// <summary><c>lab replay-game</c>.</summary>
 internal static class ReplayGameCommand
 {
-    private static readonly Argument<string> FilePath = new("file") { Description = "The games: delays, and cases with tokens, links and events (docs/snapshots.md)" };
+    private static readonly Argument<string> FilePath = new("file") { Description = "The games: delays, and cases with tokens, links and events (docs/algorithms/chandy-lamport.md)" };
 
     private static readonly JsonSerializerOptions Form = new()
     {

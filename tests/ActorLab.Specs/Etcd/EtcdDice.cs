@@ -7,7 +7,7 @@ using Target = ActorLab.Lab.Etcd.Compare.Types.CompareTarget;
 namespace ActorLab.Specs.Etcd;
 
 /// <summary>
-/// Requests of etcd's API from a seed: on few keys, so that they meet, and with wrong ones among them. What docs/etcd.md says is different
+/// Requests of etcd's API from a seed: on few keys, so that they meet, and with wrong ones among them. What docs/reference/etcd.md says is different
 /// or not served is not asked for.
 /// </summary>
 internal sealed class EtcdDice(int seed)

@@ -82,7 +82,7 @@ public sealed class FrameworkSpecs
             root = root.Parent ?? throw new SpecFailure("This test looks for the sources, above its own folder.");
         }
 
-        var guide = File.ReadAllText(Path.Combine(root.FullName, "docs", "writing-specs.md"));
+        var guide = File.ReadAllText(Path.Combine(root.FullName, "docs", "extend", "multi-node-specs.md"));
         Assert.Contains(File.ReadAllText(Path.Combine(root.FullName, "tests", "ActorLab.Specs", "Raft", "ReplicationSpec.cs")), guide);
     }
 }
