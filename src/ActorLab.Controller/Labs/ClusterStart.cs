@@ -121,7 +121,7 @@ internal sealed class ClusterStart(LabParts lab)
             up.Count,
             statuses.Count(status => status.Answer is { } answer && answer.Roles.All(role => role.Running)),
             leaders is null || leaders.Any(known => known.Leader is null) ? null
-                : string.Join(", ", leaders.Select(known => $"{known.Leader!.Node} of {known.Scenario} in term {known.Leader.Term}").DefaultIfEmpty("none wanted")),
+                : string.Join(", ", leaders.Select(known => $"{known.Leader!.Node} of {known.Scenario} in term {known.Leader.Term}").DefaultIfEmpty("not needed")),
             up.Count == statuses.Count ? await Heard(stopped).ConfigureAwait(false) : 0);
     }
 

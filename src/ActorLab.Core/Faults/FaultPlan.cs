@@ -34,7 +34,7 @@ public sealed partial record FaultPlan(long Version, Set<Link> Cuts)
     /// <summary>What may become of messages: of each link, the first rule that concerns it.</summary>
     public Seq<LinkFaults> Messages { get; init; }
 
-    /// <summary>What befalls messages, rule by rule, beside <see cref="Messages"/>.</summary>
+    /// <summary>Rules for messages, which apply in addition to <see cref="Messages"/>.</summary>
     public Seq<LinkRule> Links { get; init; }
 
     /// <summary>What strikes when, counted from the start of a run.</summary>

@@ -4,8 +4,8 @@ using MemoryPack;
 namespace ActorLab.Core;
 
 /// <summary>
-/// What befalls messages between roles of different nodes. All rules that concern a message look at it, each on its own, and
-/// what they do adds up; whatever else is done, one that drops it wins.
+/// A fault for messages between roles on different nodes. Every rule that matches a message is applied independently, and their
+/// effects add up. If any of them drops the message, it is lost.
 /// </summary>
 [MemoryPackable]
 [MemoryPackUnion(0, typeof(Drop))]
@@ -23,10 +23,10 @@ namespace ActorLab.Core;
 [JsonDerivedType(typeof(Bandwidth), "bandwidth")]
 public abstract partial record LinkRule
 {
-    /// <summary>The most rules of one list.</summary>
+    /// <summary>The maximum number of rules in a list.</summary>
     public const int MostRules = 64;
 
-    /// <summary>The most bytes per second that a bandwidth may be: more bounds nothing on one machine.</summary>
+    /// <summary>The highest bandwidth limit, in bytes a second.</summary>
     public const int MostBandwidth = 1_000_000_000;
 
     /// <summary>The longest that one rule holds a message back.</summary>
@@ -36,7 +36,7 @@ public abstract partial record LinkRule
     {
     }
 
-    /// <summary>What people call it: unique in its list.</summary>
+    /// <summary>The rule's name, unique in its list: up to 40 letters, digits, dots, hyphens and underscores.</summary>
     public string Id { get; init; } = "";
 
     /// <summary>The sender's node; null for every node.</summary>
@@ -45,10 +45,10 @@ public abstract partial record LinkRule
     /// <summary>The receiver's node; null for every node.</summary>
     public NodeId? To { get; init; }
 
-    /// <summary>The other direction as well.</summary>
+    /// <summary>Whether it also applies in the opposite direction.</summary>
     public bool BothWays { get; init; }
 
-    /// <summary>The scenario whose messages are meant; null for those of all.</summary>
+    /// <summary>The scenario whose messages it applies to; null for all scenarios.</summary>
     public string? Scenario { get; init; }
 
     /// <summary>Which messages, by the name of their type (see <see cref="MessageNames"/>); null for all.</summary>
@@ -57,7 +57,7 @@ public abstract partial record LinkRule
     /// <summary>The chance that a message is struck, more than 0 and at most 1.</summary>
     public double Probability { get; init; } = 1;
 
-    /// <summary>So many messages of each direction of each link are struck at most; null for any number.</summary>
+    /// <summary>The maximum number of messages struck in each direction of each link; null for no limit.</summary>
     public long? Limit { get; init; }
 
     /// <summary>Decides which messages are struck: the n-th that the rule sees on a link meets the same fate each time.</summary>
@@ -75,58 +75,58 @@ public abstract partial record LinkRule
         _ => "",
     };
 
-    /// <summary>It vanishes.</summary>
+    /// <summary>The message is lost.</summary>
     [MemoryPackable]
     public sealed partial record Drop : LinkRule;
 
-    /// <summary>It takes longer. The order of sending is kept.</summary>
+    /// <summary>The message arrives later. Messages stay in the order in which they were sent.</summary>
     [MemoryPackable]
     public sealed partial record Delay : LinkRule
     {
-        /// <summary>So much.</summary>
+        /// <summary>The delay: above zero, and with the jitter at most <see cref="LongestDelay"/>.</summary>
         public TimeSpan By { get; init; }
 
-        /// <summary>At most so much more or less, drawn for each message.</summary>
+        /// <summary>Each delay differs from <see cref="By"/> by a random time of up to this much. At most <see cref="By"/>.</summary>
         public TimeSpan Jitter { get; init; }
 
         /// <inheritdoc cref="MessageDelay.HasTail" />
         public bool HasTail { get; init; }
     }
 
-    /// <summary>It arrives twice.</summary>
+    /// <summary>The message arrives twice.</summary>
     [MemoryPackable]
     public sealed partial record Duplicate : LinkRule;
 
-    /// <summary>It is held back, and neither waits for those before it nor holds up those behind it.</summary>
+    /// <summary>The message is held back on its own, so later ones can overtake it.</summary>
     [MemoryPackable]
     public sealed partial record Reorder : LinkRule
     {
-        /// <summary>For a drawn time of at most so much.</summary>
+        /// <summary>It is held back for a random time of up to this much.</summary>
         public TimeSpan Within { get; init; }
     }
 
-    /// <summary>Bytes of it change on the way. The checksum shows it, and the receiver's host throws it away.</summary>
+    /// <summary>Bytes of the message change on the way. The receiver notices the wrong checksum and discards it.</summary>
     [MemoryPackable]
     public sealed partial record Corrupt : LinkRule;
 
-    /// <summary>Those that it strikes pass one after the other, each for as long as its bytes take.</summary>
+    /// <summary>Messages pass one at a time, and each takes as long as its size needs at this bandwidth.</summary>
     [MemoryPackable]
     public sealed partial record Bandwidth : LinkRule
     {
         public int BytesPerSecond { get; init; }
     }
 
-    /// <summary>Whether it sees the messages of a direction of a link.</summary>
+    /// <summary>Whether it applies to messages from one node to another.</summary>
     public bool Concerns(NodeId from, NodeId to) => Is(from, to) || (BothWays && Is(to, from));
 
-    /// <summary>Whether it sees a message of this type of a scenario; a wrong variant <c>raft:...</c> is Raft too.</summary>
+    /// <summary>Whether it applies to a type of message in a scenario. A rule for <c>raft</c> also covers its mutants.</summary>
     public bool Concerns(string scenario, string message) => (Message is null || Message == message) && IsOf(scenario);
 
-    /// <summary>Whether messages of this scenario are meant.</summary>
+    /// <summary>Whether it applies to the messages of a scenario.</summary>
     public bool IsOf(string scenario) => Scenario is null || scenario == Scenario
         || (scenario.StartsWith(Scenario, StringComparison.Ordinal) && scenario.AsSpan(Scenario.Length) is [':', ..]);
 
-    /// <summary>What makes no sense in it, as a sentence; null where all does.</summary>
+    /// <summary>Why the rule is invalid, as a sentence; null if it is valid.</summary>
     public string? Mistake() => this switch
     {
         { Id.Length: > 40 } => "its id has more than 40 characters.",
@@ -148,7 +148,7 @@ public abstract partial record LinkRule
         _ => null,
     };
 
-    /// <summary>The same as rates of one link say, each as a rule.</summary>
+    /// <summary>The rules that have the same effect as these rates.</summary>
     public static Seq<LinkRule> Of(MessageFaults faults)
     {
         var rules = new List<LinkRule>();
@@ -172,14 +172,14 @@ public abstract partial record LinkRule
         }
     }
 
-    /// <summary>A delay from the least to the most of a range.</summary>
+    /// <summary>A random delay within a range.</summary>
     public static Delay Between(Wait range) => new()
     {
         By = TimeSpan.FromMicroseconds(range.Least + range.Most) / 2,
         Jitter = TimeSpan.FromMicroseconds(range.Most - range.Least) / 2,
     };
 
-    /// <summary>What of whom it does, such as "drops AppendEntries of raft from n1 to n2 with probability 0.1, 5 at most".</summary>
+    /// <summary>The rule in words, such as "drops AppendEntries of raft from n1 to n2 with probability 0.1, 5 at most".</summary>
     public sealed override string ToString()
     {
         var way = (From, To, BothWays) switch

@@ -7,8 +7,8 @@ namespace ActorLab.Simulation;
 /// <param name="Runs">How many count: all that began, but for those that left the scenario's assumption.</param>
 /// <param name="Open">Those among them that ended before the claim's number was known. Each counts with whatever speaks against a verdict.</param>
 /// <param name="Observed">The frequency, or the mean, of the others; null where there are none.</param>
-/// <param name="Low">The true one is not below, but for <see cref="Property.OfRuns.Error"/>.</param>
-/// <param name="High">Nor above.</param>
+/// <param name="Low">The lower end of the confidence interval, whose error probability is <see cref="Property.OfRuns.Error"/>.</param>
+/// <param name="High">Its upper end.</param>
 /// <param name="More">Where it is not decided yet: how many more runs would tell if they go on like these; null where no number that can be run would.</param>
 public sealed record Estimate(Property.OfRuns Property, long Runs, long Open, double? Observed, double Low, double High, long? More)
 {

@@ -162,7 +162,7 @@ internal sealed class ValencyView(IRenderer renderer)
         }
         else if (result.Choosing == 0)
         {
-            Line("  No event has several outcomes: no choice leads out.");
+            Line("  Every event has only one outcome, so no random choice can end this run.");
         }
     }
 
