@@ -14,6 +14,7 @@ public sealed class TestCommandTests
     [InlineData("raft --time 0s", "--time needs a time above 0")]
     [InlineData("raft --seed x", "--seed needs a whole number")]
     [InlineData("raft --set colour=3", "colour")]
+    [InlineData("raft --faults luck", "luck")]
     [InlineData("raft --faults luck", "slow, clock")]
     [InlineData("raft --faults crash,disk.rot", "cannot strike disk.rot")]
     [InlineData("raft --faults partition=1ms --time 1h", "a plan holds 10,000")]
