@@ -7,6 +7,7 @@ public static class LeaseAlgorithm
 {
     public static Algorithm Value { get; } = new(LeaseScenario.Name, LeaseScenario.Family.Summary)
     {
+        Aliases = ["leases"],
         Families = [LeaseScenario.Family],
         Mutants = LeaseMutants.All,
         OnCluster = [LeaseOnCluster.Form],

@@ -7,6 +7,7 @@ public static class MultiPaxosAlgorithm
 {
     public static Algorithm Value { get; } = new("multi-paxos", "A log of Paxos decisions, and the key-value store that it replicates.")
     {
+        Aliases = ["multi-paxos"], // nodes know it as paxos
         Families = [MultiPaxosScenario.Family],
         Mutants = MultiPaxosMutants.All,
         OnCluster = [MultiPaxosOnCluster.Form],

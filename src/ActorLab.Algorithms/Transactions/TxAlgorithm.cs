@@ -7,6 +7,7 @@ public static class TxAlgorithm
 {
     public static Algorithm Value { get; } = new(TxScenario.Name, TxScenario.Summary)
     {
+        Aliases = ["transactions"],
         Families = [TxScenario.Family],
         Mutants = TxMutants.All,
         OnCluster = [TxOnCluster.Form],

@@ -44,8 +44,12 @@ public sealed class Model
 /// <param name="Parameters">The constants of the original.</param>
 /// <param name="Build">The model for these values.</param>
 public sealed record ModelFamily(
-    string Name, string Summary, string Source, Seq<ScenarioParameter> Parameters, Func<ScenarioArguments, Model> Build)
+    string Name, string Summary, string Source, Seq<ScenarioParameter> Parameters, Func<ScenarioArguments, Model> Build) : IModelFamily
 {
+    string IModelFamily.Name => Name;
+
+    Delegate IModelFamily.Build => Build;
+
     /// <exception cref="FormatException">The arguments do not fit the parameters.</exception>
     public Model With(params ReadOnlySpan<(string Name, int Value)> arguments) =>
         Build(new ScenarioArguments(Name, Parameters, Map.Of(arguments)));

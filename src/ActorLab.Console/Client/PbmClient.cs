@@ -65,6 +65,19 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     public async Task<IReadOnlyList<string>> FetchNodes(CancellationToken stopped) =>
         (await Get("pbm/completions?kind=node", ClientJson.ReadCompletions, null, stopped).ConfigureAwait(false)).Answer?.Values ?? throw NotALab();
 
+    /// <summary>The palettes that are of use now; null from an older lab, which does not tell.</summary>
+    internal async Task<IReadOnlyList<string>?> FetchInUse(CancellationToken stopped)
+    {
+        try
+        {
+            return (await Get("pbm/in-use", ClientJson.ReadCompletions, null, stopped).ConfigureAwait(false)).Answer?.Values;
+        }
+        catch (CommandFailed)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Runs a command and gives its output as it comes; the last event is <see cref="Output.Exit"/>.</summary>
     public async IAsyncEnumerable<Output> Execute(Call call, [EnumeratorCancellation] CancellationToken stopped)
     {

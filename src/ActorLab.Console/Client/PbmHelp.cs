@@ -6,6 +6,8 @@ namespace ActorLab.Console;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PbmHelp
 {
+    internal const string All = "all";
+
     /// <summary>What <c>pbm --help</c> says before any lab is asked.</summary>
     public static IEnumerable<Output> OfProgram()
     {
@@ -35,6 +37,27 @@ public static class PbmHelp
             }),
         ]);
         yield return Line("help <palette> lists its commands; <palette> <command> --help explains one.");
+    }
+
+    /// <summary>One screen: a line for each palette that is of use now.</summary>
+    internal static IEnumerable<Output> InShort(PaletteSet palettes, IReadOnlyList<string> inUse)
+    {
+        var shown = inUse.SelectMany(name => palettes.Palettes.Where(palette => palette.Name == name)).ToList();
+        var column = shown.Select(palette => palette.Name.Length).DefaultIfEmpty().Max() + 2;
+        foreach (var palette in shown)
+        {
+            var commands = WordWrap.Lines([string.Join(' ', palette.Commands.Select(command => command.Name))], 80 - column);
+            foreach (var (i, line) in commands.Index())
+            {
+                yield return Line([Cell.Strong((i == 0 ? palette.Name : "").PadRight(column)), .. line]);
+            }
+        }
+
+        yield return Line(Cell.Dim("help <palette> and help <palette> <command> say more."));
+        if (palettes.Palettes.Count > shown.Count)
+        {
+            yield return Line(Cell.Dim($"help {All} adds the palettes of scenarios that are not running."));
+        }
     }
 
     /// <summary>The commands of one palette.</summary>

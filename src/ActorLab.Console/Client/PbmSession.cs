@@ -78,7 +78,11 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
             var call = FileArguments.Read(CommandLine.Parse(options.Command, palettes), palettes);
             return (ExitCode.Failed, client.Execute(call, stopped), palettes.Find(call.Palette, call.Command).Command.GoesOn);
         }
-        if (words.Count == 0)
+        if (words is [] && io.OutIsTerminal && !options.Json && await client.FetchInUse(stopped).ConfigureAwait(false) is { } inUse)
+        {
+            return Help(PbmHelp.InShort(palettes, inUse));
+        }
+        if (words is [] || (words is [PbmHelp.All] && palettes.Palettes.All(known => known.Name != PbmHelp.All)))
         {
             return Help(PbmHelp.OfLab(palettes));
         }

@@ -30,8 +30,8 @@ public static class ConsoleEndpoint
     private static readonly TimeSpan ReadLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>
-    /// Maps <c>GET /pbm/definitions</c>, <c>GET /pbm/completions</c> and <c>POST /pbm/execute</c>, whose answer is a stream
-    /// of output events, one JSON object a line, the last of which is <c>{"exit": code}</c>.
+    /// Maps <c>GET /pbm/definitions</c>, <c>GET /pbm/completions</c>, <c>GET /pbm/in-use</c> and <c>POST /pbm/execute</c>, whose answer
+    /// is a stream of output events, one JSON object a line, the last of which is <c>{"exit": code}</c>.
     /// </summary>
     public static IEndpointRouteBuilder MapConsole(this IEndpointRouteBuilder routes, ConsoleHost host)
     {
@@ -50,6 +50,8 @@ public static class ConsoleEndpoint
         pbm.MapGet("/completions", (string? kind) => kind == "node"
             ? Results.Json(new Completions(host.Nodes), OutputJson.Options)
             : Results.Json(new { error = "There are completions of one kind: node." }, statusCode: StatusCodes.Status400BadRequest));
+        pbm.MapGet("/in-use", () => Results.Json(
+            new Completions([.. host.InUse?.Invoke() ?? host.Palettes.Palettes.Select(palette => palette.Name)]), OutputJson.Options));
         pbm.MapPost("/execute", (HttpContext context) => Execute(context, host, running, closing));
         return routes;
     }

@@ -40,6 +40,9 @@ public sealed class ConsoleHost(
 
     public IReadOnlyList<string> Nodes => nodes?.Invoke() ?? [];
 
+    /// <summary>The palettes that are of use now, most important first; null for all.</summary>
+    internal Func<IEnumerable<string>>? InUse { get; init; }
+
     /// <summary>
     /// Runs one command, and gives each event to <paramref name="send"/> in order; the last one is always
     /// <see cref="Output.Exit"/>, unless <paramref name="gone"/> was cancelled because nobody listens any more.

@@ -6,8 +6,8 @@ using Align = ActorLab.Core.Align;
 namespace ActorLab.Console;
 
 /// <summary>
-/// Colours and framed tables for people. A line is left to the terminal to wrap, so that what is copied from it has no
-/// breaks that were not there.
+/// Colours and framed tables for people. Sentences are broken between words. Commands and values are left to the terminal to wrap, so
+/// that a copy of them has no line breaks.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TerminalRenderer : IRenderer
@@ -31,6 +31,9 @@ public sealed class TerminalRenderer : IRenderer
         ClearProgress();
         switch (output)
         {
+            case Output.Line line when WordWrap.IsProse(line):
+                WriteWrapped(_console, line.Parts);
+                break;
             case Output.Line line:
                 _console.Write(new UnwrappedLine(line.Parts));
                 break;
@@ -44,11 +47,7 @@ public sealed class TerminalRenderer : IRenderer
                 _console.Write(new UnwrappedLine([data.Json.ToJsonString(OutputJson.Options)]));
                 break;
             case Output.Error error:
-                foreach (var line in Wrapped(SafeText.Escape(error.Sentence), _errors.Profile.Width))
-                {
-                    _errors.Write(new UnwrappedLine([new Cell(line, Tone.Bad)]));
-                }
-
+                WriteWrapped(_errors, [new Cell(error.Sentence, Tone.Bad)]);
                 break;
             case Output.Exit:
                 // The process's own exit code says it.
@@ -66,24 +65,12 @@ public sealed class TerminalRenderer : IRenderer
         _ => Style.Plain,
     };
 
-    /// <summary>A sentence on as many lines as it takes, broken between words; other lines stay whole, for they may be copied.</summary>
-    private static IEnumerable<string> Wrapped(string sentence, int width)
+    private static void WriteWrapped(IAnsiConsole console, IReadOnlyList<Cell> parts)
     {
-        var line = "";
-        foreach (var word in sentence.Split(' '))
+        foreach (var line in WordWrap.Lines(parts, console.Profile.Width))
         {
-            if (line.Length > 0 && TableLayout.Width(line) + 1 + TableLayout.Width(word) > width)
-            {
-                yield return line;
-                line = word;
-            }
-            else
-            {
-                line = line.Length > 0 ? $"{line} {word}" : word;
-            }
+            console.Write(new UnwrappedLine(line));
         }
-
-        yield return line;
     }
 
     private void ShowTable(Output.Table table)

@@ -64,15 +64,18 @@ public abstract partial record LinkRule
     public long Seed { get; init; }
 
     /// <summary>What it does to a message, for a sentence such as "l1 drops".</summary>
-    public string Verb() => this switch
+    public string Verb() => string.Concat(Words().Verb, Words().Amount);
+
+    /// <summary>In a sentence, the messages stand between the two.</summary>
+    private (string Verb, string Amount) Words() => this switch
     {
-        Drop => "drops",
-        Delay delay => $"delays by {Text(delay.By)}{(delay.Jitter > TimeSpan.Zero ? $" ± {Text(delay.Jitter)}" : "")}",
-        Duplicate => "duplicates",
-        Reorder reorder => $"reorders within {Text(reorder.Within)}",
-        Corrupt => "corrupts",
-        Bandwidth bandwidth => FormattableString.Invariant($"lets {bandwidth.BytesPerSecond} bytes/s pass of"),
-        _ => "",
+        Drop => ("drops", ""),
+        Delay delay => ("delays", $" by {Text(delay.By)}{(delay.Jitter > TimeSpan.Zero ? $" ± {Text(delay.Jitter)}" : "")}"),
+        Duplicate => ("duplicates", ""),
+        Reorder reorder => ("reorders", $" within {Text(reorder.Within)}"),
+        Corrupt => ("corrupts", ""),
+        Bandwidth bandwidth => ("limits", FormattableString.Invariant($" to {bandwidth.BytesPerSecond} bytes/s")),
+        _ => ("", ""),
     };
 
     /// <summary>The message is lost.</summary>
@@ -193,7 +196,7 @@ public abstract partial record LinkRule
             (null, { } to, false) => $"to {to}",
         };
         return FormattableString.Invariant(
-            $"{Id}: {Verb()} {Message ?? "messages"}{(Scenario is null ? "" : $" of {Scenario}")} {way}")
+            $"{Id}: {Words().Verb} {Message ?? "messages"}{(Scenario is null ? "" : $" of {Scenario}")} {way}{Words().Amount}")
             + FormattableString.Invariant($"{(Probability < 1 ? $" with probability {Probability}" : "")}")
             + FormattableString.Invariant($"{(Limit is { } limit ? $", {limit} at most" : "")}");
     }

@@ -21,6 +21,9 @@ public sealed record Algorithm(string Name, string Summary)
     /// <summary>What checker and simulator run, and how histories are judged: see <see cref="ScenarioFamily.Guarantee"/>.</summary>
     public Seq<ScenarioFamily> Families { get; init; }
 
+    /// <summary>Models over shared variables that <c>lab check</c> explores. Locks also get a row in <c>lab check locks</c>.</summary>
+    public Seq<IModelFamily> Models { get; init; }
+
     /// <summary>Wrong variants, each of which a property must catch.</summary>
     public Seq<Mutant> Mutants { get; init; }
 

@@ -10,6 +10,7 @@ public static class AlgorithmNames
     public static string? WhyNot(Seq<Algorithm> algorithms, Seq<(string Name, Delegate Build)> models = default) =>
         Twice("algorithms", algorithms.Select(one => (one.Name, TypeOf(one))))
         ?? Twice("scenarios", algorithms.SelectMany(one => one.Families).Select(family => (family.Name, TypeOf(family.Build)))
+            .Concat(algorithms.SelectMany(one => one.Models).Select(model => (model.Name, TypeOf(model.Build))))
             .Concat(models.Select(model => (model.Name, TypeOf(model.Build)))))
         ?? Twice("scenarios of the cluster", algorithms.SelectMany(one => one.OnCluster).Select(form => (form.Name, TypeOf(form.Build))))
         ?? Twice("mutants", algorithms.SelectMany(one => one.Mutants).Select(mutant => (mutant.Family.Name, mutant.Role ?? TypeOf(mutant.Family.Build))));

@@ -53,7 +53,7 @@ public static class LabCommandLine
             parsed = root.Parse(arguments.Count == 0 ? ["--help"] : arguments);
             if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
             {
-                return await Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), ExitCode.BadInput).ConfigureAwait(false);
+                return Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), ExitCode.BadInput);
             }
 
             // Termination is the commands' own business: `up` has nodes to end first.
@@ -71,15 +71,15 @@ public static class LabCommandLine
                 System.Console.Out.WriteLine(JsonSerializer.Serialize(new { Verdict = "unknown", Reason = reason, Exit = JudgeCommand.Undecided }, OutputJson.Options));
             }
 
-            return await Fail(error, reason, JudgeCommand.Undecided).ConfigureAwait(false);
+            return Fail(error, reason, JudgeCommand.Undecided);
         }
         catch (Exception e) when (e is BadInput or NoCodecException)
         {
-            return await Fail(error, (parsed is null ? null : Refusals.WrongFile(parsed)) ?? e.Message, ExitCode.BadInput).ConfigureAwait(false);
+            return Fail(error, (parsed is null ? null : Refusals.WrongFile(parsed)) ?? e.Message, ExitCode.BadInput);
         }
         catch (CommandFailed e)
         {
-            return await Fail(error, e.Message, ExitCode.Failed).ConfigureAwait(false);
+            return Fail(error, e.Message, ExitCode.Failed);
         }
         catch (IOException e) when (IsBrokenPipe(e))
         {
@@ -87,11 +87,11 @@ public static class LabCommandLine
         }
         catch (TypeInitializationException e)
         {
-            return await Fail(error, SentenceOf(e), ExitCode.Failed).ConfigureAwait(false);
+            return Fail(error, SentenceOf(e), ExitCode.Failed);
         }
         catch (UnauthorizedAccessException e)
         {
-            return await Fail(error, $"Permission denied: {e.Message}", ExitCode.BadInput).ConfigureAwait(false);
+            return Fail(error, $"Permission denied: {e.Message}", ExitCode.BadInput);
         }
     }
 
@@ -120,11 +120,11 @@ public static class LabCommandLine
             "ActorLab: run classic distributed algorithms on a real cluster of processes on this machine, break them, and see whether their guarantees held.\n\n"
             + "  lab up                      five nodes run Raft; a prompt opens\n"
             + "  lab up --detach; pbm raft status; lab down\n"
-            + "  lab check paxos --lossy     every reachable world of Paxos\n"
+            + "  lab check single-decree-paxos --lossy\n"
             + "  lab simulate raft --faults all --runs 100\n"
             + "  lab test raft --time 20s    real processes under faults, judged\n\n"
-            + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, test, replay), a failing history (judge) or a\n"
-            + "surviving mutant. 3 means undecided: a bound was hit (check), time or evidence was lacking (judge), the run was interrupted (simulate,\n"
+            + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, test, replay), a failing history (judge) or a "
+            + "surviving mutant. 3 means undecided: a bound was hit (check), time or evidence was lacking (judge), the run was interrupted (simulate, "
             + "mutants), the violation did not recur (replay --on-cluster), or the memory ran out. Each command's --help says more.");
         foreach (var command in Commands.TryGetValue(first, out var only) ? [only] : Commands.Values.ToArray())
         {
@@ -134,9 +134,9 @@ public static class LabCommandLine
         return root;
     }
 
-    private static async Task<int> Fail(TextWriter error, string sentence, int code)
+    private static int Fail(TextWriter error, string sentence, int code)
     {
-        await error.WriteLineAsync(SafeText.Escape(sentence)).ConfigureAwait(false);
+        WordWrap.WriteLine(error, sentence);
         return code;
     }
 }

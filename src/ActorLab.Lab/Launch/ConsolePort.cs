@@ -62,10 +62,15 @@ public sealed class ConsolePort : IAsyncDisposable
         builder.Services.AddSingleton<IHostLifetime, NoLifetime>();
         var application = builder.Build();
         application.UseLabSecurity(token, allowedHosts: null, lab.Live.Access);
+        var palettes = LabPalettes.For(lab);
         var console = new ConsoleHost(
-            new PaletteSet(LabPalettes.For(lab)),
+            new PaletteSet(palettes),
             () => lab.Supervisor.Names,
-            (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command));
+            (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command))
+        {
+            InUse = () => lab.Board.Current.Scenarios.Select(plan => plan.Name).Intersect(AlgorithmIndex.FormNames)
+                .Concat(palettes.Select(palette => palette.Name).Except(AlgorithmIndex.FormNames)),
+        };
         application.MapConsole(console);
         lab.Front.Map(application);
         new LiveRoutes(lab.Parts, lab.Live, application.Lifetime.ApplicationStopping).Map(application, console);

@@ -30,7 +30,7 @@ public static class Detached
                 return ExitCode.Success;
             }
 
-            await System.Console.Out.WriteLineAsync(line).ConfigureAwait(false);
+            WordWrap.WriteLine(System.Console.Out, line);
         }
 
         var error = await process.StandardError.ReadToEndAsync().ConfigureAwait(false);
@@ -44,9 +44,11 @@ public static class Detached
         var run = RunFile.Read(options.Data) ?? throw new CommandFailed($"The lab came up, but {options.Data} has no {RunFile.Name} any more.");
         var port = run.Port == UpOptions.DefaultPort && options.Data == Path.GetFullPath(UpOptions.DefaultData) ? "" : $" --port {run.Port}";
         var address = run.Port == UpOptions.DefaultPort ? "" : $" 127.0.0.1:{run.Port}";
+        WordWrap.WriteLine(
+            System.Console.Out,
+            $"The lab keeps running in the background as process {run.Pid}; its log is {Path.Combine(options.Data, "lab.log")}.");
         await System.Console.Out.WriteLineAsync(
-            $"The lab keeps running in the background as process {run.Pid}; its log is {Path.Combine(options.Data, "lab.log")}.\n"
-            + $"  pbm{address} {Suggestions.Status(options)}    # without a command: a prompt\n"
+            $"  pbm{address} {Suggestions.Status(options)}    # without a command: a prompt\n"
             + $"  lab status{port}\n"
             + $"  lab down{port}").ConfigureAwait(false);
     }

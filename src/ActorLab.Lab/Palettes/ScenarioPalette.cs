@@ -30,7 +30,10 @@ internal static class ScenarioPalette
             Example = "scenario start raft",
             GoesOn = StillStarts,
             Handler = LabPalettes.OrFailed((c, stopped) =>
-                Start(lab, NameOf(c), Parameters(lab, NameOf(c), c.TextOrNull("set")), c.Flag("fresh"), c, stopped)),
+            {
+                var name = NameOf(lab, c, hasParameters: c.TextOrNull("set") is not null);
+                return Start(lab, name, Parameters(lab, name, c.TextOrNull("set")), c.Flag("fresh"), c, stopped);
+            }),
         },
         new Command("stop", "Stops a scenario's roles on all nodes; their disks stay.")
         {
@@ -43,7 +46,7 @@ internal static class ScenarioPalette
         {
             Parameters = [Parameter.Text("name", "which", 100)],
             Example = "scenario show raft",
-            Handler = LabPalettes.OrFailed((c, stopped) => Show(lab, NameOf(c), c, stopped)),
+            Handler = LabPalettes.OrFailed((c, stopped) => Show(lab, NameOf(lab, c), c, stopped)),
         },
     ]);
 
@@ -71,7 +74,14 @@ internal static class ScenarioPalette
         Handler = (c, stopped) => Show(lab, scenario.Name, c, stopped),
     };
 
-    private static string NameOf(CommandContext c) => Aliases.Scenario(c.Text("name"));
+    /// <summary>An algorithm's name can be a family's too, as multi-paxos is. With parameters, or while that runs, it means the family.</summary>
+    private static string NameOf(LabContext lab, CommandContext c, bool hasParameters = false)
+    {
+        var (name, family) = (c.Text("name"), AlgorithmIndex.AsChecked + c.Text("name"));
+        return AlgorithmIndex.FindForm(name) is null && AlgorithmIndex.RunsOnNodes(family) && (hasParameters || lab.Board.Runs(family))
+            ? family
+            : Aliases.Scenario(name);
+    }
 
     private static async Task List(LabContext lab, CommandContext c, CancellationToken stopped)
     {
@@ -137,7 +147,7 @@ internal static class ScenarioPalette
 
     private static async Task Stop(LabContext lab, CommandContext c, CancellationToken stopped)
     {
-        var name = NameOf(c);
+        var name = NameOf(lab, c);
         lab.Board.Stop(name);
         lab.Log.Information("Scenario {Name} stops", name);
         var stops = await Told(lab, c, stopped).ConfigureAwait(false) ? "is stopped" : "is stopped on the other nodes";

@@ -10,6 +10,7 @@ internal static class Aliases
         new[]
         {
             name,
+            AlgorithmIndex.Known.WithAlias(name) is { OnCluster: [var own, ..] } algorithm && algorithm.Name == name ? own.Name : null,
             AlgorithmIndex.AsChecked + name,
             AlgorithmIndex.Known.WithAlias(name)?.OnCluster.FirstOrDefault()?.Name,
             AlgorithmIndex.AsChecked + AlgorithmIndex.Known.FamilyName(name),

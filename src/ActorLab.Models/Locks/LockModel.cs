@@ -6,8 +6,12 @@ namespace ActorLab.Models;
 /// <summary>A lock, and what is known of it.</summary>
 /// <param name="Family">Its model, which has the properties of <see cref="DijkstraConditions"/>.</param>
 /// <param name="Breaks">Which of the conditions it breaks, by the literature or by an argument in its comment.</param>
-public sealed record LockModel(ModelFamily Family, Func<ScenarioArguments, Set<string>> Breaks)
+public sealed record LockModel(ModelFamily Family, Func<ScenarioArguments, Set<string>> Breaks) : IModelFamily
 {
+    string IModelFamily.Name => Family.Name;
+
+    Delegate IModelFamily.Build => Family.Build;
+
     /// <summary>All, simple ones first.</summary>
     public static Seq<LockModel> All { get; } =
     [

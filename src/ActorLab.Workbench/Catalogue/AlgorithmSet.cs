@@ -28,9 +28,29 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
 
     public IReadOnlyList<Mutant> Mutants => field ??= [.. All.SelectMany(algorithm => algorithm.Mutants)];
 
-    /// <summary>The families and the textbook models, sorted.</summary>
+    /// <summary>The textbook's locks, then those of the algorithms.</summary>
+    public IEnumerable<LockModel> Locks => LockModel.All.Concat(All.SelectMany(algorithm => algorithm.Models).OfType<LockModel>());
+
+    /// <summary>The textbook's models, then those of the algorithms. Finding one of the first builds no algorithm.</summary>
+    public IEnumerable<ModelFamily> Models
+    {
+        get
+        {
+            foreach (var model in ModelList.All)
+            {
+                yield return model;
+            }
+
+            foreach (var model in All.SelectMany(algorithm => algorithm.Models))
+            {
+                yield return (model as LockModel)?.Family ?? (ModelFamily)model;
+            }
+        }
+    }
+
+    /// <summary>The families and the models, sorted.</summary>
     public IEnumerable<string> CheckNames =>
-        Families.Select(family => family.Name).Concat(ModelList.All.Select(model => model.Name)).Order(StringComparer.Ordinal);
+        Families.Select(family => family.Name).Concat(Models.Select(model => model.Name)).Order(StringComparer.Ordinal);
 
     /// <summary>The build that counterexamples and recordings name.</summary>
     public string CheckerBuild => field ??= BuildName.Of(All, typeof(ModelChecker), typeof(ModelList));
@@ -51,9 +71,10 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
     public ScenarioFamily? FindFamily(string name) =>
         Families.FirstOrDefault(family => family.Name == name) ?? Mutants.FirstOrDefault(mutant => mutant.Family.Name == name)?.Family;
 
-    /// <summary>The family that an alias stands for; any other name is returned unchanged. A real name always wins.</summary>
-    public string FamilyName(string name) =>
-        WithAlias(name) is { Families: [var first, ..] } && !CheckNames.Contains(name) ? first.Name : name;
+    /// <summary>The family or mutant that an alias stands for; any other name is returned unchanged. A real name always wins.</summary>
+    public string FamilyName(string name) => name.Split(':', 2) is [var original, var mutant]
+        ? $"{FamilyName(original)}:{mutant}"
+        : WithAlias(name) is { Families: [var first, ..] } && !CheckNames.Contains(name) ? first.Name : name;
 
     public Algorithm? WithAlias(string name) =>
         All.FirstOrDefault(algorithm => algorithm.Aliases.Contains(name, StringComparer.OrdinalIgnoreCase));
@@ -66,7 +87,7 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
             return plain;
         }
 
-        var own = Mutants.Where(mutant => OriginalOf(mutant) == name.Split(':')[0]).ToList();
+        var own = Mutants.Where(mutant => OriginalOf(mutant) == FamilyName(name.Split(':')[0])).ToList();
         return (own.Count > 0 ? own : Mutants).Select(mutant => mutant.Family.Name);
     }
 }

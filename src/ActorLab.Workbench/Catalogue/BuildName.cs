@@ -13,6 +13,7 @@ internal static class BuildName
     public static string Of(Seq<Algorithm> algorithms, params Type[] hosts) => string.Join("-", hosts
         .Append(typeof(Scenario)).Select(type => type.Module)
         .Concat(algorithms.SelectMany(algorithm => algorithm.Families).Select(family => family.Build.Method.Module))
+        .Concat(algorithms.SelectMany(algorithm => algorithm.Models).Select(model => model.Build.Method.Module))
         .Distinct()
         .Select(module => module.ModuleVersionId.ToString("N")[..8]));
 }

@@ -47,7 +47,7 @@ internal static class CheckCommand
             + "Exit code: 0 all properties hold and every Sometimes was reached; 1 a violation; 2 bad input; 3 a bound was hit, or left nothing to judge.\n"
             + "A deadlock is a violation: a world in which nothing can happen any more, and that is not a valid end.\n"
             + "With --valency: 0 when valencies were computed, whatever they are; 1 when a step failed; 2 and 3 as above.");
-        command.Subcommands.Add(LocksCommand.Build());
+        command.Subcommands.Add(LocksCommand.Build(algorithms));
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[
             Set, List, Lossy, Duplicating, Fifo, NoOpsStay, LastDelivered, OneCopy, Crashes, Drops, Duplicates, Property, Symmetry, Valency, All,

@@ -1,7 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Models;
 
 namespace ActorLab.Lab;
 
@@ -69,7 +68,7 @@ public sealed record CheckFamily(
 
     /// <inheritdoc cref="Find(string)" />
     internal static CheckFamily Find(AlgorithmSet algorithms, string name) =>
-        ModelList.All.FirstOrDefault(known => known.Name == name) is { } model ? Of(model) // first: it needs no algorithm built
+        algorithms.Models.FirstOrDefault(known => known.Name == name) is { } model ? Of(model)
         : algorithms.FindFamily(algorithms.FamilyName(name)) is { } family ? Of(family)
         : throw new BadInput(Suggest.Unknown("model", name, algorithms.NamesLike(name, algorithms.CheckNames)));
 

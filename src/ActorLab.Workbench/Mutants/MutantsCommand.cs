@@ -94,8 +94,9 @@ internal static class MutantsCommand
             return algorithms.Mutants;
         }
 
+        var family = algorithms.FamilyName(name);
         var asked = algorithms.Mutants.Where(mutant =>
-            mutant.Family.Name == name || AlgorithmSet.OriginalOf(mutant) == algorithms.FamilyName(name)).ToList();
+            mutant.Family.Name == family || AlgorithmSet.OriginalOf(mutant) == family).ToList();
         return asked.Count > 0 ? asked : throw new BadInput(Suggest.Unknown(
             "algorithm with mutants", name,
             algorithms.Mutants.Select(AlgorithmSet.OriginalOf).Distinct()

@@ -51,7 +51,7 @@ public sealed class FaultPlanSpecs
 
         Assert.Contains("l1: drops AppendEntries of raft from n1 to n2 with probability 0.5, 5 at most, seed 7",
             await Succeeds(lab, "link drop --from n1 --to n2 --scenario raft --message AppendEntries --probability 0.5 --count 5 --seed 7"), StringComparison.Ordinal);
-        Assert.Contains("l2: delays by 5 ms", await Succeeds(lab, "link delay 5ms --jitter 5ms"), StringComparison.Ordinal);
+        Assert.Contains("l2: delays messages between all nodes by 5 ms", await Succeeds(lab, "link delay 5ms --jitter 5ms"), StringComparison.Ordinal);
         Assert.Contains("l3: corrupts", await Succeeds(lab, "link corrupt --probability 0.3 --count 20"), StringComparison.Ordinal);
         await Succeeds(lab, "raft put k v --timeout=20s");
         await lab.Until(

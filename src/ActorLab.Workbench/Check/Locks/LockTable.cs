@@ -35,12 +35,13 @@ internal static class LockTable
     public static readonly ScenarioParameter Processes = new("processes", "how many processes", 2, 2, 4);
 
     /// <summary>Checks one lock after the other; those with a switch for strong fairness a second time with it.</summary>
+    /// <param name="locks">The rows' locks.</param>
     /// <param name="processes">How many, of those that can have any number.</param>
     /// <param name="options">Of each check.</param>
     /// <param name="begins">Hears the name of each before it is checked.</param>
-    public static IEnumerable<LockRow> Rows(int processes, CheckOptions options, Action<string> begins)
+    public static IEnumerable<LockRow> Rows(IEnumerable<LockModel> locks, int processes, CheckOptions options, Action<string> begins)
     {
-        foreach (var known in LockModel.All)
+        foreach (var known in locks)
         {
             begins(known.Family.Name);
             var parameters = known.Family.Parameters.Select(parameter => parameter.Name).ToList();

@@ -19,7 +19,7 @@ internal static class LocksCommand
     private static readonly Option<bool> Details = Switches.Flag("--details", "Show every variable that changes");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
-    public static Command Build()
+    public static Command Build(AlgorithmSet algorithms)
     {
         var command = new Command(
             "locks",
@@ -30,7 +30,7 @@ internal static class LocksCommand
             command.Options.Add(option);
         }
 
-        command.SetAction(Run);
+        command.SetAction(parsed => Run(algorithms, parsed));
         return command;
     }
 
@@ -40,7 +40,7 @@ internal static class LocksCommand
         : rows.Any(row => row.Result.Complete && !row.IsAsClaimed) ? ExitCode.Failed
         : CheckCommand.Bounded;
 
-    private static int Run(ParseResult parsed)
+    private static int Run(AlgorithmSet algorithms, ParseResult parsed)
     {
         RequireNothingBefore(parsed);
         var values = CheckCommand.Values("locks", [LockTable.Processes], parsed.GetRequiredValue(Set));
@@ -55,7 +55,7 @@ internal static class LocksCommand
         };
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
         var rows = LockTable.Rows(
-            processes, options, name => renderer.Show(new Output.Progress($"checking {name}"))).ToList();
+            algorithms.Locks, processes, options, name => renderer.Show(new Output.Progress($"checking {name}"))).ToList();
         new LocksView(renderer).Show(rows, parsed.GetRequiredValue(Details));
         if (parsed.GetRequiredValue(Json))
         {

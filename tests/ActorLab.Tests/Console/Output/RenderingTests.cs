@@ -160,6 +160,15 @@ public class RenderingTests
         Assert.Equal(text + "\n", Show((o, e) => new TerminalRenderer(o, e, colour: true, width: 40), new Output.Line([text])));
     }
 
+    [Theory]
+    [InlineData("  The leader of term 7 is gone.", "  The leader of\n  term 7 is gone.\n")]
+    [InlineData("See /a/path/that/is/wider/than/all now.", "See\n/a/path/that/is/wider/than/all\nnow.\n")]
+    [InlineData("again: lab simulate raft --seed 7", "again: lab simulate raft --seed 7\n")]
+    public void A_sentence_is_broken_between_words_and_a_command_is_not(string text, string shown) => Assert.Equal(
+        shown,
+        StripColours(Show(
+            (o, e) => new TerminalRenderer(o, e, colour: true, width: 18), new Output.Line([Cell.Strong(text[..8]), text[8..]]))));
+
     [Fact]
     public void Progress_is_overwritten_in_a_terminal() => Assert.Equal(
         "... one\r\u001b[K... two\r\u001b[Kdone\n",

@@ -79,19 +79,19 @@ public sealed class CheckCommandTests
     [Fact]
     public void A_lock_that_breaks_another_condition_than_is_known_of_it_is_1()
     {
-        var rows = LockTable.Rows(2, CheckOptions.Default, _ => { }).ToList();
+        var rows = LockTable.Rows(ActorLab.Models.LockModel.All, 2, CheckOptions.Default, _ => { }).ToList();
         Assert.Equal(0, LocksCommand.CodeOf(rows));
         Assert.All(rows, row => Assert.Equal(
             1, LocksCommand.CodeOf([row with { Breaks = DijkstraConditions.All.ToSet().Except(row.Breaks) }])));
         using var stop = new CancellationTokenSource();
         stop.Cancel();
-        Assert.Equal(3, LocksCommand.CodeOf([.. LockTable.Rows(2, new CheckOptions { Cancellation = stop.Token }, _ => { })]));
+        Assert.Equal(3, LocksCommand.CodeOf([.. LockTable.Rows(ActorLab.Models.LockModel.All, 2, new CheckOptions { Cancellation = stop.Token }, _ => { })]));
     }
 
     [Fact]
     public void A_story_of_a_lock_is_a_line_to_a_step()
     {
-        var story = LockTable.Rows(2, CheckOptions.Default, _ => { }).First(row => row.Name == "lock-semaphore")
+        var story = LockTable.Rows(ActorLab.Models.LockModel.All, 2, CheckOptions.Default, _ => { }).First(row => row.Name == "lock-semaphore")
             .Result[DijkstraConditions.NoStarvation].Story!;
         Assert.Equal(
             [

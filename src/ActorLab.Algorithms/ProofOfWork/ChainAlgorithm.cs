@@ -7,6 +7,7 @@ public static class ChainAlgorithm
 {
     public static Algorithm Value { get; } = new(ChainScenario.Name, ChainScenario.Summary)
     {
+        Aliases = ["proof-of-work"],
         Families = [ChainScenario.Family, RaceScenario.DoubleSpending, RaceScenario.Selfish],
         Mutants = ChainMutants.All,
         OnCluster = [ChainOnCluster.Form, RaceOnCluster.Form],

@@ -8,6 +8,7 @@ public static class WebAlgorithm
 {
     public static Algorithm Value { get; } = new(WebScenario.Name, WebScenario.Family.Summary)
     {
+        Aliases = ["stateless-service"],
         Families = [WebScenario.Family],
         Mutants = WebMutants.All,
         OnCluster = [Form],

@@ -7,7 +7,7 @@ public static class PaxosAlgorithm
 {
     public static Algorithm Value { get; } = new("paxos", "Single-decree Paxos: one value is chosen, for good.")
     {
-        Aliases = ["synod", "single-decree"],
+        Aliases = ["single-decree-paxos", "synod", "single-decree"],
         Families = [PaxosScenario.Family, PaxosDuel.Family],
         Mutants = [.. PaxosMutants.All, .. PaxosDuel.Mutants],
         OnCluster = [DecreeOnCluster.Form],

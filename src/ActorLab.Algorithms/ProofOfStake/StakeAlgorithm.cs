@@ -7,6 +7,7 @@ public static class StakeAlgorithm
 {
     public static Algorithm Value { get; } = new(StakeScenario.Name, StakeScenario.Summary)
     {
+        Aliases = ["proof-of-stake"],
         Families = [StakeScenario.Family],
         Mutants = StakeMutants.All,
         OnCluster = [StakeOnCluster.Form],
