@@ -8,10 +8,10 @@ internal static partial class WordWrap
 {
     /// <summary>
     /// Whether a line may be broken. People copy commands and stored values, so those stay whole: a command ends its line without a full
-    /// stop, and a value is one plain cell.
+    /// stop, and a value is one plain cell that is JSON or has no clauses.
     /// </summary>
     public static bool IsProse(Output.Line line) => line.Text is [.., '.' or '?' or ':']
-        || (line.Parts is not [{ Tone: Tone.Plain }] && !Command().IsMatch(line.Text));
+        || (!Command().IsMatch(line.Text) && (line.Parts is not [{ Tone: Tone.Plain }] || Clauses().IsMatch(line.Text)));
 
     /// <summary>The lines of escaped text, each indented like the first.</summary>
     public static IEnumerable<IReadOnlyList<Cell>> Lines(IReadOnlyList<Cell> parts, int width)
@@ -62,6 +62,9 @@ internal static partial class WordWrap
             writer.WriteLine(string.Concat(line.Select(cell => cell.Text)));
         }
     }
+
+    [GeneratedRegex(@"^[^{\[].*[,;] ")]
+    private static partial Regex Clauses();
 
     [GeneratedRegex("[^ ]+")]
     private static partial Regex Word();

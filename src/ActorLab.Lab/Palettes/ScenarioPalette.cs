@@ -74,7 +74,7 @@ internal static class ScenarioPalette
         Handler = (c, stopped) => Show(lab, scenario.Name, c, stopped),
     };
 
-    /// <summary>An algorithm's name can be a family's too, as multi-paxos is. With parameters, or while that runs, it means the family.</summary>
+    /// <summary>A name like multi-paxos is also a family's. With parameters, or while the family runs, it means the family.</summary>
     private static string NameOf(LabContext lab, CommandContext c, bool hasParameters = false)
     {
         var (name, family) = (c.Text("name"), AlgorithmIndex.AsChecked + c.Text("name"));
