@@ -38,7 +38,7 @@ function showLegend() {
   const countOf = kind => drawn.filter(flight => flight.kind === kind).length;
   const seen = [...kinds.values()].filter(countOf), frequent = seen.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, MAX_KINDS);
   put($("traffic"), sent ? `${number(rate)} messages/s, ${sent > drawn.length ? "sampled and " : ""}slowed down` : "No messages between roles", make("br"),
-    seen.filter(kind => frequent.includes(kind)).map(kind => [kind.swatch, kind.name]), seen.length > MAX_KINDS && ` +${seen.length - MAX_KINDS}`);
+    seen.filter(kind => frequent.includes(kind)).map(kind => make("span", {}, kind.swatch, kind.name)), seen.length > MAX_KINDS && ` +${seen.length - MAX_KINDS}`);
   $("traffic").title = seen.map(kind => `${kind.swatch.textContent} ${kind.name}`).join("\n");
 }
 
