@@ -3,7 +3,7 @@ using MemoryPack;
 
 namespace ActorLab.Core;
 
-/// <summary>A range of durations, drawn from uniformly, in microseconds. Both ends are included.</summary>
+/// <summary>A range of durations, in microseconds and including both ends, from which a delay is drawn uniformly.</summary>
 [MemoryPackable]
 public readonly partial record struct Wait
 {
@@ -16,7 +16,8 @@ public readonly partial record struct Wait
 
     public static Wait Zero => default;
 
-    /// <exception cref="ArgumentException">Negative, or upside down.</exception>
+    /// <summary>Creates a range from its two ends, in microseconds.</summary>
+    /// <exception cref="ArgumentException"><paramref name="least"/> is negative or greater than <paramref name="most"/>.</exception>
     public static Wait Micros(long least, long most) => least >= 0 && least <= most
         ? new Wait(least, most)
         : throw new ArgumentException(

@@ -9,7 +9,7 @@ namespace ActorLab.Core;
 [MemoryPackable(GenerateType.NoGenerate)]
 public readonly partial record struct Address(NodeId Node, string Role) : IComparable<Address>, IMemoryPackable<Address>
 {
-    /// <summary>The sender of what comes from outside the scenario: the operations of its users.</summary>
+    /// <summary>The sender of messages that come from outside the scenario, that is, of its users' operations.</summary>
     public static readonly Address Outside = new(new NodeId(""), "outside");
 
     public int CompareTo(Address other) =>
@@ -17,8 +17,8 @@ public readonly partial record struct Address(NodeId Node, string Role) : ICompa
 
     public override string ToString() => Node.Name is null or "" ? Role : Role is null or "" ? Node.Name : $"{Node}/{Role}";
 
-    /// <summary>Reads <c>n1/acceptor</c>.</summary>
-    /// <exception cref="FormatException">The text has no single slash with something on either side.</exception>
+    /// <summary>Parses an address written as node/role, such as <c>n1/acceptor</c>.</summary>
+    /// <exception cref="FormatException">The text does not have exactly one slash with a name on each side.</exception>
     public static Address Parse(string text) =>
         text.Split('/') is [{ Length: > 0 } node, { Length: > 0 } role]
             ? new Address(new NodeId(node), role)

@@ -1,15 +1,18 @@
 namespace ActorLab.Core;
 
-/// <summary>What a role wants done after its turn, in the order in which it asked.</summary>
+/// <summary>Something that a role asked its host to do after the turn. A turn lists its effects in the order they were requested.</summary>
 public abstract record Effect
 {
     private Effect()
     {
     }
 
-    /// <param name="To">Where to.</param>
-    /// <param name="Message">What.</param>
-    /// <param name="Early">It may leave before the disk is written: see <see cref="Turn{TMessage}.TellBeforeDisk(Address, TMessage)"/>.</param>
+    /// <summary>Sends a message.</summary>
+    /// <param name="To">The receiver.</param>
+    /// <param name="Message">The message to send.</param>
+    /// <param name="Early">
+    /// Whether it may be sent before the disk is written: see <see cref="Turn{TMessage}.TellBeforeDisk(Address, TMessage)"/>.
+    /// </param>
     public sealed record Send(Address To, object Message, bool Early = false) : Effect;
 
     public sealed record StartTimer(Timer Timer) : Effect;
@@ -20,7 +23,7 @@ public abstract record Effect
 
     public sealed record CancelWork(string Name) : Effect;
 
-    /// <summary>A line for traces and diagrams; no part of the algorithm.</summary>
+    /// <summary>A comment for traces and diagrams. It has no effect on the algorithm.</summary>
     public sealed record Note(string Text) : Effect;
 
     /// <summary>An invocation or a completion for the client history.</summary>

@@ -1,14 +1,14 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// A message of a protocol that roles of several algorithms speak beside their own, such as that between a replicated
-/// service and its clients.
+/// A message of a protocol that several algorithms use in addition to their own, such as the one between a replicated service and its
+/// clients.
 /// </summary>
 public interface ISharedMessage;
 
 /// <summary>
-/// A role that hears a shared protocol beside its own <typeparamref name="TMessage"/>. Both are unions of MemoryPack, and
-/// have no tag in common: the first byte of a message tells them apart.
+/// A role that handles a shared protocol in addition to its own <typeparamref name="TMessage"/>. Both must be MemoryPack unions with no tag
+/// in common, because the first byte of a message tells them apart.
 /// </summary>
 /// <typeparam name="TState">The role's state.</typeparam>
 /// <typeparam name="TShared">The shared protocol.</typeparam>

@@ -15,7 +15,7 @@ public interface IRole<TState, TMessage> : IRole<TState, NoDisk, TMessage>
 {
     NoDisk IRole<TState, NoDisk, TMessage>.EmptyDisk => NoDisk.Instance;
 
-    /// <summary>Returns the first state.</summary>
+    /// <summary>Returns the initial state, at the first start and after every crash.</summary>
     TState Boot(Turn<TMessage> turn);
 
     TState IRole<TState, NoDisk, TMessage>.Boot(NoDisk disk, Turn<TMessage> turn) => Boot(turn);

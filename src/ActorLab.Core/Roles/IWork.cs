@@ -1,45 +1,46 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// A long computation as data, such as the search for a nonce: what is left of it, or what came of it. An immutable record that MemoryPack
-/// can write. Only what it holds decides what comes of it, as in a role: no clock, no dice, nothing that changes.
+/// A long computation, such as the search for a nonce, represented as data: either the work that remains or the result. Implement it as an
+/// immutable record that MemoryPack can serialize. The result must depend only on the record's contents, not on clocks, randomness or
+/// mutable state.
 /// </summary>
 public interface IWork
 {
-    /// <summary>Of several works that a role has under way at once, each has another.</summary>
+    /// <summary>Identifies the work within its role. Computations that run at the same time need different names.</summary>
     string Name => GetType().Name;
 
-    /// <summary>It is over, and this record holds what came of it.</summary>
+    /// <summary>Whether the computation has finished, in which case this record holds the result.</summary>
     bool IsDone { get; }
 
-    /// <summary>Computes for a while, best about a millisecond.</summary>
-    /// <returns>What is left of it, or the end.</returns>
+    /// <summary>Runs one slice of the computation, ideally about a millisecond long.</summary>
+    /// <returns>The remaining work, or the finished result.</returns>
     IWork Continue();
 }
 
-/// <summary>A role that has its host compute for it: see <see cref="Turn{TMessage}.Start(IWork)"/>.</summary>
+/// <summary>A role that runs long computations in the background: see <see cref="Turn{TMessage}.Start(IWork)"/>.</summary>
 /// <typeparam name="TState">The role's state.</typeparam>
-/// <typeparam name="TWork">What it has computed.</typeparam>
+/// <typeparam name="TWork">The record that represents the computation and its result.</typeparam>
 /// <typeparam name="TMessage">The messages of the algorithm.</typeparam>
 public interface IWorks<TState, TWork, TMessage>
     where TState : class
     where TWork : class, IWork
     where TMessage : class
 {
-    /// <summary>What a stored result begins with: no message that the role hears has this tag.</summary>
+    /// <summary>The first byte of a serialized result. It must differ from the union tag of every message that the role receives.</summary>
     byte WorkTag => 248;
 
-    /// <summary>Handles the end of a work that this role started and did not cancel.</summary>
+    /// <summary>Handles the result of a computation that this role started and did not cancel, and returns the next state.</summary>
     TState Finish(TState state, TWork done, Turn<TMessage> turn);
 }
 
-/// <summary>Takes works to their ends.</summary>
+/// <summary>Runs an <see cref="IWork"/> to completion.</summary>
 public static class WorkEnds
 {
-    /// <summary>The work at its end, and how many slices it took.</summary>
-    /// <param name="work">As it was started.</param>
-    /// <param name="most">Not so many slices and more.</param>
-    /// <returns>Null if it is not over by then.</returns>
+    /// <summary>Runs the work until it is done, and returns the result and the number of slices it took.</summary>
+    /// <param name="work">The work to run.</param>
+    /// <param name="most">The maximum number of slices that it may take.</param>
+    /// <returns>Null if the work is not done within that many slices.</returns>
     public static (IWork Done, long Slices)? End(this IWork work, long most)
     {
         for (var slices = 0L; slices <= most; slices++)

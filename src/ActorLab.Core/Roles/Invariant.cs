@@ -3,10 +3,13 @@ using System.Runtime.CompilerServices;
 
 namespace ActorLab.Core;
 
-/// <summary>A claim that holds in every host. Input from outside is answered, never asserted.</summary>
+/// <summary>
+/// Assertions that are checked in every host. Use them for what the algorithm guarantees, never to validate outside input.
+/// </summary>
 public static class Invariant
 {
-    /// <exception cref="InvariantViolation">The claim is false.</exception>
+    /// <summary>Asserts that <paramref name="condition"/> is true. <paramref name="claim"/> says in words what it guarantees.</summary>
+    /// <exception cref="InvariantViolation">The condition is false.</exception>
     public static void Require(
         [DoesNotReturnIf(false)] bool condition,
         string claim,
@@ -19,5 +22,5 @@ public static class Invariant
     }
 }
 
-/// <summary>A role found itself in a state that its algorithm rules out.</summary>
+/// <summary>Thrown when a role reaches a state that its algorithm rules out.</summary>
 public sealed class InvariantViolation(string claim) : Exception(claim);

@@ -3,7 +3,7 @@ using MemoryPack.Formatters;
 
 namespace ActorLab.Core;
 
-/// <summary>The name of a node, such as <c>n1</c>: what crashes, restarts and is partitioned. Ordered ordinally.</summary>
+/// <summary>The name of a node, such as <c>n1</c>. Nodes are the unit of crashes, restarts and partitions. Names sort ordinally.</summary>
 [MemoryPackable(GenerateType.NoGenerate)]
 public readonly partial record struct NodeId(string Name) : IComparable<NodeId>, IMemoryPackable<NodeId>
 {

@@ -3,8 +3,9 @@ using MemoryPack;
 namespace ActorLab.Core;
 
 /// <summary>
-/// A timer that a role declares. It is known by its name: starting one that is armed starts it anew. A real host draws
-/// the wait uniformly from the range; the checker lets an armed timer expire at any time.
+/// A timer that a role can start and cancel. Timers are identified by name, so starting one that is already armed restarts it. The cluster
+/// and the simulator draw the delay uniformly from <see cref="Earliest"/> to <see cref="Latest"/>; the model checker lets an armed timer
+/// expire at any time.
 /// </summary>
 [MemoryPackable]
 public sealed partial record Timer(string Name, TimeSpan Earliest, TimeSpan Latest)

@@ -3,11 +3,13 @@ namespace ActorLab.Core;
 /// <summary>Where a role's choices come from: a seeded stream, an enumeration, or a recording.</summary>
 public interface IChoices
 {
-    /// <summary>A number from 0 to <paramref name="options"/> - 1.</summary>
+    /// <summary>Picks a number from 0 to <paramref name="options"/> - 1.</summary>
     int Next(int options);
 
-    /// <summary>The index of a weight: one of 9 comes nine times as often as one of 1. One draw from the sum of them, unless all ways are tried.</summary>
-    /// <param name="weights">Each above 0.</param>
+    /// <summary>
+    /// Picks an index with a probability proportional to its weight, using a single draw. The model checker tries every index instead.
+    /// </summary>
+    /// <param name="weights">One weight per option, each greater than 0.</param>
     int NextByWeight(IReadOnlyList<int> weights)
     {
         var (left, index) = (Next(weights.Sum()), 0);
@@ -20,35 +22,36 @@ public interface IChoices
     }
 }
 
-/// <summary>The physical time as a node knows it: true time lies within.</summary>
+/// <summary>A reading of a node's physical clock: an interval that is meant to contain the true time.</summary>
 /// <param name="Earliest">Microseconds since the epoch of the host.</param>
 /// <param name="Latest">Microseconds since the epoch of the host; not before <paramref name="Earliest"/>.</param>
 public readonly record struct ClockInterval(long Earliest, long Latest)
 {
-    /// <summary>What the clock itself shows.</summary>
+    /// <summary>The middle of the interval, which is what the clock itself shows, in microseconds.</summary>
     public long Midpoint() => Earliest + Epsilon();
 
-    /// <summary>Half the interval's width.</summary>
+    /// <summary>The clock's uncertainty: half the width of the interval, in microseconds.</summary>
     public long Epsilon() => (Latest - Earliest) / 2;
 
-    /// <summary>TT.after: the time has certainly passed.</summary>
+    /// <summary>TrueTime's TT.after: whether <paramref name="time"/>, in microseconds, has definitely passed.</summary>
     public bool IsAfter(long time) => Earliest > time;
 
-    /// <summary>TT.before: the time has certainly not come yet.</summary>
+    /// <summary>TrueTime's TT.before: whether <paramref name="time"/>, in microseconds, has definitely not arrived yet.</summary>
     public bool IsBefore(long time) => Latest < time;
 
     public override string ToString() => FormattableString.Invariant($"{Earliest / 1000m:0.###} to {Latest / 1000m:0.###} ms");
 }
 
-/// <summary>What a host lends to a role for one turn.</summary>
-/// <param name="Self">The address that takes the turn.</param>
-/// <param name="Choices">The dice.</param>
-/// <param name="Clock">Read at most once a turn, and only if the role asks.</param>
+/// <summary>What a host provides to a role for one turn.</summary>
+/// <param name="Self">The address of the role that takes the turn.</param>
+/// <param name="Choices">The source of the role's random choices.</param>
+/// <param name="Clock">Reads the clock. Called at most once per turn, and only if the role asks for the time.</param>
 public sealed record TurnContext(Address Self, IChoices Choices, Func<ClockInterval> Clock);
 
 /// <summary>
-/// One atomic step of one role. What a role wants of the world goes through here, and is done only after the handler
-/// returned and the disk was written. A turn that is used later throws.
+/// One atomic step of one role, and the role's only way to act on the world. Messages and other effects are collected here, and the host
+/// carries them out after the handler has returned and the disk has been written. Using a turn after its handler has returned throws
+/// <see cref="InvalidOperationException"/>.
 /// </summary>
 public sealed class Turn<TMessage>
     where TMessage : class
@@ -61,7 +64,7 @@ public sealed class Turn<TMessage>
 
     public Address Self => _context.Self;
 
-    /// <summary>The physical clock, the same for the whole turn.</summary>
+    /// <summary>The node's physical clock, in microseconds. Every read within one turn gives the same interval.</summary>
     public ClockInterval Clock
     {
         get
@@ -96,7 +99,7 @@ public sealed class Turn<TMessage>
         }
     }
 
-    /// <summary>Tells a role that hears a shared protocol, such as a client.</summary>
+    /// <summary>Sends a message of a shared protocol to a role that handles that protocol, such as a client.</summary>
     public void Tell(Address to, ISharedMessage message) => Alive.Add(new Effect.Send(to, message));
 
     /// <inheritdoc cref="Tell(Address, ISharedMessage)"/>
@@ -109,14 +112,11 @@ public sealed class Turn<TMessage>
     }
 
     /// <summary>
-    /// Tells what is true whether or not the writes under way survive: such a message need not wait for the disk, and may
-    /// overtake earlier ones of the same role that do. A Raft leader sends new entries to its followers while it writes
-    /// them itself (Ongaro's thesis, 10.2.1), and counts its own copy when a message to itself, which waits for the disk
-    /// like any other, has come back.
+    /// Sends a message without waiting for pending disk writes. Use it only for messages that stay true if those writes are lost. The
+    /// message may overtake earlier ones from this role that do wait. For example, a Raft leader sends new entries to its followers while
+    /// it writes them itself (Ongaro's thesis, 10.2.1), and counts its own copy once an ordinary message to itself has arrived.
     /// </summary>
-    /// <exception cref="InvalidOperationException">
-    /// <paramref name="to"/> is the role itself: what it knows before the disk does needs no message.
-    /// </exception>
+    /// <exception cref="InvalidOperationException"><paramref name="to"/> is the role's own address.</exception>
     public void TellBeforeDisk(Address to, TMessage message) => SendEarly(to, message);
 
     /// <inheritdoc cref="TellBeforeDisk(Address, TMessage)"/>
@@ -138,8 +138,8 @@ public sealed class Turn<TMessage>
     public void Cancel(Timer timer) => Alive.Add(new Effect.CancelTimer(timer.Name));
 
     /// <summary>
-    /// Has the host compute, for as long as it takes, while the role goes on hearing messages. What comes of it reaches its
-    /// <see cref="IWorks{TState,TWork,TMessage}.Finish"/>. A work of the same name that is under way is given up, and a crash ends all.
+    /// Starts a long computation in the background while the role keeps handling messages. The result is passed to
+    /// <see cref="IWorks{TState,TWork,TMessage}.Finish"/>. This cancels any running work of the same name. A crash cancels all work.
     /// </summary>
     public void Start(IWork work)
     {
@@ -147,11 +147,14 @@ public sealed class Turn<TMessage>
         Begun = work;
     }
 
-    /// <summary>Gives up the work of this name: it will not finish.</summary>
+    /// <summary>Cancels the running work that has the same name as <paramref name="work"/>. Its result is never delivered.</summary>
     public void Cancel(IWork work) => Alive.Add(new Effect.CancelWork(work.Name));
 
-    /// <summary>The only dice of a role: seeded in the simulator, enumerated by the checker, recorded on the cluster.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">There is nothing to choose from.</exception>
+    /// <summary>
+    /// Picks one of the options at random. This is a role's only source of randomness: the simulator seeds it, the model checker tries
+    /// every option, and the cluster records the choice.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="options"/> is empty.</exception>
     public T Choose<T>(IReadOnlyList<T> options)
     {
         ArgumentOutOfRangeException.ThrowIfZero(options.Count);
@@ -160,12 +163,14 @@ public sealed class Turn<TMessage>
     }
 
     /// <summary>
-    /// The same with odds: <c>turn.Choose([true, false], [1, 9])</c> is true once in ten times. The checker, which knows no odds, takes every
-    /// option whose weight is above 0.
+    /// Picks one of the options at random, by weight: <c>turn.Choose([true, false], [1, 9])</c> is true one time in ten. The model checker
+    /// ignores probabilities and tries every option whose weight is above 0.
     /// </summary>
     /// <param name="options">What to choose from.</param>
-    /// <param name="weights">Of each option; 0 for one that never comes.</param>
-    /// <exception cref="ArgumentException">The weights do not fit the options, one is below 0, or all are 0.</exception>
+    /// <param name="weights">One weight per option; 0 means the option is never picked.</param>
+    /// <exception cref="ArgumentException">
+    /// There is not exactly one weight per option, a weight is negative, or the sum is 0 or exceeds <see cref="int.MaxValue"/>.
+    /// </exception>
     public T Choose<T>(IReadOnlyList<T> options, IReadOnlyList<int> weights)
     {
         RequireAlive();
@@ -184,21 +189,27 @@ public sealed class Turn<TMessage>
 
     public void Report(HistoryEvent happening) => Alive.Add(new Effect.Report(happening));
 
-    /// <summary>A user's operation is here; each ends with <see cref="Answer"/>, <see cref="Refuse"/> or <see cref="Doubt"/>.</summary>
-    /// <param name="operation">The number that came with it.</param>
-    /// <param name="command">What is asked for.</param>
+    /// <summary>
+    /// Records in the client history that a user's operation has started. End it with <see cref="Answer"/>, <see cref="Refuse"/> or
+    /// <see cref="Doubt"/>.
+    /// </summary>
+    /// <param name="operation">The operation's number, which arrived with the request.</param>
+    /// <param name="command">What the user asked for.</param>
     public void Take(long operation, object command) => Report(new HistoryEvent.Invoked(operation, command));
 
-    /// <summary>The operation took effect.</summary>
+    /// <summary>Ends a user's operation as successful: it took effect, and the user gets <paramref name="reply"/>.</summary>
     public void Answer(long operation, object? reply) => End(operation, Outcome.Ok, reply, "");
 
-    /// <summary>The operation certainly took no effect, and never will.</summary>
+    /// <summary>Ends a user's operation as failed: it definitely took no effect and never will.</summary>
     public void Refuse(long operation, string why) => End(operation, Outcome.Failed, null, why);
 
-    /// <summary>The operation may have taken effect, may yet do so, or never: nobody knows.</summary>
+    /// <summary>Ends a user's operation with an unknown outcome: it may have taken effect, may still do so, or may never.</summary>
     public void Doubt(long operation, string why) => End(operation, Outcome.Unknown, null, why);
 
-    /// <summary>Any of the three ends.</summary>
+    /// <summary>
+    /// Ends a user's operation with the given outcome. This is the general form of <see cref="Answer"/>, <see cref="Refuse"/> and
+    /// <see cref="Doubt"/>.
+    /// </summary>
     public void End(long operation, Outcome outcome, object? reply, string why) =>
         Report(new HistoryEvent.Completed(operation, outcome, reply, why));
 
@@ -214,10 +225,13 @@ public sealed class Turn<TMessage>
         return new Turn<TInner>(_context with { Self = self ?? Self, Clock = () => Clock });
     }
 
-    /// <summary>Asks for what an inner role asked for.</summary>
+    /// <summary>Adds an effect to this turn, typically one that an inner role requested in <see cref="Nest"/>.</summary>
     public void Pass(Effect effect) => Alive.Add(effect);
 
-    /// <summary>Takes a turn of a role within this one. What it asked for is left to the outer role, which may ask for it.</summary>
+    /// <summary>
+    /// Runs a handler of an inner role within this turn, and returns its result and the effects it requested. Those effects happen only if
+    /// the outer role forwards them with <see cref="Pass"/>.
+    /// </summary>
     public (T Result, IReadOnlyList<Effect> Asked) Nest<TInner, T>(Func<Turn<TInner>, T> handler)
         where TInner : class
     {
