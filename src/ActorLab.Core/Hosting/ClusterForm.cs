@@ -2,65 +2,74 @@ using System.Text.Json.Nodes;
 
 namespace ActorLab.Core;
 
-/// <summary>Something that a role's state says to people and to metrics: a text, a number, or yes or no.</summary>
+/// <summary>A named value taken from a role's state, for display and metrics: a string, a number or a boolean.</summary>
 public readonly record struct Fact(string Name, object? Value);
 
 /// <summary>
-/// What a role's state looks like to people: a few facts, in the order in which they are shown. Like all that a form makes of states, it gets
-/// that of the role itself, also where a reliable link is around it.
+/// Summarizes a role's state as a few facts, in display order. Like every callback of a cluster form, it receives the role's own state,
+/// even if a reliable link wraps the role.
 /// </summary>
 public delegate Seq<Fact> Inspector(object state);
 
-/// <summary>How an operation ended, as the state of the role that took it tells; null while it does not.</summary>
-/// <param name="before">The state when the operation came.</param>
-/// <param name="now">The state now.</param>
+/// <summary>
+/// Reads an operation's outcome from the state of the role that accepted it. Returns null while the outcome is not known.
+/// </summary>
+/// <param name="before">The state when the operation arrived.</param>
+/// <param name="now">The current state.</param>
 public delegate OperationAnswer? FinalAnswer(object before, object now);
 
-/// <summary>An algorithm as nodes run it and its users see it.</summary>
+/// <summary>Describes how an algorithm runs on a real cluster, and the commands and views that its users get.</summary>
 /// <param name="Name">The name on the command line.</param>
-/// <param name="Summary">One sentence.</param>
-/// <param name="Build">Throws <see cref="FormatException"/> with a sentence.</param>
+/// <param name="Summary">A one-sentence description.</param>
+/// <param name="Build">
+/// Builds the scenario for a request. If that is impossible, throw a <see cref="FormatException"/> with a message for the user.
+/// </param>
 public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Scenario> Build)
 {
-    /// <summary>A command to begin with.</summary>
+    /// <summary>The command that users are advised to try first.</summary>
     public string FirstCommand { get; init; } = $"{Name} status";
 
-    /// <summary>What shapes it: users set them as it starts. Where there are some, there are no others.</summary>
+    /// <summary>The parameters that users can set when starting it. If any are declared, all other names are rejected.</summary>
     public Seq<ScenarioParameter> Parameters { get; init; }
 
-    /// <summary>Whether what it holds lies on disks, and outlives a stop.</summary>
+    /// <summary>Whether its data is stored on disk and survives a stop.</summary>
     public bool IsDurable { get; init; } = true;
 
     /// <summary>Whether it has sharded entities. A lab that runs it from the start gets sharding and a split-brain resolver.</summary>
     public bool IsSharded { get; init; }
 
-    /// <summary>What users may ask for: each is a command.</summary>
+    /// <summary>The operations that users can request. Each becomes a command.</summary>
     public Seq<OperationKind> Operations { get; init; }
 
-    /// <summary>By role.</summary>
+    /// <summary>The inspector that summarizes each role's state, keyed by role name.</summary>
     public Map<string, Inspector> Inspectors { get; init; }
 
-    /// <summary>How to see who leads; null for an algorithm without leaders.</summary>
+    /// <summary>How to find the leader from the roles' states; null for a leaderless algorithm.</summary>
     public Leading? Leading { get; init; }
 
     /// <summary>
-    /// Words a command as a message of the algorithm; null where the role takes <see cref="Core.Invoke"/>, or the command is a message.
+    /// Converts a request into one of the algorithm's messages. Leave it null if the role accepts <see cref="Core.Invoke"/>, or if the
+    /// command already is a message.
     /// </summary>
     public Func<OperationRequest, object>? Invoke { get; init; }
 
-    /// <summary>Whether a command only reads, so that one without an answer leaves no doubt; null where all may write.</summary>
+    /// <summary>
+    /// Whether a command is read-only, and so cannot have changed anything if it goes unanswered. If null, every command may write.
+    /// </summary>
     public Func<object, bool>? Reads { get; init; }
 
-    /// <summary>How a reply is told; null where its canonical text will do.</summary>
+    /// <summary>Converts a role's reply into the answer that users get; null to use the reply's canonical text.</summary>
     public Func<object, OperationAnswer>? Answer { get; init; }
 
-    /// <summary>For commands whose reply says only that they are on their way: how to see their end. Null for all others.</summary>
+    /// <summary>
+    /// For a command whose reply only acknowledges it, returns the function that detects its outcome. Returns null for other commands.
+    /// </summary>
     public Func<object, FinalAnswer?> FinalAnswerTo { get; init; } = _ => null;
 
-    /// <summary>Shows the answer to an operation to people; null where its <c>reply</c> will do.</summary>
+    /// <summary>Prints the answer to an operation; null to print just its <c>reply</c> field.</summary>
     public Action<OutputWriter, JsonObject>? Show { get; init; }
 
-    /// <summary>What the command <c>status</c> shows; null for the facts of all roles.</summary>
+    /// <summary>What the <c>status</c> command shows; null to show the facts of all roles.</summary>
     public StatusForm? Status { get; init; }
 
     /// <summary>What the live page shows and offers.</summary>
@@ -69,40 +78,41 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
     /// <summary>How <c>lab test</c> runs it.</summary>
     public TestForm Test { get; init; } = new();
 
-    /// <summary>Parts of a state that commands read.</summary>
+    /// <summary>The parts of a role's state that commands can read.</summary>
     public Seq<Excerpt> Excerpts { get; init; }
 
     /// <summary>Texts that commands print.</summary>
     public Seq<Listing> Listings { get; init; }
 
-    /// <summary>Where the command <c>crash-after</c> lets a node crash.</summary>
+    /// <summary>The points at which the <c>crash-after</c> command can crash a node.</summary>
     public Seq<CrashMoment> CrashMoments { get; init; }
 
-    /// <summary>The parameters that are sets of nodes, one for each kind of role: the command <c>place</c> sets them.</summary>
+    /// <summary>The names of the parameters that say which nodes run each kind of role. The <c>place</c> command sets them.</summary>
     public Seq<string> Places { get; init; }
 
     /// <summary>
-    /// Under which paths HTTP serves the replicated key-value store: empty for <c>/kv</c>, <c>/raft</c> for <c>/raft/kv</c>.
+    /// The path prefixes under which HTTP serves the replicated key-value store: an empty string for <c>/kv</c>, <c>/raft</c> for
+    /// <c>/raft/kv</c>.
     /// </summary>
     public Seq<string> StorePaths { get; init; }
 
-    /// <summary>The settings that <see cref="Build"/> reads: a recording keeps their values.</summary>
+    /// <summary>The names of the settings that <see cref="Build"/> reads. Recordings store their values.</summary>
     public Seq<string> ShapedBy { get; init; }
 
     /// <summary>
-    /// A word for what a role became between two states that others saw one after the other, such as <c>leader</c>; null where
-    /// nothing worth counting happened. Called for every turn.
+    /// Given two successive visible states of a role, returns a word for what it became, such as <c>leader</c>, or null if there is no
+    /// change to count. Called on every turn.
     /// </summary>
     public Func<object, object, string?>? Becomes { get; init; }
 
     /// <summary>
-    /// The commands that take a node out of the members and in again, which is the way back for one whose disk is lost; null where
-    /// the members cannot change.
+    /// Returns the commands that remove a node from the membership and add it again, which is how a node rejoins after losing its disk.
+    /// Null if the membership is fixed.
     /// </summary>
     public Func<string, (string Leave, string Join)>? Membership { get; init; }
 
-    /// <summary>Builds it for nodes that are there.</summary>
-    /// <exception cref="FormatException">The parameters do not fit, or it wants other nodes; the sentence says which.</exception>
+    /// <summary>Builds the scenario for a request, and checks that the lab has every node it needs.</summary>
+    /// <exception cref="FormatException">The parameters are invalid, or the scenario needs nodes that the lab does not have.</exception>
     public Scenario For(ScenarioRequest request)
     {
         var scenario = Built(request);

@@ -18,10 +18,12 @@ public sealed record TestForm
     /// <summary>What the algorithm promises to survive, as a sentence for the report.</summary>
     public string Promise { get; init; } = "It stays safe under any crashes, pauses, partitions and lost, late or repeated messages.";
 
-    /// <summary>Takes the faults that the <see cref="Promise"/> does not cover out of <c>--faults all</c>.</summary>
+    /// <summary>Removes from <c>--faults all</c> the faults that <see cref="Promise"/> does not cover.</summary>
     public Func<FaultOptions, FaultOptions> Within { get; init; } = faults => faults;
 
-    /// <summary>How far a test may set a clock off, either way. With zero, <c>--faults all</c> leaves the clocks alone.</summary>
+    /// <summary>
+    /// The largest clock offset that a test may apply, in either direction. If zero, <c>--faults all</c> leaves the clocks alone.
+    /// </summary>
     public TimeSpan ClockError { get; init; }
 
     /// <summary>How soon every node must serve again, once the faults have ended and the killed processes are up.</summary>

@@ -1,14 +1,14 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// All there is of an algorithm, as one value: hosts, console, pictures and judges read what they need of it here, and know
-/// no algorithm by name.
+/// The complete definition of an algorithm, as one value. Hosts, the console, diagrams and judges get everything they need from it, so none
+/// of them has to know an algorithm by name.
 /// </summary>
-/// <param name="Name">Lower case, with hyphens; unique.</param>
-/// <param name="Summary">One sentence.</param>
+/// <param name="Name">A unique name, in lower case with hyphens.</param>
+/// <param name="Summary">A one-sentence description.</param>
 public sealed record Algorithm(string Name, string Summary)
 {
-    /// <summary>Where it comes from: authors, title, year. By default, the paper of its first family.</summary>
+    /// <summary>The algorithm's source: authors, title and year. Defaults to the paper of its first family.</summary>
     public string Paper
     {
         get => field ?? (Families.IsEmpty ? "" : Families[0].Paper);
@@ -18,19 +18,22 @@ public sealed record Algorithm(string Name, string Summary)
     /// <summary>Other names that commands accept for it, such as <c>2pc</c>.</summary>
     public Seq<string> Aliases { get; init; }
 
-    /// <summary>What checker and simulator run, and how histories are judged: see <see cref="ScenarioFamily.Guarantee"/>.</summary>
+    /// <summary>
+    /// The scenarios that the checker and the simulator run. Each family also says how its client histories are judged: see
+    /// <see cref="ScenarioFamily.Guarantee"/>.
+    /// </summary>
     public Seq<ScenarioFamily> Families { get; init; }
 
     /// <summary>Models over shared variables that <c>lab check</c> explores. Locks also get a row in <c>lab check locks</c>.</summary>
     public Seq<IModelFamily> Models { get; init; }
 
-    /// <summary>Wrong variants, each of which a property must catch.</summary>
+    /// <summary>Deliberately broken variants of the algorithm, each of which a property must catch.</summary>
     public Seq<Mutant> Mutants { get; init; }
 
-    /// <summary>What nodes run.</summary>
+    /// <summary>The forms in which the algorithm runs on a real cluster.</summary>
     public Seq<ClusterForm> OnCluster { get; init; }
 
-    /// <summary>What <c>lab experiment</c> measures of it.</summary>
+    /// <summary>The measurements that <c>lab experiment</c> offers for this algorithm.</summary>
     public Seq<Experiment> Experiments { get; init; }
 
     /// <summary>The forms of <see cref="OnCluster"/>, each with its <see cref="TestForm.Family"/>.</summary>

@@ -1,25 +1,25 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// Users who ask, wait for the completion that the client role reports, think, and ask again.
+/// A closed-loop workload: each user submits an operation, waits for the client role to complete it, pauses, and submits the next.
 /// </summary>
-/// <param name="Clients">The roles that take operations.</param>
+/// <param name="Clients">The addresses of the roles that accept operations.</param>
 /// <param name="Next">
-/// The message of an operation: from the random numbers of the load, the client, and the number that the client must give
-/// the operation in its reports. Numbers of one client start at <see cref="FirstNumber"/> and never repeat, across crashes too.
+/// Builds an operation's message from a source of random numbers, the client's address, and the operation number that the client must
+/// report. Each client's numbers start at <see cref="FirstNumber"/> and never repeat, even after a crash.
 /// </param>
 public sealed record ClientLoad(Seq<Address> Clients, Func<IChoices, Address, long, object> Next)
 {
-    /// <summary>The number of the first operation of each client: behind those of the scenario's own workload.</summary>
+    /// <summary>The number of each client's first operation. It must be above the numbers used by the scenario's own workload.</summary>
     public long FirstNumber { get; init; } = 1;
 
     /// <summary>Users per client role.</summary>
     public int Users { get; init; } = 1;
 
-    /// <summary>Between a completion and the user's next operation.</summary>
+    /// <summary>How long a user pauses between the end of one operation and the start of the next.</summary>
     public Wait Think { get; init; } = Wait.Millis(1, 50);
 
-    /// <summary>No operation starts later; null for the end of the run.</summary>
+    /// <summary>The time into the run after which no new operation starts; null to continue until the run ends.</summary>
     public TimeSpan? Until { get; init; }
 
     /// <summary>

@@ -1,52 +1,55 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// Who may not be passed over for ever. Steps with equal keys form one action. Weak: an action that stays enabled is
-/// taken; strong: one that is enabled again and again is taken. A step that changes nothing does not count, neither as
-/// enabled nor as taken.
+/// A fairness condition: which steps cannot be postponed forever. Steps with equal keys form one action. Under weak fairness, an action
+/// that stays enabled is eventually taken; under strong fairness, so is one that is enabled infinitely often. A step that changes nothing
+/// counts as neither enabled nor taken.
 /// </summary>
-/// <param name="Name">For people, such as <c>weak fairness of every delivery</c>.</param>
-/// <param name="IsStrong">Strong or weak.</param>
-/// <param name="ActionOf">The action that a step belongs to, a value with equality; null for a step that may be passed over.</param>
+/// <param name="Name">A description for reports, such as <c>weak fairness of every delivery</c>.</param>
+/// <param name="IsStrong">True for strong fairness, false for weak.</param>
+/// <param name="ActionOf">Returns the key of a step's action, compared by equality; null for a step that may be postponed forever.</param>
 public sealed record Fairness(string Name, bool IsStrong, Func<StepLabel, object?> ActionOf)
 {
     /// <summary>
-    /// The fairness of Fischer, Lynch and Paterson: every message to a live node is delivered in the end, each envelope
-    /// being an action of its own.
+    /// Every message to a live node is eventually delivered, as Fischer, Lynch and Paterson assume. Each message is a separate action.
     /// </summary>
     public static readonly Fairness EveryDelivery = new(
         "every message to a live node is eventually delivered", false,
         step => step.Kind == StepKind.Deliver ? step : null);
 
-    /// <summary>Every armed timer expires in the end, unless it is cancelled or started anew.</summary>
+    /// <summary>Every armed timer eventually expires, unless it is cancelled or restarted.</summary>
     public static readonly Fairness EveryTimer = new(
         "every armed timer eventually expires", false, step => step.Kind == StepKind.Expire ? step : null);
 
-    /// <summary>What users ask for is put in in the end.</summary>
+    /// <summary>Every operation of the workload is eventually submitted.</summary>
     public static readonly Fairness EveryOperation = new(
         "every operation is eventually submitted", false, step => step.Kind == StepKind.Operation ? step : null);
 
-    /// <summary>Every work that a role starts comes to its end, unless it is cancelled.</summary>
+    /// <summary>All background work that a role starts eventually finishes, unless it is cancelled.</summary>
     public static readonly Fairness EveryWork = new(
         "all background work eventually finishes", false, step => step.Kind == StepKind.Finish ? step : null);
 
-    /// <summary>Time goes on. Every fair behaviour then goes beyond the ticks of <see cref="Scenario.Clocks"/>.</summary>
+    /// <summary>
+    /// Time keeps advancing, so every fair behaviour eventually runs past the last tick of <see cref="Scenario.Clocks"/>.
+    /// </summary>
     public static readonly Fairness EveryTick = new("time goes on", false, step => step.Kind == StepKind.Tick ? step : null);
 
     public static readonly Fairness EveryRestart = new(
         "every crashed node eventually restarts", false, step => step.Kind == StepKind.Restart ? step : null);
 
-    /// <summary>Of each process, all its steps together: it does not stop while it can go on.</summary>
+    /// <summary>Fairness for each process, with all of its steps as one action: a process that can take a step eventually does.</summary>
     public static Fairness PerProcess(bool strong = false) => new(
         $"{Strength(strong)} fairness of each process", strong,
         step => IsOwn(step) ? step.Process : null);
 
-    /// <summary>Of all steps of the roles with a name, each address for itself, such as <c>acceptor</c>.</summary>
+    /// <summary>Fairness for the roles with this name, such as <c>acceptor</c>. All the steps at one address form one action.</summary>
     public static Fairness OfRole(string role, bool strong = false) => new(
         $"{Strength(strong)} fairness of {role}", strong,
         step => IsOwn(step) && step.Process.EndsWith($"/{role}", StringComparison.Ordinal) ? step.Process : null);
 
-    /// <summary>Of each label and process; of all labels where none is named.</summary>
+    /// <summary>
+    /// Fairness for each of these step labels, separately in each process. With no labels given, it applies to every label.
+    /// </summary>
     public static Fairness PerLabel(bool strong, params string[] labels) => new(
         $"{Strength(strong)} fairness of {(labels.Length == 0 ? "each label" : string.Join(", ", labels))}", strong,
         step => IsOwn(step) && (labels.Length == 0 || labels.Contains(step.Name)) ? (step.Process, step.Name) : null);

@@ -1,8 +1,8 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// A temporal formula over behaviours: infinite sequences of worlds, in which a world may repeat for ever (stuttering)
-/// unless fairness says that somebody must move. Closed under all connectives.
+/// A linear temporal logic formula over behaviours, which are infinite sequences of worlds. A world may repeat forever (stuttering) unless
+/// fairness forces a step. Formulas can be nested and combined freely.
 /// </summary>
 public abstract record Formula
 {
@@ -10,7 +10,7 @@ public abstract record Formula
     {
     }
 
-    /// <summary>A state predicate: holds of a behaviour when it holds in its first world.</summary>
+    /// <summary>A state predicate: it holds for a behaviour if it is true in the behaviour's first world.</summary>
     public sealed record Now(string Name, Func<IWorld, bool> Holds) : Formula;
 
     public sealed record Not(Formula Of) : Formula;
@@ -19,10 +19,10 @@ public abstract record Formula
 
     public sealed record Or(Formula Left, Formula Right) : Formula;
 
-    /// <summary>Holds of every suffix.</summary>
+    /// <summary>The inner formula holds now and at every later point.</summary>
     public sealed record Always(Formula Of) : Formula;
 
-    /// <summary>Holds of some suffix.</summary>
+    /// <summary>The inner formula holds now or at some later point.</summary>
     public sealed record Eventually(Formula Of) : Formula;
 
     public static Formula operator !(Formula formula) => new Not(formula);

@@ -1,21 +1,21 @@
 namespace ActorLab.Core;
 
-/// <summary>Which moments pictures mark.</summary>
+/// <summary>The kinds of moments that diagrams mark.</summary>
 public enum HighlightKind
 {
-    /// <summary>Somebody became a leader, a coordinator, a holder of a lock.</summary>
+    /// <summary>A role became a leader, a coordinator or the holder of a lock.</summary>
     Election,
 
-    /// <summary>Something is decided, chosen, committed, learned.</summary>
+    /// <summary>A value was decided, chosen, committed or learned.</summary>
     Decision,
 
-    /// <summary>A process recorded its state: pictures join the moments of the same text by a line, which is the cut.</summary>
+    /// <summary>A process recorded its state. Diagrams draw the cut as a line through all such highlights with the same text.</summary>
     Cut,
 }
 
-/// <summary>A moment of a run that a reader looks for first.</summary>
+/// <summary>A key moment of a run, which diagrams mark.</summary>
 /// <param name="Kind">What kind of moment.</param>
-/// <param name="Text">A few words without the place, such as <c>leads term 3</c>.</param>
+/// <param name="Text">A short label that omits the address, such as <c>leads term 3</c>.</param>
 public sealed record Highlight(HighlightKind Kind, string Text)
 {
     public static Highlight Election(string text) => new(HighlightKind.Election, text);

@@ -7,7 +7,9 @@ public abstract class HistoryGuarantee
     {
     }
 
-    /// <summary>The clients see one state machine that does one thing at a time. Commands of other types are ignored.</summary>
+    /// <summary>
+    /// Linearizability: clients see a single state machine that runs one command at a time. Commands of other types are ignored.
+    /// </summary>
     public abstract class Linearizable : HistoryGuarantee
     {
         /// <summary>Receives the state machine with its types.</summary>

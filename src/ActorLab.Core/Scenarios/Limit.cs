@@ -2,9 +2,9 @@ using System.Globalization;
 
 namespace ActorLab.Core;
 
-/// <summary>What a frequency or a mean may be.</summary>
-/// <param name="Value">The limit itself, which is allowed.</param>
-/// <param name="IsUpper">Whether it may not be more; else it may not be less.</param>
+/// <summary>An upper or lower bound on a frequency or a mean.</summary>
+/// <param name="Value">The bound, inclusive.</param>
+/// <param name="IsUpper">True for "at most", false for "at least".</param>
 public readonly record struct Limit(double Value, bool IsUpper)
 {
     public static Limit AtMost(double value) => new(value, IsUpper: true);

@@ -3,40 +3,40 @@ using System.Reflection;
 namespace ActorLab.Core;
 
 /// <summary>
-/// A wrong variant of an algorithm, which ships with it: a check that misses it is no check. The right one passes in every
-/// setting in which it is caught.
+/// A deliberately broken variant of an algorithm, used to show that the checks can find a real bug. The correct algorithm passes in every
+/// setting that catches the mutant.
 /// </summary>
 /// <param name="Name">Lower case, such as <c>forgets-its-vote</c>.</param>
-/// <param name="GivesUp">The guarantee of the paper that it gives up, with its section; a sentence.</param>
-/// <param name="Where">Where in the code the right one keeps it.</param>
-/// <param name="Breaks">The names of the properties that catch it, the first being the one that should.</param>
-/// <param name="Family">Scenarios with it; the parameters are those of the right one.</param>
+/// <param name="GivesUp">The guarantee that it gives up, as a sentence that cites the paper's section.</param>
+/// <param name="Where">The place in the code where the correct algorithm upholds that guarantee.</param>
+/// <param name="Breaks">The names of the properties that catch it, starting with the one that is expected to.</param>
+/// <param name="Family">The scenarios that run the mutant, with the same parameters as the correct algorithm's.</param>
 public sealed record Mutant(string Name, string GivesUp, string Where, Seq<string> Breaks, ScenarioFamily Family)
 {
-    /// <summary>Where the checker finds it; null where that takes more worlds than there is room for.</summary>
+    /// <summary>The setting in which the model checker catches the mutant; null if that takes too many worlds to explore.</summary>
     public CheckerSetting? Check { get; init; } = new("");
 
-    /// <summary>Where the simulator finds it.</summary>
+    /// <summary>The setting in which the simulator catches the mutant.</summary>
     public SimulatorSetting Simulate { get; init; } = new("");
 
-    /// <summary>The wrong role; null where it is no type of its own.</summary>
+    /// <summary>The type of the broken role; null if the mutant has no type of its own.</summary>
     public Type? Role { get; init; }
 
-    /// <summary>What catches a mutant that breaks no property of states: the judge of client histories.</summary>
+    /// <summary>The name of the property that checks client histories for linearizability, for use in <see cref="Breaks"/>.</summary>
     public const string Linearizability = "Linearizability";
 
     /// <summary>The name of the property that <see cref="HistoryGuarantee.Isolated"/> adds.</summary>
     public const string Isolation = "Isolation";
 
     /// <summary>
-    /// A mutant that is a class. <c>ForgetsItsVote</c> is called <c>forgets-its-vote</c>, and its place in the code is the member that it
-    /// overrides.
+    /// Creates a mutant from a role class. The name comes from the class (<c>ForgetsItsVote</c> becomes <c>forgets-its-vote</c>), and
+    /// <see cref="Where"/> from the members that the class overrides.
     /// </summary>
-    /// <typeparam name="TRole">The wrong role.</typeparam>
-    /// <param name="right">The scenarios of the right one.</param>
-    /// <param name="givesUp">The guarantee of the paper that it gives up, with its section; a sentence.</param>
-    /// <param name="breaks">The names of the properties that catch it, the first being the one that should.</param>
-    /// <param name="build">A scenario with the wrong role.</param>
+    /// <typeparam name="TRole">The broken role.</typeparam>
+    /// <param name="right">The scenario family of the correct algorithm.</param>
+    /// <param name="givesUp">The guarantee that it gives up, as a sentence that cites the paper's section.</param>
+    /// <param name="breaks">The names of the properties that catch it, starting with the one that is expected to.</param>
+    /// <param name="build">Builds a scenario that uses the broken role.</param>
     public static Mutant Of<TRole>(ScenarioFamily right, string givesUp, Seq<string> breaks, Func<ScenarioArguments, Scenario> build)
     {
         var name = string.Concat(typeof(TRole).Name.Select((letter, i) =>

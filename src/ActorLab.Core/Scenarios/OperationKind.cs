@@ -1,25 +1,27 @@
 namespace ActorLab.Core;
 
-/// <summary>A value that an operation takes.</summary>
-/// <param name="Name">Lower case; the name of the switch on the console.</param>
+/// <summary>A parameter of an operation that users can request.</summary>
+/// <param name="Name">The name of the console option, in lower case.</param>
 /// <param name="Summary">One phrase.</param>
-/// <param name="MaxBytes">The limit of its UTF-8 form.</param>
+/// <param name="MaxBytes">The maximum length of the value, in UTF-8 bytes.</param>
 /// <param name="Optional">Whether it may be left out.</param>
-/// <param name="Flag">Whether its only value is <c>true</c>: on the console a switch without a value.</param>
-/// <param name="Example">What examples of the command have in its place; null for the name.</param>
+/// <param name="Flag">Whether it is a flag: a console option that takes no value and is passed as <c>true</c>.</param>
+/// <param name="Example">The value shown in examples of the command; null to show the name.</param>
 public sealed record OperationParameter(
     string Name, string Summary, int MaxBytes, bool Optional = false, bool Flag = false, string? Example = null)
 {
-    /// <summary>Of a whole number: the least and the most that it may be; null for a text.</summary>
+    /// <summary>The smallest and largest allowed values of an integer parameter; null for a text parameter.</summary>
     public (long Least, long Most)? Range { get; init; }
 }
 
-/// <summary>An operation that users of a scenario may ask for: declared once, for console, HTTP and workloads.</summary>
+/// <summary>An operation that users of a scenario can request. One declaration serves the console, HTTP and workloads.</summary>
 /// <param name="Name">Lower case; the name of the command.</param>
 /// <param name="Summary">One phrase.</param>
-/// <param name="Parameters">In the order of the command line.</param>
-/// <param name="Role">The role that takes it, such as <c>client</c>.</param>
-/// <param name="Build">The command for these arguments; throws <see cref="FormatException"/> with a sentence.</param>
+/// <param name="Parameters">Its parameters, in command-line order.</param>
+/// <param name="Role">The name of the role that handles it, such as <c>client</c>.</param>
+/// <param name="Build">
+/// Builds the command from the arguments. For invalid ones, throw a <see cref="FormatException"/> with a message for the user.
+/// </param>
 public sealed record OperationKind(
     string Name,
     string Summary,
@@ -27,32 +29,35 @@ public sealed record OperationKind(
     string Role,
     Func<Map<string, string>, object> Build)
 {
-    /// <summary>How long to wait for an answer where the user does not say; null for the usual time.</summary>
+    /// <summary>How long to wait for an answer unless the user gives a timeout; null for the lab's default.</summary>
     public TimeSpan? Limit { get; init; }
 
-    /// <summary>Whether it is about the node that takes it. The console then wants that node as the first argument.</summary>
+    /// <summary>
+    /// Whether the operation is about the node that handles it. If so, the console takes that node as the first argument.
+    /// </summary>
     public bool NamesNode { get; init; }
 
-    /// <summary>
-    /// What a user may do who got no answer in time from a node: a sentence from the node's name; null where there is nothing to say.
-    /// </summary>
+    /// <summary>Given a node's name, returns a sentence of advice for a user whose request to it timed out; null for no advice.</summary>
     public Func<string, string>? WhenLate { get; init; }
 
     /// <summary>
-    /// Of an operation that all running nodes are asked for at once: what is said when they took it, from its arguments. Null for one
-    /// that one node is asked for.
+    /// Set this to send the operation to all running nodes at once. Given the arguments, it returns the text to show when they have
+    /// accepted it. Null for an operation that goes to one node.
     /// </summary>
     public Func<Map<string, string>, string>? AskedOfAll { get; init; }
 
     /// <summary>
-    /// Whether any node may take it, even twice. The lab then asks the nodes in turn, retries once on another if one is silent, and
-    /// serves it over HTTP on the console's port. See <see cref="Balanced"/>.
+    /// Whether any node may handle the operation, even twice. If so, the lab picks nodes round-robin, retries once on another node if one
+    /// does not answer, and serves it over HTTP on the console's port. See <see cref="Balanced"/>.
     /// </summary>
     public bool IsBalanced { get; init; }
 
-    /// <summary>Narrows <see cref="AskedOfAll"/> to the nodes that its arguments name; throws <see cref="FormatException"/> with a sentence.</summary>
+    /// <summary>
+    /// Narrows <see cref="AskedOfAll"/> to the nodes that the arguments name. For invalid arguments, throw a <see cref="FormatException"/>
+    /// with a message for the user.
+    /// </summary>
     public Func<Map<string, string>, Set<NodeId>>? Targets { get; init; }
 
-    /// <summary>Whether the console draws the diagram of all that nodes did for it.</summary>
+    /// <summary>Whether the console draws a diagram of everything that the nodes did for the operation.</summary>
     public bool IsDrawn { get; init; }
 }

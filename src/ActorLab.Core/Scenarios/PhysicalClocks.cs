@@ -1,24 +1,26 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// How the clocks of the nodes follow true time, counted in ticks. A role reads an interval, what its clock shows plus and minus
-/// <paramref name="Error"/>, and takes it for granted that true time lies within (the TrueTime of Corbett et al., 2012). Nothing else
-/// is promised: within its bound a clock may jump, also backwards.
+/// How closely the nodes' clocks follow true time, in ticks. A role reads an interval, its clock's value plus or minus
+/// <paramref name="Error"/>, and assumes that true time lies within it (TrueTime, Corbett et al., 2012). Nothing else is guaranteed: within
+/// its bound a clock may jump, even backwards.
 /// </summary>
-/// <param name="Ticks">How long the checker lets true time go on, from 0. The simulator goes by its own time.</param>
-/// <param name="Error">How far a clock is off at most, either way, as the roles believe.</param>
-/// <param name="Off">How far it really is off at most; null where the roles are right. A larger number shows what breaks then.</param>
+/// <param name="Ticks">The last tick of true time that the checker explores, counting from 0. The simulator uses its own time.</param>
+/// <param name="Error">The maximum clock error that the roles assume, in ticks, in either direction.</param>
+/// <param name="Off">
+/// The actual maximum error, in ticks; null if it equals <paramref name="Error"/>. Set it higher to see what breaks.
+/// </param>
 public sealed record PhysicalClocks(int Ticks, int Error, int? Off = null)
 {
-    /// <summary>How long a tick is: the checker's time goes on in steps of it, and clocks are off by whole ones there.</summary>
+    /// <summary>The length of one tick. In the checker, time advances and clocks are off by whole ticks only.</summary>
     public TimeSpan Tick { get; init; } = TimeSpan.FromMilliseconds(1);
 
-    /// <summary>How far a clock is off at most, in ticks.</summary>
+    /// <summary>The actual maximum clock error, in ticks: <see cref="Off"/> if set, otherwise <see cref="Error"/>.</summary>
     public int ReallyOff => Off ?? Error;
 
-    /// <summary>What a role reads when its clock shows so many ticks.</summary>
+    /// <summary>The interval that a role reads when its clock shows <paramref name="ticks"/>.</summary>
     public ClockInterval Around(int ticks) => new(MicrosOf(ticks - Error), MicrosOf(ticks + Error));
 
-    /// <summary>So many ticks in microseconds.</summary>
+    /// <summary>Converts ticks to microseconds.</summary>
     public long MicrosOf(int ticks) => ticks * (Tick.Ticks / TimeSpan.TicksPerMicrosecond);
 }

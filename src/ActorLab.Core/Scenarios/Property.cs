@@ -1,18 +1,24 @@
 namespace ActorLab.Core;
 
-/// <summary>A global state, as properties, observers and constraints read it. Reads are tracked: use no other source.</summary>
+/// <summary>
+/// A global state of a scenario, as seen by properties, observers and constraints. Reads are tracked, so a predicate must not depend on
+/// anything but the world it is given.
+/// </summary>
 public interface IWorld
 {
     /// <summary>The addresses of all placements, sorted.</summary>
     Seq<Address> Addresses { get; }
 
-    /// <summary>Whether the node of the address runs.</summary>
+    /// <summary>Whether the node that hosts this address is running.</summary>
     bool IsUp(Address address);
 
-    /// <summary>The state at an address; after a crash, the last one before it. Check <see cref="IsUp"/> where it matters.</summary>
+    /// <summary>
+    /// The state of the role at an address. For a crashed node this is its last state before the crash, so check <see cref="IsUp"/> where
+    /// that matters.
+    /// </summary>
     object StateAt(Address address);
 
-    /// <summary>What an observer has folded up so far.</summary>
+    /// <summary>The value that an observer has accumulated so far.</summary>
     object Observed(Observer observer);
 
     /// <inheritdoc cref="Observed(Observer)" />
@@ -20,10 +26,10 @@ public interface IWorld
         where T : notnull => (T)Observed((Observer)observer);
 }
 
-/// <summary>Typed reads of a world, which look through the reliable links that roles may have around them.</summary>
+/// <summary>Typed access to the role states in a world. Reliable links around the roles are unwrapped.</summary>
 public static class WorldReads
 {
-    /// <summary>The states of one type that are up, with their addresses.</summary>
+    /// <summary>The role states of type <typeparamref name="TState"/> on running nodes, with their addresses.</summary>
     public static IEnumerable<(Address Address, TState State)> Running<TState>(this IWorld world)
         where TState : class
     {
@@ -36,7 +42,7 @@ public static class WorldReads
         }
     }
 
-    /// <summary>The states of one type, crashed nodes included.</summary>
+    /// <summary>The role states of type <typeparamref name="TState"/> on all nodes, including crashed ones, with their addresses.</summary>
     public static IEnumerable<(Address Address, TState State)> All<TState>(this IWorld world)
         where TState : class
     {
@@ -50,96 +56,109 @@ public static class WorldReads
     }
 }
 
-/// <summary>A named claim of a paper.</summary>
+/// <summary>A named claim about an algorithm, which hosts check.</summary>
 /// <param name="Name">The paper's name for it, such as <c>Election Safety</c>.</param>
 /// <param name="Claim">The claim in a sentence.</param>
 public abstract record Property(string Name, string Claim)
 {
-    /// <summary>Holds in every reachable world.</summary>
+    /// <summary>A safety property: it must hold in every reachable world.</summary>
     public sealed record Always(string Name, string Claim, Func<IWorld, bool> Holds) : Property(Name, Claim)
     {
-        /// <summary>What it is about, if that is not every turn. A run without one of those gives it no verdict.</summary>
+        /// <summary>
+        /// The events that the property is about, such as answers; null if it is about every turn. A run without any such event gives no
+        /// verdict on it.
+        /// </summary>
         public Coverage? Covers { get; init; }
     }
 
-    /// <summary>Is reached in some world: the witness that an exploration saw the interesting case.</summary>
+    /// <summary>
+    /// A condition that must be true in at least one reachable world, as evidence that the interesting case was explored.
+    /// </summary>
     public sealed record Sometimes(string Name, string Claim, Func<IWorld, bool> Reached) : Property(Name, Claim);
 
-    /// <summary>Holds of every fair behaviour: see <see cref="Scenario.Fairness"/>.</summary>
+    /// <summary>A temporal formula that must hold for every fair behaviour: see <see cref="Scenario.Fairness"/>.</summary>
     public sealed record Temporal(string Name, string Claim, Formula Formula) : Property(Name, Claim);
 
-    /// <summary>Holds of the history of the clients, which the host judges when the run is over.</summary>
+    /// <summary>A property of the client history, which the host judges when the run is over.</summary>
     /// <param name="Name">Such as <c>Linearizability</c>.</param>
     /// <param name="Claim">The claim in a sentence.</param>
-    /// <param name="Judge">What is known of a history.</param>
+    /// <param name="Judge">Judges a history.</param>
     public sealed record OfHistory(string Name, string Claim, Func<History, HistoryJudgement> Judge) : Property(Name, Claim);
 
     /// <summary>
-    /// Holds of the odds, not of a single run: the simulator estimates them over many runs, each from a seed of its own, and says how likely
-    /// its verdict is wrong. The checker, which knows no odds, does not judge it.
+    /// A statistical claim about many runs. The simulator estimates it from runs with different seeds, and bounds the probability that its
+    /// verdict is wrong. The model checker has no probabilities and does not judge it.
     /// </summary>
     /// <param name="Name">Such as <c>Few Rounds</c>.</param>
     /// <param name="Claim">The claim in a sentence, with the limit.</param>
-    /// <param name="Max">The largest number that a run can count for; the smallest is 0.</param>
-    /// <param name="Limit">What is claimed; between 0 and <paramref name="Max"/>.</param>
+    /// <param name="Max">The largest value that one run can contribute; the smallest is 0.</param>
+    /// <param name="Limit">The claimed bound, strictly between 0 and <paramref name="Max"/>.</param>
+    /// <exception cref="ArgumentException">The limit is not strictly between 0 and <paramref name="Max"/>.</exception>
     public abstract record OfRuns(string Name, string Claim, double Max, Limit Limit) : Property(Name, Claim)
     {
         public Limit Limit { get; } = Limit.Value > 0 && Limit.Value < Max
             ? Limit
             : throw new ArgumentException($"{Name}: no number of runs can show that something is {Limit}. Choose a limit between 0 and {Max}.", nameof(Limit));
 
-        /// <summary>How likely a wrong verdict may be, however often somebody looks while runs are added.</summary>
+        /// <summary>
+        /// The maximum probability of a wrong verdict. It holds however often the estimate is read while runs are being added.
+        /// </summary>
         public double Error { get; init; } = 0.01;
 
         /// <summary>
-        /// What it reads beside those of <see cref="Scenario.Observers"/>. They exist where runs are counted, so that they do not make the worlds
-        /// of the checker more.
+        /// Observers that this property needs in addition to <see cref="Scenario.Observers"/>. They run only where runs are counted, so
+        /// they do not enlarge the checker's state space.
         /// </summary>
         public Seq<Observer> Observers { get; init; }
     }
 
-    /// <summary>So many of the runs reach something.</summary>
+    /// <summary>A bound on the fraction of runs that reach a condition.</summary>
     /// <param name="Name">Such as <c>Attacks Fail</c>.</param>
     /// <param name="Claim">The claim in a sentence, with the limit.</param>
-    /// <param name="Reached">What is counted: true in some world of a run.</param>
-    /// <param name="Limit">The share of the runs, between 0 and 1.</param>
+    /// <param name="Reached">The condition. A run counts if it is true in any of the run's worlds.</param>
+    /// <param name="Limit">The claimed bound on the fraction of runs, strictly between 0 and 1.</param>
     public sealed record Frequency(string Name, string Claim, Func<IWorld, bool> Reached, Limit Limit) : OfRuns(Name, Claim, 1, Limit);
 
-    /// <summary>A number has such a mean over the runs.</summary>
+    /// <summary>A bound on the mean, over many runs, of a value measured in each run.</summary>
     /// <param name="Name">Such as <c>Few Rounds</c>.</param>
     /// <param name="Claim">The claim in a sentence, with the limit.</param>
-    /// <param name="Value">The number, read in the last world of a run; null where the run ended before there was one.</param>
-    /// <param name="Max">A run with more counts as this: nothing can be said of the mean of a number without any bound.</param>
-    /// <param name="Limit">What the mean may be, between 0 and <paramref name="Max"/>.</param>
+    /// <param name="Value">Reads the value from a run's last world; returns null if the run ended before there was one.</param>
+    /// <param name="Max">
+    /// Larger values count as this one, because the mean of an unbounded value cannot be estimated with confidence.
+    /// </param>
+    /// <param name="Limit">The claimed bound on the mean, strictly between 0 and <paramref name="Max"/>.</param>
     public sealed record Mean(string Name, string Claim, Func<IWorld, double?> Value, double Max, Limit Limit) : OfRuns(Name, Claim, Max, Limit);
 }
 
-/// <summary>What is known of a history. With neither fault nor doubt it is as it should be.</summary>
-/// <param name="Fault">What is wrong with it; null where nothing is known to be.</param>
-/// <param name="Doubt">Why it is not known whether something is, as a sentence; null where it is known.</param>
+/// <summary>The result of judging a client history. The history passes if there is neither a fault nor a doubt.</summary>
+/// <param name="Fault">The violation that was found; null if none was.</param>
+/// <param name="Doubt">Why the judge could not decide, as a sentence; null if it could.</param>
 public sealed record HistoryJudgement(HistoryFault? Fault, string? Doubt = null)
 {
-    /// <summary>How many successful operations the judge looked at; null for all. With none, nothing is known of the history.</summary>
+    /// <summary>How many successful operations the judge examined; null for all of them. Zero means that nothing was shown.</summary>
     public int? Judged { get; init; }
 }
 
-/// <summary>What is wrong with a history.</summary>
-/// <param name="Reason">A sentence.</param>
-/// <param name="At">Microseconds of the host: the history up to then is wrong already.</param>
+/// <summary>A violation found in a client history.</summary>
+/// <param name="Reason">What is wrong, as a sentence.</param>
+/// <param name="At">The time, in microseconds on the host's clock, by which the history is already invalid.</param>
 public sealed record HistoryFault(string Reason, long At);
 
 /// <summary>
-/// One turn as observers and highlights see it. Where <see cref="ReliableLinks.OverReliableLinks"/> put links around the roles, the states are
-/// those of the roles themselves, and what users said is what they said to them; what roles say to each other is in frames.
+/// One turn, as observers and highlights see it. If <see cref="ReliableLinks.OverReliableLinks"/> wrapped the roles in links, the states
+/// and users' operations are unwrapped, but messages between roles still appear as frames.
 /// </summary>
-/// <param name="Where">The address that took it.</param>
-/// <param name="Input">What started it.</param>
-/// <param name="Before">The state before; null at a boot.</param>
-/// <param name="After">The state after.</param>
-/// <param name="Effects">What the role asked for.</param>
+/// <param name="Where">The address of the role that took the turn.</param>
+/// <param name="Input">What triggered the turn.</param>
+/// <param name="Before">The state before the turn; null at a boot.</param>
+/// <param name="After">The state after the turn.</param>
+/// <param name="Effects">The effects that the role requested.</param>
 public sealed record Happening(Address Where, Input Input, object? Before, object After, IReadOnlyList<Effect> Effects);
 
-/// <summary>A pure fold over turns, for claims about the past. Its value is part of a world's identity.</summary>
+/// <summary>
+/// A pure fold over all turns, which lets properties refer to the past. Its value is part of the world, so the checker tells apart worlds
+/// that differ in it.
+/// </summary>
 public abstract record Observer(string Name)
 {
     public abstract object Initial { get; }
@@ -151,8 +170,8 @@ public abstract record Observer(string Name)
     public Func<object, object, bool>? Concerns { get; init; }
 
     /// <summary>
-    /// Optional: the value without what no later turn can be compared with, given the present world. The judge of a running cluster
-    /// calls it now and then, so that it can follow a run of any length.
+    /// Optional: given the value and the current world, returns the value without the parts that no later turn can need. The judge of a
+    /// running cluster calls it periodically, so that it can follow a run of any length.
     /// </summary>
     public Func<object, IWorld, object>? Forget { get; init; }
 
@@ -162,11 +181,13 @@ public abstract record Observer(string Name)
 /// <inheritdoc />
 /// <param name="Name">Unique in its scenario.</param>
 /// <param name="Start">The value before the first turn; an immutable record or Core collection.</param>
-/// <param name="Fold">The value after a turn; the same reference where nothing changed.</param>
+/// <param name="Fold">Returns the value after a turn. Return the same object if nothing changed.</param>
 public sealed record Observer<T>(string Name, T Start, Func<T, Happening, T> Fold) : Observer(Name)
     where T : notnull
 {
-    /// <summary>Replacing it clears <see cref="Observer.Concerns"/>, which was a claim about the old one.</summary>
+    /// <summary>
+    /// Returns the value after a turn. Replacing it clears <see cref="Observer.Concerns"/>, which described the old fold.
+    /// </summary>
     public Func<T, Happening, T> Fold { get; init => (field, Concerns) = (value, null); } = Fold;
 
     public override object Initial => Start;

@@ -1,6 +1,6 @@
 namespace ActorLab.Core;
 
-/// <summary>A role at its address.</summary>
+/// <summary>A role and the address at which it runs.</summary>
 public sealed record Placement(Address Address, RoleBinding Role)
 {
     /// <summary>Places a role at an address such as <c>n1/server</c>.</summary>
@@ -18,46 +18,48 @@ public enum Timing
     Asynchronous,
 
     /// <summary>
-    /// Rounds in step: timers fire only when no message is in flight, and then each place with an armed one fires once before
-    /// anything is delivered again.
+    /// Lockstep rounds: timers fire only when no message is in flight, and then every role with an armed timer fires once before the next
+    /// message is delivered.
     /// </summary>
     SynchronousRounds,
 }
 
-/// <summary>What a network may do to messages.</summary>
-/// <param name="FifoPerLink">Messages of one link arrive in the order in which they were sent.</param>
-/// <param name="Lossy">A message may vanish.</param>
+/// <summary>What the network may do to messages.</summary>
+/// <param name="FifoPerLink">Messages on the same link arrive in the order they were sent.</param>
+/// <param name="Lossy">A message may be lost.</param>
 /// <param name="Duplicating">A message may arrive more than once.</param>
-/// <param name="NoOpDeliversStay">A delivery that changes nothing and sends nothing is no transition.</param>
-/// <param name="LastDeliveredCounts">Worlds that differ only in the message that was delivered last are different.</param>
+/// <param name="NoOpDeliversStay">
+/// A delivery that changes nothing and sends nothing does not count as a step, so the message stays in flight.
+/// </param>
+/// <param name="LastDeliveredCounts">Worlds that differ only in which message was delivered last count as distinct.</param>
 /// <param name="OneCopy">
-/// Of a message that is in flight already a second copy is lost at once. This bounds roles that repeat themselves, at the
-/// price of the behaviours with two copies in flight.
+/// Sending a message that is already in flight adds no second copy. This bounds the state space of roles that retransmit, but leaves out
+/// the behaviours with two copies in flight.
 /// </param>
 /// <param name="NoOpDeliversVanish">
-/// A message that its receiver ignores, or will once it is up again, is delivered at once and unseen: only for roles that
-/// ignore for ever what they ignore once, such as a message of a past round. It bounds what is in flight, and takes no
-/// behaviour away but those that differ in when nothing happens.
+/// A message that its receiver ignores, or will ignore after restarting, is removed at once without a step. Use this only if a message that
+/// is ignored once is always ignored, such as one from a past round. It bounds the messages in flight, and leaves out only behaviours that
+/// differ in when an ignored message arrives.
 /// </param>
 public sealed record Network(
     bool FifoPerLink = false, bool Lossy = false, bool Duplicating = false, bool NoOpDeliversStay = false,
     bool LastDeliveredCounts = false, bool OneCopy = false, bool NoOpDeliversVanish = false);
 
-/// <summary>What properties take for granted, such as how many of the roles are traitors.</summary>
-/// <param name="Claim">A sentence.</param>
-/// <param name="Holds">Whether it is true of a world; once false in a run, it counts as broken.</param>
+/// <summary>A condition that the properties rely on, such as a limit on the number of traitors.</summary>
+/// <param name="Claim">The assumption, as a sentence.</param>
+/// <param name="Holds">Whether it is true in a world. Once false, it counts as broken for the rest of the run.</param>
 public sealed record Assumption(string Claim, Func<IWorld, bool> Holds);
 
-/// <summary>How often each fault may strike in an exploration.</summary>
+/// <summary>The maximum number of faults of each kind in any one behaviour that the model checker explores.</summary>
 public sealed record FaultBudget(int Crashes = 0, int Drops = 0, int Duplicates = 0);
 
 /// <summary>
-/// What a host runs: roles on nodes, the operations of their users, what must hold, and what the environment may do.
-/// Cluster, simulator and checker drive the same scenario.
+/// What a host runs: roles placed on nodes, their users' operations, the properties that must hold, and the faults that may occur. The
+/// cluster, the simulator and the model checker all run the same scenario.
 /// </summary>
 public sealed record Scenario
 {
-    /// <summary>Lower case; the palette's name and the name of the scenario's supervisor actor.</summary>
+    /// <summary>The scenario's name, in lower case. It also names the scenario's palette of commands and its supervisor actor.</summary>
     public required string Name { get; init; }
 
     public required Seq<Placement> Placements { get; init; }
@@ -65,10 +67,10 @@ public sealed record Scenario
     /// <summary>The kinds of entities that the cluster places and stores.</summary>
     public Seq<Entities.ShardedKind> ShardedKinds { get; internal init; }
 
-    /// <summary>What users may ask for: palettes and routes derive from these.</summary>
+    /// <summary>The operations that users may request. Console commands and HTTP routes are derived from them.</summary>
     public Seq<OperationKind> Operations { get; init; }
 
-    /// <summary>The operations that simulator and checker put in, each at most once, in any order across targets.</summary>
+    /// <summary>The operations that the simulator and the checker submit: each at most once, and in any order across targets.</summary>
     public Seq<PlannedOperation> Workload { get; init; }
 
     public Seq<Observer> Observers { get; init; }
@@ -78,8 +80,8 @@ public sealed record Scenario
     public Timing Timing { get; init; } = Timing.Asynchronous;
 
     /// <summary>
-    /// Of synchronous rounds: it makes no difference in which order the messages of a round arrive, and properties change at
-    /// timers only. The checker then delivers them in one order instead of all, after a spot check of both claims.
+    /// For synchronous rounds: declares that the order in which a round's messages arrive does not matter, and that properties change only
+    /// when timers fire. The checker spot-checks both claims and then explores one delivery order instead of all.
     /// </summary>
     public bool RoundsCommute { get; init; }
 
@@ -87,19 +89,24 @@ public sealed record Scenario
 
     public FaultBudget Faults { get; init; } = new();
 
-    /// <summary>How clocks behave, for roles that read theirs. Null if it makes no difference: the checker then tells them nothing of the time.</summary>
+    /// <summary>How physical clocks behave, for roles that read them. If null, the checker does not model time.</summary>
     public PhysicalClocks? Clocks { get; init; }
 
-    /// <summary>Worlds outside are not explored further; null for no bound. It bounds the checker alone.</summary>
+    /// <summary>
+    /// Limits the model checker: it does not explore beyond a world where this is false. Null for no limit. Other hosts ignore it.
+    /// </summary>
     public Func<IWorld, bool>? Constraint { get; init; }
 
     /// <summary>
-    /// What the properties take for granted of the roles; null for nothing. Where it is false nobody judges: the checker does
-    /// not explore further, a run in the simulator ends.
+    /// A condition that the properties rely on; null for none. Nothing is judged in a world where it is false: the checker does not explore
+    /// beyond it, and a simulated run ends there.
     /// </summary>
     public Assumption? Assumption { get; init; }
 
-    /// <summary>The worlds that the checker explores: within the constraint and under the assumption; null for all.</summary>
+    /// <summary>
+    /// Whether the checker explores a world: it must satisfy both <see cref="Constraint"/> and <see cref="Assumption"/>. Null if neither is
+    /// set.
+    /// </summary>
     public Func<IWorld, bool>? Bounds => (Assumption, Constraint) switch
     {
         (null, var constraint) => constraint,
@@ -108,38 +115,41 @@ public sealed record Scenario
     };
 
     /// <summary>
-    /// The worlds in which the scenario may end. If nothing can happen any more in any other world, the checker reports a deadlock.
-    /// Null if the scenario does not say: then the checker only remarks that it can end.
+    /// Whether the scenario may end in a given world. The checker reports a deadlock for any other world in which no step is possible. If
+    /// null, the checker only remarks that the scenario can end.
     /// </summary>
     public Func<IWorld, bool>? ValidEnd { get; init; }
 
-    /// <summary>Which steps may not be passed over for ever: what temporal properties may rely on.</summary>
+    /// <summary>The fairness conditions that temporal properties may rely on: which steps cannot be postponed forever.</summary>
     public Seq<Fairness> Fairness { get; init; }
 
-    /// <summary>
-    /// Nodes that are the same to all: renaming them anywhere gives a behaviour again. Empty where there are none.
-    /// </summary>
+    /// <summary>Symmetric nodes: permuting their names in any behaviour gives another valid behaviour. Empty if there are none.</summary>
     public Set<NodeId> Interchangeable { get; init; }
 
-    /// <summary>Brings numbers that grow for ever back to a base; null where worlds are finite without.</summary>
+    /// <summary>
+    /// Shifts ever-growing numbers, such as rounds, back to a base so that the state space is finite; null if not needed.
+    /// </summary>
     public Normalisation? Normalisation { get; init; }
 
-    /// <summary>Of a consensus scenario: the value that a state decided, null before; what valency speaks of.</summary>
+    /// <summary>
+    /// For consensus scenarios: returns the value that a role's state has decided, or null if it has not decided yet. Valency analysis
+    /// needs it.
+    /// </summary>
     public Func<object, object?>? Decision { get; init; }
 
     /// <summary>
-    /// What a turn achieved, if it is a moment to remember, such as <c>leads term 3</c>: pictures mark it. Without this, the
-    /// turns that <see cref="Decision"/> knows are marked.
+    /// Picks the turns that diagrams mark, with a label such as <c>leads term 3</c>; returns null for other turns. If not set, diagrams
+    /// mark the turns in which <see cref="Decision"/> first returns a value.
     /// </summary>
     public Func<Happening, Highlight?>? Highlights { get; init; }
 
-    /// <summary>Observers and highlights see through the links around the roles.</summary>
+    /// <summary>Whether observers and highlights see the roles' own states instead of the reliable links that wrap them.</summary>
     public bool HidesLinks { get; internal init; }
 
-    /// <summary>A turn as this scenario's observers see it.</summary>
+    /// <summary>Returns a turn as this scenario's observers see it: without the reliable link if <see cref="HidesLinks"/> is set.</summary>
     public Happening Seen(Happening happening) => HidesLinks ? happening.WithoutLink() : happening;
 
-    /// <summary>The mark of a turn; null for most.</summary>
+    /// <summary>Returns the highlight that diagrams show for a turn, or null if it has none.</summary>
     public Highlight? HighlightOf(Happening happening) =>
         Highlights is not null ? Highlights(Seen(happening))
         : Decision is not null && happening.Before is { } before && Decision(before) is null
@@ -149,6 +159,7 @@ public sealed record Scenario
 
     public Set<NodeId> Nodes => Placements.Select(placement => placement.Address.Node).ToSet();
 
+    /// <summary>Returns the role placed at an address.</summary>
     /// <exception cref="KeyNotFoundException">No role is placed there.</exception>
     public RoleBinding RoleAt(Address address) =>
         Placements.FirstOrDefault(placement => placement.Address == address)?.Role
@@ -156,11 +167,11 @@ public sealed record Scenario
 }
 
 /// <summary>
-/// A shift of numbers such as rounds and ballots that commutes with steps: from a shifted world the same steps lead to
-/// the shifted worlds. The checker explores worlds modulo it and spot-checks that it commutes.
+/// Shifts numbers such as rounds and ballots so that the checker treats shifted worlds as one. The shift must commute with steps: the same
+/// steps from a shifted world must lead to the shifted results. The checker spot-checks this.
 /// </summary>
-/// <param name="Least">The smallest such number in a role's state, message or observer's value; null if it has none.</param>
-/// <param name="Shift">The same state, message or value with a number subtracted from each of them.</param>
+/// <param name="Least">Returns the smallest such number in a state, message or observer's value; null if it has none.</param>
+/// <param name="Shift">Returns the state, message or value with the given amount subtracted from each such number.</param>
 public sealed record Normalisation(Func<object, int?> Least, Func<object, int, object> Shift);
 
 /// <summary>An operation of a workload: a message from outside to one address.</summary>

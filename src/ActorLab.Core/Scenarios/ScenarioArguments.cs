@@ -2,12 +2,13 @@ using System.Globalization;
 
 namespace ActorLab.Core;
 
-/// <summary>The values of a scenario's parameters, all in range.</summary>
+/// <summary>The values of a scenario's parameters, with defaults filled in.</summary>
 public sealed class ScenarioArguments
 {
     private readonly Map<string, int> _values;
 
-    /// <exception cref="FormatException">An unknown name, or a value out of range: a sentence that names the known ones.</exception>
+    /// <summary>Validates the given values and fills in the defaults for the rest.</summary>
+    /// <exception cref="FormatException">A name is unknown, or a value is out of range. The message says what is allowed.</exception>
     public ScenarioArguments(string family, Seq<ScenarioParameter> known, Map<string, int> given)
     {
         foreach (var (name, value) in given)
@@ -24,11 +25,11 @@ public sealed class ScenarioArguments
 
     public int this[string name] => _values[name];
 
-    /// <summary>A switch's value.</summary>
+    /// <summary>Whether the switch parameter with this name is on.</summary>
     public bool IsOn(string name) => _values[name] != 0;
 
-    /// <summary>Values as people write them, such as <c>servers=3 terms=1</c>.</summary>
-    /// <exception cref="FormatException">A piece is no <c>name=number</c>, or a name comes twice.</exception>
+    /// <summary>Parses parameter values written as on the command line, such as <c>servers=3 terms=1</c>.</summary>
+    /// <exception cref="FormatException">An item is not of the form <c>name=number</c>, or a name appears twice.</exception>
     public static Map<string, int> Read(string values)
     {
         var read = Map<string, int>.Empty;
@@ -43,6 +44,6 @@ public sealed class ScenarioArguments
         return read;
     }
 
-    /// <summary>The same but for one value, which a scenario sets itself.</summary>
+    /// <summary>Returns a copy with one value replaced. The new value is not checked against the parameter's range.</summary>
     public ScenarioArguments With(string name, int value) => new(_values.Set(name, value));
 }

@@ -2,34 +2,39 @@ using System.Runtime.CompilerServices;
 
 namespace ActorLab.Core;
 
-/// <summary>Scenarios of one algorithm, by parameters: what checker and simulator run.</summary>
-/// <param name="Name">As users write it; unique among all algorithms.</param>
-/// <param name="Summary">One sentence.</param>
-/// <param name="Parameters">What shapes them.</param>
-/// <param name="Build">The scenario of these arguments.</param>
+/// <summary>A parameterized set of scenarios of one algorithm, which the model checker and the simulator run.</summary>
+/// <param name="Name">The name on the command line; unique across all algorithms.</param>
+/// <param name="Summary">A one-sentence description.</param>
+/// <param name="Parameters">The parameters that users can set.</param>
+/// <param name="Build">Builds the scenario for the given parameter values.</param>
 public sealed record ScenarioFamily(
     string Name, string Summary, Seq<ScenarioParameter> Parameters, Func<ScenarioArguments, Scenario> Build)
 {
-    /// <summary>Where it comes from: authors, title, year, section.</summary>
+    /// <summary>The algorithm's source: authors, title, year and section.</summary>
     public string Paper { get; init; } = "";
 
-    /// <summary>What users ask for as long as a simulated run lasts; null where the scenario's own workload is all.</summary>
+    /// <summary>
+    /// Returns the client load that runs throughout a simulation of a scenario, or null to use only the scenario's own workload.
+    /// </summary>
     public Func<Scenario, ClientLoad?> Load { get; init; } = _ => null;
 
-    /// <summary>How the histories of its clients are judged; null if they are not.</summary>
+    /// <summary>The guarantee that client histories are checked against; null if they are not checked.</summary>
     public Func<ScenarioArguments, HistoryGuarantee>? Guarantee { get; init; }
 
-    /// <summary>What comes true once the network is quiet, beside the scenario's own properties: the simulator judges it.</summary>
+    /// <summary>
+    /// Properties that must come true once the faults have stopped. The simulator checks them in addition to the scenario's own.
+    /// </summary>
     public Func<ScenarioArguments, Seq<Property>> Promises { get; init; } = _ => [];
 
-    /// <exception cref="FormatException">The arguments do not fit the parameters.</exception>
+    /// <summary>Builds the scenario with these parameter values, and the defaults for the rest.</summary>
+    /// <exception cref="FormatException">A parameter is unknown, or a value is out of range.</exception>
     [OverloadResolutionPriority(1)] // so that [] is no question
     public Scenario With(params ReadOnlySpan<(string Name, int Value)> arguments) => With(Map.Of(arguments));
 
     /// <inheritdoc cref="With(ReadOnlySpan{ValueTuple{string, int}})"/>
     public Scenario With(Map<string, int> arguments) => Build(new ScenarioArguments(Name, Parameters, arguments));
 
-    /// <summary>The same scenarios with another value where a parameter is left out.</summary>
+    /// <summary>Returns a copy of this family with a different default for one parameter.</summary>
     public ScenarioFamily WithDefault(string parameter, int value) => this with
     {
         Parameters = [.. Parameters.Select(one => one.Name == parameter ? one with { Default = value } : one)],

@@ -10,33 +10,33 @@ public enum ValueKind
     /// <summary>On or off.</summary>
     Switch,
 
-    /// <summary>A set of nodes, by the digits of their numbers: 135 for n1, n3 and n5.</summary>
+    /// <summary>A set of nodes, written as one digit per node: 135 for n1, n3 and n5.</summary>
     Nodes,
 }
 
-/// <summary>What shapes a scenario. Files keep every value as a number.</summary>
-/// <param name="Name">As users write it.</param>
-/// <param name="Summary">What it says, in a few words.</param>
-/// <param name="Default">Its value where nobody gives one.</param>
-/// <param name="Least">The smallest there is.</param>
-/// <param name="Most">The largest.</param>
+/// <summary>A parameter of a scenario. Every value is stored as an integer, including switches and sets of nodes.</summary>
+/// <param name="Name">The name on the command line.</param>
+/// <param name="Summary">What it controls, in a few words.</param>
+/// <param name="Default">The value to use if none is given.</param>
+/// <param name="Least">The smallest allowed value.</param>
+/// <param name="Most">The largest allowed value.</param>
 public sealed record ScenarioParameter(string Name, string Summary, int Default, int Least, int Most)
 {
     public ValueKind Kind { get; private init; }
 
-    /// <summary>Something that a scenario has or lacks.</summary>
-    /// <param name="name">As users write it.</param>
-    /// <param name="summary">What it means when it is on, and, where that says too little, when it is off.</param>
-    /// <param name="isOn">Whether it is, where nobody says so.</param>
+    /// <summary>Creates a parameter that is either on or off.</summary>
+    /// <param name="name">The name on the command line.</param>
+    /// <param name="summary">What it means when on and, unless that is obvious, when off.</param>
+    /// <param name="isOn">Whether it is on by default.</param>
     public static ScenarioParameter Switch(string name, string summary, bool isOn = false) =>
         new(name, summary, isOn ? 1 : 0, 0, 1) { Kind = ValueKind.Switch };
 
-    /// <summary>Some of a lab's nodes; all where nobody names any.</summary>
+    /// <summary>Creates a parameter that selects some of a lab's nodes. Its default, 0, stands for all of them.</summary>
     public static ScenarioParameter Nodes(string name, string summary) =>
         new(name, summary, 0, 1, 987_654_321) { Kind = ValueKind.Nodes };
 
-    /// <summary>A value as users write it: a number, <c>on</c> or <c>off</c>, the numbers of nodes such as <c>135</c>.</summary>
-    /// <exception cref="FormatException">It is none of this parameter: a sentence.</exception>
+    /// <summary>Parses a value as users write it: a number, <c>on</c> or <c>off</c>, or node numbers such as <c>135</c>.</summary>
+    /// <exception cref="FormatException">The text is not a valid value for this parameter.</exception>
     public int Read(string text)
     {
         int value;
@@ -53,7 +53,7 @@ public sealed record ScenarioParameter(string Name, string Summary, int Default,
         return value;
     }
 
-    /// <summary>A value as <see cref="Read"/> takes it.</summary>
+    /// <summary>Formats a value for display: a number, <c>on</c> or <c>off</c>, or <c>all</c> for the default set of nodes.</summary>
     public string Write(int value) => Kind switch
     {
         ValueKind.Switch => value == 0 ? "off" : "on",
@@ -61,7 +61,8 @@ public sealed record ScenarioParameter(string Name, string Summary, int Default,
         _ => value.ToString(CultureInfo.InvariantCulture),
     };
 
-    /// <exception cref="FormatException">It is out of range, or names a node twice: a sentence.</exception>
+    /// <summary>Checks that a value is allowed for this parameter.</summary>
+    /// <exception cref="FormatException">The value is out of range, or names a node twice.</exception>
     public void Check(int value)
     {
         if (Kind == ValueKind.Nodes)
@@ -74,7 +75,7 @@ public sealed record ScenarioParameter(string Name, string Summary, int Default,
         }
     }
 
-    /// <summary>What a value of this kind looks like.</summary>
+    /// <summary>The allowed values in words, for help and error messages, such as <c>1 to 5</c>.</summary>
     public string Wanted => Kind switch
     {
         ValueKind.Switch => "on or off",
@@ -82,8 +83,8 @@ public sealed record ScenarioParameter(string Name, string Summary, int Default,
         _ => $"{Least} to {Most}",
     };
 
-    /// <summary>The nodes that a value names.</summary>
-    /// <exception cref="FormatException">It names none, or one twice: a sentence.</exception>
+    /// <summary>Returns the nodes that a value names: n1, n3 and n5 for 135.</summary>
+    /// <exception cref="FormatException">The value is less than 1, or names a node twice.</exception>
     public Set<NodeId> NodesIn(int value)
     {
         var text = value.ToString(CultureInfo.InvariantCulture);

@@ -3,11 +3,11 @@ namespace ActorLab.Core;
 /// <summary>Common values of <see cref="Scenario.ValidEnd"/>.</summary>
 public static class ValidEnds
 {
-    /// <summary>Anywhere, for roles that may give up.</summary>
+    /// <summary>Every world is a valid end. Use it for roles that may give up.</summary>
     public static readonly Func<IWorld, bool> Anywhere = _ => true;
 
     /// <summary>
-    /// Where the temporal properties among these hold if nothing happens any more. Anywhere if there are none.
+    /// A world is a valid end if the temporal properties in the list hold when nothing more happens. If the list has none, every world is.
     /// </summary>
     public static Func<IWorld, bool> Fulfilling(Seq<Property> properties)
     {
