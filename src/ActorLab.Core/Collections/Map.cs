@@ -5,7 +5,8 @@ using MemoryPack;
 namespace ActorLab.Core;
 
 /// <summary>
-/// An immutable map sorted by key, with value equality over keys and values. Steps cost O(log n).
+/// An immutable map sorted by key, with value equality over keys and values. The default value is empty, and lookups and updates take O(log
+/// n) time. Keys must be strings (sorted ordinally), enums, value tuples or <see cref="IComparable{T}"/>.
 /// </summary>
 [MemoryPackable(GenerateType.NoGenerate)]
 public readonly partial struct Map<TKey, TValue>
@@ -26,6 +27,7 @@ public readonly partial struct Map<TKey, TValue>
 
     public IEnumerable<TValue> Values => _root is null ? [] : _root.IsLeaf ? _root.Values : _root.Leaves().SelectMany(leaf => leaf.Values);
 
+    /// <summary>The value stored under a key.</summary>
     /// <exception cref="KeyNotFoundException">The map has no such key.</exception>
     public TValue this[TKey key] => _root?.Find(key, out var place) is { } leaf ? leaf.Values[place] : throw Missing(key);
 
@@ -117,7 +119,7 @@ public readonly partial struct Map<TKey, TValue>
     public static bool operator !=(Map<TKey, TValue> left, Map<TKey, TValue> right) => !left.Equals(right);
 }
 
-/// <summary>Builders of maps.</summary>
+/// <summary>Factory methods for <see cref="Map{TKey,TValue}"/>.</summary>
 public static class Map
 {
     public static Map<TKey, TValue> Of<TKey, TValue>(params ReadOnlySpan<(TKey Key, TValue Value)> pairs)

@@ -5,9 +5,9 @@ using MemoryPack;
 namespace ActorLab.Core;
 
 /// <summary>
-/// An immutable sequence with value equality. Appending at the end and slicing take no copy of what is there: versions
-/// are windows on a shared buffer, and the version that ends where the buffer's used part ends may grow into the free
-/// part. Any other version copies its window on its first append. Safe for use by several threads.
+/// An immutable list with value equality, safe to share between threads. The default value is empty. Slicing never copies, and appending
+/// usually does not, because versions share a buffer; a version that does not end where the buffer's used part ends copies its items on its
+/// first append.
 /// </summary>
 [MemoryPackable(GenerateType.NoGenerate)]
 [CollectionBuilder(typeof(Seq), nameof(Seq.Of))]
@@ -39,12 +39,13 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
 
     public T this[int index] => (uint)index < (uint)Count ? Items[_start + index] : throw Seq.OutOfRange(index, Count);
 
-    /// <summary>The items as they lie in memory, without a copy.</summary>
+    /// <summary>The items as a span, without copying them.</summary>
     public ReadOnlySpan<T> Span => _buffer is null ? [] : new ReadOnlySpan<T>(Items, _start, Count);
 
     private T[] Items => Unsafe.As<T[]>(_buffer is SeqBuffer growing ? growing.Items : _buffer)!;
 
-    /// <summary>The items from <paramref name="start"/> on, <paramref name="count"/> of them; no copy.</summary>
+    /// <summary>Returns <paramref name="count"/> items starting at index <paramref name="start"/>, without copying them.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">An argument is negative, or the range extends past the end.</exception>
     public Seq<T> Slice(int start, int count)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(start);
@@ -87,7 +88,7 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
         return new Seq<T>(new SeqBuffer(copy, Count + items.Length), 0, Count + items.Length);
     }
 
-    /// <summary>The sequence with one item replaced; copies the whole.</summary>
+    /// <summary>Returns a copy of the sequence with one item replaced. It takes O(n) time.</summary>
     public Seq<T> SetItem(int index, T item)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(index, Count);
@@ -142,7 +143,7 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
 
     public override string ToString() => $"[{string.Join(", ", this)}]";
 
-    /// <summary>For <c>foreach</c>, without garbage.</summary>
+    /// <summary>Returns an enumerator that does not allocate.</summary>
     public Enumerator GetEnumerator() => new(this);
 
     IEnumerator<T> IEnumerable<T>.GetEnumerator() => GetEnumerator();
@@ -172,7 +173,7 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
         return same;
     }
 
-    /// <summary>Walks through a sequence.</summary>
+    /// <summary>Enumerates the items of a sequence in order.</summary>
     public struct Enumerator : IEnumerator<T>
     {
         private readonly Seq<T> _items;
@@ -207,7 +208,7 @@ internal sealed class SeqBuffer(Array items, int used)
         items.Length - end >= count && Interlocked.CompareExchange(ref _used, end + count, end) == end;
 }
 
-/// <summary>Builders of sequences.</summary>
+/// <summary>Factory methods for <see cref="Seq{T}"/>.</summary>
 public static class Seq
 {
     public static Seq<T> Of<T>(params ReadOnlySpan<T> items) => new(items.ToArray());

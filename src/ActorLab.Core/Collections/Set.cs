@@ -5,7 +5,10 @@ using MemoryPack;
 
 namespace ActorLab.Core;
 
-/// <summary>An immutable sorted set with value equality: the same items compare, print and enumerate the same.</summary>
+/// <summary>
+/// An immutable sorted set with value equality: sets with the same items are equal, and print and enumerate alike. The default value is
+/// empty. Items must be strings (sorted ordinally), enums, value tuples or <see cref="IComparable{T}"/>.
+/// </summary>
 [MemoryPackable(GenerateType.NoGenerate)]
 [CollectionBuilder(typeof(Set), nameof(Set.Of))]
 public readonly partial struct Set<T> : IReadOnlyCollection<T>, IEquatable<Set<T>>, IMemoryPackFormatterRegister
@@ -23,10 +26,10 @@ public readonly partial struct Set<T> : IReadOnlyCollection<T>, IEquatable<Set<T
 
     private ImmutableSortedSet<T> Items => _items ?? None;
 
-    /// <summary>The item at a place in the order, the least at 0.</summary>
+    /// <summary>The item at this position in sort order; the smallest is at 0.</summary>
     public T this[int index] => Items[index];
 
-    /// <summary>How many items come before this one, whether or not it is in the set.</summary>
+    /// <summary>The number of items that sort before <paramref name="item"/>, whether or not it is in the set.</summary>
     public int CountBefore(T item) => Items.IndexOf(item) is var at && at >= 0 ? at : ~at;
 
     public bool Contains(T item) => Items.Contains(item);
@@ -93,7 +96,7 @@ public readonly partial struct Set<T> : IReadOnlyCollection<T>, IEquatable<Set<T
     public static bool operator !=(Set<T> left, Set<T> right) => !left.Equals(right);
 }
 
-/// <summary>Builders of sets.</summary>
+/// <summary>Factory methods for <see cref="Set{T}"/>.</summary>
 public static class Set
 {
     public static Set<T> Of<T>(params ReadOnlySpan<T> items) => Of((IEnumerable<T>)items.ToArray());

@@ -3,7 +3,7 @@ using MemoryPack;
 
 namespace ActorLab.Core;
 
-/// <summary>One fault, as data.</summary>
+/// <summary>One fault to inject, or the end of one, as data.</summary>
 [MemoryPackable]
 [MemoryPackUnion(0, typeof(Crash))]
 [MemoryPackUnion(1, typeof(PowerCut))]
@@ -46,15 +46,17 @@ public abstract partial record FaultAction
     {
     }
 
-    /// <summary>The node loses all but what its last sync kept. A node that is down stays down.</summary>
+    /// <summary>Crashes a node, which loses everything not yet synced to disk. A node that is already down stays down.</summary>
     [MemoryPackable]
     public sealed partial record Crash(NodeId Node) : FaultAction
     {
-        /// <summary>What became of the writes under way, where that is decided; else the host draws it.</summary>
+        /// <summary>
+        /// What happens to the writes in progress at the crash. For roles that are not listed, the host decides at random.
+        /// </summary>
         public Seq<WriteLoss> Losses { get; init; }
     }
 
-    /// <summary>Every node crashes at once.</summary>
+    /// <summary>Crashes every node at once.</summary>
     [MemoryPackable]
     public sealed partial record PowerCut : FaultAction
     {
@@ -63,8 +65,7 @@ public abstract partial record FaultAction
     }
 
     /// <summary>
-    /// The node boots from its disk, unless the checksum of the disk does not match: then it stays down. A node that runs
-    /// goes on.
+    /// Restarts a crashed node from its disk. The node stays down if the disk's checksum does not match. A running node is unaffected.
     /// </summary>
     [MemoryPackable]
     public sealed partial record Restart(NodeId Node) : FaultAction;
@@ -72,68 +73,70 @@ public abstract partial record FaultAction
     [MemoryPackable]
     public sealed partial record RestartAll : FaultAction;
 
-    /// <summary>These links carry nothing from now on, and no others are cut.</summary>
+    /// <summary>Cuts exactly these links, replacing any earlier cuts.</summary>
     [MemoryPackable]
     public sealed partial record Cut(Set<Link> Links) : FaultAction;
 
-    /// <summary>These links carry nothing for a period, then all for a period, and so on; no others are cut.</summary>
+    /// <summary>Alternately cuts and restores these links, for one period each, replacing any earlier cuts.</summary>
     [MemoryPackable]
     public sealed partial record Flap(Set<Link> Links, TimeSpan Period) : FaultAction;
 
     [MemoryPackable]
     public sealed partial record Heal : FaultAction;
 
-    /// <summary>The probability that a message between nodes vanishes, from now on.</summary>
+    /// <summary>Sets the probability, from 0 to 1, that a message between nodes is lost.</summary>
     [MemoryPackable]
     public sealed partial record Lose(double Probability) : FaultAction;
 
-    /// <summary>The probability that a message between nodes arrives twice, from now on.</summary>
+    /// <summary>Sets the probability, from 0 to 1, that a message between nodes arrives twice.</summary>
     [MemoryPackable]
     public sealed partial record Duplicate(double Probability) : FaultAction;
 
-    /// <summary>What may become of messages between nodes, from now on: of each link, the first rule that concerns it.</summary>
+    /// <summary>Sets the faults of messages between nodes. Each link uses the first rule that matches it.</summary>
     [MemoryPackable]
     public sealed partial record Messages(Seq<LinkFaults> Rules) : FaultAction;
 
-    /// <summary>These rules for links from now on, in the place of those before.</summary>
+    /// <summary>Replaces all link rules with these.</summary>
     [MemoryPackable]
     public sealed partial record SetLinks(Seq<LinkRule> Rules) : FaultAction;
 
-    /// <summary>What each message from or to the node takes on top, from now on.</summary>
+    /// <summary>Sets an extra delay for every message to or from a node.</summary>
     [MemoryPackable]
     public sealed partial record Slow(NodeId Node, Wait By) : FaultAction;
 
-    /// <summary>The node takes no input: messages and timers wait, in order.</summary>
+    /// <summary>Pauses a node. Its messages and timers queue up in order until it resumes.</summary>
     [MemoryPackable]
     public sealed partial record Pause(NodeId Node) : FaultAction;
 
-    /// <summary>The node takes what has waited, in order, and goes on.</summary>
+    /// <summary>Resumes a paused node, which first handles its queued messages and timers in order.</summary>
     [MemoryPackable]
     public sealed partial record Resume(NodeId Node) : FaultAction;
 
-    /// <summary>A bit of what the node has on disk flips. It is found at the next boot: the node then stays down.</summary>
+    /// <summary>Flips a bit on a node's disk. The next boot detects the damage, and the node stays down until it is repaired.</summary>
     [MemoryPackable]
     public sealed partial record BitRot(NodeId Node) : FaultAction;
 
-    /// <summary>Somebody copies what the node had on disk back from a mirror: its next boot finds it as it was written.</summary>
+    /// <summary>Restores a node's damaged disk, as if from a mirror, so that its next boot finds the data as it was written.</summary>
     [MemoryPackable]
     public sealed partial record Repair(NodeId Node) : FaultAction;
 
-    /// <summary>The node's clock is off by so much from now on, and gains so much more in every second.</summary>
+    /// <summary>
+    /// Sets a node's clock <see cref="Offset"/> away from true time, and makes it gain a further <see cref="DriftPerSecond"/> every second.
+    /// </summary>
     [MemoryPackable]
     public sealed partial record Clock(NodeId Node, TimeSpan Offset, TimeSpan DriftPerSecond) : FaultAction;
 }
 
-/// <summary>What a crash left of the writes of one role that were under way.</summary>
-/// <param name="Role">The role.</param>
-/// <param name="Written">So many of the turns that waited for the disk are on it.</param>
-/// <param name="Sent">So many of the messages and reports of those turns had left, in order.</param>
-/// <param name="Torn">So many bytes of the next record are on the disk: its checksum shows that it is no whole one.</param>
-/// <param name="Forgotten">So many acknowledged writes are gone: the disk lied about its syncs.</param>
+/// <summary>What a crash did to one role's writes in progress.</summary>
+/// <param name="Role">The role's address.</param>
+/// <param name="Written">How many of the turns that were waiting for the disk reached it.</param>
+/// <param name="Sent">How many of those turns' messages and reports were sent, in order, before the crash.</param>
+/// <param name="Torn">How many bytes of the next record reached the disk. Its checksum shows that it is incomplete.</param>
+/// <param name="Forgotten">How many acknowledged writes were lost because the disk lied about syncing them.</param>
 [MemoryPackable]
 public sealed partial record WriteLoss(Address Role, int Written, int Sent = 0, int Torn = 0, int Forgotten = 0);
 
-/// <summary>A fault and when it strikes, counted from the start of the run.</summary>
+/// <summary>A fault and the time at which it occurs, measured from the start of the run.</summary>
 [MemoryPackable]
 public sealed partial record ScriptedFault(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] TimeSpan At, FaultAction Action);

@@ -1,9 +1,9 @@
 namespace ActorLab.Core;
 
-/// <summary>Faults that go together, at rates at which they show what a wrong variant forgot.</summary>
+/// <summary>Ready-made combinations of faults, at rates that expose mutants.</summary>
 public static class FaultMixes
 {
-    /// <summary>Some twenty crashes and partitions a second, with much loss.</summary>
+    /// <summary>More than twenty crashes and partitions per second in total, with 20% message loss and slow nodes.</summary>
     public static readonly FaultOptions Brutal = new()
     {
         Loss = 0.2,
@@ -17,11 +17,13 @@ public static class FaultMixes
         SlowBy = Wait.Millis(2, 50),
     };
 
-    /// <summary>Figure 8: leaders that reach few, and are gone before their own entry reaches a majority.</summary>
+    /// <summary>
+    /// Heavy loss and frequent crashes, so that leaders fail before their entries reach a majority, as in Figure 8 of the Raft paper.
+    /// </summary>
     public static readonly FaultOptions FewReached =
         Brutal with { Loss = 0.4, CrashEvery = TimeSpan.FromMilliseconds(120), CrashInWrite = 0.2 };
 
-    /// <summary>Servers that are back before the election is over in which they voted.</summary>
+    /// <summary>Very short crashes, so that a server restarts during the election in which it voted.</summary>
     public static readonly FaultOptions Blinking = Brutal with
     {
         Loss = 0.05,
@@ -31,14 +33,14 @@ public static class FaultMixes
         PartitionEvery = TimeSpan.FromMilliseconds(200),
     };
 
-    /// <summary>Old messages come late, and twice.</summary>
+    /// <summary><see cref="FewReached"/>, plus messages that are delayed, reordered and duplicated.</summary>
     public static readonly FaultOptions Late = FewReached with
     {
         Duplication = 0.2,
         Messages = new MessageFaults { Reorder = 0.3, Delay = new MessageDelay(Wait.Millis(0, 60), HasTail: true) },
     };
 
-    /// <summary>Leaders that are replaced while they run, and answers that are lost.</summary>
+    /// <summary>Nodes are isolated and some messages are lost, so that leaders are replaced while they are still running.</summary>
     public static readonly FaultOptions CutOff = new()
     {
         Loss = 0.05,
@@ -48,7 +50,7 @@ public static class FaultMixes
         Shapes = [PartitionShape.Isolate],
     };
 
-    /// <summary>For the rounds of Paxos: enough loss for several ballots, repeats and quick restarts.</summary>
+    /// <summary>Loss, duplication, delays and quick restarts, enough to make Paxos go through several ballots.</summary>
     public static readonly FaultOptions Restless = new()
     {
         Loss = 0.2,
@@ -61,19 +63,19 @@ public static class FaultMixes
         Messages = new MessageFaults { Reorder = 0.3, Delay = new MessageDelay(Wait.Millis(0, 200), HasTail: true) },
     };
 
-    /// <summary>Channels that do not keep order.</summary>
+    /// <summary>Messages are delayed by up to 30 ms and reordered.</summary>
     public static readonly FaultOptions Overtaking = new()
     {
         Messages = new MessageFaults { Reorder = 0.3, Delay = new MessageDelay(Wait.Millis(0, 30), HasTail: true) },
     };
 
-    /// <summary>Channels that keep order and take their time, so that much happens while a snapshot is under way.</summary>
+    /// <summary>Messages stay in order but are delayed by 50 to 400 ms, so that a lot happens while a snapshot is in progress.</summary>
     public static readonly FaultOptions Slow = new()
     {
         Messages = new MessageFaults { Delay = new MessageDelay(Wait.Millis(50, 400), HasTail: false) },
     };
 
-    /// <summary>Some messages take longer than a round, and a few are lost.</summary>
+    /// <summary>Messages are delayed by up to 900 ms, so that some miss their round, and 2% are lost.</summary>
     public static readonly FaultOptions Unpunctual = new()
     {
         Loss = 0.02,

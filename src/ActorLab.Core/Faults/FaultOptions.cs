@@ -1,33 +1,33 @@
 namespace ActorLab.Core;
 
-/// <summary>The shapes of random partitions, those of <see cref="Partition"/> and a single cut direction.</summary>
+/// <summary>The shapes that a random partition can take. See also <see cref="Partition"/>.</summary>
 public enum PartitionShape
 {
     /// <summary>Two groups of random sizes.</summary>
     Split,
 
-    /// <summary>One node hears nobody, nobody hears it.</summary>
+    /// <summary>One node is cut off from all the others, in both directions.</summary>
     Isolate,
 
-    /// <summary>One direction of one link.</summary>
+    /// <summary>One link is cut in one direction.</summary>
     OneWay,
 
-    /// <summary>Two halves, and a node that hears both.</summary>
+    /// <summary>Two halves that cannot reach each other, and one node that can reach both.</summary>
     Bridge,
 
-    /// <summary>Each node hears a majority, no two the same one.</summary>
+    /// <summary>Each node can reach a majority, but no two nodes reach the same one.</summary>
     MajorityRing,
 
-    /// <summary>One node is cut off and heard again, by turns and quickly.</summary>
+    /// <summary>One node is cut off and reconnected in quick succession.</summary>
     Flapping,
 }
 
-/// <summary>Random faults. All are off unless asked for.</summary>
+/// <summary>The random faults to inject into a run. All are off by default.</summary>
 public sealed record FaultOptions
 {
     public static readonly FaultOptions None = new();
 
-    /// <summary>Every fault there is that algorithms with a disk are made for; disks do not lie.</summary>
+    /// <summary>Every kind of fault that an algorithm with a disk should survive. It leaves out <see cref="DiskLies"/>.</summary>
     public static readonly FaultOptions All = new()
     {
         Messages = new MessageFaults
@@ -49,7 +49,9 @@ public sealed record FaultOptions
         ClockEvery = TimeSpan.FromSeconds(5),
     };
 
-    /// <summary>Everything at once, at rates at which a majority is connected most of the time.</summary>
+    /// <summary>
+    /// Message loss, duplication, crashes, partitions and slow nodes, at rates that leave a majority connected most of the time.
+    /// </summary>
     public static readonly FaultOptions Storm = new()
     {
         Loss = 0.01,
@@ -59,13 +61,13 @@ public sealed record FaultOptions
         SlowEvery = TimeSpan.FromSeconds(3),
     };
 
-    /// <summary>What may become of every message between nodes, beside <see cref="Loss"/> and the like.</summary>
+    /// <summary>Faults for every message between nodes, in addition to <see cref="Loss"/> and <see cref="Duplication"/>.</summary>
     public MessageFaults Messages { get; init; } = MessageFaults.None;
 
-    /// <summary>The probability that a message between nodes vanishes.</summary>
+    /// <summary>The probability, from 0 to 1, that a message between nodes is lost.</summary>
     public double Loss { get; init; }
 
-    /// <summary>The probability that a message between nodes arrives twice.</summary>
+    /// <summary>The probability, from 0 to 1, that a message between nodes arrives twice.</summary>
     public double Duplication { get; init; }
 
     /// <summary>The mean time between crashes; zero for none.</summary>
@@ -74,37 +76,42 @@ public sealed record FaultOptions
     /// <summary>How long a crashed node stays down.</summary>
     public Wait Downtime { get; init; } = Wait.Millis(5, 1_500);
 
-    /// <summary>How many nodes may be down at once.</summary>
+    /// <summary>The maximum number of nodes that may be down at the same time.</summary>
     public int MostDown { get; init; } = int.MaxValue;
 
-    /// <summary>How many of the crashes take every node at once.</summary>
+    /// <summary>
+    /// The fraction of crashes, from 0 to 1, that take down every node at once. It applies only if <see cref="MostDown"/> allows that.
+    /// </summary>
     public double PowerCut { get; init; } = 0.1;
 
     /// <summary>
-    /// How many of the crashes strike while the node's next write is under way: at the moment that loses most, which
-    /// chance alone rarely finds.
+    /// The fraction of crashes, from 0 to 1, that are timed to hit during the node's next write. That is when a crash loses the most, and
+    /// random timing rarely finds it.
     /// </summary>
     public double CrashInWrite { get; init; } = 0.5;
 
     /// <summary>
-    /// How many of the crashes between disk and network strike when some messages of the turns that are on the disk have
-    /// left; else none has.
+    /// The probability, from 0 to 1, that a crash between a write and its sends lets some of the messages out. Otherwise none is sent.
     /// </summary>
     public double SendsInCrash { get; init; }
 
-    /// <summary>How many crashes tear the record that is being written: its checksum shows it, and it is dropped.</summary>
+    /// <summary>
+    /// The probability, from 0 to 1, that a crash tears the record being written. Its checksum exposes it, and it is discarded.
+    /// </summary>
     public double TornRecord { get; init; }
 
-    /// <summary>How many crashes take the last acknowledged writes with them: a disk that lies about its syncs.</summary>
+    /// <summary>
+    /// The probability, from 0 to 1, that a crash loses a role's last acknowledged writes, as on a disk that lies about syncing.
+    /// </summary>
     public double DiskLies { get; init; }
 
     /// <summary>
-    /// After how many crashes a bit of the disk has flipped. The node then stays down until it is repaired, also in the quiet
-    /// part: so it strikes a minority at most.
+    /// The probability, from 0 to 1, that a bit flips on the disk of a crashed node. The node then stays down until it is repaired, even in
+    /// the quiet period, so at most a minority of the nodes is affected.
     /// </summary>
     public double BitRot { get; init; }
 
-    /// <summary>How long it takes until somebody repairs a disk that rotted; not in the quiet part.</summary>
+    /// <summary>How long it takes to repair a disk after <see cref="BitRot"/>. No repairs happen in the quiet period.</summary>
     public Wait RepairAfter { get; init; } = Wait.Millis(3_000, 20_000);
 
     /// <summary>The mean time between pauses of a node; zero for none.</summary>
@@ -113,12 +120,12 @@ public sealed record FaultOptions
     public Wait PauseFor { get; init; } = Wait.Millis(20, 1_000);
 
     /// <summary>
-    /// The mean time between changes of a node's clock: a jump to another offset, with a drift. Within
-    /// the simulator's clock error, so that the interval that a role reads holds the true time.
+    /// The mean time between clock faults; zero for none. Each gives one node's clock a new offset and drift. They stay within the
+    /// simulator's clock error, so the interval that a role reads still contains the true time.
     /// </summary>
     public TimeSpan ClockEvery { get; init; }
 
-    /// <summary>The mean time between partitions; zero for none. A new one takes the place of the last.</summary>
+    /// <summary>The mean time between partitions; zero for none. A new partition replaces the previous one.</summary>
     public TimeSpan PartitionEvery { get; init; }
 
     public Wait PartitionFor { get; init; } = Wait.Millis(50, 2_000);
@@ -128,14 +135,14 @@ public sealed record FaultOptions
         PartitionShape.Split, PartitionShape.Isolate, PartitionShape.OneWay, PartitionShape.Bridge, PartitionShape.MajorityRing,
     ];
 
-    /// <summary>How long a flapping link carries nothing, and then all.</summary>
+    /// <summary>How long a flapping link stays cut, and then how long it stays connected.</summary>
     public Wait FlapPeriod { get; init; } = Wait.Millis(5, 100);
 
-    /// <summary>The mean time between spells in which one node's messages are slow, both ways; zero for none.</summary>
+    /// <summary>The mean time between periods in which all messages to and from one node are slow; zero for none.</summary>
     public TimeSpan SlowEvery { get; init; }
 
     public Wait SlowFor { get; init; } = Wait.Millis(50, 1_000);
 
-    /// <summary>What each message of a slow node takes on top.</summary>
+    /// <summary>The extra delay of each message to or from a slow node.</summary>
     public Wait SlowBy { get; init; } = Wait.Millis(10, 400);
 }

@@ -2,40 +2,44 @@ using MemoryPack;
 
 namespace ActorLab.Core;
 
-/// <summary>What a message takes on top of the link's own delay.</summary>
-/// <param name="Range">Between these.</param>
+/// <summary>An extra delay that is added to a link's own.</summary>
+/// <param name="Range">The range from which the delay is drawn.</param>
 /// <param name="HasTail">
-/// False: all of the range is equally likely. True: each further part of the range is half as likely as the one before, as
-/// in an exponential distribution, but drawn with integers only, so that every processor draws the same.
+/// If false, the delay is uniform over the range. If true, each successive part of the range is half as likely as the one before, which
+/// approximates an exponential distribution using only integers, so that every processor draws the same values.
 /// </param>
 [MemoryPackable]
 public sealed partial record MessageDelay(Wait Range, bool HasTail = false);
 
 /// <summary>
-/// What may become of the messages of a link, each with a probability from 0 to 1. Fault plans of the first release say it so; a new plan says it with
-/// <see cref="LinkRule"/>s, which are what hosts obey.
+/// The faults of the messages on a link, as probabilities from 0 to 1. This is the older form in fault plans: hosts convert it to
+/// <see cref="LinkRule"/>s, and new plans should use those directly.
 /// </summary>
 [MemoryPackable]
 public sealed partial record MessageFaults
 {
     public static readonly MessageFaults None = new();
 
-    /// <summary>It vanishes.</summary>
+    /// <summary>The probability, from 0 to 1, that a message is lost.</summary>
     public double Drop { get; init; }
 
-    /// <summary>It arrives twice.</summary>
+    /// <summary>The probability, from 0 to 1, that a message arrives twice.</summary>
     public double Duplicate { get; init; }
 
-    /// <summary>It may be overtaken by later ones, and may overtake: else the order of sending is kept.</summary>
+    /// <summary>
+    /// The probability, from 0 to 1, that a message may overtake others or be overtaken. All other messages stay in order.
+    /// </summary>
     public double Reorder { get; init; }
 
-    /// <summary>Its bytes change on the way. The checksum shows it, and the receiver's host throws it away.</summary>
+    /// <summary>
+    /// The probability, from 0 to 1, that a message is corrupted in transit. The receiving host detects this by checksum and discards it.
+    /// </summary>
     public double Corrupt { get; init; }
 
-    /// <summary>It takes longer; null for no longer than the link takes.</summary>
+    /// <summary>An extra delay for each message; null for none.</summary>
     public MessageDelay? Delay { get; init; }
 
-    /// <summary>What is wrong with these numbers, as a sentence; null when nothing is.</summary>
+    /// <summary>Validates the probabilities and the delay. Returns an error message, or null if they are valid.</summary>
     public string? Mistake()
     {
         foreach (var (name, rate) in (ReadOnlySpan<(string, double)>)[("drop", Drop), ("duplicate", Duplicate), ("reorder", Reorder), ("corrupt", Corrupt)])
@@ -55,13 +59,13 @@ public sealed partial record MessageFaults
 /// <summary>Which links have which message faults: the older form of <see cref="LinkRule"/>s for a link.</summary>
 /// <param name="From">The sender's node; null for every node.</param>
 /// <param name="To">The receiver's node; null for every node.</param>
-/// <param name="Faults">What may become of the messages.</param>
+/// <param name="Faults">The faults of the messages on those links.</param>
 [MemoryPackable]
 public sealed partial record LinkFaults(NodeId? From, NodeId? To, MessageFaults Faults)
 {
     public bool Concerns(NodeId from, NodeId to) => (From ?? from) == from && (To ?? to) == to;
 
-    /// <summary>What may become of the messages of a link: the first rule that concerns it says so.</summary>
+    /// <summary>Returns the faults of the first rule that matches a link, or <see cref="MessageFaults.None"/> if no rule does.</summary>
     public static MessageFaults Find(Seq<LinkFaults> rules, NodeId from, NodeId to)
     {
         foreach (var rule in rules)

@@ -1,16 +1,18 @@
 namespace ActorLab.Core;
 
-/// <summary>The shapes of partitions, as the links they cut. Each is a pure function of the nodes.</summary>
+/// <summary>Builds common network partitions, each as the set of links to cut.</summary>
 public static class Partition
 {
-    /// <summary>Groups that hear only themselves. A node in no group is a group of its own.</summary>
+    /// <summary>Splits the nodes into groups that cannot reach each other. A node that is in no group is isolated.</summary>
     public static Set<Link> Split(Set<NodeId> nodes, Seq<Set<NodeId>> groups) =>
         Cuts(nodes, (a, b) => !groups.Any(group => group.Contains(a) && group.Contains(b)));
 
-    /// <summary>One node hears nobody, and nobody hears it.</summary>
+    /// <summary>Cuts one node off from all the others, in both directions.</summary>
     public static Set<Link> Isolate(Set<NodeId> nodes, NodeId alone) => Cuts(nodes, (a, b) => a == alone || b == alone);
 
-    /// <summary>Two halves that only the bridge connects, which hears both.</summary>
+    /// <summary>
+    /// Splits the other nodes into two halves that cannot reach each other, while <paramref name="bridge"/> can reach both.
+    /// </summary>
     public static Set<Link> Bridge(Set<NodeId> nodes, NodeId bridge)
     {
         var others = nodes.Remove(bridge);
@@ -19,8 +21,8 @@ public static class Partition
     }
 
     /// <summary>
-    /// Each node hears a majority, itself included, and no two nodes hear the same one: on a ring, each hears the nearest
-    /// on both sides.
+    /// Arranges the nodes in a ring in which each reaches only enough of its nearest neighbours to form a majority with them. With five or
+    /// more nodes, no two reach the same majority.
     /// </summary>
     public static Set<Link> MajorityRing(Set<NodeId> nodes)
     {
