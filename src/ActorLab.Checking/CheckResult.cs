@@ -2,51 +2,55 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>What an exploration says of one property.</summary>
+/// <summary>What an exploration concluded about one property.</summary>
 public enum VerdictKind
 {
-    /// <summary>An Always that holds in every reachable world, or a Temporal that holds of every fair behaviour.</summary>
+    /// <summary>The property holds: an <c>Always</c> in every reachable world, a <c>Temporal</c> for every fair behaviour.</summary>
     Holds,
 
-    /// <summary>An Always that some reachable world breaks, or a Temporal that some fair behaviour breaks.</summary>
+    /// <summary>The property is violated: an <c>Always</c> in some reachable world, a <c>Temporal</c> by some fair behaviour.</summary>
     Violated,
 
-    /// <summary>A Sometimes that some reachable world shows.</summary>
+    /// <summary>A <c>Sometimes</c> property is true in some reachable world.</summary>
     Reached,
 
-    /// <summary>A Sometimes that no reachable world shows: the exploration was complete.</summary>
+    /// <summary>A <c>Sometimes</c> property is true in no reachable world, and the exploration was complete.</summary>
     NeverReached,
 
-    /// <summary>The exploration stopped before it could tell.</summary>
+    /// <summary>The exploration stopped before it could decide the property.</summary>
     Undecided,
 
-    /// <summary>It was not asked for.</summary>
+    /// <summary>The property was not selected for checking.</summary>
     Skipped,
 
-    /// <summary>All was explored, and there was nothing to judge: no start, or no fair behaviour within the constraint.</summary>
+    /// <summary>
+    /// The exploration was complete but had nothing to judge: no initial world, or no fair behaviour within the constraint.
+    /// </summary>
     NotJudged,
 }
 
-/// <summary>What came of one property.</summary>
+/// <summary>The model checker's verdict on one property.</summary>
 /// <param name="Property">The property.</param>
-/// <param name="Kind">What is known.</param>
-/// <param name="Story">A shortest way to the world that breaks or shows it; null for other verdicts.</param>
-/// <param name="Error">What the property itself threw there; null as a rule.</param>
+/// <param name="Kind">What the checker concluded.</param>
+/// <param name="Story">A shortest path to the world that violates or reaches the property; null for other verdicts.</param>
+/// <param name="Error">The exception that the property itself threw in that world, as text; normally null.</param>
 public sealed record Verdict(Property Property, VerdictKind Kind, Story? Story, string? Error);
 
-/// <summary>A step that threw: a broken <see cref="Invariant"/>, or a mistake of the role or model.</summary>
-/// <param name="Where">The address or process that took it.</param>
-/// <param name="Message">What it threw, in a sentence.</param>
-/// <param name="Story">A shortest way there, the step that failed last; null where no single step is to blame.</param>
+/// <summary>A step that threw an exception: a violated <see cref="Invariant"/>, or a bug in the role or model.</summary>
+/// <param name="Where">The address or process that took the step.</param>
+/// <param name="Message">The error, as a sentence.</param>
+/// <param name="Story">A shortest path that ends with the failed step; null if no single step is to blame.</param>
 public sealed record Failure(string Where, string Message, Story? Story);
 
 /// <summary>What an exploration found.</summary>
-/// <param name="Distinct">Different worlds within the constraint, the starts included.</param>
-/// <param name="Generated">Starts and steps taken, to known worlds and to worlds outside the constraint included.</param>
-/// <param name="Depth">Steps from a start to the furthest world, by the shortest way.</param>
+/// <param name="Distinct">The number of distinct worlds within the constraint, including the initial ones.</param>
+/// <param name="Generated">
+/// The number of initial worlds plus steps taken, including steps to known worlds and to worlds outside the constraint.
+/// </param>
+/// <param name="Depth">The length, in steps, of the shortest path to the most distant world.</param>
 /// <param name="Complete">Whether every reachable world within the constraint was explored.</param>
 /// <param name="Elapsed">Wall-clock time of the exploration.</param>
-/// <param name="Turns">How often code of a role or model was really called; all other steps came from memory.</param>
+/// <param name="Turns">How many times a role's or model's code actually ran. All other steps were cached.</param>
 /// <param name="Verdicts">
 /// One for each property, in the order of the scenario, followed by one on <see cref="ModelChecker.DeadlockFreedom"/> if there is a
 /// deadlock.
@@ -57,29 +61,32 @@ public sealed record CheckResult(
     long Distinct, long Generated, int Depth, bool Complete, TimeSpan Elapsed, int Turns,
     Seq<Verdict> Verdicts, Failure? Failure, string? StoppedBecause)
 {
-    /// <summary>What a reader of the verdicts must know: a constraint, a normalisation, a full memory. Sentences.</summary>
+    /// <summary>
+    /// Caveats on the verdicts, one sentence each: for example, that a constraint, a normalisation or the memory limit applied.
+    /// </summary>
     public Seq<string> Remarks { get; init; }
 
-    /// <summary>Wall-clock time that the temporal properties took after the exploration.</summary>
+    /// <summary>The wall-clock time spent checking temporal properties after the exploration.</summary>
     public TimeSpan TemporalElapsed { get; init; }
 
-    /// <summary>Whether it ended at the first violation, so that other properties may be undecided.</summary>
+    /// <summary>Whether the exploration stopped at the first violation, which may leave other properties undecided.</summary>
     public bool StoppedAtViolation { get; init; }
 
-    /// <summary>Worlds that were found and not explored, where something stopped it.</summary>
+    /// <summary>The number of worlds found but not yet explored when the exploration stopped early.</summary>
     public long Waiting { get; init; }
 
-    /// <summary>What the tables of worlds took in the end.</summary>
+    /// <summary>The memory used by the tables of worlds at the end, in bytes.</summary>
     public long MemoryBytes { get; init; }
 
-    /// <summary>Everything asked for was explored, holds or is reached, and no step failed.</summary>
+    /// <summary>Whether the exploration was complete, no step failed, and every selected property holds or was reached.</summary>
     public bool Passed => Complete && Failure is null && Verdicts.All(verdict =>
         verdict.Kind is VerdictKind.Holds or VerdictKind.Reached or VerdictKind.Skipped);
 
-    /// <summary>The shortest way to what went wrong; null where nothing did.</summary>
+    /// <summary>A shortest path to a violation or a failed step; null if there is none.</summary>
     public Story? Counterexample =>
         Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.Violated)?.Story ?? Failure?.Story;
 
+    /// <summary>The verdict on the property with this name.</summary>
     /// <exception cref="KeyNotFoundException">There is no such property.</exception>
     public Verdict this[string property] => Verdicts.FirstOrDefault(verdict => verdict.Property.Name == property)
         ?? throw new KeyNotFoundException($"No property is called '{property}'.");

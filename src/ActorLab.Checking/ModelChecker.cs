@@ -4,20 +4,23 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// Explores every world that a scenario or a model can reach, breadth first, so that each story is a shortest one. The
-/// same input gives the same result, step for step, on every machine and with any number of threads.
+/// Explores every world that a scenario or model can reach. The search is breadth-first, so each counterexample is a shortest one. The same
+/// input gives the same result, step for step, on any machine and with any number of threads.
 /// </summary>
 public static class ModelChecker
 {
     /// <summary>
-    /// The property that a deadlock violates. A deadlock is a world in which nothing can happen any more and that is not a valid end
-    /// of the scenario or model. A result has a verdict on this property only if there is a deadlock.
+    /// The property that a deadlock violates. A deadlock is a world in which no step is possible and that is not a valid end of the
+    /// scenario or model. A result includes a verdict on this property only if there is a deadlock.
     /// </summary>
     public static readonly Property.Always DeadlockFreedom = new(
         "DeadlockFreedom", "Something can always happen, except at a valid end.", _ => true);
 
-    /// <exception cref="ArgumentException">The scenario contradicts itself, or the options; the sentence says how.</exception>
-    /// <exception cref="NotSupportedException">A value has no canonical form, or a turn is too wide to tear.</exception>
+    /// <summary>Explores every reachable world, up to the limits in the options, and judges the properties.</summary>
+    /// <exception cref="ArgumentException">The scenario is inconsistent, or conflicts with the options.</exception>
+    /// <exception cref="NotSupportedException">
+    /// A value has no canonical form, or a turn has too many effects to try every way of crashing in it.
+    /// </exception>
     public static CheckResult Check(Scenario scenario, CheckOptions? options = null) =>
         new CheckRun(
             () => new RoleSpace(options is { Symmetry: true } ? InEveryOrder(scenario) : scenario),
@@ -29,10 +32,10 @@ public static class ModelChecker
         new CheckRun(() => new SharedSpace(model), options ?? CheckOptions.Default).Run();
 
     /// <summary>
-    /// Computes for every reachable world of a consensus scenario which decisions are still reachable, and what Fischer, Lynch
-    /// and Paterson (1985) say of that.
+    /// Computes which decisions are still reachable from every world of a consensus scenario, and checks the lemmas of Fischer, Lynch and
+    /// Paterson (1985) against the result.
     /// </summary>
-    /// <exception cref="ArgumentException">The scenario says of no state what it decided, or contradicts itself.</exception>
+    /// <exception cref="ArgumentException">The scenario has no <see cref="Scenario.Decision"/>, or is inconsistent.</exception>
     public static ValencyResult Valency(Scenario scenario, CheckOptions? options = null) =>
         new ValencyRun(scenario, options ?? CheckOptions.Default).Run();
 
@@ -40,16 +43,18 @@ public static class ModelChecker
     public static Replayed Replay(Model model, Seq<int> ordinals, int? loopsTo = null) =>
         Replay(new SharedSpace(model), ordinals, loopsTo);
 
-    /// <summary>Takes the steps of an earlier story again.</summary>
-    /// <param name="scenario">The same scenario.</param>
-    /// <param name="ordinals">From <see cref="Story.Ordinals"/>.</param>
-    /// <param name="loopsTo">From <see cref="Story.LoopsTo"/>.</param>
-    /// <exception cref="InvalidOperationException">The scenario has no such steps, or they form no cycle.</exception>
+    /// <summary>Replays the steps of a story from an earlier exploration.</summary>
+    /// <param name="scenario">The scenario that was explored.</param>
+    /// <param name="ordinals">The story's <see cref="Story.Ordinals"/>.</param>
+    /// <param name="loopsTo">The story's <see cref="Story.LoopsTo"/>.</param>
+    /// <exception cref="InvalidOperationException">The steps are not possible in this scenario, or do not form the given cycle.</exception>
     public static Replayed Replay(Scenario scenario, Seq<int> ordinals, int? loopsTo = null) =>
         Replay(new RoleSpace(InEveryOrder(scenario)), ordinals, loopsTo);
 
-    /// <summary>What an undecided run of a consensus scenario breaks, and the fairness that it is fair by.</summary>
-    /// <exception cref="ArgumentException">The scenario says of no state what it decided.</exception>
+    /// <summary>
+    /// Returns the termination property that a never-deciding run of a consensus scenario violates, and the fairness it assumes.
+    /// </summary>
+    /// <exception cref="ArgumentException">The scenario has no <see cref="Scenario.Decision"/>.</exception>
     public static (Property.Temporal Claim, Seq<Fairness> Fairness) SomebodyDecides(Scenario scenario) =>
         UndecidedRuns.Claim(scenario);
 

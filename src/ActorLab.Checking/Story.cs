@@ -6,46 +6,48 @@ namespace ActorLab.Checking;
 
 /// <summary>One step of a story.</summary>
 /// <param name="Kind">What happened.</param>
-/// <param name="Where">The address that took the turn or that the message was for; of a node, its first address.</param>
-/// <param name="Input">What started the turn, or the message that met its fate; null for crashes.</param>
-/// <param name="Before">The state before the turn; null where there was none, or no turn.</param>
-/// <param name="After">The state after the turn; null where there was no turn.</param>
-/// <param name="Effects">What left the turn.</param>
+/// <param name="Where">
+/// The address that took the turn, or the message's receiver. For a step of a whole node, the node's first address.
+/// </param>
+/// <param name="Input">What triggered the turn, or the message that was lost or duplicated; null for crashes.</param>
+/// <param name="Before">The state before the turn; null if there was no earlier state, or the step is not a turn.</param>
+/// <param name="After">The state after the turn; null if the step is not a turn.</param>
+/// <param name="Effects">The effects of the turn that were carried out.</param>
 /// <param name="Torn">Where in the turn the node crashed, in a sentence; null if it did not.</param>
 /// <param name="Error">What the turn threw; null if it did not.</param>
 public sealed record StoryStep(
     StepKind Kind, Address Where, Input? Input, object? Before, object? After, Seq<Effect> Effects,
     string? Torn = null, string? Error = null)
 {
-    /// <summary>A world that stays as it is for ever: nobody has to move.</summary>
+    /// <summary>The step of a behaviour that stays in one world forever, because fairness does not force any other step.</summary>
     public static readonly StoryStep Stutter = Of("nothing happens any more", []);
 
-    /// <summary>A step of a model over shared variables, in words.</summary>
+    /// <summary>Creates a step of a shared-variable model.</summary>
     /// <param name="label">Such as <c>p1: enter</c>.</param>
     /// <param name="changes">The variables that it changed.</param>
     /// <param name="error">What it threw; null if it did not.</param>
     public static StoryStep Of(string label, Seq<Difference> changes, string? error = null) =>
         new(StepKind.Step, default, null, null, null, [], Error: error) { Label = label, Changed = changes };
 
-    /// <summary>Of a model's step its label; null for a role's.</summary>
+    /// <summary>The label of a model's step; null for a role's step.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Of a model's step the process that took it; null for a role's.</summary>
+    /// <summary>The process that took a model's step; null for a role's step.</summary>
     public string? Process { get; init; }
 
-    /// <summary>Of a model's step the variables that it changed.</summary>
+    /// <summary>The variables that a model's step changed.</summary>
     public Seq<Difference> Changed { get; init; }
 
-    /// <summary>False for a turn that a crash took before the disk had it: observers never see it.</summary>
+    /// <summary>False if a crash undid the turn before it reached the disk. Observers never see such a turn.</summary>
     public bool Counts { get; init; } = true;
 
     /// <summary>True time after the step; null where the scenario has no clocks.</summary>
     public TimeSpan? Time { get; init; }
 
-    /// <summary>What the turn read of its clock; null where it did not, or where the scenario has none.</summary>
+    /// <summary>The clock interval that the turn read; null if it did not read the clock, or the scenario has no clocks.</summary>
     public ClockInterval? Clock { get; init; }
 
-    /// <summary>The same in words, with true time.</summary>
+    /// <summary><see cref="Clock"/> and the true time as text; null if the turn did not read the clock.</summary>
     public string? Reading => Clock is { } clock ? $"reads its clock: {clock}{(Time is null ? "" : $", when it is {TimeText}")}" : null;
 
     /// <summary>At a restart, the first turn of each role of the node.</summary>
@@ -59,7 +61,7 @@ public sealed record StoryStep(
     public Seq<Difference> Changes =>
         Label is not null ? Changed : Before is null || After is null ? Seq<Difference>.Empty : Canonical.Differences(Before, After);
 
-    /// <summary>The step in a line, such as <c>n1/acceptor receives Prepare { .. } from n4/proposer</c>.</summary>
+    /// <summary>A one-line description of the step, such as <c>n1/acceptor receives Prepare { .. } from n4/proposer</c>.</summary>
     public string Text => (Kind, Input) switch
     {
         (StepKind.Step, _) => Label!,
@@ -82,7 +84,7 @@ public sealed record StoryStep(
     private string Letter(Input.Deliver deliver) => $"{Canonical.Text(deliver.Message)} from {deliver.Sender} to {Where}";
 }
 
-/// <summary>A story whose steps were taken again.</summary>
+/// <summary>The result of replaying a story.</summary>
 public sealed class Replayed
 {
     private readonly StoryJudge _judge;
@@ -92,9 +94,9 @@ public sealed class Replayed
 
     public Story Story { get; }
 
-    /// <summary>Why the story does not break a property, in half a sentence; null if it does.</summary>
-    /// <param name="property">The property; null for a step that fails.</param>
-    /// <param name="fairness">By which a behaviour is fair; null for that of the scenario.</param>
+    /// <summary>Returns a clause that explains why the story does not violate a property, or null if it does violate it.</summary>
+    /// <param name="property">The property; null to ask whether the story ends in a failed step.</param>
+    /// <param name="fairness">The fairness conditions to apply; null for the scenario's own.</param>
     public string? WhyNot(Property? property, Seq<Fairness>? fairness = null) => _judge.WhyNot(property, fairness ?? _fairness);
 
     public override string ToString() => Story.ToString();
@@ -103,17 +105,15 @@ public sealed class Replayed
 /// <summary>A message that was sent and has not arrived.</summary>
 public sealed record MessageUnderWay(Address From, Address To, object Message);
 
-/// <summary>A way through the worlds of a scenario.</summary>
+/// <summary>A path through the worlds of a scenario or model, such as a counterexample.</summary>
 /// <param name="Boots">The first turn of every role, in the order of the placements.</param>
-/// <param name="Steps">What happened then.</param>
+/// <param name="Steps">The steps after the boots, in order.</param>
 public sealed record Story(Seq<StoryStep> Boots, Seq<StoryStep> Steps)
 {
-    /// <summary>Which of the starts, and then which of the steps out of each world: what a replay needs.</summary>
+    /// <summary>The index of the initial world, followed by the index of the step taken from each world. A replay needs these.</summary>
     public Seq<int> Ordinals { get; init; }
 
-    /// <summary>
-    /// Of a lasso, after how many steps the cycle begins that repeats for ever; null for a story that ends.
-    /// </summary>
+    /// <summary>For a story that ends in an endless cycle, the number of steps before the cycle begins; null for a finite story.</summary>
     public int? LoopsTo { get; init; }
 
     /// <summary>
@@ -122,7 +122,7 @@ public sealed record Story(Seq<StoryStep> Boots, Seq<StoryStep> Steps)
     /// </summary>
     public Seq<MessageUnderWay>? UnderWay { get; init; }
 
-    /// <summary>The story for people, a step to a line, with what it changed and sent below.</summary>
+    /// <summary>Formats the story with one line per step, followed by what the step changed and sent.</summary>
     public override string ToString()
     {
         var text = new StringBuilder();

@@ -3,21 +3,21 @@ using ActorLab.Core;
 
 namespace ActorLab.Simulation;
 
-/// <summary>Runs scenarios in virtual time, from seeds.</summary>
+/// <summary>Runs scenarios in virtual time. Each run is determined by its seed.</summary>
 public static class Simulator
 {
-    /// <summary>Runs a scenario to its end.</summary>
-    /// <exception cref="ArgumentException">The options ask for what the scenario rules out or has not.</exception>
+    /// <summary>Runs a scenario once, to its end.</summary>
+    /// <exception cref="ArgumentException">The options ask for something that the scenario rules out or does not have.</exception>
     public static SimulationResult Run(Scenario scenario, SimulationOptions options) =>
         Run(scenario, options, CancellationToken.None)!;
 
     /// <summary>Runs a scenario once per seed, on all cores unless the batch says otherwise.</summary>
-    /// <param name="scenario">Shared by all runs: roles are pure.</param>
-    /// <param name="options">The options of each run, but for the seed.</param>
-    /// <param name="seeds">Each once.</param>
-    /// <param name="verify">What else must be true of a run: a sentence that says what is wrong, or null.</param>
-    /// <param name="batch">How they are run.</param>
-    /// <returns>What came of the runs that ended; fewer than the seeds only where the batch was cancelled.</returns>
+    /// <param name="scenario">The scenario. All runs share it, which is safe because roles are pure.</param>
+    /// <param name="options">The options for every run. Their seed is ignored.</param>
+    /// <param name="seeds">The seeds, one per run.</param>
+    /// <param name="verify">An extra check of each run: returns a sentence that says what is wrong, or null if the run passes.</param>
+    /// <param name="batch">Threads, progress and cancellation; null for the defaults.</param>
+    /// <returns>A summary of the finished runs. It covers every seed unless the batch was cancelled.</returns>
     public static SimulationSummary RunMany(
         Scenario scenario, SimulationOptions options, IEnumerable<long> seeds,
         Func<SimulationResult, string?>? verify = null, BatchOptions? batch = null)
@@ -61,12 +61,12 @@ public static class Simulator
     }
 }
 
-/// <summary>How many runs are run.</summary>
+/// <summary>How a batch of simulation runs is executed: threads, progress reports and cancellation.</summary>
 public sealed record BatchOptions
 {
     public int Threads { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>Told after each run, by the thread that ran it.</summary>
+    /// <summary>Called after each run with the summary so far, on the thread that ran it.</summary>
     public Action<SimulationSummary>? Progress { get; init; }
 
     public CancellationToken Cancellation { get; init; }

@@ -2,72 +2,78 @@ using ActorLab.Core;
 
 namespace ActorLab.Simulation;
 
-/// <summary>What decides a run, beside its scenario. The same build, scenario and options give the same run.</summary>
+/// <summary>The settings of a simulated run. The same build, scenario and options always give the same run.</summary>
 public sealed record SimulationOptions
 {
     public static readonly SimulationOptions Default = new();
 
-    /// <summary>Decides everything that is left to chance.</summary>
+    /// <summary>The seed for every random choice in the run.</summary>
     public long Seed { get; init; } = 1;
 
-    /// <summary>How long the run lasts, in its own time.</summary>
+    /// <summary>How long the run lasts, in virtual time.</summary>
     public TimeSpan VirtualTime { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// The last part of <see cref="VirtualTime"/>, in which all is healed, nothing is lost and all nodes run.
+    /// The quiet period: the final part of <see cref="VirtualTime"/>, in which partitions are healed, no message is lost and crashed nodes
+    /// are restarted. Zero for none.
     /// </summary>
     public TimeSpan Quiet { get; init; }
 
-    /// <summary>The run ends after this many turns, whatever the time.</summary>
+    /// <summary>The run ends after this many turns, even if it has time left.</summary>
     public long MaxTurns { get; init; } = 10_000_000;
 
     public NetworkOptions Network { get; init; } = new();
 
     public DiskOptions Disk { get; init; } = new();
 
-    /// <summary>Random faults, until the quiet part begins.</summary>
+    /// <summary>The random faults to inject until the quiet period begins.</summary>
     public FaultOptions Faults { get; init; } = FaultOptions.None;
 
-    /// <summary>Faults at given times, as data; in force beside the random ones.</summary>
+    /// <summary>Faults to inject at fixed times, in addition to the random ones.</summary>
     public Seq<ScriptedFault> Script { get; init; }
 
-    /// <summary>Operations of users, drawn as the run goes; beside the scenario's own workload.</summary>
+    /// <summary>Users who submit random operations during the run, in addition to the scenario's own workload; null for none.</summary>
     public ClientLoad? Clients { get; init; }
 
     /// <summary>
-    /// How far a node's clock may be off, both ways. What a role reads is an interval that holds the true time. Where a scenario has
-    /// <see cref="Scenario.Clocks"/>, they count instead.
+    /// The maximum clock error that roles assume, in either direction: a role reads its clock's value plus or minus this much. If the
+    /// scenario has <see cref="Scenario.Clocks"/>, they override it.
     /// </summary>
     public TimeSpan ClockError { get; init; }
 
-    /// <summary>How far clocks really are off, where that is not what roles believe; null for <see cref="ClockError"/>.</summary>
+    /// <summary>The actual maximum clock error, if it differs from what roles assume; null to use <see cref="ClockError"/>.</summary>
     public TimeSpan? ClockOff { get; init; }
 
-    /// <summary>How long a slice of a role's <see cref="IWork"/> takes: drawn for each work that begins.</summary>
+    /// <summary>The virtual time that one slice of an <see cref="IWork"/> takes, drawn once for each computation.</summary>
     public Wait WorkSlice { get; init; } = Wait.Micros(1_000, 3_000);
 
-    /// <summary>Keeps every event with its text. Slower by far; the trace hash is the same.</summary>
+    /// <summary>
+    /// Whether to keep every event, with its text, in the result's trace. This is much slower, and does not change the trace hash.
+    /// </summary>
     public bool Record { get; init; }
 
     /// <summary>
-    /// Whether events that are kept have the fingerprint of the state after them. It covers all of a state after each turn, which
-    /// takes longer than the run itself where states are large.
+    /// Whether each recorded event includes a fingerprint of the state after it. This hashes the whole state after every turn, which takes
+    /// longer than the run itself if states are large.
     /// </summary>
     public bool RecordStates { get; init; } = true;
 
-    /// <summary>Keeps all that was left to chance, for <see cref="Replay"/>. The trace hash is the same.</summary>
+    /// <summary>Whether to record every random decision, for use with <see cref="Replay"/>. It does not change the trace hash.</summary>
     public bool RecordDecisions { get; init; }
 
-    /// <summary>Takes these decisions again instead of drawing new ones; random faults, script and clients are not used.</summary>
+    /// <summary>
+    /// Recorded decisions to replay instead of drawing new ones; null for a fresh run. A replay ignores <see cref="Faults"/>,
+    /// <see cref="Script"/> and <see cref="Clients"/>.
+    /// </summary>
     public Decisions? Replay { get; init; }
 
-    /// <summary>Judges these instead of the scenario's own; null for the scenario's own.</summary>
+    /// <summary>The properties to judge; null for the scenario's own.</summary>
     public Seq<Property>? Properties { get; init; }
 
-    /// <summary>Sees every turn as it is taken; the trace hash is the same.</summary>
+    /// <summary>Called for every turn as it is taken. It does not change the trace hash.</summary>
     public Action<TurnSeen>? Watch { get; init; }
 
-    /// <summary>The run ends when this holds.</summary>
+    /// <summary>A condition that ends the run as soon as it is true; null for none.</summary>
     public Func<IWorld, bool>? Until { get; init; }
 
     /// <summary>Where messages and draws of <see cref="Replay"/> are taken by their moments instead of their numbers.</summary>
@@ -95,49 +101,53 @@ public sealed record SimulationOptions
     internal long QuietMiddle => QuietFrom + ((VirtualTime.Micros() - QuietFrom) / 2);
 }
 
-/// <summary>A turn as it is taken, before its disk is safe.</summary>
-/// <param name="Index">Its event in the trace.</param>
-/// <param name="Where">Whose turn it is.</param>
-/// <param name="Input">What started it.</param>
-/// <param name="Before">The state before; null at the first boot.</param>
-/// <param name="After">The state after.</param>
-/// <param name="Effects">What the role asked for.</param>
+/// <summary>A turn as it is taken, before its writes have reached the disk.</summary>
+/// <param name="Index">The index of its event in the trace.</param>
+/// <param name="Where">The address of the role that took the turn.</param>
+/// <param name="Input">What triggered the turn.</param>
+/// <param name="Before">The state before the turn; null at the first boot.</param>
+/// <param name="After">The state after the turn.</param>
+/// <param name="Effects">The effects that the role requested.</param>
 public sealed record TurnSeen(
     long Index, Address Where, Input Input, object? Before, object After, IReadOnlyList<Effect> Effects)
 {
-    /// <summary>As observers see it: a boot has nothing before it.</summary>
+    /// <summary>Returns the turn as observers see it, with no earlier state for any boot.</summary>
     public Happening AsHappening() => new(Where, Input, Input is Core.Input.Boot ? null : Before, After, Effects);
 }
 
-/// <summary>How messages travel. Messages between roles of one node are never lost, cut, repeated or reordered.</summary>
+/// <summary>
+/// How messages travel in the simulator. Messages between roles on the same node are never lost, cut off, duplicated or reordered.
+/// </summary>
 public sealed record NetworkOptions
 {
-    /// <summary>Between nodes.</summary>
+    /// <summary>The usual delay of a message between nodes.</summary>
     public Wait Delay { get; init; } = Wait.Micros(200, 2_000);
 
-    /// <summary>How many of the messages take a delay of <see cref="TailDelay"/> instead.</summary>
+    /// <summary>
+    /// The fraction of messages, from 0 to 1, whose delay is drawn from <see cref="TailDelay"/> instead of <see cref="Delay"/>.
+    /// </summary>
     public double Tail { get; init; } = 0.005;
 
     public Wait TailDelay { get; init; } = Wait.Millis(2, 50);
 
-    /// <summary>Between roles of one node.</summary>
+    /// <summary>The delay of a message between roles on the same node.</summary>
     public Wait LocalDelay { get; init; } = Wait.Micros(5, 50);
 
     /// <summary>
-    /// Lets a message overtake another of the same sender and receiver. Without it, such messages arrive in the order in
-    /// which they were sent, as on Akka.Remote.
+    /// Whether a message may overtake another with the same sender and receiver. If false, such messages arrive in the order they were
+    /// sent, as with Akka.Remote.
     /// </summary>
     public bool Reorder { get; init; }
 }
 
 /// <summary>
-/// How long a sync takes. While one is under way, later turns run in memory and what they send waits, in order; the next
-/// sync covers them all, as on the cluster.
+/// How disks behave in the simulator. As on the cluster, later turns run in memory while a sync is in progress, and their messages wait in
+/// order for the next sync, which covers them all.
 /// </summary>
 public sealed record DiskOptions
 {
     public Wait Sync { get; init; } = Wait.Micros(200, 2_000);
 
-    /// <summary>A restarted role reads its disk through its codec, so that what the codec forgets is missed.</summary>
+    /// <summary>Whether a restarted role gets its disk by way of its codec, so that anything the codec omits is really lost.</summary>
     public bool ThroughCodec { get; init; } = true;
 }

@@ -9,7 +9,7 @@ public enum Ending
     TurnsAreUp,
     ConditionReached,
 
-    /// <summary>What the scenario's properties take for granted was no longer true.</summary>
+    /// <summary>The scenario's assumption stopped being true.</summary>
     OutsideAssumption,
     Violation,
 }
@@ -17,17 +17,18 @@ public enum Ending
 /// <summary>What a run found about one property.</summary>
 public enum Finding
 {
-    /// <summary>Always true, in this run.</summary>
+    /// <summary>The property held in this run.</summary>
     Held,
     Violated,
 
-    /// <summary>True at some moment of this run.</summary>
+    /// <summary>The condition was true at some point in this run.</summary>
     Reached,
     NotReached,
 
     /// <summary>
-    /// Of what is judged when the time is up: the run ended before, has no quiet part, or the judge of its history came to no end.
-    /// Or a form that a run cannot judge. Of all, where the run left the scenario's assumption.
+    /// The run gives no verdict. For a property judged at the end, the run ended early or had no quiet period, or the history judge could
+    /// not decide. It is also the finding for a formula that a run cannot judge, and for every property if the run broke the scenario's
+    /// assumption.
     /// </summary>
     NotJudged,
 }
@@ -36,21 +37,21 @@ public enum Finding
 public sealed record Verdict(string Property, Finding Finding)
 {
     /// <summary>
-    /// Why its judge came to no end, as a sentence; null where it did, and where it was not asked, as for a run without a quiet part.
+    /// Why the property's judge could not decide, as a sentence. Null if it did decide or was not asked, as in a run with no quiet period.
     /// </summary>
     public string? Doubt { get; init; }
 
-    /// <summary>Whether it is about operations, and none of them succeeded.</summary>
+    /// <summary>Whether the property is about operations and none succeeded, so that the run shows nothing.</summary>
     public bool IsVacuous { get; init; }
 }
 
-/// <summary>A claim that a run broke.</summary>
-/// <param name="Property">The property; for an exception in a role, its type.</param>
+/// <summary>A property violation, or an exception in a role, found in a simulated run.</summary>
+/// <param name="Property">The name of the property; for an exception in a role, the exception's type.</param>
 /// <param name="Reason">The claim, or the message of the exception.</param>
-/// <param name="At">Virtual time.</param>
-/// <param name="TraceIndex">The event after which it was broken.</param>
-/// <param name="Where">The address whose turn broke it; null where it was no turn.</param>
-/// <param name="Error">The exception, where there was one.</param>
+/// <param name="At">The virtual time of the violation.</param>
+/// <param name="TraceIndex">The index of the event after which the property was violated.</param>
+/// <param name="Where">The address whose turn violated it; null if the event was not a turn.</param>
+/// <param name="Error">The exception; null if there was none.</param>
 public sealed record Violation(
     string Property, string Reason, TimeSpan At, long TraceIndex, Address? Where, Exception? Error = null)
 {
@@ -59,7 +60,7 @@ public sealed record Violation(
         + $" (event {TraceIndex}): {Reason}";
 }
 
-/// <summary>How much happened in a run.</summary>
+/// <summary>Counts of the messages, faults and operations in a run.</summary>
 public sealed class SimulationCounts
 {
     /// <summary>Messages that roles sent.</summary>
@@ -67,15 +68,17 @@ public sealed class SimulationCounts
 
     public long Delivered { get; internal set; }
 
-    /// <summary>Lost, cut, or for a node that was down.</summary>
+    /// <summary>Messages that were never delivered: lost, cut off, corrupted, or addressed to a node that was down.</summary>
     public long Dropped { get; internal set; }
 
     public long Duplicated { get; internal set; }
 
-    /// <summary>Lost on the way: among the dropped ones, those that met no node that was down.</summary>
+    /// <summary>
+    /// Messages that were lost in the network, rather than at a node that was down. They are included in <see cref="Dropped"/>.
+    /// </summary>
     public long Lost { get; internal set; }
 
-    /// <summary>Thrown away because of their checksum; among the dropped ones.</summary>
+    /// <summary>Messages that were discarded because of a bad checksum. They are included in <see cref="Dropped"/>.</summary>
     public long Corrupted { get; internal set; }
 
     public long Pauses { get; internal set; }
@@ -97,11 +100,11 @@ public sealed class SimulationCounts
 
     public long Partitions { get; internal set; }
 
-    /// <summary>Operations of users that were handed in.</summary>
+    /// <summary>Operations that users submitted.</summary>
     public long Operations { get; internal set; }
 }
 
-/// <summary>What came of a run.</summary>
+/// <summary>The result of one simulated run.</summary>
 public sealed record SimulationResult
 {
     public required string Scenario { get; init; }
@@ -112,7 +115,7 @@ public sealed record SimulationResult
 
     public required TimeSpan VirtualTime { get; init; }
 
-    /// <summary>The same for the same build, scenario and options, in every process.</summary>
+    /// <summary>A hash of the run's events. The same build, scenario and options give the same hash in every process.</summary>
     public required UInt128 TraceHash { get; init; }
 
     /// <summary>All events; empty unless <see cref="SimulationOptions.Record"/> was on.</summary>
@@ -131,7 +134,7 @@ public sealed record SimulationResult
     /// <summary>The last state of every role and observer.</summary>
     public required IWorld World { get; init; }
 
-    /// <summary>What was left to chance; null unless <see cref="SimulationOptions.RecordDecisions"/> was on.</summary>
+    /// <summary>The run's random decisions, for a replay; null unless <see cref="SimulationOptions.RecordDecisions"/> was on.</summary>
     public Decisions? Decisions { get; init; }
 
     /// <summary>When the decisions were taken; null as they are.</summary>
@@ -144,7 +147,10 @@ public sealed record SimulationResult
     /// <summary>Whether it ended when it should: it may have broken a claim, but only one that is judged then.</summary>
     internal bool IsWhole { get; init; }
 
-    /// <summary>What the run counts for in a claim about many; null where it ended before that was known.</summary>
+    /// <summary>
+    /// The value that this run contributes to a statistical property: 0 or 1 for a frequency, the measured value for a mean. Null if the
+    /// run ended before the value was known.
+    /// </summary>
     public double? NumberOf(Property.OfRuns claim) => claim switch
     {
         Property.Frequency when FindingOf(claim.Name) == Finding.Reached => 1,

@@ -8,7 +8,9 @@ public sealed partial class SimulationSummary
     /// <summary>Operations that succeeded in the runs of this process.</summary>
     private long Succeeded { get; set; }
 
-    /// <summary>The claims about histories for which no run had a successful operation.</summary>
+    /// <summary>
+    /// The names of the history properties for which no run had a successful operation to judge. Empty if any run failed.
+    /// </summary>
     public IEnumerable<string> WithoutEvidence => Runs > 0 && Failed == 0
         ? Properties.OfType<Property.OfHistory>().Select(property => property.Name)
             .Where(name => RunsThatHeld(name) == 0 && Doubts.All(doubt => doubt.Property != name))
@@ -17,12 +19,12 @@ public sealed partial class SimulationSummary
     private Seq<Property> Properties => options.Properties ?? scenario.Properties;
 
     /// <summary>
-    /// Like <see cref="RequireAllWell"/>, and the runs must be evidence: no judge gave up, every property was judged in some run, every
-    /// <see cref="Property.Sometimes"/> was reached, and if clients asked for anything, something succeeded.
+    /// Requires that no run failed and that the runs are real evidence: no judge gave up, every property was judged in some run, every
+    /// <see cref="Property.Sometimes"/> was reached, and, if clients submitted operations, at least one succeeded.
     /// </summary>
-    /// <param name="reproduce">The command that runs one seed again: <c>{seed}</c> stands for it.</param>
-    /// <param name="excused">Properties that these runs are not meant to reach or to judge.</param>
-    /// <returns>What was run, as a sentence.</returns>
+    /// <param name="reproduce">The command that reruns one seed, with <c>{seed}</c> as the placeholder.</param>
+    /// <param name="excused">The names of properties that these runs are not expected to reach or judge.</param>
+    /// <returns>A one-line summary of the runs.</returns>
     /// <exception cref="SimulationFailedException">A run failed, or the runs leave something undecided.</exception>
     public string RequireHolds(string reproduce, params string[] excused)
     {

@@ -3,22 +3,22 @@ using ActorLab.Core;
 
 namespace ActorLab.Simulation;
 
-/// <summary>A run that broke a property, or did not pass a test's own check.</summary>
-/// <param name="Seed">Of the run.</param>
-/// <param name="Reason">A sentence.</param>
-/// <param name="Property">The property that it broke; null where a test's own check failed.</param>
-/// <param name="At">When it broke, in virtual time.</param>
-/// <param name="Claim">What was broken, as a sentence.</param>
+/// <summary>A run that violated a property or failed a test's own check.</summary>
+/// <param name="Seed">The run's seed.</param>
+/// <param name="Reason">What went wrong, as a sentence.</param>
+/// <param name="Property">The name of the violated property; null if a test's own check failed.</param>
+/// <param name="At">The virtual time of the violation; null if a test's own check failed.</param>
+/// <param name="Claim">The violated claim, as a sentence; null if a test's own check failed.</param>
 public sealed record SimulationFailure(long Seed, string Reason, string? Property = null, TimeSpan? At = null, string? Claim = null);
 
-/// <summary>Runs in which a judge came to no end.</summary>
-/// <param name="Property">What it was to judge.</param>
-/// <param name="Runs">How many.</param>
-/// <param name="Seed">Of one of them, the smallest.</param>
-/// <param name="Reason">Why it came to none there, as a sentence.</param>
+/// <summary>The runs in which a judge could not decide a property.</summary>
+/// <param name="Property">The name of the property.</param>
+/// <param name="Runs">The number of such runs.</param>
+/// <param name="Seed">The smallest of their seeds.</param>
+/// <param name="Reason">Why the judge could not decide in that run, as a sentence.</param>
 public sealed record SimulationDoubt(string Property, int Runs, long Seed, string Reason);
 
-/// <summary>What came of many runs of one scenario.</summary>
+/// <summary>The combined results of many simulated runs of one scenario.</summary>
 public sealed partial class SimulationSummary(Scenario scenario, SimulationOptions options)
 {
     private const int LinesExplained = 30;
@@ -35,18 +35,18 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
 
     public long Turns { get; private set; }
 
-    /// <summary>Runs that ended because what the properties take for granted was no longer true.</summary>
+    /// <summary>The number of runs that ended because the scenario's assumption stopped being true.</summary>
     public int Outside { get; private set; }
 
-    /// <summary>Of all runs together.</summary>
+    /// <summary>The total virtual time of all runs.</summary>
     public TimeSpan VirtualTime { get; private set; }
 
-    /// <summary>Operations of users that were handed in.</summary>
+    /// <summary>The number of operations that users submitted, over all runs.</summary>
     public long Operations { get; private set; }
 
     /// <summary>
-    /// How many of them were answered, as failed or as done; null while no history has any: then the roles that took them answer
-    /// nobody, such as proposers without clients.
+    /// The number of operations that got an answer, successful or not. Null if no run has a client history, as with proposers that have no
+    /// clients.
     /// </summary>
     public long? Completed { get; private set; }
 
@@ -54,7 +54,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
 
     public long Partitions { get; private set; }
 
-    /// <summary>How many runs failed; <see cref="Failures"/> puts them in order each time.</summary>
+    /// <summary>The number of failed runs. Cheaper than counting <see cref="Failures"/>, which sorts them on every call.</summary>
     public int Failed
     {
         get
@@ -66,7 +66,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
         }
     }
 
-    /// <summary>By seed.</summary>
+    /// <summary>The failed runs, sorted by seed.</summary>
     public Seq<SimulationFailure> Failures
     {
         get
@@ -78,7 +78,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
         }
     }
 
-    /// <summary>What could not be judged in some of the runs, by property.</summary>
+    /// <summary>The properties that could not be decided in some runs, sorted by name.</summary>
     public Seq<SimulationDoubt> Doubts
     {
         get
@@ -90,7 +90,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
         }
     }
 
-    /// <summary>What the runs say of each claim about all of them.</summary>
+    /// <summary>The current estimate for each statistical property.</summary>
     public Seq<Estimate> Estimates
     {
         get
@@ -102,7 +102,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
         }
     }
 
-    /// <summary>How many runs reached each <see cref="Property.Sometimes"/>.</summary>
+    /// <summary>The number of runs that reached the <see cref="Property.Sometimes"/> with this name.</summary>
     public int RunsThatReached(string property)
     {
         lock (_lock)
@@ -111,7 +111,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
         }
     }
 
-    /// <summary>In how many runs a property was judged and held.</summary>
+    /// <summary>The number of runs in which the property with this name was judged and held.</summary>
     public int RunsThatHeld(string property)
     {
         lock (_lock)
@@ -120,7 +120,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
         }
     }
 
-    /// <summary>In how many runs a property was broken, be it the first or beside others.</summary>
+    /// <summary>The number of runs that violated the property with this name, alone or together with others.</summary>
     public int RunsThatViolated(string property)
     {
         lock (_lock)
@@ -129,7 +129,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
         }
     }
 
-    /// <summary>How many runs reached what, for a line of progress; empty while none did.</summary>
+    /// <summary>Text to append to a progress line, saying how many runs reached each condition; empty if none has been reached.</summary>
     public string ReachedText()
     {
         lock (_lock)
@@ -139,11 +139,11 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
     }
 
     /// <summary>
-    /// The runs in which all was well, as a sentence; else the first failure, how to see it again, and its end. It passes even if
-    /// nothing was judged, so tests use <see cref="RequireHolds"/>.
+    /// Returns a one-line summary if no run failed. Otherwise throws, with the first failure, the command that reproduces it, and its last
+    /// events. This passes even if nothing was judged, so tests should use <see cref="RequireHolds"/>.
     /// </summary>
-    /// <param name="reproduce">The command that runs one seed again: <c>{seed}</c> stands for it.</param>
-    /// <exception cref="SimulationFailedException">A run failed, or a claim about all of them does not hold.</exception>
+    /// <param name="reproduce">The command that reruns one seed, with <c>{seed}</c> as the placeholder.</param>
+    /// <exception cref="SimulationFailedException">A run failed, or a statistical property does not hold.</exception>
     public string RequireAllWell(string reproduce)
     {
         if (_failures.Count == 0)
@@ -245,5 +245,7 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
     }
 }
 
-/// <summary>A run of many broke a property. The message says which, and how to see it again.</summary>
+/// <summary>
+/// Thrown when a batch of simulated runs fails or is undecided. The message names the property and, for a failed run, how to reproduce it.
+/// </summary>
 public sealed class SimulationFailedException(string message) : Exception(message);
