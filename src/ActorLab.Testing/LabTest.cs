@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorLab.Testing;
 
-/// <summary><c>lab test</c> from a test: real processes, a workload, seeded faults and a verdict.</summary>
+/// <summary>Runs <c>lab test</c> from a test: real processes, a workload, seeded faults and a verdict.</summary>
 /// <example>
 /// <code>
 /// var run = await LabTest.Run(typeof(LockAlgorithm), "mylock", "--faults", "slow,delay", "--time", "10s");
@@ -14,22 +14,24 @@ namespace ActorLab.Testing;
 public static class LabTest
 {
     /// <summary>
-    /// Runs <c>lab test</c>. Unless the arguments say otherwise, runs are kept in <c>lab-tests</c> beside the test's assembly, and a failing
-    /// one is not made short.
+    /// Runs <c>lab test</c>. Unless the arguments say otherwise, runs are kept in <c>lab-tests</c> next to the test assembly, and a failing
+    /// run is not shrunk.
     /// </summary>
-    /// <param name="program">Any type of the program that calls <c>Lab.Run</c>. Its processes are the nodes.</param>
-    /// <param name="arguments">What follows <c>lab test</c>, a word each.</param>
-    /// <exception cref="SpecFailure">The arguments make no sense, or the type is not of a program.</exception>
+    /// <param name="program">Any type in the program that calls <c>Lab.Run</c>. The nodes run as processes of that program.</param>
+    /// <param name="arguments">The command-line arguments after <c>lab test</c>, one per string.</param>
+    /// <exception cref="SpecFailure">The arguments are invalid, or the type is not in an executable project.</exception>
     public static Task<LabTestResult> Run(Type program, params string[] arguments) => Start(program,
     [
         "test", .. arguments, "--json",
         .. Unless(arguments, "--out", Path.Combine(AppContext.BaseDirectory, "lab-tests")), .. Unless(arguments, "--shrink-time", "0"),
     ]);
 
-    /// <summary>Runs <c>lab replay</c> on the shrunk run of a failure, which takes no cluster. It is broken if the violation recurs.</summary>
-    /// <param name="program">As for <see cref="Run"/>.</param>
-    /// <param name="file">Such as <see cref="LabTestResult.Replay"/>.</param>
-    /// <exception cref="SpecFailure">The file is no run of this program.</exception>
+    /// <summary>
+    /// Runs <c>lab replay</c> on the shrunk run of a failure, without a cluster. The result counts as broken if the violation recurs.
+    /// </summary>
+    /// <param name="program">Any type in the program that calls <c>Lab.Run</c>.</param>
+    /// <param name="file">The file to replay, such as <see cref="LabTestResult.Replay"/>.</param>
+    /// <exception cref="SpecFailure">The file is not a run of this program.</exception>
     public static Task<LabTestResult> Replay(Type program, string file) => Start(program, ["replay", file]);
 
     private static string[] Unless(string[] arguments, string name, string value) =>
@@ -65,7 +67,7 @@ public static class LabTest
     }
 }
 
-/// <summary>What came of <see cref="LabTest"/>.</summary>
+/// <summary>The result of a <see cref="LabTest"/> run.</summary>
 public sealed class LabTestResult
 {
     private readonly int _exit;
@@ -73,23 +75,24 @@ public sealed class LabTestResult
     internal LabTestResult(int exit, string output, string? failure, string? folder, string? replay) =>
         (_exit, Output, Failure, Folder, Replay) = (exit, output, failure, folder, replay);
 
-    /// <summary>What the command printed, with the one that runs it again.</summary>
+    /// <summary>What the command printed, including the command that reproduces the run.</summary>
     public string Output { get; }
 
-    /// <summary>The judge or property that broke first in a run on processes; null if none did.</summary>
+    /// <summary>The name of the first judge or property that failed in a run on processes; null if none did.</summary>
     public string? Failure { get; }
 
-    /// <summary>Where the report, the plan and the history are; null if they were not written.</summary>
+    /// <summary>The folder with the report, the fault plan and the history; null if they were not written.</summary>
     public string? Folder { get; }
 
     /// <summary>The file of the shrunk run; null unless <c>--shrink-time</c> was given and the simulator failed too.</summary>
     public string? Replay { get; }
 
-    /// <exception cref="SpecFailure">Something broke, or the verdict is undecided.</exception>
+    /// <summary>Asserts that the run passed.</summary>
+    /// <exception cref="SpecFailure">A property was violated, or the verdict is undecided.</exception>
     public void RequireHolds() => Require(_exit == 0, "It did not hold.");
 
-    /// <summary>For a mutant, or a bug that is known.</summary>
-    /// <exception cref="SpecFailure">Nothing broke.</exception>
+    /// <summary>Asserts that the run found a violation, as it should for a mutant or a known bug.</summary>
+    /// <exception cref="SpecFailure">The run passed, or the verdict is undecided.</exception>
     public void RequireBroken() => Require(_exit == 1, "Nothing broke.");
 
     private void Require(bool condition, string otherwise)

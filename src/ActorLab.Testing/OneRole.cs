@@ -1,6 +1,6 @@
 namespace ActorLab.Testing;
 
-/// <summary>One role at one address; the test speaks as everybody else.</summary>
+/// <summary>Runs a single role in a unit test. The test plays every other participant, and inspects the role's state and effects.</summary>
 public sealed class OneRole<TState, TDisk, TMessage>
     where TState : class, IOnDisk<TDisk>
     where TDisk : class
@@ -10,9 +10,10 @@ public sealed class OneRole<TState, TDisk, TMessage>
     private readonly RoleBinding _role;
     private readonly IChoices _choices;
 
-    /// <param name="at">Its address.</param>
+    /// <summary>Boots the role from its empty disk.</summary>
+    /// <param name="at">The role's address, such as <c>n1/server</c>.</param>
     /// <param name="role">The role.</param>
-    /// <param name="choices">Its dice; null for a role that throws none.</param>
+    /// <param name="choices">The source of its random choices; null for a role that makes none.</param>
     public OneRole(string at, IRole<TState, TDisk, TMessage> role, IChoices? choices = null)
     {
         _choices = choices ?? new NoDice();
@@ -31,21 +32,21 @@ public sealed class OneRole<TState, TDisk, TMessage>
         return this;
     }
 
-    /// <summary>A client says something, or whoever else speaks a protocol that the role shares with others.</summary>
+    /// <summary>Delivers a message of a shared protocol, such as a client's request, from the given address.</summary>
     public OneRole<TState, TDisk, TMessage> Hear(string from, ISharedMessage message)
     {
         Take(context => _role.Receive(State, Address.Parse(from), message, context));
         return this;
     }
 
-    /// <summary>A user asks for something under a number.</summary>
+    /// <summary>Submits a user's command, as an <see cref="Invoke"/> with the given operation number.</summary>
     public OneRole<TState, TDisk, TMessage> Ask(long operation, object command)
     {
         Take(context => _role.Receive(State, Address.Outside, new Invoke(operation, command), context));
         return this;
     }
 
-    /// <summary>A user asks.</summary>
+    /// <summary>Delivers one of the algorithm's messages as a user's operation, from <see cref="Address.Outside"/>.</summary>
     public OneRole<TState, TDisk, TMessage> Ask(TMessage message)
     {
         Take(context => _role.Receive(State, Address.Outside, message, context));
@@ -58,7 +59,7 @@ public sealed class OneRole<TState, TDisk, TMessage>
         return this;
     }
 
-    /// <summary>Crashes and boots from what its journal has: the disk as it was written, change by change.</summary>
+    /// <summary>Crashes the role and boots it again from its disk, which is serialized and read back on the way.</summary>
     public OneRole<TState, TDisk, TMessage> Restart()
     {
         Take(context => _role.Boot(_role.ReadDisk(_role.WriteDisk(State.Disk)), context));

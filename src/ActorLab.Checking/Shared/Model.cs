@@ -2,7 +2,9 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>A model without messages: variables, and labelled steps that read and write them.</summary>
+/// <summary>
+/// A shared-variable model: variables, and labelled steps that read and write them. Build one with <see cref="ModelBuilder"/>.
+/// </summary>
 public sealed class Model
 {
     internal Model()
@@ -13,13 +15,13 @@ public sealed class Model
 
     public required Seq<Property> Properties { get; init; }
 
-    /// <summary>Which steps may not be passed over for ever.</summary>
+    /// <summary>The fairness conditions that temporal properties may rely on: which steps cannot be postponed forever.</summary>
     public Seq<Fairness> Fairness { get; init; }
 
-    /// <summary>Nodes that are the same to all; empty where there are none.</summary>
+    /// <summary>Symmetric nodes: permuting their names in any behaviour gives another valid behaviour. Empty if there are none.</summary>
     public Set<NodeId> Interchangeable { get; init; }
 
-    /// <summary>Worlds outside are not explored further; null for no bound.</summary>
+    /// <summary>Limits the checker: it does not explore beyond a world where this is false. Null for no limit.</summary>
     public Func<IWorld, bool>? Constraint { get; init; }
 
     /// <summary>
@@ -37,12 +39,12 @@ public sealed class Model
     internal IReadOnlyList<Func<State, bool>> StartsWhere { get; init; } = [];
 }
 
-/// <summary>Models of one kind, by parameters.</summary>
-/// <param name="Name">Lower case.</param>
-/// <param name="Summary">One sentence.</param>
-/// <param name="Source">Where the original is: paper or specification, with its path.</param>
-/// <param name="Parameters">The constants of the original.</param>
-/// <param name="Build">The model for these values.</param>
+/// <summary>A parameterized set of shared-variable models.</summary>
+/// <param name="Name">The name on the command line, in lower case.</param>
+/// <param name="Summary">A one-sentence description.</param>
+/// <param name="Source">The original paper or specification, with its path.</param>
+/// <param name="Parameters">The parameters that users can set, which are the constants of the original.</param>
+/// <param name="Build">Builds the model for the given parameter values.</param>
 public sealed record ModelFamily(
     string Name, string Summary, string Source, Seq<ScenarioParameter> Parameters, Func<ScenarioArguments, Model> Build) : IModelFamily
 {
@@ -50,7 +52,8 @@ public sealed record ModelFamily(
 
     Delegate IModelFamily.Build => Build;
 
-    /// <exception cref="FormatException">The arguments do not fit the parameters.</exception>
+    /// <summary>Builds the model with these parameter values, and the defaults for the rest.</summary>
+    /// <exception cref="FormatException">A parameter is unknown, or a value is out of range.</exception>
     public Model With(params ReadOnlySpan<(string Name, int Value)> arguments) =>
         Build(new ScenarioArguments(Name, Parameters, Map.Of(arguments)));
 }

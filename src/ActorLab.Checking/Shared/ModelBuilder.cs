@@ -3,8 +3,8 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>Builds a model: first its variables, then its steps, then what must hold.</summary>
-/// <param name="name">Lower case.</param>
+/// <summary>Builds a shared-variable model. Declare its variables first, then its steps, then its properties.</summary>
+/// <param name="name">The model's name, in lower case.</param>
 public sealed class ModelBuilder(string name)
 {
     private readonly List<SlotOfModel> _slots = [];
@@ -19,10 +19,10 @@ public sealed class ModelBuilder(string name)
     private Func<IWorld, bool>? _constraint;
     private Func<State, bool>? _validEnd;
 
-    /// <summary>A variable with one initial value.</summary>
+    /// <summary>Declares a variable with one initial value.</summary>
     public Variable<T> Variable<T>(string name, T initial) => VariableIn(name, [initial]);
 
-    /// <summary>A variable that starts with any of some values.</summary>
+    /// <summary>Declares a variable that may start with any of the given values. The checker tries each.</summary>
     public Variable<T> VariableIn<T>(string name, IEnumerable<T> initials)
     {
         var variable = Declare<T>(name);
@@ -30,29 +30,29 @@ public sealed class ModelBuilder(string name)
         return new Variable<T>(variable, _slots.Count - 1);
     }
 
-    /// <summary>A function with one initial value for all keys.</summary>
+    /// <summary>Declares a table with the same initial value for every key.</summary>
     public Table<K, T> Table<K, T>(string name, IEnumerable<K> keys, T initial)
         where K : notnull => Declare(name, keys, _ => new[] { initial });
 
-    /// <summary>A function whose initial values depend on the key.</summary>
+    /// <summary>Declares a table whose initial values depend on the key.</summary>
     public Table<K, T> Table<K, T>(string name, IEnumerable<K> keys, Func<K, T> initial)
         where K : notnull => Declare(name, keys, key => new[] { initial(key) });
 
-    /// <summary>A function that starts with any of some values for each key.</summary>
+    /// <summary>Declares a table in which each entry may start with any of the given values. The checker tries every combination.</summary>
     public Table<K, T> TableIn<K, T>(string name, IEnumerable<K> keys, IEnumerable<T> initials)
         where K : notnull => Declare(name, keys, _ => initials);
 
-    /// <summary>A further condition on the starts, as in a TLA+ Init that is no plain product.</summary>
+    /// <summary>Restricts the initial states to those that satisfy a condition, like an extra conjunct of <c>Init</c> in TLA+.</summary>
     public void Start(Func<State, bool> where) => _starts.Add(where);
 
-    /// <summary>An action.</summary>
+    /// <summary>Adds an atomic action with the given label.</summary>
     public void Step(string label, Action<ModelStep> body) => _steps.Add(new StepOfModel("", null, step =>
     {
         body(step);
         return label;
     }));
 
-    /// <summary>An action for each of some parameters: <c>\E p \in of</c>.</summary>
+    /// <summary>Adds one atomic action for each value in <paramref name="of"/>, like <c>\E p \in of</c> in TLA+.</summary>
     public void Step<P>(string label, IEnumerable<P> of, Action<ModelStep, P> body)
     {
         foreach (var parameter in of)
@@ -65,7 +65,10 @@ public sealed class ModelBuilder(string name)
         }
     }
 
-    /// <summary>Actions of which each step says itself under which label it goes: fairness may speak of some steps only.</summary>
+    /// <summary>
+    /// Adds one atomic action for each value in <paramref name="of"/>. The body returns the label of the step it took, so that fairness can
+    /// apply to some of its steps and not to others.
+    /// </summary>
     public void Step<P>(IEnumerable<P> of, Func<ModelStep, P, string> body)
     {
         foreach (var parameter in of)
@@ -74,9 +77,9 @@ public sealed class ModelBuilder(string name)
         }
     }
 
-    /// <summary>Processes in the form of PlusCal; add their labels.</summary>
-    /// <param name="name">Of their kind.</param>
-    /// <param name="ids">Who they are.</param>
+    /// <summary>Declares a set of PlusCal-style processes. Add their labels to the result.</summary>
+    /// <param name="name">The name that the processes share.</param>
+    /// <param name="ids">Their identifiers, one per process.</param>
     /// <param name="first">The label at which they start.</param>
     public Process<K> Process<K>(string name, IEnumerable<K> ids, string first)
         where K : notnull
@@ -93,24 +96,28 @@ public sealed class ModelBuilder(string name)
         return process;
     }
 
-    /// <summary>PlusCal's last disjunct: when all processes are done the world may stay as it is. A step that counts.</summary>
+    /// <summary>
+    /// Adds PlusCal's <c>Terminating</c> action: once all processes are done, a step that changes nothing is possible. It counts as a step.
+    /// </summary>
     public void Terminating() => Step("Terminating", step => step.Await(_done.All(done => done(step))));
 
-    /// <summary>Holds in every reachable world.</summary>
+    /// <summary>Adds a safety property, which must hold in every reachable world.</summary>
     public void Always(string name, string claim, Func<State, bool> holds) =>
         Add(new Property.Always(name, claim, Lift(holds)));
 
-    /// <summary>Is reached in some world.</summary>
+    /// <summary>Adds a condition that must be true in at least one reachable world.</summary>
     public void Sometimes(string name, string claim, Func<State, bool> reached) =>
         Add(new Property.Sometimes(name, claim, Lift(reached)));
 
-    /// <summary>Holds of every fair behaviour.</summary>
+    /// <summary>Adds a temporal formula that must hold for every fair behaviour.</summary>
     public void Temporal(string name, string claim, Formula formula) => Add(new Property.Temporal(name, claim, formula));
 
-    /// <summary>A state predicate, to build formulas of.</summary>
+    /// <summary>Creates a named state predicate for use in temporal formulas.</summary>
     public Formula Now(string name, Func<State, bool> holds) => new Formula.Now(name, Lift(holds));
 
-    /// <summary>Worlds outside are generated, but neither counted nor explored.</summary>
+    /// <summary>
+    /// Limits the exploration. Worlds where the condition is false are generated, but not counted as distinct or explored further.
+    /// </summary>
     public void Constraint(Func<State, bool> inside) => _constraint = Lift(inside);
 
     /// <summary>
@@ -121,10 +128,11 @@ public sealed class ModelBuilder(string name)
 
     public void Fair(Fairness fairness) => _fairness.Add(fairness);
 
-    /// <summary>These nodes are the same to all: renaming them anywhere gives a behaviour again.</summary>
+    /// <summary>Declares these nodes symmetric: permuting their names in any behaviour gives another valid behaviour.</summary>
     public void Symmetric(Set<NodeId> nodes) => _interchangeable = nodes;
 
-    /// <exception cref="ArgumentException">The model has nothing to explore.</exception>
+    /// <summary>Builds the model.</summary>
+    /// <exception cref="ArgumentException">The model has no variables.</exception>
     public Model Build()
     {
         if (_slots.Count == 0)

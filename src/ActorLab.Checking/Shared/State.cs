@@ -2,7 +2,10 @@ using ActorLab.Checking.Kernel;
 
 namespace ActorLab.Checking;
 
-/// <summary>The variables of a model, for reading: index a <see cref="Variable{T}"/> or <see cref="Table{K,T}"/> with it.</summary>
+/// <summary>
+/// The values of a model's variables in one world. To read one, use the state as the index of a <see cref="Variable{T}"/> or
+/// <see cref="Table{K,T}"/>.
+/// </summary>
 public abstract class State
 {
     internal State(ValueTable[] values) => Values = values;
@@ -18,8 +21,8 @@ public abstract class State
 }
 
 /// <summary>
-/// One step of a model. What it assigns counts from there on, within the step too; the step is atomic. Its body reads
-/// variables through it and nothing else, as it is run only once for each combination of the values that it read.
+/// One atomic step of a model. Assignments are visible to later reads in the same step. The step's body must depend only on variables read
+/// through this object, because it runs only once for each combination of the values it reads.
 /// </summary>
 public sealed class ModelStep : State
 {
@@ -36,7 +39,7 @@ public sealed class ModelStep : State
 
     internal IReadOnlyList<(int Slot, int Value)> Writes => _writes;
 
-    /// <summary>The step is possible only when this holds: PlusCal's <c>await</c>, a conjunct without primes in TLA+.</summary>
+    /// <summary>Enables the step only if the condition is true, like <c>await</c> in PlusCal or an unprimed conjunct in TLA+.</summary>
     public void Await(bool condition)
     {
         if (!condition)
@@ -46,8 +49,8 @@ public sealed class ModelStep : State
     }
 
     /// <summary>
-    /// The step is possible when one of these holds, and there is a step for each that does: so TLC reads a disjunction of
-    /// conditions, which only the count of generated worlds shows.
+    /// Enables the step if any of the conditions is true, and generates one step for each that is. TLC treats a disjunction the same way;
+    /// it affects only the count of generated worlds.
     /// </summary>
     public void AwaitAny(params ReadOnlySpan<bool> conditions)
     {
@@ -60,7 +63,9 @@ public sealed class ModelStep : State
         Choose(Enumerable.Range(0, holding));
     }
 
-    /// <summary>Some option: PlusCal's <c>with</c> and <c>either</c>. Without options the step is not possible.</summary>
+    /// <summary>
+    /// Picks an option nondeterministically, like <c>with</c> and <c>either</c> in PlusCal. With no options, the step is disabled.
+    /// </summary>
     public T Choose<T>(IEnumerable<T> options)
     {
         var list = options as IReadOnlyList<T> ?? [.. options];
@@ -68,7 +73,7 @@ public sealed class ModelStep : State
         return list[list.Count == 1 ? 0 : _choices.Next(list.Count)];
     }
 
-    /// <summary>A claim of the model; where it is false the check fails with the story.</summary>
+    /// <summary>Asserts a claim. If the condition is false, the check fails and shows the path to this step.</summary>
     /// <exception cref="Core.InvariantViolation">The claim is false.</exception>
     public void Assert(bool condition, string claim) => Core.Invariant.Require(condition, claim);
 

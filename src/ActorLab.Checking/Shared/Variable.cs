@@ -11,7 +11,8 @@ public sealed class Variable<T>
 
     internal Variable(int variable, int slot) => (_variable, _slot) = (variable, slot);
 
-    /// <exception cref="InvalidOperationException">An assignment outside a step.</exception>
+    /// <summary>Gets or sets the variable's value in a state.</summary>
+    /// <exception cref="InvalidOperationException">The variable is assigned outside a step.</exception>
     public T this[State state]
     {
         get => ((ValueTable<T>)state.Values[_variable])[state.Read(_slot)];
@@ -31,11 +32,12 @@ public sealed class Table<K, T>
 
     internal Table(string name, int variable, Dictionary<K, int> slots) => (_name, _variable, _slots) = (name, variable, slots);
 
-    /// <summary>The domain, in its order.</summary>
+    /// <summary>The table's keys, in the order they were declared.</summary>
     public IReadOnlyCollection<K> Keys => _slots.Keys;
 
+    /// <summary>Gets or sets the value for a key in a state.</summary>
     /// <exception cref="KeyNotFoundException">The key is not in the domain.</exception>
-    /// <exception cref="InvalidOperationException">An assignment outside a step.</exception>
+    /// <exception cref="InvalidOperationException">The entry is assigned outside a step.</exception>
     public T this[State state, K key]
     {
         get => ((ValueTable<T>)state.Values[_variable])[state.Read(SlotOf(key))];
@@ -47,12 +49,12 @@ public sealed class Table<K, T>
         : throw new KeyNotFoundException($"{_name} has no key {key}; it has {string.Join(", ", _slots.Keys)}.");
 }
 
-/// <summary>Processes in the form of PlusCal: each is at one of its labels, and a step is all from one label to the next.</summary>
-/// <typeparam name="K">Names them.</typeparam>
+/// <summary>A set of PlusCal-style processes. Each is at one of its labels, and runs atomically from one label to the next.</summary>
+/// <typeparam name="K">The type of the process identifiers.</typeparam>
 public sealed class Process<K>
     where K : notnull
 {
-    /// <summary>Where a process is that has come to the end.</summary>
+    /// <summary>The label of a process that has finished.</summary>
     public const string Done = "Done";
 
     private readonly List<(string Name, Action<ModelStep, K> Body)> _labels = [];
@@ -63,13 +65,15 @@ public sealed class Process<K>
 
     public IReadOnlyList<K> Ids { get; }
 
-    /// <summary>Where each of them is.</summary>
+    /// <summary>The program counter: the current label of each process.</summary>
     public Table<K, string> Pc { get; }
 
     internal IReadOnlyList<(string Name, Action<ModelStep, K> Body)> Labels => _labels;
 
-    /// <summary>Adds a label. After its body the process is at the label added next, or done, unless the body says where.</summary>
-    /// <exception cref="ArgumentException">There is one with this name.</exception>
+    /// <summary>
+    /// Adds a label. Unless its body calls <see cref="Goto"/>, the process continues at the next label added, or finishes after the last.
+    /// </summary>
+    /// <exception cref="ArgumentException">The name is already in use, or is <see cref="Done"/>.</exception>
     public Process<K> Label(string name, Action<ModelStep, K> body)
     {
         if (name == Done || _labels.Any(label => label.Name == name))
@@ -81,10 +85,10 @@ public sealed class Process<K>
         return this;
     }
 
-    /// <summary>Where the process is.</summary>
+    /// <summary>Returns the current label of a process.</summary>
     public string At(State state, K self) => Pc[state, self];
 
-    /// <summary>Where the process goes after this step.</summary>
+    /// <summary>Sets the label at which a process continues after this step.</summary>
     /// <exception cref="ArgumentException">There is no such label.</exception>
     public void Goto(ModelStep step, K self, string label)
     {

@@ -1,7 +1,7 @@
 namespace ActorLab.Core.Entities;
 
 /// <summary>
-/// A kind of roles that are created by key and move between nodes, such as an account for each customer. An entity's address names
+/// A kind of entity: roles that are created by key and can move between nodes, such as one account per customer. An entity's address names
 /// no node: <c>turn.Tell(accounts.At("alice"), message)</c> reaches it wherever it lives, and the first message creates it.
 /// </summary>
 /// <param name="Name">Lower-case letters, digits and hyphens, such as <c>account</c>.</param>
@@ -19,10 +19,10 @@ public sealed record EntityKind(string Name)
     /// <summary>How long a region waits for an entity's owner before it takes the entity over. A wrong guess costs a move, never data.</summary>
     public TimeSpan TakeOverAfter { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The role on each node that hosts these entities.</summary>
+    /// <summary>The name of the role that hosts these entities on each node.</summary>
     public string RegionRole => RegionRoleOf(Name);
 
-    /// <summary>The one role that keeps their disks.</summary>
+    /// <summary>The name of the single role that stores these entities' disks.</summary>
     public string JournalRole => $"{Name}-journal";
 
     /// <summary>The address of an entity, written <c>account:alice</c>.</summary>
@@ -32,7 +32,7 @@ public sealed record EntityKind(string Name)
     /// <summary>The key in an entity's address.</summary>
     public static string KeyOf(Address entity) => entity.Role[(entity.Role.IndexOf(':') + 1)..];
 
-    /// <summary>Returns a key that a user gave, if an entity can have it.</summary>
+    /// <summary>Validates a key from a user, and returns it unchanged.</summary>
     /// <exception cref="FormatException">The key is empty, too long, or contains a slash.</exception>
     public static string ValidKey(string key) => key.Length is > 0 and <= MaxKeyLength && !key.Contains('/')
         ? key
@@ -41,7 +41,10 @@ public sealed record EntityKind(string Name)
     /// <summary>Whether the address is that of an entity of this kind.</summary>
     public bool Has(Address address) => IsEntity(address) && address.Role.AsSpan(0, address.Role.IndexOf(':')).SequenceEqual(Name);
 
-    /// <summary>Whether a message for an address may arrive at a role: that address itself, or for an entity any of its regions.</summary>
+    /// <summary>
+    /// Whether a message sent to <paramref name="to"/> may arrive at <paramref name="role"/>: they are the same address, or the first is an
+    /// entity and the second is one of its regions.
+    /// </summary>
     public static bool Reaches(Address to, Address role) => FirstHop(role.Node, to) == role;
 
     internal static bool IsEntity(Address address) => address.Node == Address.Outside.Node && address.Role.Contains(':');

@@ -1,35 +1,39 @@
 namespace ActorLab.Core;
 
-/// <summary>What the live page shows of an algorithm, and what it offers to do with it. Every part is optional.</summary>
+/// <summary>What the live page shows for an algorithm, and the actions that it offers. Every member is optional.</summary>
 public sealed record LiveForm
 {
-    /// <summary>The part of a role's state that matters. Without it the page shows the facts of the inspectors.</summary>
+    /// <summary>Turns a role's state into the rows to display. If null, the page shows the inspectors' facts.</summary>
     public Func<object, Seq<StateRow>>? Rows { get; init; }
 
     /// <summary>How to read the rows, in a sentence or two.</summary>
     public string Legend { get; init; } = "";
 
-    /// <summary>A word or two for a role's state, shown on its node; null to say nothing.</summary>
+    /// <summary>Returns a word or two about a role's state, to show on its node; null to show nothing.</summary>
     public Func<object, string?> Caption { get; init; } = _ => null;
 
-    /// <summary>A command or a reply in a few words; null to use its canonical text.</summary>
+    /// <summary>Describes a command or a reply in a few words; returns null to use its canonical text.</summary>
     public Func<object, string?> Describe { get; init; } = _ => null;
 
     /// <summary>
-    /// Replaces the algorithm's workload on the live page, such as by one that leaves the user's keys alone: the nth command, given the
-    /// lab's nodes, as it is typed after the palette's name. The lab adds <c>--node</c>: node n modulo their number, if that one runs.
+    /// Replaces the algorithm's workload on the live page, for example with one that leaves the user's keys alone. Given n and the lab's
+    /// nodes, it returns the nth command as typed after the palette's name. The lab adds <c>--node</c> for node n modulo the number of
+    /// nodes, if that node is running.
     /// </summary>
     public Func<long, Seq<NodeId>, string>? Load { get; init; }
 
-    /// <summary>Commands a second that make a load worth watching.</summary>
+    /// <summary>The number of commands per second that makes the load worth watching.</summary>
     public int Rate { get; init; } = 5;
 
-    /// <summary>Why the named property is false in a world, as a clause with the values; null to list what the last turn changed.</summary>
+    /// <summary>
+    /// Given a property's name and a world that violates it, returns a clause that explains why, with the values involved. Return null to
+    /// list what the last turn changed instead.
+    /// </summary>
     public Func<string, IWorld, string?> Explain { get; init; } = (_, _) => null;
 
     /// <summary>
-    /// Whether the properties can be judged for a role that begins with this disk from an earlier lab. Observers that need
-    /// the whole past would raise false alarms, so the default is no.
+    /// Whether the properties can be judged when a role starts from this disk, left by an earlier lab. The default is false, because
+    /// observers that need the whole past would raise false alarms.
     /// </summary>
     public Func<object, bool> JudgesFrom { get; init; } = _ => false;
 
@@ -37,14 +41,14 @@ public sealed record LiveForm
     public Seq<LiveMutant> Mutants { get; init; }
 }
 
-/// <summary>One line of a node's state. The page puts rows of the same name under each other.</summary>
+/// <summary>One row of a node's state on the live page. Rows with the same name are shown one above the other.</summary>
 /// <param name="Name">Such as <c>log</c>.</param>
 /// <param name="Cells">The page shows at most <see cref="MaxCells"/>.</param>
 public sealed record StateRow(string Name, Seq<StateCell> Cells)
 {
     public const int MaxCells = 24;
 
-    /// <summary>The index of the first cell, if the row is the end of a sequence: equal indexes are lined up.</summary>
+    /// <summary>The index of the first cell, if the row is the tail of a sequence. The page aligns cells with equal indexes.</summary>
     public long? First { get; init; }
 
     /// <summary>A few words after the cells.</summary>
@@ -53,7 +57,10 @@ public sealed record StateRow(string Name, Seq<StateCell> Cells)
     /// <summary>Whether the page points out the nodes whose cells differ from the others'.</summary>
     public bool ShouldAgree { get; init; }
 
-    /// <summary>The end of a sequence that has the indexes from <paramref name="first"/> to <paramref name="last"/>.</summary>
+    /// <summary>
+    /// Creates a row with the last <see cref="MaxCells"/> items of a sequence whose indexes run from <paramref name="first"/> to
+    /// <paramref name="last"/>, inclusive.
+    /// </summary>
     public static StateRow Tail(string name, long first, long last, Func<long, StateCell> cellAt)
     {
         var from = Math.Max(first, last - MaxCells + 1);
@@ -79,10 +86,12 @@ public sealed record StateCell(string Text, long? Group = null, bool IsPending =
 /// <param name="IsHead">Whether the branch that this node follows ends here.</param>
 public sealed record TreePlace(int Id, int Parent, long Depth, bool IsHead);
 
-/// <summary>A mutant, and what makes it break under the algorithm's <see cref="LiveForm.Load"/>.</summary>
-/// <param name="Mutant">The wrong variant.</param>
-/// <param name="Arguments">For its family, given the number of nodes, such as <c>servers=5 prevote=0</c>.</param>
-/// <param name="Rules">What happens to its messages until it breaks.</param>
+/// <summary>
+/// A mutant that the live page offers, and the conditions that make it fail under the algorithm's <see cref="LiveForm.Load"/>.
+/// </summary>
+/// <param name="Mutant">The broken variant.</param>
+/// <param name="Arguments">Given the number of nodes, returns the arguments for its family, such as <c>servers=5 prevote=0</c>.</param>
+/// <param name="Rules">The link rules to apply until it fails.</param>
 public sealed record LiveMutant(Mutant Mutant, Func<int, string> Arguments, params Seq<LinkRule> Rules)
 {
     /// <summary>Adapts the family's scenario, if it lacks something that a cluster needs.</summary>

@@ -3,13 +3,13 @@ namespace ActorLab.Core;
 /// <summary>How an operation ended, as its client knows it.</summary>
 public enum Outcome
 {
-    /// <summary>It took effect between invocation and completion.</summary>
+    /// <summary>The operation took effect between its invocation and its completion.</summary>
     Ok,
 
-    /// <summary>It did not take effect and never will.</summary>
+    /// <summary>The operation did not take effect and never will.</summary>
     Failed,
 
-    /// <summary>It may take effect at any time after its invocation, or never.</summary>
+    /// <summary>The operation may take effect at any time after its invocation, or never.</summary>
     Unknown,
 }
 
@@ -18,14 +18,15 @@ public abstract record HistoryEvent(long Operation)
 {
     public sealed record Invoked(long Operation, object Command) : HistoryEvent(Operation);
 
+    /// <summary>The end of an operation.</summary>
     /// <param name="Operation">The number given at the invocation.</param>
     /// <param name="Outcome">How it ended.</param>
     /// <param name="Reply">The reply of the service, when the outcome is <see cref="Core.Outcome.Ok"/>.</param>
-    /// <param name="Reason">A sentence, when the outcome is not.</param>
+    /// <param name="Reason">Why the outcome is not <see cref="Core.Outcome.Ok"/>, as a sentence; empty if it is.</param>
     public sealed record Completed(long Operation, Outcome Outcome, object? Reply, string Reason) : HistoryEvent(Operation);
 }
 
-/// <summary>One operation of a history. Times are microseconds of the host that kept the history.</summary>
+/// <summary>One operation in a client history. Times are in microseconds on the clock of the host that recorded the history.</summary>
 /// <param name="Client">The client role.</param>
 /// <param name="Number">The client's number for it.</param>
 /// <param name="Command">What was asked.</param>
@@ -56,10 +57,10 @@ public sealed record History(Seq<HistoryOperation> Operations)
     public static readonly History Empty = new(Seq<HistoryOperation>.Empty);
 
     /// <summary>
-    /// The history after one more report. A completion copies the whole: for the short histories of explored worlds;
-    /// a long one is collected by a <see cref="HistoryBuilder"/>.
+    /// Returns the history with one more event. A completion copies the whole history, which suits the short ones in the model checker; use
+    /// a <see cref="HistoryBuilder"/> for long ones.
     /// </summary>
-    /// <exception cref="ArgumentException">A completion of what was never invoked, or is complete.</exception>
+    /// <exception cref="ArgumentException">The event completes an operation that was never invoked, or is already complete.</exception>
     public History After(long at, Address client, HistoryEvent happening)
     {
         switch (happening)

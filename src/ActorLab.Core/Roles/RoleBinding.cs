@@ -3,36 +3,37 @@ using MemoryPack;
 
 namespace ActorLab.Core;
 
-/// <summary>What came of one turn.</summary>
-/// <param name="State">The state after it.</param>
-/// <param name="DiskChanged">Whether the disk must be made durable before any effect is done.</param>
-/// <param name="Effects">What the role asked for, in order.</param>
-/// <param name="ClockRead">The clock, if the role read it.</param>
+/// <summary>The result of one turn.</summary>
+/// <param name="State">The state after the turn.</param>
+/// <param name="DiskChanged">Whether the disk changed, and so must be made durable before the effects are carried out.</param>
+/// <param name="Effects">The effects that the role requested, in order.</param>
+/// <param name="ClockRead">The clock reading; null if the role did not read the clock.</param>
 public sealed record Step(object State, bool DiskChanged, IReadOnlyList<Effect> Effects, ClockInterval? ClockRead);
 
 /// <summary>
-/// A role as hosts see it: with the types of its state, disk and messages erased, and with the codec for each of them.
-/// Nothing that a peer sends picks a type: the binding knows the only type that can be read.
+/// A role as hosts see it: with its state, disk and message types erased, and with a codec for each. A peer can never choose which type is
+/// deserialized, because the binding fixes it.
 /// </summary>
 public abstract class RoleBinding
 {
-    /// <summary>The author's own type, also where a reliable link is around the role.</summary>
+    /// <summary>The type of the role itself, even if a reliable link wraps it.</summary>
     public virtual Type RoleType => GetType();
 
     public abstract Type StateType { get; }
 
     public abstract Type DiskType { get; }
 
-    /// <summary>The messages of its algorithm.</summary>
+    /// <summary>The base type of the algorithm's messages.</summary>
     public abstract Type MessageType { get; }
 
     /// <summary>
-    /// What it hears: <see cref="MessageType"/>, what its <see cref="IHears{TState,TShared,TMessage}"/> say, and <see cref="Invoke"/> where it
-    /// takes operations of users.
+    /// The message types that the role handles: <see cref="MessageType"/>, the protocol of each
+    /// <see cref="IHears{TState,TShared,TMessage}"/> it implements, <see cref="Invoke"/> if it serves users' operations, and the types of
+    /// its background work.
     /// </summary>
     public virtual IEnumerable<Type> Protocols => [MessageType];
 
-    /// <summary>Whether it has its host compute for it: see <see cref="IWorks{TState,TWork,TMessage}"/>.</summary>
+    /// <summary>Whether the role runs background computations: see <see cref="IWorks{TState,TWork,TMessage}"/>.</summary>
     public bool DoesWork => Protocols.Any(type => type.IsAssignableTo(typeof(IWork)));
 
     public abstract object EmptyDisk { get; }
@@ -44,15 +45,15 @@ public abstract class RoleBinding
     public abstract Step Expire(object state, Timer timer, TurnContext context);
 
     /// <summary>
-    /// The message that brings a user's command to the role: an <see cref="Invoke"/> where it <see cref="IServes{TState,TCommand,TMessage}">serves</see>
-    /// such commands, else the command itself.
+    /// Returns the message that delivers a user's command: an <see cref="Invoke"/> if the role
+    /// <see cref="IServes{TState,TCommand,TMessage}">serves</see> such commands, otherwise the command itself.
     /// </summary>
     public virtual object MessageFor(OperationRequest request) => request.Command;
 
-    /// <summary>Takes a turn.</summary>
+    /// <summary>Runs one turn of the role: a boot, a delivery or a timer expiry.</summary>
     /// <param name="state">The role's state; null before its boot.</param>
-    /// <param name="input">What starts the turn.</param>
-    /// <param name="context">Its address, dice and clock.</param>
+    /// <param name="input">What triggers the turn.</param>
+    /// <param name="context">The role's address, source of random choices and clock.</param>
     public Step Take(object? state, Input input, TurnContext context) => input switch
     {
         Input.Boot boot => Boot(boot.Disk, context),
@@ -65,15 +66,18 @@ public abstract class RoleBinding
 
     public abstract void WriteMessage(IBufferWriter<byte> writer, object message);
 
-    /// <exception cref="MemoryPackSerializationException">The bytes are no message of this algorithm.</exception>
+    /// <summary>Deserializes a message.</summary>
+    /// <exception cref="MemoryPackSerializationException">The bytes are not a message of this algorithm.</exception>
     public abstract object ReadMessage(ReadOnlySpan<byte> bytes);
 
-    /// <summary>The whole disk, for snapshots.</summary>
+    /// <summary>Serializes the whole disk, for a snapshot.</summary>
     public abstract byte[] WriteDisk(object disk);
 
     public abstract object ReadDisk(ReadOnlySpan<byte> bytes);
 
-    /// <summary>The change from one disk to the next, for journals: a delta where the disk has one, else the whole.</summary>
+    /// <summary>
+    /// Serializes the change between two disks, for a journal: a delta if the disk type supports one, otherwise the whole later disk.
+    /// </summary>
     public abstract byte[] WriteDelta(object earlier, object later);
 
     public abstract object ApplyDelta(object earlier, ReadOnlySpan<byte> delta);

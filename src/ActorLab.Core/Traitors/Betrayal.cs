@@ -1,28 +1,28 @@
 namespace ActorLab.Core;
 
-/// <summary>How a traitor betrays.</summary>
+/// <summary>How a traitor chooses what to send.</summary>
 public enum Betrayal
 {
-    /// <summary>Each time the truth, any lie, or nothing: the checker tries them all, the other hosts throw dice.</summary>
+    /// <summary>Each message may be the truth, any lie, or nothing. The checker tries them all; the other hosts choose at random.</summary>
     Anything,
 
-    /// <summary>It hears everything and says nothing.</summary>
+    /// <summary>The traitor receives messages but sends none.</summary>
     Silent,
 
-    /// <summary>The truth to every second role, always the same ones, and a lie to the others.</summary>
+    /// <summary>The traitor tells the truth to every second role, always the same ones, and lies to the others.</summary>
     TwoFaced,
 
-    /// <summary>What it heard before, word for word, instead of what it should say.</summary>
+    /// <summary>The traitor repeats a message that it received earlier instead of sending the correct one.</summary>
     Replaying,
 
-    /// <summary>Always a lie.</summary>
+    /// <summary>The traitor always lies.</summary>
     Corrupting,
 }
 
-/// <summary>What a traitor may say instead of what it should: the vocabulary of its lies, which must be finite.</summary>
+/// <summary>Returns the messages that a traitor may send instead of the correct one. There must be finitely many.</summary>
 /// <typeparam name="TMessage">The messages of the algorithm.</typeparam>
-/// <param name="to">To whom.</param>
-/// <param name="truth">What a loyal role would say now.</param>
-/// <returns>The lies; the truth among them counts once.</returns>
+/// <param name="to">The receiver.</param>
+/// <param name="truth">The message that a loyal role would send.</param>
+/// <returns>The possible lies. It does no harm to include the truth.</returns>
 public delegate IEnumerable<TMessage> Lies<TMessage>(Address to, TMessage truth)
     where TMessage : class;

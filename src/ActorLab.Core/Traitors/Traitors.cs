@@ -4,14 +4,15 @@ namespace ActorLab.Core;
 public static class Traitors
 {
     /// <summary>
-    /// The same scenario with a traitor in the place of a role. It has the role's inbox, its disk and whatever keys the role was given, and speaks
-    /// when a loyal one would; what it says is up to it. Properties, which are about loyal roles, do not see it among the states that they read.
+    /// Returns the scenario with one role replaced by a traitor. The traitor has the role's inbox, disk and keys, and sends when a loyal
+    /// role would, but chooses what to say. Properties are about loyal roles, so they do not see its state.
     /// </summary>
-    /// <typeparam name="TMessage">The messages that it lies in. Any others, such as answers to clients, it sends as they are.</typeparam>
-    /// <param name="scenario">Without reliable links: put them around the loyal roles afterwards.</param>
-    /// <param name="where">Whose place it takes.</param>
-    /// <param name="lies">What it may say.</param>
-    /// <param name="betrayal">Which of that it does say.</param>
+    /// <typeparam name="TMessage">The messages that it may falsify. It sends all others, such as answers to clients, unchanged.</typeparam>
+    /// <param name="scenario">A scenario without reliable links. Add those to the loyal roles afterwards.</param>
+    /// <param name="where">The address of the role to replace.</param>
+    /// <param name="lies">The false messages that it may send.</param>
+    /// <param name="betrayal">How it chooses between the truth, lies and silence.</param>
+    /// <exception cref="ArgumentException">The role is wrapped in a reliable link.</exception>
     public static Scenario WithTraitor<TMessage>(
         this Scenario scenario, Address where, Lies<TMessage> lies, Betrayal betrayal = Betrayal.Anything)
         where TMessage : class => Among(scenario, [where], lies, betrayal, isSure: true);

@@ -4,8 +4,8 @@ using ActorLab.Core;
 namespace ActorLab.Models;
 
 /// <summary>
-/// Builds the model of a lock from its entry code and its exit code: the non-critical section before, the critical section
-/// between and the way round are the same for all, and so are the fairness and the conditions it is checked against.
+/// Builds the model of a lock from its entry code and exit code. It supplies what all locks share: the non-critical section, the critical
+/// section, the loop around them, the fairness and the conditions to check.
 /// </summary>
 public sealed class LockBuilder
 {
@@ -18,8 +18,9 @@ public sealed class LockBuilder
     private readonly List<(string Label, Region Region, Action<ModelStep, int> Body)> _code = [];
     private readonly Process<int> _process;
 
-    /// <param name="name">Of the model.</param>
-    /// <param name="processes">How many; they are called 1, 2 and so on.</param>
+    /// <summary>Starts the model of a lock.</summary>
+    /// <param name="name">The model's name.</param>
+    /// <param name="processes">The number of processes. They are numbered from 1.</param>
     public LockBuilder(string name, int processes)
     {
         Processes = [.. Enumerable.Range(1, processes)];
@@ -29,22 +30,28 @@ public sealed class LockBuilder
 
     public IReadOnlyList<int> Processes { get; }
 
-    /// <summary>Takes the variables of the lock.</summary>
+    /// <summary>The underlying builder, on which to declare the lock's variables.</summary>
     public ModelBuilder Model { get; }
 
-    /// <summary>Adds a label to the entry code. After its body the process is at the label added next, or inside.</summary>
+    /// <summary>
+    /// Adds a label to the entry code. Unless its body calls <see cref="Goto"/>, the process continues at the next entry label, or in the
+    /// critical section after the last.
+    /// </summary>
     public void Entry(string label, Action<ModelStep, int> body) => _code.Add((label, Region.Entry, body));
 
-    /// <summary>Adds a label to the exit code. After its body the process is at the label added next, or outside.</summary>
+    /// <summary>
+    /// Adds a label to the exit code. Unless its body calls <see cref="Goto"/>, the process continues at the next exit label, or in the
+    /// non-critical section after the last.
+    /// </summary>
     public void Exit(string label, Action<ModelStep, int> body) => _code.Add((label, Region.Exit, body));
 
-    /// <summary>Where the process goes after this step, instead of the next label.</summary>
+    /// <summary>Sets the label at which a process continues after this step, instead of the next one.</summary>
     public void Goto(ModelStep step, int self, string label) => _process.Goto(step, self, label);
 
-    /// <summary>The label at which a process is.</summary>
+    /// <summary>Returns the current label of a process.</summary>
     public string LabelAt(State state, int self) => _process.At(state, self);
 
-    /// <summary>Where a process is.</summary>
+    /// <summary>Returns the region that a process is in: non-critical, entry, critical or exit.</summary>
     public Region At(State state, int self) => LabelAt(state, self) switch
     {
         NonCriticalSection => Region.NonCritical,
@@ -52,10 +59,11 @@ public sealed class LockBuilder
         var label => _code.First(code => code.Label == label).Region,
     };
 
-    /// <summary>The label is taken in the end if it is possible again and again, by each process for itself.</summary>
+    /// <summary>Gives a label strong fairness: a process that can take its step infinitely often eventually does.</summary>
     public void Strong(string label) => Model.Fair(Fairness.PerLabel(true, label));
 
-    /// <exception cref="ArgumentException">There is no entry code.</exception>
+    /// <summary>Builds the model, with the conditions of <see cref="DijkstraConditions"/> as its properties.</summary>
+    /// <exception cref="ArgumentException">No entry label was added.</exception>
     public Model Build()
     {
         if (_code.All(code => code.Region != Region.Entry))

@@ -3,16 +3,18 @@ using ActorLab.Core;
 
 namespace ActorLab.Models;
 
-/// <summary>A lock, and what is known of it.</summary>
+/// <summary>The model of a lock, and the conditions that it is known to violate.</summary>
 /// <param name="Family">Its model, which has the properties of <see cref="DijkstraConditions"/>.</param>
-/// <param name="Breaks">Which of the conditions it breaks, by the literature or by an argument in its comment.</param>
+/// <param name="Breaks">
+/// Returns the names of the conditions that it violates, according to the literature or an argument in its comment.
+/// </param>
 public sealed record LockModel(ModelFamily Family, Func<ScenarioArguments, Set<string>> Breaks) : IModelFamily
 {
     string IModelFamily.Name => Family.Name;
 
     Delegate IModelFamily.Build => Family.Build;
 
-    /// <summary>All, simple ones first.</summary>
+    /// <summary>All built-in locks, simplest first.</summary>
     public static Seq<LockModel> All { get; } =
     [
         NaiveLock.Lock,

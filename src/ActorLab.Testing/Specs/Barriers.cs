@@ -1,8 +1,8 @@
 namespace ActorLab.Testing;
 
 /// <summary>
-/// Where the scripts of one <see cref="LabSpec.Run"/> meet. All of its nodes take part in every barrier: one that ends
-/// without coming, or fails, breaks it for all at once, so that nobody waits for a limit to learn of it.
+/// The barriers at which the scripts of one <see cref="LabSpec.Run"/> synchronize. Every node of the run takes part in every barrier. If a
+/// script ends or fails without arriving, the barrier fails for all nodes at once instead of timing out.
 /// </summary>
 public sealed class Barriers(Set<NodeId> nodes)
 {
@@ -10,11 +10,11 @@ public sealed class Barriers(Set<NodeId> nodes)
     private readonly Dictionary<string, Gate> _gates = [];
     private readonly Dictionary<NodeId, string> _gone = [];
 
-    /// <summary>Waits until all nodes have come to the barrier of this name.</summary>
-    /// <param name="node">Who comes.</param>
-    /// <param name="name">Each node passes a name once.</param>
-    /// <param name="limit">How long it waits for the others.</param>
-    /// <exception cref="SpecFailure">Somebody did not come; says who, and where they are.</exception>
+    /// <summary>Waits until all nodes have arrived at the barrier with this name.</summary>
+    /// <param name="node">The node that is arriving.</param>
+    /// <param name="name">The barrier's name. A node may use each name only once.</param>
+    /// <param name="limit">How long to wait for the others.</param>
+    /// <exception cref="SpecFailure">A node did not arrive, or this one used the name before. The message says which node.</exception>
     public async Task Meet(NodeId node, string name, TimeSpan limit)
     {
         Gate gate;

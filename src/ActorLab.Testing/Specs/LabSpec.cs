@@ -3,15 +3,13 @@ using ActorLab.Cluster;
 namespace ActorLab.Testing;
 
 /// <summary>
-/// A spec: several nodes in one process, each an actor system of its own with the host that node processes use, over real
-/// remoting on free ports of loopback, joined to one Akka cluster.
-///
-/// The body of a test directs: it cuts links, crashes nodes, and claims. <see cref="RunOn"/> runs a script on each of
-/// some nodes at the same time, and ends when all have; scripts meet at <see cref="SpecNode.Barrier"/>.
+/// A multi-node test in one process. Each node is a separate actor system with the same host as a node process, and the nodes form one Akka
+/// cluster over real remoting on free loopback ports. The test body cuts links, crashes nodes and makes assertions. <see cref="RunOn"/>
+/// runs a script on several nodes concurrently, and scripts synchronize at <see cref="SpecNode.Barrier"/>.
 /// </summary>
 public sealed class LabSpec : IAsyncDisposable
 {
-    /// <summary>For <c>[Fact(Timeout = LabSpec.Limit)]</c>, in milliseconds: a spec that hangs fails.</summary>
+    /// <summary>A timeout in milliseconds for <c>[Fact(Timeout = LabSpec.Limit)]</c>, so that a spec that hangs fails.</summary>
     public const int Limit = 120_000;
 
     private readonly SpecOutput _output;
@@ -35,7 +33,7 @@ public sealed class LabSpec : IAsyncDisposable
     /// <summary>The names of all nodes.</summary>
     public Set<NodeId> Names { get; }
 
-    /// <summary>For choices of the spec itself, from its printed seed.</summary>
+    /// <summary>A source of random choices for the test itself, seeded with the seed that the spec prints.</summary>
     public Random Dice { get; }
 
     /// <summary>The nodes that are up.</summary>
@@ -43,7 +41,7 @@ public sealed class LabSpec : IAsyncDisposable
 
     public SpecNode this[NodeId name] => _nodes[name];
 
-    /// <summary>Starts the nodes; ends when all are members of one cluster that are Up, and their roles run.</summary>
+    /// <summary>Starts the nodes. Completes when all are Up in one cluster and their roles are running.</summary>
     public static async Task<LabSpec> Start(ITestOutputHelper output, SpecOptions options)
     {
         var spec = new LabSpec(new SpecOutput(output), options);
@@ -70,13 +68,17 @@ public sealed class LabSpec : IAsyncDisposable
         }
     }
 
-    /// <summary>Runs a script on each of these nodes at the same time.</summary>
+    /// <summary>Runs a script on each of these nodes concurrently. Completes when all have finished.</summary>
+    /// <exception cref="SpecFailure">
+    /// A script failed. The message names the nodes, and the inner exception is the first failure.
+    /// </exception>
     public Task RunOn(Set<NodeId> nodes, Func<SpecNode, Task> script) => Run(new Part(nodes, script));
 
-    /// <summary>
-    /// Runs different scripts on different nodes at the same time, which meet at common barriers. Ends when all have ended.
-    /// </summary>
-    /// <exception cref="SpecFailure">Some scripts failed; says on which node, and holds the first cause.</exception>
+    /// <summary>Runs different scripts on different nodes concurrently, with shared barriers. Completes when all have finished.</summary>
+    /// <exception cref="SpecFailure">
+    /// A script failed. The message names the nodes, and the inner exception is the first failure.
+    /// </exception>
+    /// <exception cref="InvalidOperationException">A node is given two scripts, or is already running one.</exception>
     public async Task Run(params Part[] parts)
     {
         var cast = parts.SelectMany(part => part.Nodes).ToSet();
@@ -96,7 +98,7 @@ public sealed class LabSpec : IAsyncDisposable
         }
     }
 
-    /// <summary>Puts these cuts in force, in the place of all before; ends when every node obeys.</summary>
+    /// <summary>Cuts exactly these links, replacing any earlier cuts. Completes when every running node has applied them.</summary>
     public async Task Partition(Set<Link> cuts)
     {
         _plan = _plan.WithCuts(cuts);
@@ -104,7 +106,7 @@ public sealed class LabSpec : IAsyncDisposable
         await Task.WhenAll(Nodes.Select(node => node.Lab.Links.ApplyAsync(_plan)));
     }
 
-    /// <summary>Puts these rules for links in force, in the place of all before; ends when every node obeys.</summary>
+    /// <summary>Replaces all link rules with these. Completes when every running node has applied them.</summary>
     public async Task Obey(params Seq<LinkRule> rules)
     {
         _plan = _plan with { Version = _plan.Version + 1, Links = rules };
@@ -112,19 +114,24 @@ public sealed class LabSpec : IAsyncDisposable
         await Task.WhenAll(Nodes.Select(node => node.Lab.Links.ApplyAsync(_plan)));
     }
 
-    /// <summary>Groups that hear only themselves; a node in no group is alone.</summary>
+    /// <summary>
+    /// Splits the nodes into groups that cannot reach each other, replacing any earlier cuts. A node in no group is isolated.
+    /// </summary>
     public Task Split(params Set<NodeId>[] groups) => Partition(Core.Partition.Split(Names, Seq.Of(groups)));
 
-    /// <summary>One node hears nobody, and nobody hears it.</summary>
+    /// <summary>Cuts one node off from all the others in both directions, replacing any earlier cuts.</summary>
     public Task Isolate(NodeId alone) => Partition(Core.Partition.Isolate(Names, alone));
 
-    /// <summary>Nothing goes this way; the other way is open.</summary>
+    /// <summary>Cuts the links from one set of nodes to another, in that direction only, replacing any earlier cuts.</summary>
     public Task CutOneWay(Set<NodeId> from, Set<NodeId> to) =>
         Partition(from.SelectMany(_ => to, (sender, receiver) => new Link(sender, receiver)).Where(link => link.From != link.To).ToSet());
 
     public Task Heal() => Partition([]);
 
-    /// <summary>Stops these nodes at the same moment, without a good-bye: what was not on their disks is lost.</summary>
+    /// <summary>Crashes these nodes at the same moment, without a graceful shutdown. Anything not on their disks is lost.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// The spec runs roles but keeps their disks in memory: see <see cref="SpecOptions.Store"/>.
+    /// </exception>
     public async Task Crash(params Set<NodeId> names)
     {
         if (!_scenario.Placements.IsEmpty && _options.Store == StoreKind.Memory)
@@ -138,8 +145,8 @@ public sealed class LabSpec : IAsyncDisposable
     }
 
     /// <summary>
-    /// Starts these nodes again, on the same addresses and disks, with the cuts in force. Ends when their roles run; they
-    /// are then on their way back into the cluster.
+    /// Restarts crashed nodes with the same addresses and disks, under the current cuts. Completes when their roles are running, which may
+    /// be before they have rejoined the cluster.
     /// </summary>
     public async Task Restart(params Set<NodeId> names)
     {
@@ -153,7 +160,10 @@ public sealed class LabSpec : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until each node that is up sees all of these, and nobody else, Up and reachable.</summary>
+    /// <summary>
+    /// Waits until every running node sees exactly the running nodes as Up and reachable. The default limit is 30 seconds.
+    /// </summary>
+    /// <exception cref="SpecFailure">The limit was reached first.</exception>
     public Task AwaitMembersUp(TimeSpan? limit = null) => Patience.AwaitAssert(
         () => Assert.All(Nodes, node =>
         {
@@ -165,14 +175,16 @@ public sealed class LabSpec : IAsyncDisposable
         limit ?? TimeSpan.FromSeconds(30));
 
     /// <summary>
-    /// Every direction of every link carries something. Members can be up before that: gossip goes round by others.
+    /// Waits until every link works in both directions; the default limit is 30 seconds. Members can be Up before that, because gossip also
+    /// travels through other nodes.
     /// </summary>
+    /// <exception cref="SpecFailure">The limit was reached first.</exception>
     public Task AwaitLinks(TimeSpan? limit = null) => Patience.AwaitAssert(
         () => Assert.All(Nodes, node => Assert.All(
             node.Lab.ObservedLinks(), link => Assert.True(link.Reachable, $"{node.Name} does not hear {link.Peer}."))),
         limit ?? TimeSpan.FromSeconds(30));
 
-    /// <summary>A line in the output of the test.</summary>
+    /// <summary>Writes a line to the test output.</summary>
     public void Say(string text) => Say("spec", text);
 
     public async ValueTask DisposeAsync()

@@ -1,6 +1,6 @@
 namespace ActorLab.Testing;
 
-/// <summary>The nodes of a spec, by name.</summary>
+/// <summary>The node names <c>n1</c> to <c>n5</c> and helpers for scripts, for specs to import with <c>using static</c>.</summary>
 public static class Names
 {
     public static readonly NodeId n1 = new("n1");
@@ -9,9 +9,9 @@ public static class Names
     public static readonly NodeId n4 = new("n4");
     public static readonly NodeId n5 = new("n5");
 
-    /// <summary>These nodes run this script: a part of <see cref="LabSpec.Run"/>.</summary>
+    /// <summary>Assigns a script to these nodes, for <see cref="LabSpec.Run"/>.</summary>
     public static Part On(Set<NodeId> nodes, Func<SpecNode, Task> script) => new(nodes, script);
 
-    /// <summary>This node runs this script.</summary>
+    /// <summary>Assigns a script to one node, for <see cref="LabSpec.Run"/>.</summary>
     public static Part On(NodeId node, Func<SpecNode, Task> script) => new([node], script);
 }

@@ -2,10 +2,10 @@ using System.Diagnostics;
 
 namespace ActorLab.Testing;
 
-/// <summary>How specs wait: for a condition, with a limit, never for a time.</summary>
+/// <summary>Helpers that wait for a condition with a time limit, so that specs never sleep for a fixed time.</summary>
 public static class Patience
 {
-    /// <summary>The limit where none is given: many times what a quick machine needs.</summary>
+    /// <summary>The default time limit, 15 seconds: many times what a fast machine needs.</summary>
     public static readonly TimeSpan Usual = TimeSpan.FromSeconds(15);
 
     /// <summary>What waits inside a limit knows better what is missing: it goes first, on a busy machine too.</summary>
@@ -14,10 +14,12 @@ public static class Patience
     private static readonly TimeSpan LookEach = TimeSpan.FromMilliseconds(20);
     private static readonly AsyncLocal<long?> Deadline = new();
 
-    /// <summary>Tries an assertion until it holds.</summary>
-    /// <param name="assertion">Throws while it does not hold.</param>
-    /// <param name="limit">After this long, or at the end of the <see cref="Within(TimeSpan, Func{Task})"/> around it, it failed.</param>
-    /// <exception cref="SpecFailure">It did not hold within the limit; says what it said last.</exception>
+    /// <summary>Retries an assertion until it passes.</summary>
+    /// <param name="assertion">Throws for as long as the condition is not met.</param>
+    /// <param name="limit">
+    /// How long to keep trying; null for <see cref="Usual"/>. An enclosing <see cref="Within(TimeSpan, Func{Task})"/> may shorten it.
+    /// </param>
+    /// <exception cref="SpecFailure">The assertion did not pass in time. The message includes its last failure.</exception>
     public static async Task AwaitAssert(Func<Task> assertion, TimeSpan? limit = null)
     {
         var began = Stopwatch.GetTimestamp();
@@ -52,8 +54,10 @@ public static class Patience
         },
         limit);
 
-    /// <summary>Does something that must be done within a limit; what waits inside gives up at the same time.</summary>
-    /// <exception cref="SpecFailure">It was not done in time.</exception>
+    /// <summary>
+    /// Runs an action that must finish within a time limit. Any <c>AwaitAssert</c> inside it gives up at the same deadline.
+    /// </summary>
+    /// <exception cref="SpecFailure">The action did not finish in time.</exception>
     public static async Task Within(TimeSpan limit, Func<Task> act)
     {
         var began = Stopwatch.GetTimestamp();

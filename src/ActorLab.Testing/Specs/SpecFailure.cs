@@ -1,4 +1,4 @@
 namespace ActorLab.Testing;
 
-/// <summary>A spec did not go as it says; the sentence says what was missing.</summary>
+/// <summary>Thrown when a spec or a lab test fails. The message says what went wrong.</summary>
 public sealed class SpecFailure(string sentence, Exception? inner = null) : Exception(sentence, inner);

@@ -4,7 +4,7 @@ using Akka.TestKit;
 
 namespace ActorLab.Testing;
 
-/// <summary>A node of a spec: an actor system of its own, with the host that node processes use.</summary>
+/// <summary>One node of a spec: a separate actor system with the same host as a node process.</summary>
 public sealed class SpecNode
 {
     private readonly LabSpec _spec;
@@ -20,17 +20,18 @@ public sealed class SpecNode
 
     public bool IsUp => _boot is not null;
 
-    /// <summary>Its remoting address, the same for all its boots.</summary>
+    /// <summary>The node's remoting address, which stays the same across restarts.</summary>
     public AkkaAddress Address { get; internal set; } = AkkaAddress.AllSystems;
 
     public ActorSystem System => Present.System;
 
     public AkkaCluster Cluster => AkkaCluster.Get(System);
 
-    /// <summary>The host of its roles: their states, links, trace and operations.</summary>
+    /// <summary>The host of the node's roles, with their states, links, trace and operations.</summary>
+    /// <exception cref="InvalidOperationException">The node is down or still starting.</exception>
     public LabNode Lab => Present.Lab ?? throw new InvalidOperationException($"{Name} is starting.");
 
-    /// <summary>What the spec runs, on this node.</summary>
+    /// <summary>This node's part of the scenario that the spec runs.</summary>
     public HostedScenario Hosted => Lab.Scenarios.Single();
 
     /// <summary>Akka's test kit on this node, for probes. It has no implicit sender.</summary>
@@ -40,8 +41,12 @@ public sealed class SpecNode
 
     private Boot Present => _boot ?? throw new InvalidOperationException($"{Name} is down: restart it first.");
 
-    /// <summary>Waits until all nodes of the present <see cref="LabSpec.Run"/> have come to the barrier of this name.</summary>
-    /// <exception cref="SpecFailure">Somebody did not come; says who.</exception>
+    /// <summary>
+    /// Waits until all nodes of the current <see cref="LabSpec.Run"/> have arrived at the barrier with this name. The default limit is
+    /// <see cref="Patience.Usual"/>.
+    /// </summary>
+    /// <exception cref="SpecFailure">A node did not arrive. The message says which.</exception>
+    /// <exception cref="InvalidOperationException">It was called outside a script.</exception>
     public Task Barrier(string name, TimeSpan? limit = null)
     {
         var barriers = Barriers ?? throw new InvalidOperationException("Nodes meet at barriers only in a script of Run or RunOn.");
@@ -49,11 +54,11 @@ public sealed class SpecNode
         return barriers.Meet(Name, name, limit ?? Patience.Usual);
     }
 
-    /// <summary>Gives a role of this node an operation of a user, and waits for its outcome.</summary>
-    /// <param name="role">Such as <c>client</c>.</param>
-    /// <param name="build">Makes the message, given the number under which the role reports.</param>
-    /// <param name="limit">What the role was told.</param>
-    /// <returns>A node that is down takes no operation, which then surely failed.</returns>
+    /// <summary>Submits a user's operation to a role on this node, and waits for the outcome.</summary>
+    /// <param name="role">The role's name, such as <c>client</c>.</param>
+    /// <param name="build">Builds the message, given the operation number that the role must report.</param>
+    /// <param name="limit">How long the operation may take. If the message carries a time limit, pass the same one.</param>
+    /// <returns>The outcome. If the node is down, the operation fails at once.</returns>
     public Task<OperationResult> Submit(string role, Func<long, object> build, TimeSpan limit) =>
         _boot?.Lab is not null
             ? Hosted.Operations.SubmitAsync(role, build, limit)

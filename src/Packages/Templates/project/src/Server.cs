@@ -2,7 +2,7 @@ namespace Own.Algorithm1;
 
 public sealed record Waiter(Address Client, long Request);
 
-/// <summary>What survives a crash. The first in the queue holds the lock.</summary>
+/// <summary>The part of the server's state that survives a crash. The first client in the queue holds the lock.</summary>
 public sealed record ServerDisk(Seq<Waiter> Queue);
 
 public sealed record ServerState(ServerDisk Disk) : IOnDisk<ServerDisk>;
