@@ -19,7 +19,7 @@ public static class ModelChecker
     /// <summary>Explores every reachable world, up to the limits in the options, and judges the properties.</summary>
     /// <exception cref="ArgumentException">The scenario is inconsistent, or conflicts with the options.</exception>
     /// <exception cref="NotSupportedException">
-    /// A value has no canonical form, or a turn has too many effects to try every way of crashing in it.
+    /// A value has no canonical form, or crashes are allowed and a turn sends to too many addresses.
     /// </exception>
     public static CheckResult Check(Scenario scenario, CheckOptions? options = null) =>
         new CheckRun(
@@ -35,7 +35,9 @@ public static class ModelChecker
     /// Computes which decisions are still reachable from every world of a consensus scenario, and checks the lemmas of Fischer, Lynch and
     /// Paterson (1985) against the result.
     /// </summary>
-    /// <exception cref="ArgumentException">The scenario has no <see cref="Scenario.Decision"/>, or is inconsistent.</exception>
+    /// <exception cref="ArgumentException">
+    /// The scenario has no <see cref="Scenario.Decision"/> or is inconsistent, or the options ask for symmetry.
+    /// </exception>
     public static ValencyResult Valency(Scenario scenario, CheckOptions? options = null) =>
         new ValencyRun(scenario, options ?? CheckOptions.Default).Run();
 

@@ -4,7 +4,7 @@ namespace ActorLab.Checking;
 
 public sealed record IsolationOptions
 {
-    /// <summary>The level that matters. The others get only a short search and may stay undecided. Null for all.</summary>
+    /// <summary>The level to decide. The others get only a short search and may stay undecided. Null to decide all levels.</summary>
     public IsolationLevel? Level { get; init; }
 
     /// <summary>The value of a register before the first write, by key. Lists start empty.</summary>
@@ -60,16 +60,19 @@ public sealed record Anomaly(string Name, IsolationLevel RulesOut, string Summar
     /// <summary>The name for a read of a value that no transaction wrote.</summary>
     public const string GarbageRead = "garbage-read";
 
-    /// <summary>Such as <c>write skew</c>; null if it has none.</summary>
+    /// <summary>The anomaly's everyday name, such as <c>write skew</c>; null if it has none.</summary>
     public string? CommonName { get; init; }
 
-    /// <summary>None if reads alone show the anomaly. Two if it hinges on the unknown order of two writes: one for each order.</summary>
+    /// <summary>
+    /// The dependency cycles that prove the anomaly: none if reads alone show it, and two if it depends on the unknown order of two writes,
+    /// one for each order.
+    /// </summary>
     public Seq<Seq<Dependency>> Cycles { get; init; }
 
     /// <summary>The steps that the summary refers to.</summary>
     internal Seq<Citation> Cited { get; init; }
 
-    /// <summary>What explanations call a transaction: T1 is the first of the history.</summary>
+    /// <summary>The name that explanations use for the transaction at this index: T1 for index 0.</summary>
     public static string NameOf(int transaction) => $"T{transaction + 1}";
 }
 

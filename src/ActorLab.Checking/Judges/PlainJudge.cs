@@ -2,16 +2,16 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>What a history does not say about the system that it was recorded from.</summary>
+/// <summary>Facts about the system under test that a judge needs but cannot learn from the history.</summary>
 public sealed record PlainOptions
 {
     /// <summary>
-    /// Whether these break it: a stale read of a set or a counter, a doubled or reordered element of a queue, an echo without an answer.
-    /// Null judges as Jepsen and Maelstrom do: see docs/tools/judge-sets-and-queues.md.
+    /// Whether these count as violations: a stale read of a set or counter, a duplicated or reordered queue element, an unanswered echo. If
+    /// null, they are judged as Jepsen and Maelstrom do: see docs/tools/judge-sets-and-queues.md.
     /// </summary>
     public bool? Strict { get; init; }
 
-    /// <summary>The sum of a bank's accounts. Null takes the sum that most reads have.</summary>
+    /// <summary>The expected sum of a bank's accounts; null to use the sum that most reads show.</summary>
     public long? Total { get; init; }
 
     /// <summary>Whether a bank's accounts may be overdrawn.</summary>
@@ -30,6 +30,7 @@ public static class PlainJudges
         new ConvergenceJudge(),
     ];
 
+    /// <summary>Returns the judge with this name, as in <c>lab judge NAME</c>.</summary>
     /// <exception cref="ArgumentException">No judge has that name.</exception>
     public static PlainJudge Named(string name) => All.FirstOrDefault(judge => judge.Name == name)
         ?? throw new ArgumentException(
@@ -46,7 +47,7 @@ public abstract class PlainJudge
     private protected PlainJudge(string name, string claim, params string[] functions) =>
         (Name, Claim, Functions) = (name, claim, functions);
 
-    /// <summary>As in <c>lab judge NAME</c>.</summary>
+    /// <summary>The judge's name, as in <c>lab judge NAME</c>.</summary>
     public string Name { get; }
 
     /// <summary>What it checks, as a sentence.</summary>

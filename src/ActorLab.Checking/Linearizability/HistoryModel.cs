@@ -3,31 +3,32 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// What a history is held against. It says which operations touch which object: objects are judged one by one, since a
-/// history is linearizable exactly if each object's part of it is (Herlihy and Wing 1990, locality; Horn and Kroening
-/// 2015, P-compositionality).
+/// The model that a history is checked against. It assigns operations to objects, which are judged separately, because a history is
+/// linearizable if and only if each object's part is (Herlihy and Wing 1990, locality; Horn and Kroening 2015, P-compositionality).
 /// </summary>
 public abstract class HistoryModel
 {
-    /// <summary>The objects that belong to no algorithm.</summary>
+    /// <summary>The built-in models that belong to no algorithm: register, CAS register, key-value store, mutex and queue.</summary>
     public static IReadOnlyList<HistoryModel> Textbook =>
         [ValueModel.Register, ValueModel.CasRegister, ValueModel.KeyValue, MutexModel.Instance, QueueModel.Instance];
 
-    /// <summary>As users write it, such as <c>cas-register</c>.</summary>
+    /// <summary>The name on the command line, such as <c>cas-register</c>.</summary>
     public abstract string Name { get; }
 
-    /// <summary>A sentence: the operations and the state at the start.</summary>
+    /// <summary>A short description of the operations and the initial state.</summary>
     public abstract string Summary { get; }
 
-    /// <summary>The object that an operation touches; null where it may touch all, so that nothing can be split.</summary>
+    /// <summary>
+    /// Returns the key of the object that an operation accesses. Null means that it may access any, so the history cannot be split.
+    /// </summary>
     public virtual string? ObjectOf(HistoryOperation operation) => "";
 
-    /// <summary>The specification of one object, and the kind of each operation on it.</summary>
-    /// <param name="operations">Those that succeeded, and those of unknown outcome.</param>
+    /// <summary>Builds the specification of one object, and assigns a kind to each operation on it.</summary>
+    /// <param name="operations">The object's successful operations and those of unknown outcome.</param>
     /// <param name="kinds">
-    /// Gets the kinds; <see cref="Specification.None"/> for an operation that fits everywhere and changes nothing.
+    /// Receives each operation's kind, or <see cref="Specification.None"/> for one that is always possible and changes nothing.
     /// </param>
-    /// <exception cref="ArgumentException">An operation that this object does not have, as a sentence.</exception>
+    /// <exception cref="ArgumentException">The model does not support one of the operations.</exception>
     public abstract Specification Specify(ReadOnlySpan<HistoryOperation> operations, Span<int> kinds);
 
     /// <summary>The operation in a few words, such as <c>write 3</c> or <c>read: 4</c>.</summary>

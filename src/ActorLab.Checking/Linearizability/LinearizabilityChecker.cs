@@ -4,14 +4,14 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>
-/// Judges whether a history is linearizable: whether each operation can be given a moment between its invocation and its
-/// return such that, in the order of these moments, every reply is the one that the model gives. Operations that failed
-/// have no moment; one of unknown outcome has one at any time after its invocation, or none.
+/// Checks whether a history is linearizable: whether each operation can be assigned an instant between its invocation and its return so
+/// that, in that order, every reply is the one the model gives. Failed operations take no effect. An operation of unknown outcome may take
+/// effect at any time after its invocation, or never.
 /// </summary>
 public static class LinearizabilityChecker
 {
     /// <summary>Judges a history; the verdict is certain unless it is <see cref="LinearizabilityVerdict.Unknown"/>.</summary>
-    /// <exception cref="ArgumentException">An operation that the model does not have, or that ends before it begins.</exception>
+    /// <exception cref="ArgumentException">An operation is not supported by the model, or ends before it begins.</exception>
     public static LinearizabilityResult Check(History history, HistoryModel model, LinearizabilityOptions? options = null)
     {
         options ??= LinearizabilityOptions.Default;

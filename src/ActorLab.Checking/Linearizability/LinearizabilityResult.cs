@@ -2,24 +2,24 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>Whether a history could be that of objects that do one operation after the other.</summary>
+/// <summary>Whether a history is linearizable.</summary>
 public enum LinearizabilityVerdict
 {
     Linearizable,
     NotLinearizable,
 
-    /// <summary>A limit was reached before either was certain, or no operation had an answer to judge.</summary>
+    /// <summary>A limit was reached before the search could decide, or no operation had an answer to judge.</summary>
     Unknown,
 }
 
-/// <summary>What a judgement may take.</summary>
+/// <summary>The time, memory and threads that a linearizability check may use.</summary>
 public sealed record LinearizabilityOptions
 {
     public static readonly LinearizabilityOptions Default = new();
 
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>What the table of one object's search may take.</summary>
+    /// <summary>The memory limit for the search of one object, in bytes.</summary>
     public long MemoryBytes { get; init; } = 1L << 30;
 
     /// <summary>
@@ -31,11 +31,11 @@ public sealed record LinearizabilityOptions
     public CancellationToken Cancellation { get; init; }
 }
 
-/// <summary>The judgement of a history.</summary>
-/// <param name="Verdict">Of the whole.</param>
-/// <param name="Objects">Of each object, up to the first that is not linearizable.</param>
-/// <param name="Reason">Why the verdict is unknown, as a sentence.</param>
-/// <param name="Configurations">How many configurations the searches entered.</param>
+/// <summary>The result of a linearizability check.</summary>
+/// <param name="Verdict">The verdict on the whole history.</param>
+/// <param name="Objects">The result for each object, up to the first that is not linearizable.</param>
+/// <param name="Reason">Why the verdict is unknown, as a sentence; null if it is known.</param>
+/// <param name="Configurations">How many configurations the searches visited.</param>
 /// <param name="Elapsed">How long it took.</param>
 public sealed record LinearizabilityResult(
     LinearizabilityVerdict Verdict, Seq<ObjectJudgement> Objects, string? Reason, long Configurations, TimeSpan Elapsed)
@@ -49,25 +49,27 @@ public sealed record LinearizabilityResult(
     /// <summary>True if the verdict is unknown because there was nothing to judge.</summary>
     internal bool LacksEvidence { get; init; }
 
-    /// <summary>The object that is not linearizable.</summary>
+    /// <summary>The object that is not linearizable; null if there is none.</summary>
     public ObjectJudgement? Culprit => Objects.FirstOrDefault(one => one.Verdict == LinearizabilityVerdict.NotLinearizable);
 }
 
-/// <summary>The judgement of the operations on one object. Numbers are places in the history.</summary>
-/// <param name="Object">Its key; null for all objects in one.</param>
+/// <summary>The result for the operations on one object. Operations are identified by their indexes in the history.</summary>
+/// <param name="Object">The object's key; null if all objects were judged together.</param>
 /// <param name="Verdict">Whether these operations are linearizable.</param>
 /// <param name="Order">
-/// A witness. Of a linearizable object an order of its operations; those of unknown outcome that it does not need are not
-/// in it. Of another an order of its longest linearizable prefix.
+/// A witness. For a linearizable object, a valid order of its operations, without those of unknown outcome that it does not need.
+/// Otherwise, a valid order of its longest linearizable prefix.
 /// </param>
-/// <param name="Broken">What cannot be linearized; null where everything can.</param>
+/// <param name="Broken">Where the operations stop being linearizable; null if no violation was found.</param>
 public sealed record ObjectJudgement(string? Object, LinearizabilityVerdict Verdict, Seq<int> Order, BrokenPrefix? Broken);
 
 /// <summary>Where the operations on one object stop being linearizable.</summary>
 /// <param name="Operation">
-/// Up to just before its return there is an order of all that returned; with its return there is none.
+/// The index of the operation whose return breaks linearizability. The history is linearizable until just before that return.
 /// </param>
-/// <param name="Open">The other operations that were open then and are not in the order: none of them helps.</param>
-/// <param name="State">The state that the order of the prefix leaves.</param>
+/// <param name="Open">
+/// The other operations that were open at that point and are not in the order. None of them can explain the reply.
+/// </param>
+/// <param name="State">The object's state after the linearizable prefix, as text.</param>
 /// <param name="IsLongest">False when a limit kept the search from finding the longest prefix: there may be a longer one.</param>
 public sealed record BrokenPrefix(int Operation, Seq<int> Open, string State, bool IsLongest);

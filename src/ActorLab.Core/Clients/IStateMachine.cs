@@ -1,34 +1,34 @@
 namespace ActorLab.Core;
 
-/// <summary>How a command touches a replicated state machine.</summary>
+/// <summary>How a command accesses a replicated state machine.</summary>
 public enum Access
 {
-    /// <summary>It may change the state: it goes through the log.</summary>
+    /// <summary>The command may change the state, so it goes through the log.</summary>
     Write,
 
-    /// <summary>It changes nothing, and must see every write that was acknowledged before it was asked.</summary>
+    /// <summary>The command only reads, and must see every write that was acknowledged before it was submitted.</summary>
     Read,
 
-    /// <summary>It changes nothing, and may see an older state: any server answers from what it has applied.</summary>
+    /// <summary>The command only reads, and may see an older state, so any server can answer it from what it has applied.</summary>
     StaleRead,
 }
 
 /// <summary>
-/// What a replicated service does with its commands, in the order of its log. Pure and deterministic: equal states and
+/// The state machine of a replicated service, which applies commands in log order. It must be pure and deterministic: equal states and
 /// commands give equal states and replies on every server.
 /// </summary>
 public interface IStateMachine<TState, TCommand, TReply>
 {
     TState Initial { get; }
 
-    /// <summary>The state after a command, and its answer; the same state for a command that only reads.</summary>
+    /// <summary>Applies a command, and returns the next state and the reply. A read-only command returns the same state.</summary>
     (TState State, TReply Reply) Apply(TState state, TCommand command);
 
     Access AccessOf(TCommand command);
 
-    /// <summary>Why a command is not taken at all, as a sentence; null when it is.</summary>
+    /// <summary>Validates a command. Returns a sentence that says why it is rejected, or null if it is accepted.</summary>
     string? Refusal(TCommand command);
 
-    /// <summary>About how many bytes the command takes in a message; a bound for batches.</summary>
+    /// <summary>The approximate size of the command in a message, in bytes. It is used to limit batches.</summary>
     int SizeOf(TCommand command);
 }

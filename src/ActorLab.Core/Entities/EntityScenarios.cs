@@ -4,13 +4,13 @@ namespace ActorLab.Core.Entities;
 public static class EntityScenarios
 {
     /// <summary>
-    /// The scenario with a kind of entities: a region on each of its nodes and a journal on one. Its roles that speak
-    /// <typeparamref name="TMessage"/> can then tell any entity of the kind, and so can the entities themselves.
+    /// Returns the scenario with a kind of entity added: a region on each of its nodes and a journal on one. The entities, and the
+    /// scenario's roles that use <typeparamref name="TMessage"/>, can then send to any entity of that kind.
     /// </summary>
-    /// <param name="scenario">With its ordinary roles in place.</param>
-    /// <param name="kind">Their name.</param>
+    /// <param name="scenario">A scenario whose ordinary roles are already placed.</param>
+    /// <param name="kind">The kind of entity.</param>
     /// <param name="role">The role that each entity plays.</param>
-    /// <param name="journalNode">Where their disks are kept.</param>
+    /// <param name="journalNode">The node that stores the entities' disks.</param>
     public static Scenario WithEntities<TState, TDisk, TMessage>(
         this Scenario scenario, EntityKind kind, IRole<TState, TDisk, TMessage> role, NodeId journalNode)
         where TState : class, IOnDisk<TDisk>
@@ -22,8 +22,9 @@ public static class EntityScenarios
         };
 
     /// <summary>
-    /// The same for a <see cref="ClusterForm"/> that <see cref="ClusterForm.IsSharded"/>: Akka.Cluster.Sharding places the entities and routes
-    /// their messages, and the journal is a database that all nodes share. Only the cluster can run it.
+    /// Returns the scenario with a kind of entity added, for a <see cref="ClusterForm"/> with <see cref="ClusterForm.IsSharded"/> set.
+    /// Akka.Cluster.Sharding places the entities and routes their messages, and the journal is a database that all nodes share. Only the
+    /// cluster can run the result.
     /// </summary>
     public static Scenario WithShardedEntities<TState, TDisk, TMessage>(this Scenario scenario, EntityKind kind, IRole<TState, TDisk, TMessage> role)
         where TState : class, IOnDisk<TDisk>

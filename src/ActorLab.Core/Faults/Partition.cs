@@ -21,8 +21,8 @@ public static class Partition
     }
 
     /// <summary>
-    /// Arranges the nodes in a ring in which each reaches only enough of its nearest neighbours to form a majority with them. With five or
-    /// more nodes, no two reach the same majority.
+    /// Arranges the nodes in a ring in which each reaches only its nearest neighbours on both sides, enough to form a majority. With four
+    /// or more nodes, no two reach the same majority.
     /// </summary>
     public static Set<Link> MajorityRing(Set<NodeId> nodes)
     {

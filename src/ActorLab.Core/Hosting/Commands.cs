@@ -2,76 +2,84 @@ using System.Text.Json.Nodes;
 
 namespace ActorLab.Core;
 
-/// <summary>A moment in a turn at which the command <c>crash-after</c> can let a node crash.</summary>
-/// <param name="Name">What the user types.</param>
-/// <param name="When">A phrase for people, such as <c>when its decision is on disk</c>.</param>
-/// <param name="Role">Whose turn.</param>
-/// <param name="Note">What the role notes in that turn.</param>
-/// <param name="AfterDisk">Whether the turn's disk is written by then; its messages are never sent.</param>
+/// <summary>A point in a turn at which the <c>crash-after</c> command can crash a node.</summary>
+/// <param name="Name">The name that the user types.</param>
+/// <param name="When">A phrase that describes the point, such as <c>when its decision is on disk</c>.</param>
+/// <param name="Role">The name of the role that takes the turn.</param>
+/// <param name="Note">The text of the note that identifies the turn.</param>
+/// <param name="AfterDisk">Whether the turn's disk is written before the crash. Its messages are never sent.</param>
 public sealed record CrashMoment(string Name, string When, string Role, string Note, bool AfterDisk)
 {
-    /// <summary>What the command <c>recover</c> reports after such a crash; null for nothing.</summary>
+    /// <summary>What the <c>recover</c> command reports after such a crash; null for no report.</summary>
     public RecoveryReport? Recovery { get; init; }
 }
 
-/// <summary>Tells what became of the work that a crash interrupted.</summary>
+/// <summary>Reports what happened to the work that a crash interrupted.</summary>
 /// <param name="Role">The role whose facts it reads.</param>
-/// <param name="Describe">Gets the facts from before the restart and the current ones. Called again until its answer is final.</param>
+/// <param name="Describe">
+/// Given the facts from before the restart and the current ones, returns the lines to show. It is called again until its answer is final.
+/// </param>
 public sealed record RecoveryReport(string Role, Func<Seq<RoleReport>, Seq<RoleReport>, (bool IsFinal, Seq<string> Lines)> Describe);
 
-/// <summary>A page of text that a command prints, whether the algorithm runs or not.</summary>
-/// <param name="Name">The command.</param>
+/// <summary>A page of text that a command prints, whether or not the algorithm is running.</summary>
+/// <param name="Name">The command's name.</param>
 /// <param name="Summary">One sentence.</param>
-/// <param name="Show">Writes it.</param>
+/// <param name="Show">Writes the text.</param>
 public sealed record Listing(string Name, string Summary, Action<OutputWriter> Show);
 
-/// <summary>A part of a role's state that may be long, such as a log: a command and a route read some entries of it.</summary>
-/// <param name="Name">The command, and the route behind the scenario's name.</param>
+/// <summary>A potentially long part of a role's state, such as a log. A command and an HTTP route read a range of its entries.</summary>
+/// <param name="Name">The command's name, which is also the route's path after the scenario's name.</param>
 /// <param name="Summary">One sentence.</param>
-/// <param name="Role">Whose state.</param>
-/// <param name="Read">From the state, the first index that was asked for (null for the end) and the number of entries, on the node.</param>
-/// <param name="Show">Writes what was read, with the name of the node.</param>
+/// <param name="Role">The name of the role whose state is read.</param>
+/// <param name="Read">
+/// Runs on the node and reads the entries, given the state, the first index (null for the last entries) and the number of entries.
+/// </param>
+/// <param name="Show">Prints the entries, given the name of the node they came from.</param>
 public sealed record Excerpt(
     string Name, string Summary, string Role, Func<object, long?, int, JsonObject> Read, Action<OutputWriter, string, JsonObject> Show);
 
-/// <summary>What the lab knows of one node, for the status of an algorithm.</summary>
-/// <param name="Node">Its name.</param>
-/// <param name="Life">What becomes of its process, for people.</param>
-/// <param name="IsRunning">Whether its process runs.</param>
-/// <param name="Facts">What the inspector says of the role, of several the first; null where it did not answer.</param>
-/// <param name="Halt">Why a role there runs no more though its process does; null where all do. The lab prints it below the status.</param>
+/// <summary>What the lab knows about one node, for an algorithm's <c>status</c> command.</summary>
+/// <param name="Node">The node's name.</param>
+/// <param name="Life">The status of its process, for display.</param>
+/// <param name="IsRunning">Whether its process is running.</param>
+/// <param name="Facts">The inspector's facts about the role, or about the first of several; null if the node did not answer.</param>
+/// <param name="Halt">Why a role has halted although its process is running; null if none has. The lab prints it below the status.</param>
 public sealed record RoleReport(string Node, Cell Life, bool IsRunning, JsonObject? Facts, string? Halt)
 {
-    /// <summary>What the inspectors say of all roles that were asked; those that did not answer, or are not there, are missing.</summary>
+    /// <summary>
+    /// The facts of all the requested roles, by role name. Roles that did not answer or are not on this node are missing.
+    /// </summary>
     public Map<string, JsonObject> Roles { get; init; }
 }
 
-/// <summary>The status of an algorithm, from what its nodes say.</summary>
-/// <param name="Summary">One sentence on what it shows.</param>
-/// <param name="Roles">The roles whose facts it wants.</param>
-/// <param name="Show">Writes it, with who leads and in which term; null where nobody does.</param>
+/// <summary>Defines an algorithm's <c>status</c> command, which is built from reports of its nodes.</summary>
+/// <param name="Summary">One sentence that says what it shows.</param>
+/// <param name="Roles">The names of the roles whose facts it needs.</param>
+/// <param name="Show">Prints the status, given the reports and the current leader, which is null if there is none.</param>
 public sealed record StatusForm(string Summary, Seq<string> Roles, Action<OutputWriter, Seq<RoleReport>, LeaderInTerm?> Show)
 {
-    /// <summary>Of one role.</summary>
+    /// <summary>Creates a status that needs the facts of only one role.</summary>
     public StatusForm(string summary, string role, Action<OutputWriter, Seq<RoleReport>, LeaderInTerm?> show)
         : this(summary, [role], show)
     {
     }
 }
 
-/// <summary>Who leads.</summary>
-/// <param name="Node">The leader.</param>
-/// <param name="Term">In the algorithm's own count.</param>
+/// <summary>The current leader and its term.</summary>
+/// <param name="Node">The leader's node.</param>
+/// <param name="Term">The term, or the algorithm's equivalent.</param>
 public sealed record LeaderInTerm(string Node, long Term);
 
-/// <summary>How to see who leads: in a role whose state has a certain fact.</summary>
-/// <param name="Role">The role whose state tells.</param>
-/// <param name="Fact">The fact that tells.</param>
-/// <param name="Is">What it is where the role leads.</param>
-/// <param name="Term">The fact with the number of the leadership: of several, the highest counts.</param>
+/// <summary>How to find an algorithm's leader: it is the role in which a given fact has a given value.</summary>
+/// <param name="Role">The name of the role to inspect.</param>
+/// <param name="Fact">The name of the fact that identifies a leader.</param>
+/// <param name="Is">The value that this fact has in a leader.</param>
+/// <param name="Term">The name of the fact that holds the term. If several roles claim to be the leader, the highest term wins.</param>
 public sealed record Leading(string Role, string Fact, string Is, string Term)
 {
-    /// <summary>The message that lets a role stand for election now: the command <c>elect</c>; null where there is none.</summary>
+    /// <summary>
+    /// Creates the message that makes a role start an election now, for the <c>elect</c> command; null if there is no such message.
+    /// </summary>
     public Func<object>? Stand { get; init; }
 
     /// <summary>
@@ -80,6 +88,9 @@ public sealed record Leading(string Role, string Fact, string Is, string Term)
     /// </summary>
     public Func<string, string?> NewsIn { get; init; } = _ => null;
 
-    /// <summary>Why a node cannot win an election, as a sentence, from the facts of all nodes and who leads; null where it may.</summary>
+    /// <summary>
+    /// Given a node, the reports of all nodes and the current leader, returns a sentence that says why the node cannot win an election, or
+    /// null if it can.
+    /// </summary>
     public Func<string, Seq<RoleReport>, string?, string?> WhyNot { get; init; } = (_, _, _) => null;
 }

@@ -1,13 +1,13 @@
 namespace ActorLab.Core;
 
-/// <summary>Runs on the cluster what the checker explores.</summary>
+/// <summary>Lets a scenario family run on a real cluster.</summary>
 public static class FamilyOnCluster
 {
     private const int MaxFactLength = 200;
 
     /// <summary>
-    /// A form under the family's name and with its parameters. Its palette has <c>status</c>, which shows the fields of each role's
-    /// state, and a command for each of the scenario's <see cref="Scenario.Operations"/>. Refine it using <c>with</c>.
+    /// Creates a cluster form with the family's name and parameters. Its commands are <c>status</c>, which shows the fields of each role's
+    /// state, and one for each of the scenario's <see cref="Scenario.Operations"/>. Customize it using <c>with</c>.
     /// </summary>
     public static ClusterForm OnCluster(this ScenarioFamily family)
     {

@@ -1,12 +1,12 @@
 namespace ActorLab.Core;
 
-/// <summary>Fits reliable links to a scenario, and looks through them.</summary>
+/// <summary>Wraps a scenario's roles in reliable links, and unwraps their states.</summary>
 public static class ReliableLinks
 {
     /// <summary>
-    /// The same scenario on a network that loses, repeats and reorders messages, with a
-    /// <see cref="ReliableLink{TState,TDisk,TMessage}"/> around each role. Nothing else changes for its author: users say what they say
-    /// without links, and properties, observers, highlights and inspectors see the states of the roles themselves.
+    /// Returns the scenario on a network that loses, duplicates and reorders messages, with each role wrapped in a
+    /// <see cref="ReliableLink{TState,TDisk,TMessage}"/>. The links are transparent: users' operations are unchanged, and properties,
+    /// observers, highlights and inspectors see the roles' own states.
     /// </summary>
     public static Scenario OverReliableLinks(this Scenario scenario) => scenario with
     {
@@ -17,10 +17,10 @@ public static class ReliableLinks
         Normalisation = null, // the numbers of links cannot be shifted
     };
 
-    /// <summary>The state of a role, without the link that it may have around it.</summary>
+    /// <summary>Returns a role's own state, unwrapping its reliable link if it has one.</summary>
     public static object RoleState(object state) => state is IWrapped link ? link.Within : state;
 
-    /// <summary>The state of a role, without the link that it may have around it; null for one of another type.</summary>
+    /// <summary>Returns a role's own state, unwrapping its reliable link if it has one; null if the state is of another type.</summary>
     public static TState? RoleState<TState>(object? state)
         where TState : class => state as TState ?? (state as IWrapped)?.Within as TState;
 

@@ -5,10 +5,10 @@ public enum TxnOrder
 {
     None,
 
-    /// <summary>Those that its own client had completed.</summary>
+    /// <summary>After every transaction that the same client had completed before it began.</summary>
     Session,
 
-    /// <summary>Those that any client had completed.</summary>
+    /// <summary>After every transaction that any client had completed before it began.</summary>
     RealTime,
 }
 
@@ -28,7 +28,7 @@ public sealed class IsolationLevel
 
     private IsolationLevel(string name, int strength, TxnOrder order) => (Name, _strength, Order) = (name, strength, order);
 
-    /// <summary>Each level comes after all that it implies.</summary>
+    /// <summary>All levels, each listed after every level that it implies.</summary>
     public static IReadOnlyList<IsolationLevel> All { get; } =
     [
         ReadUncommitted, ReadCommitted, SnapshotIsolation, StrongSessionSnapshotIsolation, StrongSnapshotIsolation,

@@ -2,7 +2,9 @@ using MemoryPack;
 
 namespace ActorLab.Core;
 
-/// <summary>A transaction in a history. As a command its reads are empty; the reply repeats the steps with what was read.</summary>
+/// <summary>
+/// A transaction in a history. In the command, reads have no values; the reply repeats the steps with the values that were read.
+/// </summary>
 [MemoryPackable]
 public sealed partial record Txn(Seq<TxnStep> Steps)
 {
@@ -30,7 +32,7 @@ public sealed partial record TxnStep(TxnStepKind Kind, string Key, string? Value
 {
     private const int MaxElementsShown = 8;
 
-    /// <summary>Tells the read of an empty list from that of a register which holds nothing.</summary>
+    /// <summary>Distinguishes a read of an empty list from a read of an empty register.</summary>
     public bool IsListRead { get; init; }
 
     public static TxnStep Read(string key, string? value = null) => new(TxnStepKind.Read, key, value, default);
@@ -41,7 +43,7 @@ public sealed partial record TxnStep(TxnStepKind Kind, string Key, string? Value
 
     public static TxnStep Append(string key, string value) => new(TxnStepKind.Append, key, value, default);
 
-    /// <summary>In the past tense, such as <c>appended 3 to x</c>. Long values and lists are abridged.</summary>
+    /// <summary>Describes the step in the past tense, such as <c>appended 3 to x</c>. Long values and lists are abridged.</summary>
     public override string ToString() => ToString([]);
 
     /// <param name="cited">Positions in a long list that stay visible, with their neighbours. Without any, its end does.</param>

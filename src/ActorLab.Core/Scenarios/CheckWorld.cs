@@ -2,7 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace ActorLab.Core;
 
-/// <summary>Which network and which faults a scenario gets instead of its own; null where its own stays.</summary>
+/// <summary>
+/// Overrides a scenario's network and fault budget for the model checker. A flag turns that <see cref="Network"/> option on; a null count
+/// keeps the scenario's own.
+/// </summary>
 public sealed record CheckWorld
 {
     public bool Lossy { get; init; }
@@ -23,7 +26,7 @@ public sealed record CheckWorld
 
     public int? Duplicates { get; init; }
 
-    /// <summary>Whether anything is asked for.</summary>
+    /// <summary>Whether any override is set.</summary>
     [JsonIgnore]
     public bool IsGiven => this != new CheckWorld();
 

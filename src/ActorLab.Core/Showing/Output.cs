@@ -14,12 +14,12 @@ public enum Tone
     Strong,
 }
 
-/// <summary>A piece of output: its text, what it means, and for machines its value where that is more than text.</summary>
+/// <summary>A piece of output: its text, its tone, and optionally a typed value for JSON output.</summary>
 /// <param name="Text">Any text; renderers escape what a terminal would act on.</param>
 /// <param name="Tone">What the text means.</param>
 public sealed record Cell(string Text, Tone Tone = Tone.Plain)
 {
-    /// <summary>A number or truth value in <c>--json</c> output; null where the text is all there is.</summary>
+    /// <summary>The number or boolean to use in <c>--json</c> output; null to use the text.</summary>
     public JsonValue? Value { get; init; }
 
     public static Cell Good(Cell cell) => cell with { Tone = Tone.Good };
@@ -46,7 +46,7 @@ public sealed record Cell(string Text, Tone Tone = Tone.Plain)
     public static implicit operator Cell(bool truth) => new(truth ? "yes" : "no") { Value = JsonValue.Create(truth) };
 }
 
-/// <summary>Where a column's text stands.</summary>
+/// <summary>The horizontal alignment of a column.</summary>
 public enum Align
 {
     Left,
@@ -54,7 +54,7 @@ public enum Align
     Center,
 }
 
-/// <summary>A column of a table. A string is a column that stands left.</summary>
+/// <summary>A column of a table. A string converts to a left-aligned column.</summary>
 public sealed record Column(string Name, Align Align = Align.Left)
 {
     public static Column Right(string name) => new(name, Align.Right);
@@ -64,7 +64,7 @@ public sealed record Column(string Name, Align Align = Align.Left)
     public static implicit operator Column(string name) => new(name);
 }
 
-/// <summary>One event of a command's output: what is said, never how it looks.</summary>
+/// <summary>One event of a command's output. It carries the content and leaves the formatting to the renderer.</summary>
 public abstract record Output
 {
     private Output()
@@ -83,15 +83,15 @@ public abstract record Output
         IReadOnlyList<IReadOnlyList<Cell>> Rows,
         string? Title = null) : Output;
 
-    /// <summary>What the command is doing now: a later event replaces it.</summary>
+    /// <summary>A progress message, which the next event replaces.</summary>
     public sealed record Progress(string Text) : Output;
 
-    /// <summary>A JSON object for machines, which a terminal shows as JSON too.</summary>
+    /// <summary>A machine-readable JSON object. A terminal shows it as JSON too.</summary>
     public sealed record Data(JsonObject Json) : Output;
 
     /// <summary>Why the command did not succeed, in one sentence.</summary>
     public sealed record Error(string Sentence) : Output;
 
-    /// <summary>The last event: 0 done, 1 failed, 2 bad input.</summary>
+    /// <summary>The last event, with the exit code: 0 for success, 1 for failure, 2 for bad input.</summary>
     public sealed record Exit(int Code) : Output;
 }

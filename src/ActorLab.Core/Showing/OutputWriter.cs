@@ -1,8 +1,8 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// Where a command, or an algorithm's answer to people, is written: lines and tables, whose looks are the reader's business. The
-/// methods may be called from any thread, but whoever wants lines in order writes them in order.
+/// Writes the output of a command or an algorithm as lines and tables, and leaves the formatting to the renderer. Any thread may call its
+/// methods, but the order of concurrent calls is undefined.
 /// </summary>
 public class OutputWriter(Action<Output> write)
 {
@@ -12,13 +12,13 @@ public class OutputWriter(Action<Output> write)
     /// <summary>One line in pieces: <c>c.Line("n1 is ", Cell.Good("up"))</c>.</summary>
     public void Line(Cell first, Cell second, params IReadOnlyList<Cell> more) => Write(new Output.Line([first, second, .. more]));
 
-    /// <summary>A line that is one piece.</summary>
+    /// <summary>Writes one cell as a line.</summary>
     public void Say(Cell cell) => Line(cell.Text, cell.Tone);
 
     /// <summary>
     /// A table: <c>c.Table(["node", Column.Right("term")], nodes.Select(n => new Cell[] { n.Name, n.Term }))</c>.
     /// </summary>
-    /// <exception cref="ArgumentException">A row has another number of cells than there are columns.</exception>
+    /// <exception cref="ArgumentException">A row does not have one cell per column.</exception>
     public void Table(IReadOnlyList<Column> columns, IEnumerable<IReadOnlyList<Cell>> rows, string? title = null)
     {
         var kept = rows.ToList();

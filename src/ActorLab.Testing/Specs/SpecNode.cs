@@ -57,7 +57,7 @@ public sealed class SpecNode
     /// <summary>Submits a user's operation to a role on this node, and waits for the outcome.</summary>
     /// <param name="role">The role's name, such as <c>client</c>.</param>
     /// <param name="build">Builds the message, given the operation number that the role must report.</param>
-    /// <param name="limit">How long the operation may take. If the message carries a time limit, pass the same one.</param>
+    /// <param name="limit">The time limit that the role was given. The wait ends a little after it.</param>
     /// <returns>The outcome. If the node is down, the operation fails at once.</returns>
     public Task<OperationResult> Submit(string role, Func<long, object> build, TimeSpan limit) =>
         _boot?.Lab is not null

@@ -3,19 +3,19 @@ using LongMap = ActorLab.Checking.Kernel.LongMap;
 
 namespace ActorLab.Checking;
 
-/// <summary>Objects that hold one value: registers, and the keys of a store whose values are texts.</summary>
+/// <summary>Models of objects that hold one value: registers, and the keys of a store of strings.</summary>
 public sealed class ValueModel : HistoryModel
 {
-    /// <summary>Reads and writes.</summary>
+    /// <summary>A register with read and write. It starts as nil.</summary>
     public static readonly ValueModel Register = new(
         "register", "read and write; nil at the start", null, command => command is ObjectCommand.Read or ObjectCommand.Write);
 
-    /// <summary>Reads, writes and comparisons.</summary>
+    /// <summary>A register with read, write and compare-and-set. It starts as nil.</summary>
     public static readonly ValueModel CasRegister = new(
         "cas-register", "read, write and cas; nil at the start", null,
         command => command is ObjectCommand.Read or ObjectCommand.Write or ObjectCommand.CompareAndSet);
 
-    /// <summary>A store of texts by key, in which a missing key is an empty text.</summary>
+    /// <summary>A key-value store of strings, in which a missing key reads as the empty string.</summary>
     public static readonly ValueModel KeyValue = new(
         "kv", "get, put, append, delete and cas by key; every key is \"\" at the start", "",
         command => command is ObjectCommand.Read or ObjectCommand.Write or ObjectCommand.CompareAndSet or ObjectCommand.Append or ObjectCommand.Delete);
@@ -33,7 +33,7 @@ public sealed class ValueModel : HistoryModel
 
     public override string Summary { get; }
 
-    /// <summary>The same, holding this value at the start.</summary>
+    /// <summary>Returns a copy of the model with a different initial value.</summary>
     public ValueModel StartingWith(string? value) => new(Name, Summary.Replace("nil at the start", $"{value ?? "nil"} at the start", StringComparison.Ordinal), value, _accepts);
 
     public override string? ObjectOf(HistoryOperation operation) =>
