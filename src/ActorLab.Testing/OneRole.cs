@@ -24,8 +24,10 @@ public sealed class OneRole<TState, TDisk, TMessage>
 
     public TState State { get; private set; } = null!;
 
+    /// <summary>The effects that the role has requested since it was created, or since the last <see cref="Forget"/>.</summary>
     public List<Effect> Effects { get; } = [];
 
+    /// <summary>Delivers a message from the given address, such as <c>n2/client</c>.</summary>
     public OneRole<TState, TDisk, TMessage> Hear(string from, TMessage message)
     {
         Take(context => _role.Receive(State, Address.Parse(from), message, context));
@@ -53,6 +55,7 @@ public sealed class OneRole<TState, TDisk, TMessage>
         return this;
     }
 
+    /// <summary>Fires the timer with this name, whether or not the role started it.</summary>
     public OneRole<TState, TDisk, TMessage> Expire(string timer)
     {
         Take(context => _role.Expire(State, ActorLab.Core.Timer.Fixed(timer, TimeSpan.Zero), context));
@@ -66,12 +69,14 @@ public sealed class OneRole<TState, TDisk, TMessage>
         return this;
     }
 
+    /// <summary>Clears <see cref="Effects"/>. The role's state is unchanged.</summary>
     public OneRole<TState, TDisk, TMessage> Forget()
     {
         Effects.Clear();
         return this;
     }
 
+    /// <summary>The messages of type <typeparamref name="T"/> in <see cref="Effects"/> that were sent to this address, in order.</summary>
     public T[] Sent<T>(string to) => Effects.OfType<Effect.Send>()
         .Where(send => send.To == Address.Parse(to)).Select(send => send.Message).OfType<T>().ToArray();
 

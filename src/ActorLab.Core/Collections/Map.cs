@@ -39,10 +39,12 @@ public readonly partial struct Map<TKey, TValue>
         return found;
     }
 
+    /// <summary>Returns the value stored under a key, or the default value of its type if the key is missing.</summary>
     public TValue? Find(TKey key) => FindOr(key, default!);
 
     public TValue FindOr(TKey key, TValue otherwise) => _root?.Find(key, out var place) is { } leaf ? leaf.Values[place] : otherwise;
 
+    /// <summary>Returns a map in which the key has this value, whether or not the key was already present.</summary>
     public Map<TKey, TValue> Set(TKey key, TValue value) => new(_root?.Set(key, value) ?? new([key], [value]));
 
     public Map<TKey, TValue> SetAll(IEnumerable<KeyValuePair<TKey, TValue>> pairs) => pairs.Aggregate(this, (map, pair) => map.Set(pair.Key, pair.Value));

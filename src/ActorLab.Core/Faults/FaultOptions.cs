@@ -117,6 +117,7 @@ public sealed record FaultOptions
     /// <summary>The mean time between pauses of a node; zero for none.</summary>
     public TimeSpan PauseEvery { get; init; }
 
+    /// <summary>How long a paused node stays paused.</summary>
     public Wait PauseFor { get; init; } = Wait.Millis(20, 1_000);
 
     /// <summary>
@@ -128,6 +129,7 @@ public sealed record FaultOptions
     /// <summary>The mean time between partitions; zero for none. A new partition replaces the previous one.</summary>
     public TimeSpan PartitionEvery { get; init; }
 
+    /// <summary>How long a partition lasts.</summary>
     public Wait PartitionFor { get; init; } = Wait.Millis(50, 2_000);
 
     public Seq<PartitionShape> Shapes { get; init; } =
@@ -141,6 +143,7 @@ public sealed record FaultOptions
     /// <summary>The mean time between periods in which all messages to and from one node are slow; zero for none.</summary>
     public TimeSpan SlowEvery { get; init; }
 
+    /// <summary>How long a node's messages stay slow.</summary>
     public Wait SlowFor { get; init; } = Wait.Millis(50, 1_000);
 
     /// <summary>The extra delay of each message to or from a slow node.</summary>

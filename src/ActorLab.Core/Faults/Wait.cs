@@ -10,8 +10,10 @@ public readonly partial record struct Wait
     [JsonConstructor]
     internal Wait(long least, long most) => (Least, Most) = (least, most);
 
+    /// <summary>The shortest duration, in microseconds.</summary>
     public long Least { get; }
 
+    /// <summary>The longest duration, in microseconds.</summary>
     public long Most { get; }
 
     public static Wait Zero => default;
@@ -23,8 +25,10 @@ public readonly partial record struct Wait
         : throw new ArgumentException(
             $"{least} to {most} microseconds is not a range of durations: write the smaller end first, from 0.");
 
+    /// <summary>Creates a range from its two ends in milliseconds, each truncated to whole microseconds.</summary>
     public static Wait Millis(double least, double most) => Micros((long)(least * 1000), (long)(most * 1000));
 
+    /// <summary>The range of delays after which a timer may expire.</summary>
     public static Wait Of(Timer timer) => Micros(
         timer.Earliest.Ticks / TimeSpan.TicksPerMicrosecond, timer.Latest.Ticks / TimeSpan.TicksPerMicrosecond);
 

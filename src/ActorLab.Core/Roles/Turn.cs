@@ -89,8 +89,10 @@ public sealed class Turn<TMessage>
         }
     }
 
+    /// <summary>Sends a message once this turn's disk has been written. The network may lose it.</summary>
     public void Tell(Address to, TMessage message) => Alive.Add(new Effect.Send(to, message));
 
+    /// <summary>Sends a message to each of these addresses once this turn's disk has been written.</summary>
     public void Tell(IEnumerable<Address> everyone, TMessage message)
     {
         foreach (var to in everyone)
@@ -133,8 +135,10 @@ public sealed class Turn<TMessage>
         Alive.Add(new Effect.Send(to, message, Early: true));
     }
 
+    /// <summary>Starts a timer, or restarts it if one with the same name is already armed.</summary>
     public void Start(Timer timer) => Alive.Add(new Effect.StartTimer(timer));
 
+    /// <summary>Cancels the armed timer with the same name, if there is one.</summary>
     public void Cancel(Timer timer) => Alive.Add(new Effect.CancelTimer(timer.Name));
 
     /// <summary>
@@ -185,8 +189,10 @@ public sealed class Turn<TMessage>
         return options[possible[possible.Length == 1 ? 0 : _context.Choices.NextByWeight([.. possible.Select(i => weights[i])])]];
     }
 
+    /// <summary>Adds a comment to traces and diagrams, such as the reason for a decision.</summary>
     public void Note(string why) => Alive.Add(new Effect.Note(why));
 
+    /// <summary>Records the invocation or completion of an operation in the client history.</summary>
     public void Report(HistoryEvent happening) => Alive.Add(new Effect.Report(happening));
 
     /// <summary>

@@ -126,6 +126,7 @@ public sealed class LabSpec : IAsyncDisposable
     public Task CutOneWay(Set<NodeId> from, Set<NodeId> to) =>
         Partition(from.SelectMany(_ => to, (sender, receiver) => new Link(sender, receiver)).Where(link => link.From != link.To).ToSet());
 
+    /// <summary>Restores all links that were cut. Link rules stay in force.</summary>
     public Task Heal() => Partition([]);
 
     /// <summary>Crashes these nodes at the same moment, without a graceful shutdown. Anything not on their disks is lost.</summary>
