@@ -21,13 +21,15 @@ public enum DependencyKind : byte
 
 /// <summary>An edge of the dependency graph.</summary>
 /// <param name="From">The earlier transaction, as an index into the history.</param>
-/// <param name="To">The later one.</param>
-/// <param name="Kind">Why.</param>
+/// <param name="To">The later transaction, as an index into the history.</param>
+/// <param name="Kind">Why the first must precede the second.</param>
 /// <param name="Earlier">The step of the earlier transaction; null for session and real-time order.</param>
 /// <param name="Later">The step of the later one.</param>
 public readonly record struct Dependency(int From, int To, DependencyKind Kind, TxnStep? Earlier = null, TxnStep? Later = null)
 {
-    /// <summary>No read shows this order: the search found that the opposite order leads to a cycle too.</summary>
+    /// <summary>
+    /// Whether the order was inferred by the search, because the opposite order also leads to a cycle, rather than shown by a read.
+    /// </summary>
     public bool IsInferred { get; init; }
 
     /// <summary>The read that proves the order of the two versions; null if the steps show it themselves, or no read does.</summary>

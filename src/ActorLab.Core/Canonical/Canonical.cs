@@ -31,6 +31,7 @@ public static class Canonical
     [ThreadStatic]
     private static CanonicalWriter? _writer;
 
+    /// <summary>Returns the canonical bytes of a value.</summary>
     /// <exception cref="NotSupportedException">A type has no canonical form; the sentence names the path to it.</exception>
     public static byte[] Bytes(object? value) => Write(value).Span.ToArray();
 
@@ -79,22 +80,21 @@ public static class Canonical
     }
 
     /// <summary>
-    /// Where two values differ, as pictures show it: a line to each field of records in records and to each item of a
-    /// collection, and no line within an item. A value that was or becomes null counts line by line: all of a state when
-    /// <paramref name="before"/> is null.
+    /// Lists the differences as diagrams show them: one for each field of nested records and each item of a collection, without looking
+    /// inside items. A value that was or becomes null is listed field by field, so a null <paramref name="before"/> lists the whole state.
     /// </summary>
     /// <exception cref="NotSupportedException">A type has no canonical form; the sentence names the path to it.</exception>
     public static Seq<Difference> Changes(object? before, object? after) => Changes(before, after, onlyAfter: false);
 
     /// <summary>
-    /// The same lines for who shows only what is there now: <see cref="Difference.Before"/> says nothing, which saves half of the work.
+    /// Lists the changes for a caller that shows only the new values. It leaves out <see cref="Difference.Before"/>, which halves the work.
     /// </summary>
     /// <inheritdoc cref="Changes(object?, object?)"/>
     public static Seq<Difference> ChangesWithoutBefore(object? before, object? after) => Changes(before, after, onlyAfter: true);
 
     /// <summary>
-    /// The value for people, the same in every run: <c>Name { A = 1, B = [x, y] }</c>. A record that says itself how it
-    /// reads (a ToString of its own) is printed so.
+    /// Formats a value for display, the same way in every run: <c>Name { A = 1, B = [x, y] }</c>. A record with its own <c>ToString</c>
+    /// uses that.
     /// </summary>
     /// <exception cref="NotSupportedException">A type has no canonical form; the sentence names the path to it.</exception>
     public static string Text(object? value) => Root.TextOf(value);
@@ -116,12 +116,12 @@ public static class Canonical
 }
 
 /// <summary>One place where two values differ.</summary>
-/// <param name="Path">Such as <c>Disk.Log[3].Term</c>; empty when the whole value is another.</param>
+/// <param name="Path">Such as <c>Disk.Log[3].Term</c>; empty if the values differ as a whole.</param>
 /// <param name="Before">Canonical text; <see cref="Absent"/> where there was nothing.</param>
 /// <param name="After">Canonical text; <see cref="Absent"/> where there is nothing.</param>
 public sealed record Difference(string Path, string Before, string After)
 {
-    /// <summary>What an item that is not there reads as.</summary>
+    /// <summary>The text that stands for a missing item.</summary>
     public const string Absent = "absent";
 
     public override string ToString() => Path == "" ? $"{Before} -> {After}" : $"{Path}: {Before} -> {After}";

@@ -1,10 +1,10 @@
 namespace ActorLab.Core;
 
-/// <summary>How wrong one node's clock is. Times are microseconds.</summary>
-/// <param name="Node">Whose clock.</param>
+/// <summary>The offset and drift of one node's clock. Times are in microseconds.</summary>
+/// <param name="Node">The clock's node.</param>
 /// <param name="Offset">How far ahead it was at <paramref name="Since"/>; negative if it was behind.</param>
 /// <param name="Drift">What it gains each second, which is the same as parts per million.</param>
-/// <param name="Since">True time since the Unix epoch.</param>
+/// <param name="Since">The true time at which the offset applied, since the Unix epoch.</param>
 public sealed record ClockSkew(NodeId Node, long Offset, long Drift, long Since)
 {
     public long OffsetAt(long now) => Offset + (long)(((Int128)now - Since) * Drift / 1_000_000);
@@ -21,10 +21,10 @@ public sealed record ClockPlan
 
     public static readonly ClockPlan None = new();
 
-    /// <summary>At most one for each node.</summary>
+    /// <summary>The offset and drift of each inaccurate clock, at most one entry per node.</summary>
     public Seq<ClockSkew> Skews { get; init; }
 
-    /// <summary>How far off the roles believe a clock can be; null for the nodes' setting.</summary>
+    /// <summary>The maximum clock error that roles assume; null to use the nodes' setting.</summary>
     public TimeSpan? Bound { get; init; }
 
     /// <summary>The scenario whose <see cref="ITimeSource"/> corrects the clock of all other scenarios; null for none.</summary>
@@ -32,7 +32,7 @@ public sealed record ClockPlan
 
     public ClockSkew SkewOf(NodeId node) => Skews.FirstOrDefault(skew => skew.Node == node) ?? new ClockSkew(node, 0, 0, 0);
 
-    /// <summary>Replaces what was set for that node.</summary>
+    /// <summary>Returns the plan with this skew in place of any earlier one for the same node.</summary>
     public ClockPlan With(ClockSkew skew) => this with
     {
         Skews = [.. Skews.Where(other => other.Node != skew.Node).Append(skew).Where(one => one is not { Offset: 0, Drift: 0 })],

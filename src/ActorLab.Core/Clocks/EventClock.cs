@@ -1,16 +1,18 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// What the clocks of a role showed at a turn, which carried them along as it happened: so it can be compared with that of any
-/// other turn, whatever became of the turns and messages between the two.
+/// A role's logical clocks at one turn. They are tracked as the run happens, so any two turns can be compared even if the record of the
+/// turns and messages between them is gone.
 /// </summary>
-/// <param name="Start">Within which the clocks count: a start of a scenario. Those of different starts have nothing in common.</param>
-/// <param name="Time">Lamport's.</param>
-/// <param name="Vector">How many turns of each role it knows of; its own is among them.</param>
+/// <param name="Start">
+/// Identifies the start of the scenario from which the clocks count. Clocks from different starts are unrelated.
+/// </param>
+/// <param name="Time">The Lamport clock.</param>
+/// <param name="Vector">The vector clock: how many turns of each role this turn knows about, including itself.</param>
 public sealed record EventClock(string Start, LamportClock Time, VectorClock Vector)
 {
-    /// <summary>What this turn is to the other.</summary>
-    /// <exception cref="ArgumentException">They count within different starts.</exception>
+    /// <summary>Returns how this turn is causally related to another.</summary>
+    /// <exception cref="ArgumentException">The clocks count from different starts.</exception>
     public Causality Compare(EventClock other) => Start == other.Start
         ? Vector.Compare(other.Vector)
         : throw new ArgumentException($"A clock of {Start} and one of {other.Start} cannot be compared: each counts its own events.");

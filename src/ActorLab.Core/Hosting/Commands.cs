@@ -6,8 +6,8 @@ namespace ActorLab.Core;
 /// <param name="Name">The name that the user types.</param>
 /// <param name="When">A phrase that describes the point, such as <c>when its decision is on disk</c>.</param>
 /// <param name="Role">The name of the role that takes the turn.</param>
-/// <param name="Note">The text of the note that identifies the turn.</param>
-/// <param name="AfterDisk">Whether the turn's disk is written before the crash. Its messages are never sent.</param>
+/// <param name="Note">The start of the note that identifies the turn.</param>
+/// <param name="AfterDisk">Whether the turn's disk is written before the crash. Messages that wait for the disk are never sent.</param>
 public sealed record CrashMoment(string Name, string When, string Role, string Note, bool AfterDisk)
 {
     /// <summary>What the <c>recover</c> command reports after such a crash; null for no report.</summary>

@@ -1,13 +1,12 @@
 namespace ActorLab.Core;
 
 /// <summary>
-/// Gives a role links that neither lose nor repeat nor reorder, over links that do all three: every message has a number,
-/// the receiver acknowledges, the sender sends again what is not acknowledged, and the role within gets each message once
-/// and in order. Numbers are on the disk, in one write with what the messages did, so that this holds over crashes too.
-/// All roles that talk to each other must wear it. A role like any other: hosts need not know.
+/// Gives a role exactly-once, in-order delivery over links that lose, duplicate and reorder messages. Each message is numbered and resent
+/// until the receiver acknowledges it. The numbers are written to disk together with the messages' effects, so the guarantee survives
+/// crashes. All roles that talk to each other must be wrapped. To a host, the link is an ordinary role.
 /// </summary>
-/// <param name="inner">The role within. Its timers may not be called <see cref="TimerName"/>.</param>
-/// <param name="patience">How long an acknowledgement may take; null for 100 ms.</param>
+/// <param name="inner">The role to wrap. None of its timers may be named <see cref="TimerName"/>.</param>
+/// <param name="patience">How long to wait for an acknowledgement before resending; null for 100 ms.</param>
 public sealed class ReliableLink<TState, TDisk, TMessage>(IRole<TState, TDisk, TMessage> inner, TimeSpan? patience = null)
     : IRole<LinkState<TState, TDisk, TMessage>, LinkDisk<TDisk, TMessage>, Frame<TMessage>>
     where TState : class, IOnDisk<TDisk>
@@ -16,7 +15,7 @@ public sealed class ReliableLink<TState, TDisk, TMessage>(IRole<TState, TDisk, T
 {
     public const string TimerName = "acknowledgement";
 
-    /// <summary>So many of one link are sent again at a time: the receiver gets at most these out of order.</summary>
+    /// <summary>The maximum number of messages resent at a time on one link.</summary>
     public const int Window = 64;
 
     /// <summary>A receiver keeps what is at most so far ahead; what is further comes again.</summary>

@@ -6,16 +6,17 @@ public sealed class HistoryBuilder
     private readonly List<HistoryOperation> _operations = [];
     private readonly SortedDictionary<(long Number, Address Client), int> _open = [];
 
-    /// <summary>The operations so far.</summary>
+    /// <summary>The number of operations so far.</summary>
     public int Count => _operations.Count;
 
-    /// <summary>The operations that have no completion yet.</summary>
+    /// <summary>The number of operations that have not completed yet.</summary>
     public int Open => _open.Count;
 
-    /// <param name="at">Microseconds of the host.</param>
+    /// <summary>Records an invocation or a completion.</summary>
+    /// <param name="at">The time, in microseconds on the host's clock.</param>
     /// <param name="client">The client role that reports.</param>
     /// <param name="happening">What it reports.</param>
-    /// <exception cref="ArgumentException">A completion of what was never invoked, or is complete.</exception>
+    /// <exception cref="ArgumentException">The event completes an operation that was never invoked, or is already complete.</exception>
     public void Add(long at, Address client, HistoryEvent happening)
     {
         switch (happening)

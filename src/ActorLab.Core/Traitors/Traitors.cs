@@ -18,14 +18,14 @@ public static class Traitors
         where TMessage : class => Among(scenario, [where], lies, betrayal, isSure: true);
 
     /// <summary>
-    /// The same scenario, and any of its roles may be a traitor, up to so many: each finds out when it boots. The checker tries every choice, and a
-    /// run in the simulator draws one.
+    /// Returns the scenario with up to <paramref name="most"/> of its roles as traitors. Each role learns whether it is one when it boots.
+    /// The checker tries every choice of traitors, and a simulated run draws one.
     /// </summary>
     /// <inheritdoc cref="WithTraitor{TMessage}"/>
-    /// <param name="scenario">Without reliable links and without an assumption of its own.</param>
-    /// <param name="most">How many there may be.</param>
-    /// <param name="lies">What they may say.</param>
-    /// <param name="betrayal">Which of that they do say.</param>
+    /// <param name="scenario">A scenario without reliable links and without an assumption of its own.</param>
+    /// <param name="most">The maximum number of traitors.</param>
+    /// <param name="lies">The false messages that they may send.</param>
+    /// <param name="betrayal">How they choose between the truth, lies and silence.</param>
     public static Scenario WithTraitors<TMessage>(
         this Scenario scenario, int most, Lies<TMessage> lies, Betrayal betrayal = Betrayal.Anything)
         where TMessage : class =>

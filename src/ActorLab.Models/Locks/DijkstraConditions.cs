@@ -3,30 +3,27 @@ using ActorLab.Core;
 
 namespace ActorLab.Models;
 
-/// <summary>Where a process of a lock is. It goes round and round through the four.</summary>
+/// <summary>The four regions that a process cycles through when it uses a lock.</summary>
 public enum Region
 {
-    /// <summary>Outside: it may stay as long as it likes, and for ever.</summary>
+    /// <summary>The non-critical section, where a process may stay forever.</summary>
     NonCritical,
 
-    /// <summary>It wants in.</summary>
+    /// <summary>The entry code: the process is trying to acquire the lock.</summary>
     Entry,
 
-    /// <summary>Inside.</summary>
+    /// <summary>The critical section: the process holds the lock.</summary>
     Critical,
 
-    /// <summary>On its way out.</summary>
+    /// <summary>The exit code: the process is releasing the lock.</summary>
     Exit,
 }
 
 /// <summary>
-/// What Dijkstra asks of a lock ("Solution of a problem in concurrent programming control", 1965), with the fourth condition
-/// of Knuth (1966). They look at the regions of the processes only, so they are the same for every lock.
-/// <para>
-/// The last three split what is commonly asked, "whoever is in the entry code gets in", by what is to blame, so that a
-/// lock can break one and keep the others: somebody who stays outside for ever (2), nobody but the contenders (3), the
-/// luck of the others (4). All three together say the same as the common form.
-/// </para>
+/// Dijkstra's conditions for a lock ("Solution of a problem in concurrent programming control", 1965), plus Knuth's fourth (1966). They
+/// depend only on the processes' regions, so they are the same for every lock. <para>The last three together say that every process in the
+/// entry code eventually enters. They split that claim by the cause of a failure, so that a lock can violate one and satisfy the others: a
+/// process that stays outside forever (2), the contenders alone (3), or the other contenders always winning (4).</para>
 /// </summary>
 public static class DijkstraConditions
 {
@@ -35,19 +32,21 @@ public static class DijkstraConditions
     public const string NoDeadlock = "NoDeadlock";
     public const string NoStarvation = "NoStarvation";
 
-    /// <summary>No condition, but without it the others may hold because nothing happens.</summary>
+    /// <summary>
+    /// The name of a sanity check that some process enters. Without it, the conditions could hold just because nothing happens.
+    /// </summary>
     public const string SomebodyInside = "SomebodyInside";
 
-    /// <summary>The four, in their order.</summary>
+    /// <summary>The names of the four conditions, in order.</summary>
     public static Seq<string> All { get; } = [MutualExclusion, NoWaitForOutsiders, NoDeadlock, NoStarvation];
 
     /// <summary>
-    /// Asks them of a model. Its fairness must leave each process free to stay outside; whether it may also stay inside for ever
-    /// is for the model to say, for the fourth presumes that nobody does.
+    /// Adds the conditions to a model. The model's fairness must let each process stay outside forever. It also decides whether a process
+    /// may stay inside forever; the fourth condition assumes that none does.
     /// </summary>
-    /// <param name="model">Gets the properties.</param>
-    /// <param name="processes">Who they are.</param>
-    /// <param name="at">Where a process is.</param>
+    /// <param name="model">The model to add the properties to.</param>
+    /// <param name="processes">The process identifiers.</param>
+    /// <param name="at">Returns the region that a process is in.</param>
     public static void AddTo<K>(ModelBuilder model, IReadOnlyCollection<K> processes, Func<State, K, Region> at)
         where K : notnull
     {

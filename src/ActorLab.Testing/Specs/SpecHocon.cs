@@ -4,7 +4,7 @@ using Akka.Persistence.Sql;
 
 namespace ActorLab.Testing;
 
-/// <summary>The lab's own HOCON, with what suits many nodes in one process for a few seconds.</summary>
+/// <summary>The HOCON of spec nodes: the lab's own, tuned for many short-lived nodes in one process.</summary>
 public static class SpecHocon
 {
     /// <summary>
@@ -56,7 +56,7 @@ public static class SpecHocon
 
     /// <summary>The configuration of one node.</summary>
     /// <param name="port">Its remoting port; 0 for any free one.</param>
-    /// <param name="options">Of the spec.</param>
+    /// <param name="options">The spec's options.</param>
     public static Config For(int port, SpecOptions options) =>
         LabHocon.FromPairs(options.Settings)
             .WithFallback(LabHocon.FromPairs(new Dictionary<string, string>

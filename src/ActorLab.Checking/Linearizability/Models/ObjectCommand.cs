@@ -1,9 +1,11 @@
 namespace ActorLab.Checking;
 
-/// <summary>What clients ask of the objects of textbooks. Values are texts; null is a value that nobody wrote.</summary>
+/// <summary>
+/// A command for one of the built-in objects, such as a register or a queue. Values are strings; null is the value before any write.
+/// </summary>
 public abstract record ObjectCommand
 {
-    /// <summary>Which of several objects.</summary>
+    /// <summary>The key of the object that the command addresses.</summary>
     public string Key { get; init; } = "";
 
     /// <summary>Answered with <see cref="ObjectReply.Value"/>.</summary>
@@ -29,7 +31,7 @@ public abstract record ObjectCommand
     public sealed record Dequeue : ObjectCommand;
 }
 
-/// <summary>What such objects answer.</summary>
+/// <summary>The reply to an <see cref="ObjectCommand"/>.</summary>
 public abstract record ObjectReply
 {
     public static readonly ObjectReply Ok = new Done();
