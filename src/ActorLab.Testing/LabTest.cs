@@ -93,7 +93,7 @@ public sealed class LabTestResult
 
     /// <summary>Asserts that the run found a violation, as it should for a mutant or a known bug.</summary>
     /// <exception cref="SpecFailure">The run passed, or the verdict is undecided.</exception>
-    public void RequireBroken() => Require(_exit == 1, "Nothing broke.");
+    public void RequireBroken() => Require(_exit == 1, "It was not found to be broken.");
 
     private void Require(bool condition, string otherwise)
     {

@@ -70,7 +70,7 @@ public static class LinearizabilityChecker
             {
                 throw new ArgumentException(
                     $"{operation.Client}'s operation {operation.Number} was answered at {operation.CompletedAt?.ToString() ?? "no time"}, "
-                    + $"but asked at {operation.InvokedAt}: an answer comes after its question.");
+                    + $"but asked at {operation.InvokedAt}: an operation cannot complete before it is invoked.");
             }
 
             whole.Add(i);

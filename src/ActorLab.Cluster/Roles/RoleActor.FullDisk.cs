@@ -11,7 +11,7 @@ internal sealed partial class RoleActor
     {
         // If the node's own drive has room, a quota or a database's disk is full, and nothing here can see that end.
         var isWatched = !_setup.HasRoom();
-        var remedy = isWatched ? "Make room, and it goes on." : "Make room and restart the node.";
+        var remedy = isWatched ? "Free some disk space, and it will resume." : "Make room and restart the node.";
         Halt($"The disk of {_setup.Self} is full, so it stopped; what it acknowledged is kept. {remedy} ({DiskTroubles.CauseOf(cause).Message})", damaged: false);
         if (isWatched)
         {

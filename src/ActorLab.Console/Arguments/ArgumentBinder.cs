@@ -125,7 +125,7 @@ public static class ArgumentBinder
         if (!Durations.TryParse(text, out var duration))
         {
             var name = parameter.Positional ? $"The argument \"{parameter.Name}\"" : parameter.Shown;
-            throw new BadInput($"{name} needs a time with its unit, such as 150ms, 2s, 1.5m or 1h, not \"{SafeText.Shorten(text, 60)}\".");
+            throw new BadInput($"{name} needs a duration with a unit, such as 150ms, 2s, 1.5m or 1h, not \"{SafeText.Shorten(text, 60)}\".");
         }
 
         RequireRange(parameter, duration.TotalSeconds, text, n => Durations.Format(TimeSpan.FromSeconds(n)));

@@ -14,7 +14,7 @@ public readonly partial record struct Link(NodeId From, NodeId To) : IComparable
     public static Link Parse(string text) =>
         text?.Split('>') is not [{ Length: > 0 } from, { Length: > 0 } to]
             ? throw new FormatException($"\"{text}\" is not one direction of a link; write it as n1>n2.")
-        : from == to ? throw new FormatException($"{text} is not a link: a node always hears itself.")
+        : from == to ? throw new FormatException($"{text} is not a link: both ends are the same node.")
         : new Link(new NodeId(from), new NodeId(to));
 
     public override string ToString() => $"{From}>{To}";

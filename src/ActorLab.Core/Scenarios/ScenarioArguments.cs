@@ -38,7 +38,7 @@ public sealed class ScenarioArguments
             read = pair.Split('=') is [{ Length: > 0 } name, var text] && !read.ContainsKey(name)
                 && int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
                 ? read.Set(name, number)
-                : throw new FormatException($"'{pair}' sets no parameter: write each once, as a name and a number, such as servers=3.");
+                : throw new FormatException($"'{pair}' is not a valid parameter setting: write each once, as a name and a number, such as servers=3.");
         }
 
         return read;

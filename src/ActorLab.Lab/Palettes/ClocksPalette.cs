@@ -51,7 +51,7 @@ internal static class ClocksPalette
         }
 
         EventClock ClockOf(TraceLine line, string name) => line.Clock?.ToEvent() ?? throw new CommandFailed(
-            $"{c.Text(name)} does not belong to a role: a message that was lost has no clock of its own. Compare its sending.");
+            $"{c.Text(name)} does not belong to a role: a message that was lost has no clock of its own. Compare its send event instead.");
     }
 
     /// <exception cref="CommandFailed">They count within different starts.</exception>

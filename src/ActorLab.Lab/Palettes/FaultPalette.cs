@@ -22,7 +22,7 @@ internal static class FaultPalette
                 Parameter.Flag("wait", "wait until the schedule ends; interrupting the wait does not stop the plan"),
             ],
             Example = "fault run plan.json",
-            GoesOn = "The plan goes on: fault stop ends it.",
+            GoesOn = "The plan is still running: fault stop ends it.",
             TimeLimit = Longest + TimeSpan.FromMinutes(1),
             Handler = (c, stopped) => Run(lab, c, stopped),
         },

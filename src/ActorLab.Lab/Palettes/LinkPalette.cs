@@ -29,7 +29,7 @@ internal static class LinkPalette
         Rule(lab, "drop", "Messages vanish.", "drop --from=n1 --to=n2 --probability=0.1", [], _ => new LinkRule.Drop()),
         Rule(lab, "delay", "Delays messages without reordering them.", "delay 50ms --jitter=20ms --message=AppendEntries",
             [
-                Parameter.Duration("by", "so much").Between(LeastTime, LinkRule.LongestDelay),
+                Parameter.Duration("by", "the delay").Between(LeastTime, LinkRule.LongestDelay),
                 Parameter.Duration("jitter", "the maximum random deviation").AsSwitch().Between(TimeSpan.Zero, LinkRule.LongestDelay),
             ],
             c => new LinkRule.Delay { By = c.Duration("by"), Jitter = c.DurationOrNull("jitter") ?? TimeSpan.Zero }),

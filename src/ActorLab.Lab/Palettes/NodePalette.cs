@@ -51,7 +51,7 @@ internal static class NodePalette
         {
             Parameters = [Parameter.NodeList("nodes", "one or more nodes")],
             Example = $"node {name} n1",
-            GoesOn = $"The lab goes on to {name} the nodes: node list shows how far it is.",
+            GoesOn = $"The lab will still {name} the nodes: node list shows the progress.",
             Handler = (c, _) =>
             {
                 var nodes = c.Nodes("nodes");

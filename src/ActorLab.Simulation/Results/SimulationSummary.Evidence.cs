@@ -37,7 +37,7 @@ public sealed partial class SimulationSummary
     {
         if (Runs == Outside)
         {
-            yield return Runs == 0 ? "nothing ran" : $"in no run did it stay true that {scenario.Assumption!.Claim}";
+            yield return Runs == 0 ? "nothing ran" : $"every run broke the assumption that {scenario.Assumption!.Claim}";
             yield break;
         }
 

@@ -69,7 +69,7 @@ public static class Patience
         }
         catch (TimeoutException e)
         {
-            throw new SpecFailure($"It was not done within {limit.TotalSeconds:F1} s.", e);
+            throw new SpecFailure($"The action did not finish within {limit.TotalSeconds:F1} s.", e);
         }
         finally
         {
@@ -79,7 +79,7 @@ public static class Patience
         var took = Stopwatch.GetElapsedTime(began);
         if (took > limit)
         {
-            throw new SpecFailure($"It was done after {took.TotalSeconds:F2} s; the limit is {limit.TotalSeconds:F1} s.");
+            throw new SpecFailure($"The action took {took.TotalSeconds:F2} s; the limit is {limit.TotalSeconds:F1} s.");
         }
     }
 

@@ -121,7 +121,7 @@ internal sealed class ValencyView(IRenderer renderer)
 
         if (lemma.Missing is { } missing)
         {
-            Line($"  The nearest where there is none, e being: {missing.Event}");
+            Line($"  The nearest counterexample, where e is: {missing.Event}");
             ShowSteps(missing.Story, missing.From, "the world is bivalent");
             if (missing.Neighbour != "")
             {

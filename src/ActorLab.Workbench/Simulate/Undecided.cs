@@ -21,7 +21,7 @@ internal static class Undecided
     /// <summary>Of many runs. Those that left the scenario's assumption count only where all did.</summary>
     public static Seq<string> Of(Scenario scenario, SimulationSummary summary) =>
         summary.Runs > 0 && summary.Outside == summary.Runs
-            ? [$"Nothing was judged: in no run did it stay true that {scenario.Assumption!.Claim}. Try another --seed, or more --runs."]
+            ? [$"Nothing was judged: every run broke the assumption that {scenario.Assumption!.Claim}. Try another --seed, or more --runs."]
             : [.. summary.Doubts.Select(doubt => Sentence(doubt.Property, doubt.Reason, $" in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed}")),
                 .. summary.WithoutEvidence.Select(NoEvidence),
                 .. summary.Estimates.Select(EstimateText.UndecidedOf).OfType<string>()];

@@ -92,7 +92,7 @@ internal sealed class LeadershipTransfer(RaftServer server, RaftOptions options)
             return Stand(state, "was told to stand for election", turn);
         }
 
-        turn.Note(state.Role == ServerRole.Leader ? $"leads term {state.CurrentTerm} already" : "is no member, and does not stand");
+        turn.Note(state.Role == ServerRole.Leader ? $"leads term {state.CurrentTerm} already" : "is not a member, so it starts no election");
         return state;
     }
 

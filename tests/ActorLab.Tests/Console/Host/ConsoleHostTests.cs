@@ -34,7 +34,7 @@ public class ConsoleHostTests
     [InlineData("echo say x --times=1 --times=2", "--times was given 2 times; it takes one value.")]
     [InlineData("echo say x --loud=perhaps", "--loud is a flag; \"perhaps\" is neither true nor false.")]
     [InlineData("partition isolate n9", "Unknown node \"n9\". Did you mean n1? Known: n1, n2, n3.")]
-    [InlineData("partition isolate n1 --for=5", "--for needs a time with its unit, such as 150ms, 2s, 1.5m or 1h, not \"5\".")]
+    [InlineData("partition isolate n1 --for=5", "--for needs a duration with a unit, such as 150ms, 2s, 1.5m or 1h, not \"5\".")]
     [InlineData("partition isolate n1 --for=2h", "--for must be between 100ms and 1m, not 2h.")]
     [InlineData("partition isolate n1 --way=botj", "Unknown --way \"botj\". Did you mean both? Known: in, out, both.")]
     [InlineData("partition ring n1,n1", "nodes names n1 twice.")]
