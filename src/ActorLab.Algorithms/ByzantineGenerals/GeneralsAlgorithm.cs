@@ -7,7 +7,7 @@ public static class GeneralsAlgorithm
 {
     public static Algorithm Value { get; } = new("generals", "Byzantine generals: orders that traitors twist, with oral and with signed messages.")
     {
-        Aliases = ["byzantine", "byzantine-generals"],
+        Aliases = ["byzantine-generals", "byzantine"],
         Families = [GeneralsScenario.Family, GeneralsScenario.AgreementFamily, SignedScenario.Family, CampScenario.Family],
         Mutants = [.. GeneralsMutants.All, .. SignedMutants.All, .. CampMutants.All],
         OnCluster = [GeneralsOnCluster.Form],

@@ -7,7 +7,7 @@ public static class ThreePhaseAlgorithm
 {
     public static Algorithm Value { get; } = new(ThreePhaseScenario.Name, ThreePhaseScenario.Family.Summary)
     {
-        Aliases = ["3pc", "three-phase-commit"],
+        Aliases = ["three-phase-commit", "3pc"],
         Families = [ThreePhaseScenario.Family],
         Mutants = ThreePhaseMutants.All,
         OnCluster = [ThreePhaseOnCluster.Form],

@@ -7,7 +7,7 @@ public static class CommitAlgorithm
 {
     public static Algorithm Value { get; } = new("commit", "Two-phase commit: transactions over several nodes, all or nothing.")
     {
-        Aliases = ["2pc", "two-phase", "two-phase-commit"],
+        Aliases = ["two-phase-commit", "2pc", "two-phase"],
         Families = [CommitScenario.Family],
         Mutants = CommitMutants.All,
         OnCluster = [CommitOnCluster.Form],
