@@ -93,7 +93,7 @@ public static class Conformance
     private static IEnumerable<RecordedRole> OfNode(Scenario scenario, RecordingFile recording, Dictionary<string, RecordedRole> byName) =>
         scenario.Placements.Where(placement => placement.Address.Node == recording.Node).Select(placement => byName[placement.Address.ToString()]);
 
-    /// <summary>What befalls all roles of a node. A process whose end nobody saw ended before the next one began.</summary>
+    /// <summary>What happens to all roles of a node. A process whose end nobody saw ended before the next one began.</summary>
     private static void TakeProcess(IEnumerable<RecordedRole> roles, int number, RecordedLine line, RecordedLine? before)
     {
         if (line is not (RecordedLine.Start or RecordedLine.End))

@@ -151,7 +151,7 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
         }
         catch (Exception e)
         {
-            // It is a file in the data folder: what befalls it befalls the role's disk.
+            // It is a file in the data folder: what happens to it happens to the role's disk.
             OnDiskBroken(e);
             return;
         }

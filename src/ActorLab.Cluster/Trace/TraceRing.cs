@@ -58,7 +58,7 @@ public sealed class TraceRing
     /// <param name="message">The number of the envelope.</param>
     /// <param name="cause">The index of the event that led to this one.</param>
     /// <param name="bytes">The size of the message, where it is known.</param>
-    /// <param name="scenario">Whose event; null for what befalls the node.</param>
+    /// <param name="scenario">Whose event; null for what happens to the node.</param>
     /// <param name="clock">Of the turn that it is or belongs to; null without one.</param>
     /// <returns>The event's index.</returns>
     internal long Record(

@@ -3,7 +3,7 @@ namespace ActorLab.Core;
 /// <summary>
 /// The clocks of the events of a trace. A turn of a role is an event; what it sent and noted is part of it, though it may
 /// have left later, when the disk was written. What happens to a whole node is one event of each of its roles, which knows of
-/// what all of them did before; what happens in the network happens to none.
+/// what all of them did before; events of the network belong to no role.
 /// </summary>
 public sealed class TraceClocks
 {
@@ -110,7 +110,7 @@ public sealed class TraceClocks
         {
             if (KnewBefore(at, along, target) is { } known)
             {
-                // It was known before: look for where it came from. From one role to another it came with what befell both.
+                // It was known before: look for where it came from. From one role to another it came with what happened to both.
                 back = along == "" || along == known.Role || at == back.Last ? back : back.Add(at);
                 (at, along) = (known.Event, known.Role);
                 continue;

@@ -14,7 +14,7 @@ public enum PictureSource
 }
 
 /// <summary>
-/// A run as pictures show it. Events stand in an order in which causes come before effects, and are numbered by it.
+/// A run, ready to be drawn. Its events are sorted and numbered so that causes come before their effects.
 /// </summary>
 public sealed record Picture
 {
