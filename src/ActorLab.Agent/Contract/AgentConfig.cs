@@ -1,0 +1,76 @@
+namespace ActorLab.Agent;
+
+/// <summary>All that the lab tells the agent of one process, in a file.</summary>
+internal sealed record AgentConfig
+{
+    /// <summary>The environment variable with the file's path.</summary>
+    public const string Variable = "ACTORLAB_AGENT";
+
+    /// <summary>The environment variable with the connection string of the lab's PostgreSQL, which may hold a password.</summary>
+    public const string PostgresVariable = "ACTORLAB_AGENT_POSTGRES";
+
+    public required string Node { get; init; }
+
+    /// <summary>How often the lab has started this node, from 1.</summary>
+    public required long Incarnation { get; init; }
+
+    /// <summary>The remoting port of each node, on loopback.</summary>
+    public required Dictionary<string, int> Ports { get; init; }
+
+    public required int ControlPort { get; init; }
+
+    public required int HttpPort { get; init; }
+
+    /// <summary>The nodes to join, in order; null to keep the order of the application's own list.</summary>
+    public string[]? Seeds { get; init; }
+
+    /// <summary>Replace the application's roles, unless there are none.</summary>
+    public string[] Roles { get; init; } = [];
+
+    /// <summary>HOCON from the user, which wins over the application's, but not over the lab's addresses.</summary>
+    public Dictionary<string, string> Settings { get; init; } = [];
+
+    /// <summary>Where the databases of all nodes are, and a folder for each node.</summary>
+    public required string Folder { get; init; }
+
+    /// <summary>Begins the names of the lab's schemas in PostgreSQL; null for SQLite.</summary>
+    public string? Schema { get; init; }
+
+    public bool KeepsJournal { get; init; }
+
+    public required string TokenFile { get; init; }
+
+    public required int ParentPid { get; init; }
+
+    /// <summary>Database drivers of the lab, for a program that lacks them: assemblies, and folders with native libraries.</summary>
+    public string[] Drivers { get; init; } = [];
+
+    /// <summary>The <see cref="ClusterApp"/> whose operations this node runs, as <c>assembly#type</c>; null for none.</summary>
+    public string? Description { get; init; }
+
+    /// <summary>In force before remoting starts.</summary>
+    public required AgentFaults Faults { get; init; }
+}
+
+/// <summary>The faults that concern one node.</summary>
+/// <param name="Version">Of the lab's plan.</param>
+/// <param name="Mute">The nodes that do not hear this one.</param>
+/// <param name="Deaf">The nodes that this one does not hear.</param>
+/// <param name="Rules">For what this node sends.</param>
+/// <param name="Journal">Null for a healthy one.</param>
+internal sealed record AgentFaults(long Version, string[] Mute, string[] Deaf, PacketRule[] Rules, JournalFault? Journal);
+
+/// <summary>Delays or drops a share of the packets to one node.</summary>
+internal sealed record PacketRule(string Id, string To, double Probability, long? Limit, bool Drops, TimeSpan Delay, TimeSpan Jitter);
+
+/// <param name="Delay">How much later writes are acknowledged.</param>
+/// <param name="Fails">Whether writes and recoveries fail.</param>
+/// <param name="Kill">Where the next write ends the process.</param>
+internal sealed record JournalFault(TimeSpan Delay, bool Fails, KillPoint Kill);
+
+internal enum KillPoint
+{
+    None,
+    BeforeWrite,
+    AfterWrite,
+}

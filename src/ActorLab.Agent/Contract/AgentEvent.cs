@@ -1,0 +1,75 @@
+using System.Text;
+
+namespace ActorLab.Agent;
+
+internal enum AgentEventKind
+{
+    /// <summary>The program cannot be a node. The text says why, and what to do.</summary>
+    Refusal,
+
+    /// <summary>
+    /// A setting that the lab changed: the subject is its name, and the text has a line each for the new and the old value.
+    /// </summary>
+    Override,
+    Warning,
+
+    /// <summary>An entity or singleton started: the subject is its name.</summary>
+    Started,
+    Stopped,
+
+    /// <summary>The subject is the level.</summary>
+    Log,
+
+    /// <summary>The process is running. The subject is its member's uid.</summary>
+    Tick,
+
+    /// <summary>This node marked a member as down, or learned that another did. The subject is that member's uid.</summary>
+    Downed,
+
+    /// <summary>The cluster makes this node end: the subject is Akka's reason.</summary>
+    Ending,
+
+    /// <summary>The agent is about to kill its process at a write, as it was told to.</summary>
+    Killed,
+}
+
+/// <summary>
+/// What an agent tells the lab. Each is one line on standard error, because the lab still gets what is in that pipe after a kill.
+/// </summary>
+/// <param name="At">Microseconds since the Unix epoch.</param>
+/// <param name="Kind">What happened.</param>
+/// <param name="Subject">To whom.</param>
+/// <param name="Text">The rest.</param>
+internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, string Text)
+{
+    /// <summary>Stands before the JSON.</summary>
+    public const string Mark = "\u001eactorlab ";
+
+    public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(400);
+
+    private const int MaxText = 1_000;
+
+    private static readonly Stream Pipe = Console.OpenStandardError();
+
+    public static long Now => (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
+
+    public static void Tell(AgentEventKind kind, string subject, string text = "")
+    {
+        var told = new AgentEvent(Now, kind, Shorten(subject), Shorten(text));
+        var line = Encoding.UTF8.GetBytes($"{Mark}{AgentJson.Write(told)}\n");
+        lock (Pipe)
+        {
+            Pipe.Write(line);
+        }
+    }
+
+    /// <summary>Ends the process at once, before the program can reach anything that it is configured for.</summary>
+    [System.Diagnostics.CodeAnalysis.DoesNotReturn]
+    public static void Refuse(string sentence)
+    {
+        Tell(AgentEventKind.Refusal, "", sentence);
+        Lifeline.Kill();
+    }
+
+    private static string Shorten(string text) => text.Length <= MaxText ? text : $"{text[..MaxText]}...";
+}

@@ -1,0 +1,50 @@
+namespace ActorLab.Agent;
+
+/// <summary>A <see cref="ClusterApp"/> without its code: what the lab needs to start nodes and to draw operations.</summary>
+/// <param name="Type">The description's full type name.</param>
+/// <param name="Programs">What runs on the nodes, in the order of the nodes.</param>
+/// <param name="Workloads">What clients ask.</param>
+internal sealed record AppManifest(string Type, ProgramManifest[] Programs, WorkloadManifest[] Workloads)
+{
+    /// <summary>The environment variable that makes the agent print a manifest. It holds the type's name, or <c>*</c>.</summary>
+    public const string Variable = "ACTORLAB_DESCRIBE";
+}
+
+internal sealed record ProgramManifest(string Path, int Count, string[] Roles, string[] Arguments, Dictionary<string, string> Environment)
+{
+    public bool HasClients { get; init; } = true;
+}
+
+internal enum WorkloadKind
+{
+    Set,
+    Counter,
+    Register,
+    Queue,
+    Bank,
+
+    /// <summary>An operation that only a <see cref="Check"/> judges.</summary>
+    Operation,
+    Check,
+}
+
+/// <param name="Name">Unique in its description.</param>
+/// <param name="Kind">Decides the operations and the judge.</param>
+/// <param name="Keys">How many objects or accounts there are.</param>
+/// <param name="Total">The sum of a bank's accounts.</param>
+internal sealed record WorkloadManifest(string Name, WorkloadKind Kind, int Keys = 1, long Total = 0);
+
+/// <summary>One operation for an agent to run.</summary>
+/// <param name="Workload">Its <see cref="WorkloadManifest.Name"/>.</param>
+/// <param name="F">Such as <c>add</c>.</param>
+/// <param name="Key">Which object; of a transfer, the account that pays.</param>
+/// <param name="Value">The argument.</param>
+/// <param name="Limit">How long it may take.</param>
+internal sealed record OperationOrder(string Workload, string F, string Key, long Value, TimeSpan Limit)
+{
+    /// <summary>The account that a transfer pays.</summary>
+    public string To { get; init; } = "";
+
+    /// <summary>For a check: the operations that were sent.</summary>
+    public AppOperation[] History { get; init; } = [];
+}

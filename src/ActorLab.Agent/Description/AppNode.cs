@@ -1,0 +1,50 @@
+using System.Text.Json;
+using Akka.Actor;
+using Akka.Hosting;
+
+namespace ActorLab.Agent;
+
+/// <summary>The node on which an operation runs. The operation runs inside the application's process, and dies with it.</summary>
+public sealed class AppNode
+{
+    private readonly IServiceProvider? _services;
+    private readonly Lazy<HttpClient> _http;
+
+    internal AppNode(string name, ActorSystem system, IServiceProvider? services, Lazy<HttpClient> http, TimeSpan limit) =>
+        (Name, System, _services, _http, Limit) = (name, system, services, http, limit);
+
+    /// <summary>The lab's name for the node, such as <c>n1</c>.</summary>
+    public string Name { get; }
+
+    /// <summary>The application's actor system.</summary>
+    public ActorSystem System { get; }
+
+    /// <summary>How long the operation may take. After that, its outcome is unknown.</summary>
+    public TimeSpan Limit { get; }
+
+    /// <summary>A client of this node's own web server, with its base address set.</summary>
+    public HttpClient Http => _http.Value;
+
+    /// <summary>The actor that Akka.Hosting's registry has under this key.</summary>
+    /// <exception cref="OperationRefusedException">This node has none.</exception>
+    public IActorRef Actor<TKey>() => ActorRegistry.For(System).TryGet<TKey>(out var actor)
+        ? actor
+        : throw new OperationRefusedException($"The registry of {Name} has no actor for {typeof(TKey).Name}.");
+
+    /// <summary>A service of the application's host.</summary>
+    /// <exception cref="OperationRefusedException">This node has none, or no host.</exception>
+    public T Service<T>() => _services?.GetService(typeof(T)) is T service
+        ? service
+        : throw new OperationRefusedException($"{Name} has no service {typeof(T).Name}.");
+}
+
+/// <summary>Says that an operation surely had no effect. After any other exception, the judges allow for both outcomes.</summary>
+public sealed class OperationRefusedException(string message) : Exception(message);
+
+/// <summary>One call of an operation that <see cref="ClusterApp.Operation"/> declares.</summary>
+/// <param name="Name">The operation's.</param>
+/// <param name="Node">Where it was sent, such as <c>n1</c>.</param>
+/// <param name="Number">Its argument, which no other call has.</param>
+/// <param name="IsAcknowledged">Whether it returned. If not, it may or may not have taken effect.</param>
+/// <param name="Reply">What it returned, as JSON; null unless it is acknowledged.</param>
+public sealed record AppOperation(string Name, string Node, long Number, bool IsAcknowledged, JsonElement? Reply);

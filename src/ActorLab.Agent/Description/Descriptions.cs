@@ -1,0 +1,42 @@
+using System.Reflection;
+using System.Runtime.Loader;
+
+namespace ActorLab.Agent;
+
+/// <summary>Finds a user's <see cref="ClusterApp"/>. Its code runs only in the user's own processes, never in the lab's.</summary>
+internal static class Descriptions
+{
+    /// <summary>Prints the manifest of a description in this program, or why there is none, and ends the process before its Main.</summary>
+    /// <param name="name">Of the type, with or without its namespace; <c>*</c> for the only one.</param>
+    public static void Print(string name)
+    {
+        try
+        {
+            Console.WriteLine(AgentEvent.Mark + AgentJson.Write(Create(Assembly.GetEntryAssembly()!, name).ToManifest()));
+            Environment.Exit(0);
+        }
+        catch (Exception e)
+        {
+            Console.WriteLine(AgentEvent.Mark + e.GetBaseException().Message.ReplaceLineEndings(" "));
+            Environment.Exit(2);
+        }
+    }
+
+    /// <param name="description">See <see cref="AgentConfig.Description"/>.</param>
+    public static ClusterApp Load(string? description)
+    {
+        var at = description?.LastIndexOf('#') ?? throw new OperationRefusedException("This application has no description.");
+        AssemblyFallback.DescriptionFolder = Path.GetDirectoryName(description[..at]);
+        return Create(AssemblyLoadContext.Default.LoadFromAssemblyPath(description[..at]), description[(at + 1)..]);
+    }
+
+    private static ClusterApp Create(Assembly assembly, string name)
+    {
+        var all = assembly.GetTypes().Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(ClusterApp))).ToList();
+        return all.FindAll(type => name is "*" || name == type.Name || name == type.FullName) is [var only]
+            ? (ClusterApp)Activator.CreateInstance(only, nonPublic: true)!
+            : throw new InvalidOperationException(all.Count == 0
+                ? $"It has no class that derives from {nameof(ClusterApp)}: add one."
+                : $"Name one of its descriptions after a #, as in FILE#{all[0].Name}: {string.Join(", ", all.Select(type => type.Name))}.");
+    }
+}

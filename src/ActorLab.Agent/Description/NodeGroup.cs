@@ -1,0 +1,28 @@
+namespace ActorLab.Agent;
+
+/// <summary>Nodes that run the same program in the same way: see <see cref="ClusterApp.Nodes"/>.</summary>
+public sealed class NodeGroup
+{
+    internal NodeGroup(ProgramManifest program) => Program = program;
+
+    internal ProgramManifest Program { get; private set; }
+
+    /// <summary>Replaces the program's <c>akka.cluster.roles</c>.</summary>
+    public NodeGroup WithRoles(params string[] roles) => With(Program with { Roles = roles });
+
+    /// <summary>Adds to the program's command line.</summary>
+    public NodeGroup WithArguments(params string[] arguments) => With(Program with { Arguments = [.. Program.Arguments, .. arguments] });
+
+    /// <summary>Sets an environment variable of the program.</summary>
+    public NodeGroup WithEnvironment(string name, string value) =>
+        With(Program with { Environment = new(Program.Environment) { [name] = value } });
+
+    /// <summary>Sends no operations to these nodes, such as back ends that only other nodes talk to.</summary>
+    public NodeGroup WithoutClients() => With(Program with { HasClients = false });
+
+    private NodeGroup With(ProgramManifest program)
+    {
+        Program = program;
+        return this;
+    }
+}

@@ -1,0 +1,39 @@
+using System.Reflection;
+using System.Runtime.InteropServices;
+using System.Runtime.Loader;
+
+namespace ActorLab.Agent;
+
+/// <summary>Answers only where .NET has found nothing, so the program's own assemblies always win.</summary>
+internal static class AssemblyFallback
+{
+    private static readonly HashSet<string> Own =
+    [
+        .. ((string?)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") ?? "").Split(Path.PathSeparator)
+            .Select(path => Path.GetFileNameWithoutExtension(path)),
+    ];
+
+    /// <summary>Where the description is, with the assemblies that only it needs.</summary>
+    public static string? DescriptionFolder { get; set; }
+
+    /// <returns>Null if the program does not have it.</returns>
+    public static Assembly? OfProgram(string name) => Own.Contains(name) ? Assembly.Load(name) : null;
+
+    /// <param name="drivers">See <see cref="AgentConfig.Drivers"/>.</param>
+    public static void Install(string[] drivers)
+    {
+        AssemblyLoadContext.Default.Resolving += (context, wanted) => wanted.Name switch
+        {
+            null => null,
+            "ActorLab.Agent" => typeof(AssemblyFallback).Assembly,
+
+            // The program has an older version than the agent was compiled against.
+            var name when Own.Contains(name) => wanted.Version is null ? null : Assembly.Load(name),
+            var name => drivers.Where(path => Path.GetFileName(path) == $"{name}.dll")
+                .Concat(DescriptionFolder is null ? [] : [Path.Combine(DescriptionFolder, $"{name}.dll")])
+                .Where(File.Exists).Select(context.LoadFromAssemblyPath).FirstOrDefault(),
+        };
+        AssemblyLoadContext.Default.ResolvingUnmanagedDll += (_, name) => name != "e_sqlite3" ? 0 : drivers.Where(Directory.Exists)
+            .SelectMany(folder => Directory.EnumerateFiles(folder, $"*{name}.*")).Select(NativeLibrary.Load).FirstOrDefault();
+    }
+}

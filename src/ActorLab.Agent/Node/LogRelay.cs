@@ -1,0 +1,45 @@
+using Akka.Event;
+
+namespace ActorLab.Agent;
+
+/// <summary>Copies Akka's log to the lab, beside the application's own loggers. A flood costs the application little.</summary>
+internal static class LogRelay
+{
+    private const int MaxLinesPerSecond = 200;
+
+    private static readonly Lock Gate = new();
+    private static (long Second, int Lines) _told;
+
+    public static void Tell(LogEvent line)
+    {
+        int count;
+        lock (Gate)
+        {
+            var second = Environment.TickCount64 / 1_000;
+            _told = (second, count = _told.Second == second ? _told.Lines + 1 : 1);
+        }
+
+        if (count == MaxLinesPerSecond + 1)
+        {
+            AgentEvent.Tell(AgentEventKind.Log, "warn", $"More than {MaxLinesPerSecond} lines in this second: the rest are left out.");
+        }
+        else if (count <= MaxLinesPerSecond)
+        {
+            var level = line switch { Error => "error", Warning => "warn", Info => "info", _ => "debug" };
+            AgentEvent.Tell(AgentEventKind.Log, level, TextOf(line) + (line.Cause is { } cause ? $" ({cause.Message})" : ""));
+        }
+    }
+
+    /// <summary>This runs in the thread of the actor that logs, which must not fail for a wrong template.</summary>
+    private static string TextOf(LogEvent line)
+    {
+        try
+        {
+            return $"{line.Message}";
+        }
+        catch (Exception e)
+        {
+            return $"A line of {line.LogSource} cannot be formatted: {e.Message}";
+        }
+    }
+}

@@ -1,0 +1,205 @@
+using System.Diagnostics;
+using Akka;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Configuration;
+using Akka.Event;
+
+namespace ActorLab.Agent;
+
+/// <summary>The agent of this process.</summary>
+internal sealed class NodeAgent
+{
+    private static readonly TimeSpan SystemWithin = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ExitWithin = TimeSpan.FromSeconds(5);
+
+    private readonly Stopwatch _uptime = Stopwatch.StartNew();
+    private readonly Lock _gate = new();
+    private Func<bool> _isStarted = () => true;
+
+    public NodeAgent(AgentConfig config)
+    {
+        (Config, Links) = (config, new PeerLinks(config));
+        Obey(config.Faults);
+        _ = Task.Delay(SystemWithin).ContinueWith(_ => RequireSystem(), TaskScheduler.Default);
+    }
+
+    /// <summary>Akka creates the provider, the adapter and the journals by name, so they cannot be given it.</summary>
+    public static NodeAgent Current { get; set; } = null!;
+
+    public AgentConfig Config { get; }
+
+    public PeerLinks Links { get; }
+
+    public JournalFaults Journal { get; } = new();
+
+    public long FaultsVersion { get; private set; } = -1;
+
+    public bool IsConfigured { get; private set; }
+
+    /// <summary>Null until the program has created it.</summary>
+    public ExtendedActorSystem? System { get; private set; }
+
+    public Cluster Cluster { get; private set; } = null!;
+
+    public AkkaView View { get; private set; } = null!;
+
+    /// <summary>Null for a program without a generic host.</summary>
+    public IServiceProvider? Services { get; private set; }
+
+    /// <summary>Whether the actor system runs, and the program's host has started all its services.</summary>
+    public bool IsReady => System is not null && _isStarted();
+
+    public void HasHost(IServiceProvider services, Func<bool> isStarted) => (Services, _isStarted) = (services, isStarted);
+
+    /// <returns>False if this plan or a newer one is in force.</returns>
+    public bool Obey(AgentFaults faults)
+    {
+        lock (_gate)
+        {
+            if (faults.Version <= FaultsVersion)
+            {
+                return false;
+            }
+
+            Links.All.ToList().ForEach(link => link.Obey(faults));
+            (Journal.Fault, FaultsVersion) = (faults.Journal, faults.Version);
+            return true;
+        }
+    }
+
+    public Settings Configure(string system, Settings settings)
+    {
+        if (IsConfigured)
+        {
+            AgentEvent.Refuse($"It creates a second actor system, {system}, and a node has one: start each in a program of its own.");
+        }
+
+        var own = PrivateMembers.UserConfigOf(settings);
+        foreach (var (key, value) in Config.Settings)
+        {
+            own = ConfigurationFactory.ParseString($"{key} = {value}").WithFallback(own);
+            SettingOverrides.Say(key, value);
+        }
+
+        var (hocon, setups) = (new SettingOverrides(own), PrivateMembers.SetupsOf(settings).ToList());
+        ClusterOverrides.Apply(hocon, Config, system);
+        new StoreOverrides(hocon, Config, setups.Exists(StoreOverrides.IsDataOptions)).Apply();
+        setups.RemoveAll(setup => ClusterOverrides.Replaces(setup) || (!Config.KeepsJournal && StoreOverrides.IsDataOptions(setup)));
+        PrivateMembers.Replace(settings, hocon.Result, setups);
+        SettingOverrides.Say("actor telemetry", "on, to see entities start and stop");
+        IsConfigured = true;
+        return settings;
+    }
+
+    /// <summary>Before the program has started any actor.</summary>
+    public void Attach(ExtendedActorSystem system)
+    {
+        (Cluster, View) = (Cluster.Get(system), new AkkaView(system, NameOf));
+        if (Cluster.Settings.MinNrOfMembers > Config.Ports.Count)
+        {
+            AgentEvent.Refuse($"Its akka.cluster.min-nr-of-members is {Cluster.Settings.MinNrOfMembers}: start that many with --nodes.");
+        }
+
+        Type[] channels = [typeof(ActorStarted), typeof(ActorStopped), typeof(LogEvent), typeof(ClusterEvent.MemberDowned)];
+        EventTap.On(system, Hear, channels);
+        var shutdown = CoordinatedShutdown.Get(system);
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "actorlab", () =>
+        {
+            AgentEvent.Tell(AgentEventKind.Ending, shutdown.ShutdownReason?.GetType().Name ?? "");
+            return Task.FromResult(Done.Instance);
+        });
+        System = system;
+        new Thread(Tick) { IsBackground = true, Name = "actorlab" }.Start();
+    }
+
+    /// <returns>Null if the lab has no such node.</returns>
+    public Address? AddressOf(string node) => Config.Ports.TryGetValue(node, out var port) ? Cluster.SelfAddress.WithPort(port) : null;
+
+    /// <summary>In the shape of the lab's <c>NodeStatus</c>, in which the program is the one role.</summary>
+    public object Status()
+    {
+        var state = Cluster.IsTerminated ? new ClusterEvent.CurrentClusterState() : Cluster.State;
+        return new
+        {
+            Config.Node,
+            Config.Incarnation,
+            Pid = Environment.ProcessId,
+            UptimeSeconds = Math.Round(_uptime.Elapsed.TotalSeconds, 3),
+            ActorSystem = System!.Name,
+            SelfAddress = Cluster.SelfAddress.ToString(),
+            ClusterStatus = (Cluster.IsTerminated ? MemberStatus.Removed : Cluster.SelfMember.Status).ToString(),
+            Members = state.Members.OrderBy(member => NameOf(member.Address), StringComparer.Ordinal).Select(member => new
+            {
+                Node = NameOf(member.Address),
+                Address = member.Address.ToString(),
+                Status = member.Status.ToString(),
+                Reachable = !state.Unreachable.Contains(member),
+                member.Roles,
+            }),
+            Leader = state.Leader is { } leader ? NameOf(leader) : null,
+            Scenarios = Array.Empty<object>(),
+            Roles = new[] { new { Scenario = "application", Address = $"{Config.Node}/host", Config.Incarnation, Running = IsReady } },
+            FaultPlanVersion = FaultsVersion,
+            Journal = new { Commits = Journal.Writes, Turns = Journal.Writes },
+        };
+    }
+
+    /// <summary>How long a cut must last before this cluster gives up on a node, by its own settings.</summary>
+    public TimeSpan Patience()
+    {
+        var cluster = System!.Settings.Config.GetConfig("akka.cluster");
+        var decides = Cluster.Settings.DowningProviderType?.Name == "AutoDowning"
+            ? "auto-down-unreachable-after"
+            : "split-brain-resolver.stable-after";
+        return cluster.GetTimeSpan("failure-detector.acceptable-heartbeat-pause") + (2 * Cluster.Settings.HeartbeatInterval)
+            + cluster.GetTimeSpan(decides, TimeSpan.Zero);
+    }
+
+    public string NameOf(Address address) =>
+        Config.Ports.FirstOrDefault(node => node.Value == address.Port && address.Host == "127.0.0.1").Key ?? address.ToString();
+
+    /// <summary>On a thread of its own, so that a gap means that the whole process stood still.</summary>
+    private void Tick()
+    {
+        do
+        {
+            AgentEvent.Tell(AgentEventKind.Tick, $"{Cluster.SelfUniqueAddress.Uid}");
+        }
+        while (!System!.WhenTerminated.Wait(AgentEvent.TickEvery));
+
+        Thread.Sleep(ExitWithin);
+        AgentEvent.Tell(AgentEventKind.Warning, "", $"The actor system of {Config.Node} has ended, but its process goes on, "
+            + $"so it will never rejoin: node restart {Config.Node} starts another.");
+    }
+
+    private void RequireSystem()
+    {
+        if (!IsConfigured)
+        {
+            AgentEvent.Refuse($"It created no actor system within {SystemWithin.TotalSeconds} s: check what its start waits for, "
+                + "and pass what it needs with --arg and --env.");
+        }
+    }
+
+    private void Hear(object message)
+    {
+        switch (message)
+        {
+            case ActorStarted started when ActorTree.UniqueName(started.Subject) is { } name:
+                AgentEvent.Tell(AgentEventKind.Started, name);
+                break;
+            case ActorStopped stopped when ActorTree.UniqueName(stopped.Subject) is { } name:
+                AgentEvent.Tell(AgentEventKind.Stopped, name);
+                break;
+            case ClusterEvent.MemberDowned downed:
+                AgentEvent.Tell(AgentEventKind.Downed, $"{downed.Member.UniqueAddress.Uid}");
+                break;
+            case LogEvent line:
+                LogRelay.Tell(line);
+                break;
+            default:
+                break; // an actor that may live anywhere
+        }
+    }
+}
