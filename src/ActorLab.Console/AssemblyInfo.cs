@@ -4,4 +4,5 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Workbench")]
 [assembly: InternalsVisibleTo("ActorLab.Controller")]
 [assembly: InternalsVisibleTo("ActorLab.Exhibits")]
+[assembly: InternalsVisibleTo("ActorLab.Applications")]
 [assembly: InternalsVisibleTo("lab")]

@@ -20,11 +20,22 @@ public static class LabTest
     /// <param name="program">Any type in the program that calls <c>Lab.Run</c>. The nodes run as processes of that program.</param>
     /// <param name="arguments">The command-line arguments after <c>lab test</c>, one per string.</param>
     /// <exception cref="SpecFailure">The arguments are invalid, or the type is not in an executable project.</exception>
-    public static Task<LabTestResult> Run(Type program, params string[] arguments) => Start(program,
-    [
-        "test", .. arguments, "--json",
-        .. Unless(arguments, "--out", Path.Combine(AppContext.BaseDirectory, "lab-tests")), .. Unless(arguments, "--shrink-time", "0"),
-    ]);
+    public static Task<LabTestResult> Run(Type program, params string[] arguments) => Start([LibraryOf(program), .. Test(arguments)]);
+
+    /// <summary>Runs <c>lab test --app</c> on your own Akka.NET application. Runs are kept as by <see cref="Run(Type, string[])"/>.</summary>
+    /// <typeparam name="TApp">Describes the application. Its project must reference the application's.</typeparam>
+    /// <param name="arguments">The other switches of <c>lab test</c>, a word each.</param>
+    /// <exception cref="SpecFailure">The arguments make no sense, or the application does not start.</exception>
+    public static Task<LabTestResult> Run<TApp>(params string[] arguments)
+        where TApp : Agent.ClusterApp
+    {
+        var tests = LibraryOf(typeof(TApp));
+        return Start(
+        [
+            "exec", "--runtimeconfig", Path.ChangeExtension(tests, ".runtimeconfig.json"), "--depsfile", Path.ChangeExtension(tests, ".deps.json"),
+            Path.Combine(AppContext.BaseDirectory, "lab.dll"), .. Test(["--app", $"{tests}#{typeof(TApp).FullName}", .. arguments]),
+        ]);
+    }
 
     /// <summary>
     /// Runs <c>lab replay</c> on the shrunk run of a failure, without a cluster. The result counts as broken if the violation recurs.
@@ -32,12 +43,18 @@ public static class LabTest
     /// <param name="program">Any type in the program that calls <c>Lab.Run</c>.</param>
     /// <param name="file">The file to replay, such as <see cref="LabTestResult.Replay"/>.</param>
     /// <exception cref="SpecFailure">The file is not a run of this program.</exception>
-    public static Task<LabTestResult> Replay(Type program, string file) => Start(program, ["replay", file]);
+    public static Task<LabTestResult> Replay(Type program, string file) => Start([LibraryOf(program), "replay", file]);
+
+    private static string[] Test(string[] arguments) =>
+    [
+        "test", .. arguments, "--json",
+        .. Unless(arguments, "--out", Path.Combine(AppContext.BaseDirectory, "lab-tests")), .. Unless(arguments, "--shrink-time", "0"),
+    ];
 
     private static string[] Unless(string[] arguments, string name, string value) =>
         arguments.Any(word => word == name || word.StartsWith($"{name}=", StringComparison.Ordinal)) ? [] : [name, value];
 
-    private static async Task<LabTestResult> Start(Type program, string[] arguments)
+    private static string LibraryOf(Type program)
     {
         // Precompiled code of a package is loaded from a subfolder, where the program's settings are not.
         var library = Path.Combine(AppContext.BaseDirectory, Path.GetFileName(program.Assembly.Location));
@@ -46,8 +63,13 @@ public static class LabTest
             throw new SpecFailure($"{program.Name} is not in a program: name a type of the project that calls Lab.Run, and reference that project.");
         }
 
+        return library;
+    }
+
+    private static async Task<LabTestResult> Start(string[] arguments)
+    {
         var root = Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..");
-        using var process = Process.Start(new ProcessStartInfo(Path.GetFullPath(Path.Combine(root, "dotnet")), [library, .. arguments])
+        using var process = Process.Start(new ProcessStartInfo(Path.GetFullPath(Path.Combine(root, "dotnet")), arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

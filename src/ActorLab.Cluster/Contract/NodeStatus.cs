@@ -114,7 +114,7 @@ public sealed record RoleState(
     string Address, long Incarnation, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Text,
     IReadOnlyDictionary<string, object?> Facts);
 
-/// <summary>One line of <c>GET /trace</c>: see <see cref="TraceEvent"/>. Scenario is null for what befalls the node.</summary>
+/// <summary>One line of <c>GET /trace</c>: see <see cref="TraceEvent"/>. Scenario is null for what happens to the node.</summary>
 public sealed record TraceLine(
     long Index, long At, string Kind, string Where, string? Peer, long Message, long Cause, string Text, string? Scenario = null)
 {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorLab.Agent;
 using Akka.Cluster;
 
 namespace ActorLab.Cluster;
@@ -35,15 +36,25 @@ internal sealed class ClusterView(LabNode node, IReadOnlyDictionary<NodeId, Akka
 
     public void Leave() => Cluster.Leave(Cluster.SelfAddress);
 
+    /// <summary>Null until <see cref="Watch"/>.</summary>
+    public AkkaView? Actors { get; private set; }
+
+    public void Watch(Akka.Actor.ActorSystem system) => Actors = new AkkaView((Akka.Actor.ExtendedActorSystem)system, NameOf);
+
     /// <returns>False when the lab has no such node.</returns>
-    public bool Down(string name)
+    public bool Join(string name) => To(name, Cluster.Join);
+
+    /// <inheritdoc cref="Join"/>
+    public bool Down(string name) => To(name, Cluster.Down);
+
+    private bool To(string name, Action<AkkaAddress> change)
     {
         if (!peers.TryGetValue(new NodeId(name), out var address))
         {
             return false;
         }
 
-        Cluster.Down(address);
+        change(address);
         return true;
     }
 

@@ -41,7 +41,11 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
             cluster.Leave();
             return Json(new { leaving = node.Node.Name }, StatusCodes.Status202Accepted);
         });
-        routes.MapPost("/cluster/down", PostDown);
+        routes.MapPost("/cluster/down", (HttpRequest request) => PostMember(request, "down", cluster.Down));
+        routes.MapPost("/cluster/join", (HttpRequest request) => PostMember(request, "join", cluster.Join));
+        routes.MapGet("/akka/{question}", (string question, HttpRequest request) => cluster.Actors is not { } actors ? NotStarted()
+            : actors.Answer(question, name => request.Query[name]) is { } answer ? Json(answer)
+            : Refusal(StatusCodes.Status404NotFound, "It has no such actor."));
         routes.MapPost("/cluster/found", PostFound);
         new GateApi(node).Map(routes);
         foreach (var entry in builder.Catalogue.Entries)
@@ -260,13 +264,13 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         return Json(new { founding = node.Node.Name }, StatusCodes.Status202Accepted);
     }
 
-    private async Task<IResult> PostDown(HttpRequest request)
+    private async Task<IResult> PostMember(HttpRequest request, string verb, Func<string, bool> change)
     {
         try
         {
             var call = await Body<DownCall>(request, "{\"node\": \"n3\"}").ConfigureAwait(false);
-            return cluster.Down(call.Node ?? "")
-                ? Json(new { down = call.Node }, StatusCodes.Status202Accepted)
+            return change(call.Node ?? "")
+                ? Json(new Dictionary<string, string> { [verb] = call.Node! }, StatusCodes.Status202Accepted)
                 : Refusal(StatusCodes.Status404NotFound, $"The lab has no node '{call.Node}'.");
         }
         catch (FormatException e)

@@ -49,7 +49,12 @@ internal static class NodeHost
         web.WebHost.UseSockets(options => options.UnsafePreferInlineScheduling = true);
         var clients = config.ClientPort > 0 ? builder.Catalogue.ClientApi : null;
         clients?.AddServices(web.Services, node, config, token);
-        web.Services.AddAkka(NodeSystem.Name, (akka, _) => Configure(akka, config, hocon, node, log, system => downing.Watch(system, peers)));
+        var cluster = new ClusterView(node, peers);
+        web.Services.AddAkka(NodeSystem.Name, (akka, _) => Configure(akka, config, hocon, node, log, system =>
+        {
+            downing.Watch(system, peers);
+            cluster.Watch(system);
+        }));
 
         NodeMetrics.AddTo(web.Services);
         var app = web.Build();
@@ -63,7 +68,7 @@ internal static class NodeHost
         app.UseLabSecurity(token, [config.Address]);
         app.UseRouting();
         app.MapPrometheusScrapingEndpoint("/metrics");
-        new ControlApi(node, new ClusterView(node, peers), builder).Map(app);
+        new ControlApi(node, cluster, builder).Map(app);
         return app;
     }
 

@@ -33,7 +33,7 @@ public static class PbmHelp
             {
                 Cell.Strong(p.Name),
                 string.Join(", ", p.Commands.Select(c => c.Name)),
-                p.Description,
+                p.Aliases is [var alias, ..] ? $"{p.Description} Also called {alias}." : p.Description,
             }),
         ]);
         yield return Line("help <palette> lists its commands; <palette> <command> --help explains one.");
@@ -46,7 +46,8 @@ public static class PbmHelp
         var column = shown.Select(palette => palette.Name.Length).DefaultIfEmpty().Max() + 2;
         foreach (var palette in shown)
         {
-            var commands = WordWrap.Lines([string.Join(' ', palette.Commands.Select(command => command.Name))], 80 - column);
+            var alias = palette.Aliases is [var first, ..] ? $" (this is {first})" : "";
+            var commands = WordWrap.Lines([string.Join(' ', palette.Commands.Select(command => command.Name)), Cell.Dim(alias)], 80 - column);
             foreach (var (i, line) in commands.Index())
             {
                 yield return Line([Cell.Strong((i == 0 ? palette.Name : "").PadRight(column)), .. line]);

@@ -28,6 +28,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     private Set<NodeId> _skewed = [];
     private bool _hasCuts;
     private bool _hasRates;
+    private bool _hasJournals;
 
     /// <summary>The rules that a plan put in force.</summary>
     public Set<string> Rules => _listed.Union(_others);
@@ -58,7 +59,8 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     {
         FaultAction.Crash crash => Kill([crash.Node.Name]),
         FaultAction.PowerCut => Kill(supervisor.Names),
-        FaultAction.Restart restart => Start([restart.Node.Name]),
+        FaultAction.Restart restart => Task.WhenAll(Disarm(faults, restart.Node, stopped), Start([restart.Node.Name])),
+        FaultAction.Journal or FaultAction.CrashAtWrite => StrikeJournal(action, stopped),
         FaultAction.RestartAll => Start(supervisor.Names),
         FaultAction.Pause pause => Pause(pause.Node.Name),
         FaultAction.Resume resume => Resume(resume.Node.Name),
@@ -92,6 +94,12 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
             await faults.Change("fault plan: ends", plan => plan with { Messages = [], Links = Without(plan, rules) }, stopped).ConfigureAwait(false);
         }
 
+        if (_hasJournals)
+        {
+            _hasJournals = false;
+            await faults.Change("fault plan: journals heal", plan => plan with { OfJournals = [] }, stopped).ConfigureAwait(false);
+        }
+
         foreach (var node in _skewed)
         {
             await Skew(new FaultAction.Clock(node, TimeSpan.Zero, TimeSpan.Zero), stopped).ConfigureAwait(false);
@@ -110,6 +118,32 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     }
 
     internal static string SlowId(NodeId node) => $"plan.slow.{node}";
+
+    /// <summary>A plan in which a fault of a node's journal replaces the last one of its kind.</summary>
+    internal static FaultPlan With(FaultPlan plan, FaultAction fault) => plan with
+    {
+        OfJournals =
+        [
+            .. plan.OfJournals.Where(one => one.GetType() != fault.GetType() || NodeOf(one) != NodeOf(fault)),
+            .. fault is FaultAction.Journal { Delay.Ticks: 0, Fails: false } ? [] : Seq.Of(fault),
+        ],
+    };
+
+    /// <summary>Takes back the crash that waits for a node's next write.</summary>
+    internal static Task Disarm(FaultPlans faults, NodeId node, CancellationToken stopped)
+    {
+        bool IsArmed(FaultAction fault) => fault is FaultAction.CrashAtWrite crash && crash.Node == node;
+        return !faults.Current.OfJournals.Any(IsArmed) ? Task.CompletedTask : faults.Change(
+            $"no crash of {node} at a write", plan => plan with { OfJournals = [.. plan.OfJournals.Where(one => !IsArmed(one))] }, stopped);
+    }
+
+    private static NodeId NodeOf(FaultAction fault) => (fault as FaultAction.Journal)?.Node ?? ((FaultAction.CrashAtWrite)fault).Node;
+
+    private Task StrikeJournal(FaultAction fault, CancellationToken stopped)
+    {
+        _hasJournals = true;
+        return faults.Change($"fault plan: {FaultWords.Of(fault)}", plan => With(plan, fault), stopped);
+    }
 
     private bool IsDown(string node) => supervisor[node].Life is NodeLife.Stopped or NodeLife.Failed;
 
@@ -201,6 +235,10 @@ internal static class FaultWords
         FaultAction.Messages messages => messages.Rules.IsEmpty ? "no rates for messages" : $"{Counted.Of(messages.Rules.Count, "rate", "rates")} for messages",
         FaultAction.SetLinks links => links.Rules.IsEmpty ? "no link rules" : string.Join("; ", links.Rules),
         FaultAction.Slow slow => slow.By.Most == 0 ? $"{slow.Node} is no longer slow" : $"{slow.Node} slow by {slow.By}",
+        FaultAction.Journal { Fails: true } journal => $"the journal of {journal.Node} fails",
+        FaultAction.Journal { Delay.Ticks: 0 } journal => $"the journal of {journal.Node} is healthy",
+        FaultAction.Journal journal => $"the journal of {journal.Node} is slow by {Durations.Format(journal.Delay)}",
+        FaultAction.CrashAtWrite crash => $"crash {crash.Node} {(crash.IsStored ? "after" : "before")} its next write",
         _ => action.GetType().Name,
     };
 }

@@ -91,6 +91,10 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     internal Task Found(string node, long incarnation, CancellationToken stopped) =>
         Change(node, HttpMethod.Post, $"cluster/found?incarnation={incarnation}", new { }, stopped);
 
+    /// <summary>Lets a node that is in no cluster join that of another node.</summary>
+    internal Task Join(string asked, string node, CancellationToken stopped) =>
+        Change(asked, HttpMethod.Post, "cluster/join", new DownCall(node), stopped);
+
     /// <summary>Lets one node declare another one gone from the Akka cluster.</summary>
     public Task Down(string asked, string node, CancellationToken stopped) =>
         Change(asked, HttpMethod.Post, "cluster/down", new DownCall(node), stopped);
@@ -170,7 +174,7 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
             return response.IsSuccessStatusCode ? true : throw await Refusal(node, response, token).ConfigureAwait(false);
         });
 
-    private Task<long> Put(string node, string path, object plan, CancellationToken stopped) =>
+    internal Task<long> Put(string node, string path, object plan, CancellationToken stopped) =>
         Limited(node, AnswerLimit, stopped, async token =>
         {
             using var request = Request(node, HttpMethod.Put, path, plan);

@@ -12,7 +12,7 @@ internal static class NodeTraces
     /// <summary>What the node still has of its trace, page by page; lines that come meanwhile are not chased for ever.</summary>
     /// <param name="nodes">Asks the node.</param>
     /// <param name="node">Whose trace.</param>
-    /// <param name="scenario">Only what this one does, and what befalls the node; null for all.</param>
+    /// <param name="scenario">Only what this one does, and what happens to the node; null for all.</param>
     /// <param name="stopped">Ends it.</param>
     /// <param name="since">Nothing before this moment; null for all that there is.</param>
     /// <param name="clocks">With the clocks of their turns.</param>

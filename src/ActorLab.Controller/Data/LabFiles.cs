@@ -13,9 +13,12 @@ internal static partial class LabFiles
     public const string Output = "output";
     public const string Feeds = "turns";
 
+    /// <summary>The databases and local files of a user's application, under names that are not the lab's to know.</summary>
+    public const string Application = "application-data";
+
     /// <summary>The folders in it that are a lab's.</summary>
     public static IEnumerable<string> Folders(string root) => Directory.EnumerateDirectories(root)
-        .Where(path => Path.GetFileName(path) is Traces or Output or Feeds || NodeName().IsMatch(Path.GetFileName(path)));
+        .Where(path => Path.GetFileName(path) is Traces or Output or Feeds or Application || NodeName().IsMatch(Path.GetFileName(path)));
 
     /// <summary>Deletes all that labs wrote there. Other files beside it stay.</summary>
     /// <exception cref="BadInput">One of the lab's folders holds something else: nothing is deleted.</exception>
@@ -39,6 +42,7 @@ internal static partial class LabFiles
         ? null // only the link is deleted
         : Path.GetFileName(folder) switch
         {
+            Application => null,
             Traces => Other(folder, path => File.Exists(path) && IsTrace(path)),
             Feeds => Other(folder, path => File.Exists(path) && Path.GetExtension(path) == Cluster.FeedFiles.Extension),
             Output => Other(folder, path => File.Exists(path) && OutputFile().IsMatch(Path.GetFileName(path))),

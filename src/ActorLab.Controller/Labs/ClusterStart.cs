@@ -51,6 +51,12 @@ internal sealed class ClusterStart(LabParts lab)
                 await Task.Delay(10 * Pause, stopped).ConfigureAwait(false); // the node may have heard of Ctrl-C before this process
             }
 
+            if (lab.Options.Programs is { } programs && !portTaken)
+            {
+                stopped.ThrowIfCancellationRequested();
+                throw new BadInput(programs.WhyNotStarted(ended));
+            }
+
             if (!portTaken || attempt == Attempts)
             {
                 var sentence = SentenceOf(ended.Name, lab.Supervisor.LastLines(ended.Name), ended.LastEnd);
@@ -68,7 +74,7 @@ internal sealed class ClusterStart(LabParts lab)
         var progress = new LaunchProgress(_wanted.Count, 0, 0, 0, null);
         while (true)
         {
-            show(progress);
+            show(progress = progress with { IsOfPrograms = lab.Options.Programs is not null });
             if (progress.Done || (MajorityIsEnough && MajorityServes(progress)))
             {
                 return null;
@@ -82,8 +88,10 @@ internal sealed class ClusterStart(LabParts lab)
             if (DateTimeOffset.Now > deadline)
             {
                 await lab.Supervisor.KillAll().ConfigureAwait(false);
-                throw new CommandFailed(
-                    $"The lab was not ready within {Durations.Format(Limit)}: {progress.Missing}. This machine may be busy: try again later, or with fewer --nodes. "
+                throw new CommandFailed(lab.Options.Programs is not null
+                    ? $"The application was not ready within {Durations.Format(Limit)}: {progress.Missing}. "
+                        + $"What it printed is in {Path.Combine(lab.Folder.Root, LabFiles.Output)}."
+                    : $"The lab was not ready within {Durations.Format(Limit)}: {progress.Missing}. This machine may be busy: try again later, or with fewer --nodes. "
                     + $"The nodes' logs are in {Path.Combine(lab.Folder.Root, "n1", "logs")} and so on.");
             }
 
@@ -128,6 +136,11 @@ internal sealed class ClusterStart(LabParts lab)
     /// <summary>Directions of links that carry something, as the receiving nodes observe it.</summary>
     private async Task<int> Heard(CancellationToken stopped)
     {
+        if (lab.Options.Programs is not null)
+        {
+            return _wanted.Count * (_wanted.Count - 1); // an application has no probes, and may leave links unused
+        }
+
         var heard = 0;
         foreach (var node in _wanted)
         {

@@ -28,7 +28,7 @@ internal sealed class LabParts : IAsyncDisposable
     {
         (Options, Folder, Log) = (ShardedLab.Enable(catalogue, options), folder, log);
         (var hocon, Limits) = HoconOf(Options);
-        HasResolver = ShardingSetup.HasResolver(hocon);
+        HasResolver = options.Programs is not null || ShardingSetup.HasResolver(hocon);
         Setup = new NodePreparation(folder, Options, token.File);
         Nodes = new NodeClient(node => Setup.Ports[node].ControlPort, token.Text);
         Supervisor = new Supervisor(
@@ -37,7 +37,7 @@ internal sealed class LabParts : IAsyncDisposable
             folder.NodeOutput,
             Limits.EndLimit);
         Supervisor.NotesEndsIn(folder);
-        Faults = new FaultPlans(Supervisor, Nodes.Apply, edit => log.Information(
+        Faults = new FaultPlans(Supervisor, options.Programs is null ? Nodes.Apply : ApplyToProgram, edit => log.Information(
             "Faults: {What}; cut: {Cuts}; {Rules} rules for links", edit.What, edit.Plan.Cuts.ToString(), edit.Plan.Links.Count));
         Board = new ScenarioBoard(catalogue, folder, Supervisor, hocon, Nodes.Run) { Postgres = options.Postgres };
         foreach (var name in options.Run)
@@ -54,6 +54,12 @@ internal sealed class LabParts : IAsyncDisposable
         Nodes.ClockOffset = node => Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
         Logs = new CentralLog(folder, Supervisor, Nodes, log);
         FeedFiles.Delete(folder.Feeds); // of a lab that was killed
+        if (options.Programs is { } programs)
+        {
+            programs.Join(folder, Supervisor, options.Postgres);
+            Supervisor.Hears = programs.Hear;
+            Supervisor.Ended += (node, _) => FaultStriker.Disarm(Faults, new NodeId(node), CancellationToken.None);
+        }
     }
 
     public UpOptions Options { get; }
@@ -99,7 +105,8 @@ internal sealed class LabParts : IAsyncDisposable
     /// Runs until it is stopped: brings the plans to nodes that lack them, and keeps the running nodes in one Akka cluster.
     /// </summary>
     public Task KeepUp(CancellationToken stopped) =>
-        Task.WhenAll(Faults.Reconcile(stopped), Board.Reconcile(stopped), new ClusterKeeper(this).Run(stopped));
+        Task.WhenAll(Faults.Reconcile(stopped), Board.Reconcile(stopped),
+        Options.Programs is { KeepsSeeds: true } ? Task.CompletedTask : new ClusterKeeper(this).Run(stopped));
 
     /// <summary>Ends the nodes. What they wrote stays, but for their feeds.</summary>
     public async ValueTask DisposeAsync()
@@ -107,11 +114,16 @@ internal sealed class LabParts : IAsyncDisposable
         await Player.DisposeAsync().ConfigureAwait(false); // first: it starts nodes
         await Logs.DisposeAsync().ConfigureAwait(false);
         Faults.Dispose();
+        Supervisor.StopLimit = Limits.EndLimit; // when all nodes end, none has to hand anything over
         await Supervisor.DisposeAsync().ConfigureAwait(false);
         await Machines.DisposeAsync().ConfigureAwait(false);
         FeedFiles.Delete(Folder.Feeds);
         Nodes.Dispose();
+        Options.Programs?.Dispose();
     }
+
+    private Task<long> ApplyToProgram(string node, FaultPlan plan, CancellationToken stopped) =>
+        Nodes.Put(node, "faults", Options.Programs!.FaultsFor(node, plan), stopped);
 
     private static (Config Config, NodeLimits Limits) HoconOf(UpOptions options)
     {

@@ -22,11 +22,14 @@ public sealed record LaunchProgress(int Wanted, int Answering, int Up, int Runni
     public string Missing =>
         Answering < Wanted ? $"only {Answering} of {Wanted} nodes answer"
         : Up < Wanted ? $"only {Up} of {Wanted} nodes have joined the cluster"
-        : Running < Wanted ? $"only {Running} of {Wanted} nodes run all their roles"
+        : Running < Wanted ? $"only {Running} of {Wanted} nodes {(IsOfPrograms ? "have finished starting" : "run all their roles")}"
         : Leader is null ? "no leader is elected"
         : $"only {Heard} of {Links} links are up";
 
-    public override string ToString() =>
+    /// <summary>Whether the nodes run a user's programs, which have no roles, probes or leader to wait for.</summary>
+    internal bool IsOfPrograms { get; init; }
+
+    public override string ToString() => IsOfPrograms ? $"processes {Answering}/{Wanted}, members up {Up}/{Wanted}, started {Running}/{Wanted}" :
         $"processes {Answering}/{Wanted}, members up {Up}/{Wanted}, roles run {Running}/{Wanted}, links heard {Heard}/{Links}, leader {Leader ?? "none yet"}";
 }
 
@@ -96,6 +99,12 @@ public sealed class TerminalView(IAnsiConsole terminal) : ILaunchView
         var table = new Table().NoBorder().HideHeaders().AddColumns("", "", "");
         AddRow(table, progress.Answering == progress.Wanted && progress.Wanted > 0, "processes", $"{progress.Answering} of {progress.Wanted}");
         AddRow(table, progress.Up == progress.Wanted && progress.Wanted > 0, "members up", $"{progress.Up} of {progress.Wanted}");
+        if (progress.IsOfPrograms)
+        {
+            AddRow(table, progress.Running == progress.Wanted, "started", $"{progress.Running} of {progress.Wanted}");
+            return table;
+        }
+
         AddRow(table, progress.Running == progress.Wanted && progress.Wanted > 0, "roles run", $"{progress.Running} of {progress.Wanted}");
         AddRow(table, progress.Heard == progress.Links && progress.Wanted > 0, "links heard", $"{progress.Heard} of {progress.Links}");
         AddRow(table, progress.Leader is not null, "leader", progress.Leader ?? "");

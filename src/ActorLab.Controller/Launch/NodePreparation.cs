@@ -26,7 +26,7 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
         var free = ActorLab.Lab.Ports.Free(3 * nodes.Count);
         Ports = nodes.Select((name, i) => new NodePorts(
                 name, Remoting?[name].Port ?? free[3 * i], free[(3 * i) + 1],
-                options.Etcd switch { null => 0, 0 => free[(3 * i) + 2], { } first => first + i }))
+                (options.Programs is null ? options.Etcd : 0) switch { null => 0, 0 => free[(3 * i) + 2], { } first => first + i }))
             .ToDictionary(ports => ports.Name, StringComparer.Ordinal);
         _founders.Clear();
         _joined.Clear();
@@ -52,6 +52,11 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
         try
         {
             Directory.CreateDirectory(home);
+            if (options.Programs is { } programs)
+            {
+                return programs.Prepare(config, plan);
+            }
+
             config.Write(path);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

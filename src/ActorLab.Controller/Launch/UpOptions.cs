@@ -57,12 +57,22 @@ public sealed record UpOptions
     /// <summary>Whether nodes have little to do and are soon killed, so that optimising their code would cost more than it saves.</summary>
     internal bool HasBriefNodes { get; init; }
 
+    /// <summary>Null where the nodes run the lab's own program.</summary>
+    internal INodePrograms? Programs { get; init; }
+
+    /// <summary>The switches that name an application and its nodes, until it is built; none for other labs.</summary>
+    internal IReadOnlyList<string> AppWords { get; init; } = [];
+
     /// <summary>The same as arguments, for the process in the background; the connection string goes another way.</summary>
     public IEnumerable<string> ToArguments()
     {
         yield return "up";
-        yield return $"--nodes={Shape.Nodes}";
-        yield return $"--run={string.Join(',', Run.DefaultIfEmpty(Nothing))}";
+        string[] own = [$"--nodes={Shape.Nodes}", $"--run={string.Join(',', Run.DefaultIfEmpty(Nothing))}"];
+        foreach (var argument in AppWords.Count > 0 ? AppWords : own)
+        {
+            yield return argument;
+        }
+
         yield return $"--store={Shape.Store}";
         yield return $"--data={Data}";
         yield return $"--port={Port}";

@@ -82,6 +82,11 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
             FaultAction.Duplicate => Striking("messages", (FaultStriker.DuplicateId, "duplicated")),
             FaultAction.Messages messages => Ruling(messages.Rules.SelectMany(rule => LinkRule.Of(rule.Faults))),
             FaultAction.SetLinks links => Ruling(links.Rules),
+            FaultAction.Journal journal when hits.FindOr(NodeFacts.JournalOf(journal.Node), 0) is var calls =>
+                ("journal fault", $"{Counted.Of(calls, "call")} {(journal.Fails ? "failed" : "delayed")}", calls > 0),
+            FaultAction.CrashAtWrite crash => hits.FindOr(NodeFacts.KillsOf(crash.Node), 0) > 0
+                ? ("crash", $"killed {crash.Node} at a write", true)
+                : ("crash", $"{crash.Node} wrote nothing meanwhile", false),
             FaultAction.Clock clock => Skewing(clock.Node),
             _ => ("other", "", false),
         };

@@ -8,7 +8,8 @@ internal static class FaultSpans
 {
     public static bool IsRepair(FaultAction action) => action
         is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 } or Duplicate { Probability: 0 }
-        or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 };
+        or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 }
+        or Journal { Delay.Ticks: 0, Fails: false };
 
     public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
     {
@@ -17,6 +18,8 @@ internal static class FaultSpans
         (Pause pause, Resume resume) => pause.Node == resume.Node,
         (Pause pause, Crash crash) => pause.Node == crash.Node,
         (Slow slow, Slow other) => slow.Node == other.Node,
+        (Journal journal, Journal other) => journal.Node == other.Node,
+        (CrashAtWrite crash, Restart restart) => crash.Node == restart.Node,
         (Clock clock, Clock other) => clock.Node == other.Node,
         (Lose, Lose) or (Duplicate, Duplicate) or (Messages, Messages) or (SetLinks, SetLinks) => true,
         _ => false,

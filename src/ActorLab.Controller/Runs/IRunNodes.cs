@@ -32,6 +32,12 @@ internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string
 {
     public const string Cuts = "";
 
+    /// <summary>The key in <see cref="Hits"/> for the calls to a node's journal that were struck.</summary>
+    public static string JournalOf(NodeId node) => $"journal {node}";
+
+    /// <summary>The key in <see cref="Hits"/> for the kills that met a write.</summary>
+    public static string KillsOf(NodeId node) => $"kills {node}";
+
     /// <summary>For nodes whose messages cannot be counted: the links over which their receivers hear nothing.</summary>
     public Set<Link> Unheard { get; init; }
 }

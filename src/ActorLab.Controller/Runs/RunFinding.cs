@@ -24,6 +24,9 @@ internal enum Basis
 
     /// <summary>What the processes did.</summary>
     Nodes,
+
+    /// <summary>Where and when an application's actors lived.</summary>
+    Actors,
 }
 
 /// <summary>Judges the clients' history. A search that is stopped is undecided.</summary>

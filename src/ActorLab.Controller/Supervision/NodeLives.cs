@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>
-/// What befell the processes of the nodes: starts after the first one, ends, pauses. A process that is killed takes its trace along,
+/// What happened to the processes of the nodes: starts after the first one, ends, pauses. A process that is killed takes its trace along,
 /// so that only who ended it can tell. The latest ones are kept.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -51,7 +51,7 @@ public sealed class NodeLives
         }
     }
 
-    /// <summary>What befell a node, as lines of a trace of its own: numbered from 0, and caused by nothing.</summary>
+    /// <summary>What happened to a node, as lines of a trace of its own: numbered from 0, and caused by nothing.</summary>
     public IReadOnlyList<TraceLine> Of(string node)
     {
         lock (_lock)

@@ -11,6 +11,7 @@ public sealed class NodeProcess : INodeProcess
     private const int KeptLines = 20;
 
     private readonly Process _process;
+    private readonly Func<string, string?>? _hears;
     private readonly Queue<string> _last = new();
 
     /// <summary>Why the node refused to start or had to end; kept apart, because its log comes by another pipe and would push it out.</summary>
@@ -20,10 +21,20 @@ public sealed class NodeProcess : INodeProcess
     /// <param name="output">Gets what the process prints; closed at its end.</param>
     /// <param name="ended">Told of the exit code before anybody else learns of the end.</param>
     public NodeProcess(Process process, StreamWriter output, Action<int> ended)
+        : this(process, output, ended, null)
     {
-        _process = process;
+    }
+
+    /// <summary>With <paramref name="hears"/>, a user's program: its input stays open, because many wait for a line to end.</summary>
+    internal NodeProcess(Process process, StreamWriter output, Action<int> ended, Func<string, string?>? hears)
+    {
+        (_process, _hears) = (process, hears);
         Pid = process.Id;
-        process.StandardInput.Close();
+        if (hears is null)
+        {
+            process.StandardInput.Close();
+        }
+
         Exited = Watch(output, ended);
     }
 
@@ -138,6 +149,13 @@ public sealed class NodeProcess : INodeProcess
     private async Task<int> Watch(StreamWriter output, Action<int> ended)
     {
         var gate = new SemaphoreSlim(1);
+        if (_hears is not null && Posix.HasSignals)
+        {
+            // Children of a user's program would keep the pipes open, and outlive the lab. They are in its process group.
+            _process.Exited += (_, _) => Posix.Send(-Pid, Signal.Kill);
+            _process.EnableRaisingEvents = true;
+        }
+
         await Task.WhenAll(Drain(_process.StandardOutput, output, gate), Drain(_process.StandardError, output, gate)).ConfigureAwait(false);
         try
         {
@@ -159,8 +177,13 @@ public sealed class NodeProcess : INodeProcess
     /// <summary>A pipe that nobody reads fills up, and then whoever writes to it stands still.</summary>
     private async Task Drain(StreamReader from, StreamWriter to, SemaphoreSlim gate)
     {
-        while (await from.ReadLineAsync().ConfigureAwait(false) is { } line)
+        while (await from.ReadLineAsync().ConfigureAwait(false) is { } printed)
         {
+            if ((_hears is null ? printed : _hears(printed)) is not { } line)
+            {
+                continue;
+            }
+
             lock (_last)
             {
                 _lastWord = line.Contains(NodeProgram.RefusalWords, StringComparison.Ordinal) || IsDowning(line) ? line : _lastWord;

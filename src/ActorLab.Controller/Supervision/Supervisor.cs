@@ -47,7 +47,7 @@ public sealed partial class Supervisor : IAsyncDisposable
     /// <summary>Told of each end of a process, before its node can be started again; how, as a phrase.</summary>
     public event Action<string, string>? Ended;
 
-    /// <summary>What befell the processes, of which their own traces know nothing.</summary>
+    /// <summary>What happened to the processes, of which their own traces know nothing.</summary>
     public NodeLives Lives { get; } = new();
 
     /// <summary>Whether a node that ended by itself is started again.</summary>
@@ -57,6 +57,9 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     /// <summary>A process that was asked to end is killed after this time.</summary>
     public TimeSpan StopLimit { get; internal set; }
+
+    /// <summary>For users' programs: gets a node and a line that it printed, and returns the line to keep, or null.</summary>
+    internal Func<string, string, string?>? Hears { get; set; }
 
     /// <summary>Asked first at each start.</summary>
     internal RemoteStart? Elsewhere { get; set; }
@@ -205,7 +208,8 @@ public sealed partial class Supervisor : IAsyncDisposable
     {
         var info = _prepare(node, Nodes);
         var output = OpenOutput(node); // before there is a process, which would be in nobody's care if this failed
-        return new NodeProcess(await _spawner.Start(info).ConfigureAwait(false), output, code => HasEnded(node, code, TraceRing.Now));
+        return new NodeProcess(await _spawner.Start(info).ConfigureAwait(false), output, code => HasEnded(node, code, TraceRing.Now),
+            Hears is { } hears ? line => hears(node, line) : null);
     }
 
     private void HasEnded(string node, int code, long at)

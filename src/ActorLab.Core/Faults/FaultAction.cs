@@ -22,6 +22,8 @@ namespace ActorLab.Core;
 [MemoryPackUnion(14, typeof(Repair))]
 [MemoryPackUnion(15, typeof(Clock))]
 [MemoryPackUnion(16, typeof(SetLinks))]
+[MemoryPackUnion(17, typeof(Journal))]
+[MemoryPackUnion(18, typeof(CrashAtWrite))]
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(Crash), "crash")]
 [JsonDerivedType(typeof(PowerCut), "powerCut")]
@@ -40,6 +42,8 @@ namespace ActorLab.Core;
 [JsonDerivedType(typeof(Repair), "repair")]
 [JsonDerivedType(typeof(Clock), "clock")]
 [JsonDerivedType(typeof(SetLinks), "links")]
+[JsonDerivedType(typeof(Journal), "journal")]
+[JsonDerivedType(typeof(CrashAtWrite), "crashAtWrite")]
 public abstract partial record FaultAction
 {
     private FaultAction()
@@ -125,6 +129,19 @@ public abstract partial record FaultAction
     /// </summary>
     [MemoryPackable]
     public sealed partial record Clock(NodeId Node, TimeSpan Offset, TimeSpan DriftPerSecond) : FaultAction;
+
+    /// <summary>Sets the health of an application's journal on one node. With no delay and no failure, it is healthy again.</summary>
+    /// <param name="Node">Whose calls to the journal are struck.</param>
+    /// <param name="Delay">How much later writes are acknowledged.</param>
+    /// <param name="Fails">Whether writes and recoveries fail.</param>
+    [MemoryPackable]
+    public sealed partial record Journal(NodeId Node, TimeSpan Delay = default, bool Fails = false) : FaultAction;
+
+    /// <summary>An application's node crashes at its next write to the journal, unless a <see cref="Restart"/> comes first.</summary>
+    /// <param name="Node">Which one.</param>
+    /// <param name="IsStored">Whether that write is stored. It is never acknowledged.</param>
+    [MemoryPackable]
+    public sealed partial record CrashAtWrite(NodeId Node, bool IsStored = false) : FaultAction;
 }
 
 /// <summary>What a crash did to one role's writes in progress.</summary>

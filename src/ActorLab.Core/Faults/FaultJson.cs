@@ -184,6 +184,8 @@ public static class FaultJson
             $"a link flaps with a period of {flap.Period}: write at least a microsecond.",
         { Action: FaultAction.Slow { By: { Least: < 0 } or { Most: < 0 } } slow } =>
             $"{slow.Node} is slow by {slow.By}: a negative time.",
+        { Action: FaultAction.Journal journal } when journal.Delay < TimeSpan.Zero || journal.Delay > LinkRule.LongestDelay =>
+            $"the journal of {journal.Node} is slow by {journal.Delay}: write a time from 0 to {LinkRule.LongestDelay}.",
         { Action: FaultAction.Slow slow } when slow.By.Least > slow.By.Most =>
             $"{slow.Node} is slow by {slow.By}: write the smaller end first.",
         _ => null,

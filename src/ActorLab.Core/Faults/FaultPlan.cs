@@ -40,6 +40,9 @@ public sealed partial record FaultPlan(long Version, Set<Link> Cuts)
     /// <summary>The scheduled faults, with times measured from the start of the run.</summary>
     public Seq<ScriptedFault> Schedule { get; init; }
 
+    /// <summary>Of an application: the <see cref="FaultAction.Journal"/> and <see cref="FaultAction.CrashAtWrite"/> in force.</summary>
+    internal Seq<FaultAction> OfJournals { get; init; }
+
     /// <summary>The clocks of a running lab. Files set clocks in their schedule, with <see cref="FaultAction.Clock"/>.</summary>
     [JsonIgnore]
     [MemoryPackIgnore]

@@ -67,7 +67,7 @@ public sealed class LinkFates(NodeId from, NodeId to)
         NeedsBytes = Array.Exists(_entries, entry => entry.Rule is LinkRule.Bandwidth);
     }
 
-    /// <summary>Random faults beside the rules, from now on. Dice are thrown only for a message that they can still befall.</summary>
+    /// <summary>Random faults beside the rules, from now on. Dice are thrown only for a message that they can still strike.</summary>
     public void Obey(Seq<LinkRule> random, ILinkDice dice)
     {
         _dice = dice;

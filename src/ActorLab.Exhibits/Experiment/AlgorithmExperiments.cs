@@ -20,6 +20,7 @@ internal static class AlgorithmExperiments
         (ChainAlgorithm.Value, new SelfishMiningExperiment()),
         (StakeAlgorithm.Value, new FinalityExperiment()),
         (TxAlgorithm.Value, new IsolationExperiment()),
+        (TxAlgorithm.Value, new ResolverExperiment()),
         (BenOrAlgorithm.Value, new BenOrExperiment()),
     ];
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -59,18 +60,58 @@ internal static class UpCommand
             "Start the nodes as processes on loopback, supervise them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
         foreach (var option in (Option[])[Nodes, run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
-            Settings, Hocon, .. MachineSwitches.All, Background])
+            Settings, Hocon, .. AppSwitches.All, .. MachineSwitches.All, Background])
         {
             command.Options.Add(option);
         }
 
-        command.SetAction(parsed => Up(Read(parsed, parsed.GetRequiredValue(run))));
+        command.SetAction(parsed =>
+            AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), [run, Etcd, Record, Tls, Hocon, .. MachineSwitches.All]) is { } app
+                ? Up(parsed, app)
+                : Up(Read(parsed, parsed.GetRequiredValue(run), parsed.GetRequiredValue(Nodes))));
         return command;
     }
 
     private static Task<int> Up(UpOptions options) => options.Detach ? Detached.Start(options) : Launcher.Run(options);
 
-    private static UpOptions Read(ParseResult parsed, string run)
+    /// <summary>The process that runs the lab builds the application, so with <c>--detach</c> only the switches are passed on.</summary>
+    private static async Task<int> Up(ParseResult parsed, AppRequest request)
+    {
+        var nodes = parsed.GetResult(Nodes) is { Implicit: false } ? parsed.GetRequiredValue(Nodes) : (int?)null;
+        var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes) with { Settings = new Dictionary<string, string>() };
+        if (options.Shape.Store == "memory")
+        {
+            throw new BadInput("An application's journal goes to --store sqlite or postgres: its nodes cannot share a store in memory.");
+        }
+
+        if (options.Detach)
+        {
+            string[] count = nodes is null ? [] : [$"--nodes={nodes}"];
+            return await Up(options with { AppWords = [.. request.Words(), .. count] }).ConfigureAwait(false);
+        }
+
+        Application application;
+        using (var signals = new StopSignals())
+        {
+            try
+            {
+                application = await Application.Of(request, nodes, System.Console.WriteLine, signals.Token).ConfigureAwait(false);
+            }
+            catch (OperationCanceledException)
+            {
+                throw new CommandFailed("The lab was stopped before it was ready.");
+            }
+        }
+
+        return await Up(options with
+        {
+            Shape = options.Shape with { Nodes = application.Nodes.Count },
+            Without = NodesOf(parsed.GetRequiredValue(Without), application.Nodes.Count),
+            Programs = new AppNodes(application),
+        }).ConfigureAwait(false);
+    }
+
+    private static UpOptions Read(ParseResult parsed, string run, int nodes)
     {
         var hocon = parsed.GetRequiredValue(Hocon);
         if (hocon.Length > 0 && !File.Exists(hocon))
@@ -84,7 +125,7 @@ internal static class UpCommand
             throw new BadInput(mismatch);
         }
 
-        var (store, postgres) = StoreOf(parsed.GetRequiredValue(Store));
+        var (store, postgres) = StoreSwitch.Read(parsed.GetRequiredValue(Store));
         if (parsed.GetRequiredValue(Restart) && store == "memory")
         {
             throw new BadInput("--restart needs --store sqlite: a node with an in-memory store would come back having forgotten its promises.");
@@ -92,12 +133,12 @@ internal static class UpCommand
 
         var (hoconFile, tokenFile) = (FileOf(parsed, Hocon), FileOf(parsed, TokenFile));
         RequireKnown(parsed.GetRequiredValue(Settings), hocon);
-        RequireApart(parsed.GetRequiredValue(Port), parsed.GetValue(Etcd), parsed.GetRequiredValue(Nodes));
+        RequireApart(parsed.GetRequiredValue(Port), parsed.GetValue(Etcd), nodes);
         var machines = MachineSwitches.Read(parsed, parsed.GetRequiredValue(Data));
         return new UpOptions
         {
             Run = Names(run),
-            Shape = new LabShape(parsed.GetRequiredValue(Nodes), store),
+            Shape = new LabShape(nodes, store),
             Postgres = postgres,
             Data = Path.GetFullPath(parsed.GetRequiredValue(Data)),
             Port = parsed.GetRequiredValue(Port),
@@ -107,7 +148,7 @@ internal static class UpCommand
             Background = parsed.GetRequiredValue(Background),
             Fresh = parsed.GetRequiredValue(Fresh),
             Restart = parsed.GetRequiredValue(Restart),
-            Without = NodesOf(parsed.GetRequiredValue(Without), parsed.GetRequiredValue(Nodes)),
+            Without = NodesOf(parsed.GetRequiredValue(Without), nodes),
             Settings = SettingsOf(parsed, machines),
             Machines = machines,
             Hocon = hoconFile,
@@ -179,36 +220,6 @@ internal static class UpCommand
         {
             throw new BadInput(
                 $"--port {port} and --etcd {first} share a port: n{port - first + 1} would serve clients of etcd on {port}, where the console is. Choose another one for either.");
-        }
-    }
-
-    /// <exception cref="BadInput">There is no such store, or the connection string makes no sense.</exception>
-    internal static (string Store, string? Postgres) StoreOf(string text)
-    {
-        const string postgres = "postgres";
-        if (text is "sqlite" or "memory")
-        {
-            return (text, null);
-        }
-
-        if (text != postgres && !text.StartsWith($"{postgres}=", StringComparison.Ordinal))
-        {
-            throw new BadInput(Suggest.Unknown("--store", text, ["sqlite", postgres, "memory"]));
-        }
-
-        var connection = text == postgres ? Environment.GetEnvironmentVariable(PostgresStore.Variable) : text[(postgres.Length + 1)..];
-        if (text == postgres && string.IsNullOrWhiteSpace(connection))
-        {
-            throw new BadInput($"--store postgres reads the connection string from the variable {PostgresStore.Variable}, which is not set: set it, or write --store postgres=CONNECTION.");
-        }
-
-        try
-        {
-            return (postgres, PostgresStore.Checked(connection!));
-        }
-        catch (FormatException e)
-        {
-            throw new BadInput(e.Message);
         }
     }
 

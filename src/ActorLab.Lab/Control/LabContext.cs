@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -46,6 +47,9 @@ public sealed class LabContext : IAsyncDisposable
 
     internal LabParts Parts { get; }
 
+    /// <summary>Null unless the nodes run a user's application.</summary>
+    internal AppNodes? App => Options.Programs as AppNodes;
+
     internal CentralLog Logs => Parts.Logs;
 
     /// <inheritdoc cref="LabParts.Limits" />
@@ -66,7 +70,10 @@ public sealed class LabContext : IAsyncDisposable
     internal FaultPlanCheck PlanCheck => new(Ids, "the lab", Board.Build, () =>
     [
         .. Board.Current.Scenarios.Select(plan => plan.Name).Union(AlgorithmIndex.FormNames).Select(Board.BuildOrNull).OfType<Scenario>(),
-    ]);
+    ])
+    {
+        IsOfApplication = App is not null,
+    };
 
     /// <inheritdoc cref="NodeSurvey.Ids" />
     public Set<NodeId> Ids => Parts.Survey.Ids;

@@ -69,7 +69,7 @@ public sealed class ConsolePort : IAsyncDisposable
             (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command))
         {
             InUse = () => lab.Board.Current.Scenarios.Select(plan => plan.Name).Intersect(AlgorithmIndex.FormNames)
-                .Concat(palettes.Select(palette => palette.Name).Except(AlgorithmIndex.FormNames)),
+                .Concat(palettes.Select(palette => palette.Name).Except(lab.App is null ? AlgorithmIndex.FormNames : [])),
         };
         application.MapConsole(console);
         lab.Front.Map(application);

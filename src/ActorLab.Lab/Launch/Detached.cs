@@ -35,7 +35,11 @@ public static class Detached
 
         var error = await process.StandardError.ReadToEndAsync().ConfigureAwait(false);
         await process.WaitForExitAsync().ConfigureAwait(false);
-        await System.Console.Error.WriteAsync(error).ConfigureAwait(false);
+        foreach (var line in error.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries))
+        {
+            WordWrap.WriteLine(System.Console.Error, line);
+        }
+
         return process.ExitCode == 0 ? ExitCode.Failed : process.ExitCode;
     }
 

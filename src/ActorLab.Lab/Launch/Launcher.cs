@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -132,6 +133,12 @@ public static class Launcher
         lab.Supervisor.RestartFailed = options.Restart;
         lab.Supervisor.EndedUnexpectedly += end => TellEnd(view, log, end, lab.Supervisor.Lives.OrderedCrash(end.Node), options.Restart);
         lab.Supervisor.Restarted += (_, sentence) => Tell(view, log, sentence, Tone.Warn);
+        if (lab.App is { } app)
+        {
+            ShowOverrides(view, app.Reports);
+            app.Reports.Noted += sentence => Tell(view, log, sentence, Tone.Warn);
+        }
+
         var upkeep = lab.Parts.KeepUp(signals.Token);
         await Serve(view, console.Port, token.Text, watch.Elapsed, lab, signals).ConfigureAwait(false);
         signals.Stop();
@@ -139,10 +146,27 @@ public static class Launcher
         return ExitCode.Success;
     }
 
+    private static void ShowOverrides(ILaunchView view, AgentReports reports)
+    {
+        view.Line("The lab overrides these settings of the application, and no others:");
+        foreach (var (what, how) in reports.Overrides)
+        {
+            view.Line($"  {what}: {how}", Tone.Dim);
+        }
+
+        foreach (var warning in reports.Warnings.Concat(reports.FirstError is { } error ? [error.Sentence] : []))
+        {
+            view.Line($"Warning: {warning}", Tone.Warn);
+        }
+    }
+
     private static async Task Serve(
         ILaunchView view, int port, string token, TimeSpan took, LabContext lab, StopSignals signals)
     {
-        view.Line($"{lab.Options.Shape}, running {string.Join(", ", lab.Options.Run.DefaultIfEmpty("nothing"))}, ready after {took.TotalSeconds:0.0} s: console on 127.0.0.1:{port}, data in {lab.Folder.Root}", Tone.Good);
+        var what = lab.App is { } app
+            ? $"{Counted.Of(lab.Options.Shape.Nodes, "node")}, running {app.Application.Name}"
+            : $"{lab.Options.Shape}, running {string.Join(", ", lab.Options.Run.DefaultIfEmpty("nothing"))}";
+        view.Line($"{what}, ready after {took.TotalSeconds:0.0} s: console on 127.0.0.1:{port}, data in {lab.Folder.Root}", Tone.Good);
         view.Line($"Live page: {lab.Live.NewLink()}", Tone.Strong);
         if (lab.Options.Without is { Count: > 0 } down)
         {

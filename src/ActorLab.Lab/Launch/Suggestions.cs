@@ -14,7 +14,8 @@ internal static partial class Suggestions
         return [.. fits ? [first!] : Seq<string>.Empty, Status(options), .. Faults(nodes, hasResolver, mayRestart: options.Shape.Store != "memory")];
     }
 
-    public static string Status(UpOptions options) => FirstOf(options) is { } first ? $"{first.Name} status" : "scenario list";
+    public static string Status(UpOptions options) => FirstOf(options) is { } first ? $"{first.Name} status"
+        : options.Programs is null && options.AppWords.Count == 0 ? "scenario list" : "cluster show";
 
     /// <summary>The resolver ends every node that is not in a majority, so it gets one fault at a time, and none among two nodes.</summary>
     private static Seq<string> Faults(List<string> nodes, bool hasResolver, bool mayRestart) => (nodes, hasResolver) switch

@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -11,6 +12,7 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
 
     private readonly List<NodeWatch> _nodes = [.. lab.Supervisor.Names.Select(node => new NodeWatch(lab, node))];
+    private readonly AppFrame? _app = lab.Options.Programs is AppNodes app ? new AppFrame(lab, app) : null;
     private Task _judging = Task.CompletedTask;
     private long _last;
 
@@ -18,7 +20,7 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
     public async Task<(LiveFrame Frame, bool IsBusy)> Next(CancellationToken stopped)
     {
         _judging = _judging.IsCompleted ? live.Judge.CatchUp() : _judging;
-        await Task.WhenAll(_nodes.Select(node => node.Ask(stopped)).Append(_judging)).WaitAsync(Patience, stopped)
+        await Task.WhenAll(_nodes.Select(node => node.Ask(stopped)).Append(_judging).Concat(_app?.Ask(stopped) ?? [])).WaitAsync(Patience, stopped)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var changed = _nodes.Count(node => node.Collect());
         var (now, faults, flaps) = (TraceRing.Now, lab.Faults.Current, lab.Faults.Flapping is not null);
@@ -28,7 +30,9 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
             [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))],
             [.. FaultDiary.Bands(FaultDiary.Of(lab), now - OperationLog.WindowMicros).TakeLast(MaxBands)],
             [.. lab.Board.Current.Scenarios.Select(plan => Of(plan, now))]);
-        live.Experiment?.Invoke(new OutputWriter(output => frame.Experiment.Add(OutputJson.Write(output))));
+        var figures = new OutputWriter(output => frame.Experiment.Add(OutputJson.Write(output)));
+        live.Experiment?.Invoke(figures);
+        frame = _app is null ? frame : frame with { Scenarios = [_app.Next(now, figures)], IsApplication = true };
         _last = now;
         return (frame, changed > 0 || flaps);
     }

@@ -22,6 +22,9 @@ internal sealed record LiveFrame(
 {
     /// <summary>The lines and tables of <see cref="LiveLab.Experiment"/>, in the console's format.</summary>
     public List<JsonObject> Experiment { get; } = [];
+
+    /// <summary>Whether the nodes run a user's application. Then <see cref="Experiment"/> has its news.</summary>
+    public bool IsApplication { get; init; }
 }
 
 /// <summary>A process: <c>running</c>, <c>starting</c>, <c>silent</c>, <c>paused</c> or <c>down</c>.</summary>

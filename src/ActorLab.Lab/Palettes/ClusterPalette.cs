@@ -38,25 +38,28 @@ internal static class ClusterPalette
         LeaderWatch.Of(lab),
         new Command("leave", "Makes a node leave the Akka cluster gracefully; its process then exits.")
         {
-            Parameters = [Parameter.Node("node", "who leaves")],
+            Parameters = [Parameter.Node("node", "who leaves").Optional(), MemberCommands.Address],
             Example = "cluster leave n5",
             GoesOn = "The node still leaves: cluster show has the members.",
             Handler = LabPalettes.OrFailed((c, stopped) => Departure.Leave(lab, c, stopped)),
         },
         new Command("down", "Marks a node as down so that the others continue without it; its process exits when it finds out.")
         {
-            Parameters = [Parameter.Node("node", "the node to mark as down")],
+            Parameters = [Parameter.Node("node", "the node to mark as down").Optional(), MemberCommands.Address],
             Example = "cluster down n5",
             GoesOn = "The node may still be marked as down: cluster show has the members.",
             Handler = LabPalettes.OrFailed((c, stopped) => Departure.Down(lab, c, stopped)),
         },
+        .. MemberCommands.For(lab),
     ]);
+
+    /// <summary>That of the node which the command names, or else the widest.</summary>
+    internal static Task<NodeStatus> ViewOf(LabContext lab, CommandContext c, CancellationToken stopped) =>
+        c.NodeOrNull("node") is { } asked ? lab.Nodes.Status(lab.Asked(asked), stopped) : WidestView(lab, stopped);
 
     private static async Task Show(LabContext lab, CommandContext c, CancellationToken stopped)
     {
-        var status = c.NodeOrNull("node") is { } asked
-            ? await lab.Nodes.Status(lab.Asked(asked), stopped).ConfigureAwait(false)
-            : await WidestView(lab, stopped).ConfigureAwait(false);
+        var status = await ViewOf(lab, c, stopped).ConfigureAwait(false);
         c.Table(
             ["node", "address", "roles", "status", "reachable"],
             status.Members.Select(member => new[]

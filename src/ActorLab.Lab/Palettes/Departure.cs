@@ -20,7 +20,7 @@ internal static class Departure
     /// <summary>Ends when the process has.</summary>
     public static async Task Leave(LabContext lab, CommandContext c, CancellationToken stopped)
     {
-        var node = c.Node("node");
+        var node = MemberCommands.Named(lab, c);
         lab.RequireRunning(node);
         if ((await lab.Nodes.Status(node, stopped).ConfigureAwait(false)).ClusterStatus is "Removed" or "Joining")
         {
@@ -46,7 +46,7 @@ internal static class Departure
     /// <summary>Ends when another node has taken it, and the process has ended or seems not to hear of it.</summary>
     public static async Task Down(LabContext lab, CommandContext c, CancellationToken stopped)
     {
-        var node = c.Node("node");
+        var node = MemberCommands.Named(lab, c);
         var others = (await lab.Statuses(stopped).ConfigureAwait(false)).Select(status => status.Answer).OfType<NodeStatus>()
             .Where(status => status.Node != node).ToList();
         if (others.Count == 0)
@@ -56,6 +56,12 @@ internal static class Departure
 
         var asked = others.Where(status => Has(status, node)).MaxBy(status => status.Members.Count(member => member.Reachable))?.Node
             ?? throw new CommandFailed($"{node} is not in the Akka cluster: cluster show has the members.");
+        await Down(lab, c, asked, node, stopped).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="Down(LabContext, CommandContext, CancellationToken)"/>
+    public static async Task Down(LabContext lab, CommandContext c, string asked, string node, CancellationToken stopped)
+    {
         var runs = lab.Supervisor[node].Life is NodeLife.Running or NodeLife.Paused;
         var end = Task.CompletedTask;
         if (runs)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -50,6 +51,11 @@ internal static class FaultPalette
         catch (FormatException e)
         {
             throw new BadInput(FileKind.MismatchOfText(text, "--plan") ?? e.Message);
+        }
+
+        if (lab.App is not null)
+        {
+            AppFaults.Require(plan);
         }
 
         lab.PlanCheck.Require(plan);

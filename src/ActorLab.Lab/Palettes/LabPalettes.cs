@@ -13,6 +13,15 @@ public static class LabPalettes
         PartitionPalette.For(lab),
         LinkPalette.For(lab),
         FaultPalette.For(lab),
+        .. lab.App is null ? OfRoles(lab) : [JournalPalette.For(lab), LogPalette.For(lab), LivePalette.For(lab)],
+
+        // A user's algorithm keeps its name, even if it is one of these.
+        .. new[] { ActorPalette.For(lab), ShardingPalette.For(lab), RemotePalette.For(lab) }
+            .Where(palette => lab.App is not null || AlgorithmIndex.FindForm(palette.Name) is null),
+    ];
+
+    private static IEnumerable<Palette> OfRoles(LabContext lab) =>
+    [
         ScenarioPalette.For(lab),
         .. AlgorithmIndex.Forms.Select(scenario => RoleTroubles.NamedIn(ScenarioPalette.Of(lab, scenario), lab)),
         TracePalette.For(lab),

@@ -1,10 +1,11 @@
 using System.Globalization;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary><c>link</c>: what befalls messages between roles of different nodes.</summary>
+/// <summary><c>link</c>: what happens to messages between roles of different nodes.</summary>
 internal static class LinkPalette
 {
     private static readonly TimeSpan UsualWindow = TimeSpan.FromMilliseconds(50);
@@ -24,7 +25,10 @@ internal static class LinkPalette
     ];
 
     public static Palette For(LabContext lab) => new(
-        "link", "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected.",
+        "link",
+        lab.App is null
+            ? "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected."
+            : "Delay or drop the packets between nodes, Akka's heartbeats included.",
     [
         Rule(lab, "drop", "Messages vanish.", "drop --from=n1 --to=n2 --probability=0.1", [], _ => new LinkRule.Drop()),
         Rule(lab, "delay", "Delays messages without reordering them.", "delay 50ms --jitter=20ms --message=AppendEntries",
@@ -80,6 +84,11 @@ internal static class LinkPalette
         if (rule.Mistake() is { } mistake)
         {
             throw new BadInput($"The rule is invalid: {mistake}");
+        }
+
+        if (lab.App is not null)
+        {
+            AppFaults.Require(rule);
         }
 
         lab.PlanCheck.Require(rule, sentence => new BadInput(sentence));

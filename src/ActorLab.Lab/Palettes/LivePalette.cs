@@ -10,7 +10,18 @@ internal static class LivePalette
 {
     private static readonly Parameter Scenario = Parameter.Text("scenario", "a running scenario", 100);
 
-    public static Palette For(LabContext lab) => new("live", "The live page: its link, its verdict, a steady load, and mutants to break.",
+    public static Palette For(LabContext lab) => lab.App is not { } app ? OfRoles(lab) : new(
+        "live", "The live page: its link and its verdict.",
+        [
+            .. OfRoles(lab).Commands.Where(command => command.Name is "link" or "close" or "plan"),
+            new Command("verdict", "Judges the application so far. Fails if an entity or singleton has lived on two nodes.")
+            {
+                Example = "live verdict",
+                Handler = AtOnce(c => Show(c, [AppFrame.VerdictOf(app.Reports, TraceRing.Now)])),
+            },
+        ]);
+
+    private static Palette OfRoles(LabContext lab) => new("live", "The live page: its link, its verdict, a steady load, and mutants to break.",
     [
         new Command("link", "Prints a new link to the live page. It works once, within an hour.")
         {
@@ -39,7 +50,7 @@ internal static class LivePalette
             Handler = AtOnce(c =>
             {
                 var rate = (int)c.Integer("rate");
-                SetLoad(lab, lab.Board.PlanOf(c.Text("scenario")), rate);
+                SetLoad(lab, PlanOf(lab, c), rate);
                 c.Line(rate == 0 ? "the load is off" : $"{Counted.Of(rate, "command")} a second");
             }),
         },
@@ -63,6 +74,9 @@ internal static class LivePalette
     public static void SetLoad(LabContext lab, ScenarioPlan plan, int rate) =>
         lab.Live.Loads.Set(plan, rate, form => ScenarioPalette.Of(lab, form));
 
+    private static ScenarioPlan PlanOf(LabContext lab, CommandContext c) =>
+        lab.Board.PlanOf(c.Text("scenario") is var name && lab.Board.Runs(name) ? name : Aliases.Scenario(name));
+
     private static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
     {
         work(c);
@@ -71,7 +85,7 @@ internal static class LivePalette
 
     private static async Task Verdict(LabContext lab, CommandContext c, CancellationToken stopped)
     {
-        var (plan, asked) = (lab.Board.PlanOf(c.Text("scenario")), TraceRing.Now);
+        var (plan, asked) = (PlanOf(lab, c), TraceRing.Now);
         var statuses = await lab.Statuses(stopped).ConfigureAwait(false);
         var gap = statuses.SelectMany(status => status.Answer?.Roles ?? []).FirstOrDefault(role => role.Scenario == plan.Name && role.FeedGap is not null)?.FeedGap;
         await lab.Live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
@@ -81,6 +95,11 @@ internal static class LivePalette
             throw new CommandFailed($"{plan.Name} has no properties that can be judged on a cluster.");
         }
 
+        Show(c, verdicts);
+    }
+
+    private static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts)
+    {
         c.Table(["property", "verdict", "why"], verdicts.Select(verdict => new[] { Cell.Strong(verdict.Name), WordsOf(verdict), verdict.Sentence }));
         if (verdicts.MaxBy(verdict => verdict.Standing) is { Standing: not Standing.Holds } worst)
         {

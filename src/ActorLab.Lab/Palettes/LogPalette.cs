@@ -9,6 +9,7 @@ internal static class LogPalette
 {
     private const string Off = "off";
 
+    private static readonly string[] Levels = ["debug", "info", "warn", "error"];
     private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(250);
 
     public static Palette For(LabContext lab) => new("log", "The logs of all nodes in one place.",
@@ -25,6 +26,17 @@ internal static class LogPalette
             ],
             Example = "log tail --grep leader",
             TimeLimit = TimeSpan.FromHours(1),
+            Handler = (c, stopped) => Tail(lab.Logs, c, stopped),
+        },
+        new Command("peek", "Shows the last warnings and errors of all nodes, or the last lines of another level and above.")
+        {
+            Parameters =
+            [
+                Parameter.Choice("level", "the lowest level to show", Levels).AsSwitch().Or("warn"),
+                Parameter.NodeList("node", "only lines of these nodes").AsSwitch(),
+                Parameter.Integer("lines", "how many").AsSwitch().Between(0, CentralLog.MaxLinesPerNode).Or(20),
+            ],
+            Example = "log peek --level error",
             Handler = (c, stopped) => Tail(lab.Logs, c, stopped),
         },
         new Command("export", "Sends logs and request traces to an OpenTelemetry collector. Without an endpoint, shows how that is going.")
@@ -52,7 +64,7 @@ internal static class LogPalette
             c.Line($"The logs of {string.Join(", ", unread)} cannot be reached, so their last lines may be missing.", Tone.Warn);
         }
 
-        while (c.Flag("follow"))
+        while (c.Has("follow") && c.Flag("follow"))
         {
             await Task.Delay(FollowPause, stopped).ConfigureAwait(false);
             await Show(c, await Round().ConfigureAwait(false), stopped).ConfigureAwait(false);
@@ -72,6 +84,7 @@ internal static class LogPalette
 
     private static bool IsWanted(CommandContext c, LogLine line) =>
         (!c.Has("node") || c.Nodes("node").Contains(line.Node))
+        && (c.TextOrNull("level") is not { } level || Array.IndexOf(Levels, line.Level) >= Array.IndexOf(Levels, level))
         && (c.TextOrNull("request") is not { } request || line.Request == request)
         && (c.TextOrNull("grep") is not { } text || $"{line.Level} {line.Source} {line.Text}".Contains(text, StringComparison.OrdinalIgnoreCase));
 

@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -35,15 +36,44 @@ internal static class NodePalette
         }),
         OnNodes(lab, "stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {Durations.Format(lab.Supervisor.StopLimit)}.", async (c, node) =>
         {
+            if (lab.App is not null)
+            {
+                c.Progress($"{node} has {Durations.Format(lab.Supervisor.StopLimit)} to exit");
+            }
+
             var ended = await lab.Supervisor.Stop(node).ConfigureAwait(false);
             c.Line(Cell.Strong(node), ended ? " stopped"
                 : !Posix.HasSignals ? " was killed: Windows cannot ask a process to stop"
                 : $" did not stop within {Durations.Format(lab.Supervisor.StopLimit)} and was killed");
         }),
         OnNodes(lab, "start", "Starts stopped nodes from their data.", (c, node) => Start(lab, c, node, lab.Supervisor.Start)),
-        OnNodes(lab, "restart", "Stops nodes gracefully and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart)),
+        Upgrading(
+            lab.App,
+            OnNodes(lab, "restart", "Stops nodes gracefully and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart))),
         .. MachineCommands.For(lab),
     ]);
+
+    /// <summary>An application's node can come back with another program. That is built first, so a mistake stops no node.</summary>
+    private static Command Upgrading(AppNodes? app, Command restart) => app is null ? restart : restart with
+    {
+        Parameters =
+        [
+            .. restart.Parameters,
+            Parameter.Text("app", "the project or dll to run from now on; a relative path begins where lab up ran", 1_000).AsSwitch(),
+        ],
+        TimeLimit = TimeSpan.FromMinutes(20),
+        Handler = async (c, stopped) =>
+        {
+            if (c.TextOrNull("app") is { } path)
+            {
+                var built = await AppBuild.Of(path, c.Progress, stopped).ConfigureAwait(false);
+                var library = built.IsDescription ? throw new BadInput($"{path} is a description: name the program itself.") : built.Library;
+                c.Nodes("nodes").ToList().ForEach(node => app.Replace(node, library));
+            }
+
+            await restart.Handler!(c, stopped).ConfigureAwait(false);
+        },
+    };
 
     /// <summary>A command that does one thing to each of the named nodes, to all at one time.</summary>
     private static Command OnNodes(LabContext lab, string name, string description, Func<CommandContext, string, Task> work) =>
@@ -77,7 +107,7 @@ internal static class NodePalette
     {
         var ports = lab.Folder.Run.Nodes.ToDictionary(p => p.Name);
         c.Table(
-            ["node", "process", Column.Right("pid"), Column.Right("for"), Column.Right("starts"), Column.Right("remoting"), Column.Right("control"), "etcd", "last end"],
+            ["node", "process", Column.Right("pid"), Column.Right("for"), Column.Right("starts"), Column.Right("remoting"), Column.Right("control"), lab.App is null ? "etcd" : "http", "last end"],
             lab.Supervisor.Nodes.Where(node => ports.ContainsKey(node.Name)).Select(node => new Cell[]
             {
                 Cell.Strong(node.Name),
@@ -93,6 +123,11 @@ internal static class NodePalette
         foreach (var because in lab.Supervisor.Nodes.Select(node => node.EndedBecause).OfType<string>())
         {
             c.Line($"{because}.", Tone.Warn);
+        }
+
+        foreach (var same in lab.Supervisor.Names.GroupBy(node => lab.App?.ProgramOf(node).Path).Where(same => same.Key is not null))
+        {
+            c.Line($"{string.Join(", ", same)}: {same.Key}", Tone.Dim);
         }
 
         MachineCommands.List(lab, c);
@@ -118,7 +153,8 @@ internal static class NodePalette
             var info = lab.Supervisor[node];
             if (info.Life is NodeLife.Failed or NodeLife.Stopped)
             {
-                throw new CommandFailed($"{node} exited during startup ({info.LastEnd}){NodeProcess.ReasonIn(lab.Supervisor.LastLines(node))}");
+                throw new CommandFailed(lab.App?.WhyNotStarted(info)
+                    ?? $"{node} exited during startup ({info.LastEnd}){NodeProcess.ReasonIn(lab.Supervisor.LastLines(node))}");
             }
 
             try

@@ -93,7 +93,7 @@ internal static class PartitionPalette
         (_, false) => Cell.Warn($"{what}: {cuts} of {all} one-way links will be cut"),
     };
 
-    private static void Tell(CommandContext c, IReadOnlyList<string> missing)
+    internal static void Tell(CommandContext c, IReadOnlyList<string> missing)
     {
         if (missing.Count > 0)
         {

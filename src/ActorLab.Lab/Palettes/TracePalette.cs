@@ -167,7 +167,7 @@ internal static class TracePalette
     }
 
     /// <summary>
-    /// What befell the processes of all nodes, also of those that are down. It comes behind the traces, so that its numbers, which
+    /// What happened to the processes of all nodes, also of those that are down. It comes behind the traces, so that its numbers, which
     /// begin at 0, are taken for those of a trace of its own.
     /// </summary>
     private static async Task SaveLives(LabContext lab, StreamWriter file, CancellationToken stopped)

@@ -1,5 +1,4 @@
 using ActorLab.Cluster;
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -26,15 +25,7 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
         progress("writing the report");
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
         var picture = await PictureOf(nodes.Plan, result).ConfigureAwait(false);
-        try
-        {
-            TestFolder.Write(record, run.Faults, new TestPage(record, result, logs, picture));
-            return record;
-        }
-        catch (CommandFailed e)
-        {
-            return record with { Folder = null, NotKept = e.Message };
-        }
+        return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, picture));
     }
 
     /// <summary>A scenario that says how far its roles trust their clocks gets that bound for the run, in the place of the lab's.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
@@ -26,12 +27,18 @@ internal static class TestCommand
     private static readonly Option<int?> Nodes = Switches.NumberIfGiven("--nodes", "How many nodes", 1, TestSubject.MaxNodes);
     private static readonly Option<int?> Rate = Switches.NumberIfGiven("--rate", "Operations a second, of all clients together", 1, 1_000_000);
     private static readonly Option<int?> Clients = Switches.NumberIfGiven("--clients", "How many clients, each with one operation under way", 1, 1_000);
-    private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon every node must serve once all is healed and restarted", "TIME", "30s");
+    private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon every node must serve once all is healed and restarted; for an application, by default from its resolver's settings", "TIME", "30s");
     private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "The time limit for making a failing run short; 0 for not at all", "TIME", "2m");
     private static readonly Option<string> Out = Switches.Text("--out", "Where runs are kept", "DIR", TestFolder.Usual);
     private static readonly Option<string> JUnit = Switches.Text("--junit", "Also write the verdicts as JUnit XML", "FILE", "none");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON for each run");
     private static readonly Option<bool> Against = Switches.Flag("--against", "Use the running lab, with all its machines, instead of a temporary one");
+    private static readonly Option<string> Store = Switches.Text(
+        "--store", "Where an application's journal goes: sqlite, or postgres as for lab up", "STORE", "sqlite");
+
+    private static readonly Option<IReadOnlyDictionary<string, string>> Settings =
+        Switches.Pairs("--settings", "HOCON settings that override the application's");
+
     private static readonly Option<string> Data = LabAddress.DataSwitch();
     private static readonly Option<int> Port = LabAddress.PortSwitch();
 
@@ -39,11 +46,13 @@ internal static class TestCommand
     {
         var command = new Command(
             "test",
-            "Run an algorithm on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
-            + "The faults have the names that lab simulate --help lists, except those of disks. all means all that the algorithm promises to survive.\n\n"
+            "Run an algorithm, or your application with --app, on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
+            + "The faults have the names that lab simulate --help lists, except those of disks. all means all that the algorithm promises to survive. "
+            + "An application also has journal.slow, journal.fail and crash.write.\n\n"
             + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, something could not be judged, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
-        foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port])
+        foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
+            .. AppSwitches.All, Store, Settings])
         {
             command.Options.Add(option);
         }
@@ -65,8 +74,8 @@ internal static class TestCommand
 
         var (request, junit) = (RequestOf(parsed), Given(parsed, JUnit));
         var shrinkTime = parsed.GetRequiredValue(ShrinkTime) is "0" or "0s" ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, parsed.GetRequiredValue(ShrinkTime));
-        var retries = TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => IsGiven(parsed, option));
-        await using var host = HostOf(parsed);
+        var retries = request.App is null && TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => IsGiven(parsed, option));
+        await using var host = request.App is null ? HostOf(parsed) : new AppTestLab(StoreOf(parsed));
         if (junit is not null)
         {
             WholeFile.Try(junit, JUnitFile.What);
@@ -102,6 +111,25 @@ internal static class TestCommand
         : IsGiven(parsed, Nodes) ? throw new BadInput("--against uses all nodes of the running lab: leave --nodes out.")
         : new RunningTestLab(RunningLab(parsed));
 
+    private static (string, string?) StoreOf(ParseResult parsed)
+    {
+        var store = StoreSwitch.Read(parsed.GetRequiredValue(Store));
+        try
+        {
+            LabHocon.FromPairs(parsed.GetRequiredValue(Settings));
+            if (store.Postgres is { } database)
+            {
+                PostgresStore.Check(database);
+            }
+        }
+        catch (NodeRefusal e)
+        {
+            throw new BadInput(e.Message);
+        }
+
+        return store.Store == "memory" ? throw new BadInput("An application's nodes cannot share a store in memory: leave --store out.") : store;
+    }
+
     /// <summary>Exit code 1 is for what a test found.</summary>
     private static LabAddress RunningLab(ParseResult parsed)
     {
@@ -117,12 +145,21 @@ internal static class TestCommand
 
     private static TestRequest RequestOf(ParseResult parsed)
     {
-        var name = parsed.GetValue(Name) ?? throw new BadInput($"lab test needs the name of an algorithm. Known: {string.Join(", ", AlgorithmIndex.FormNames)}.");
+        var app = AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), [Set, Against, Data, Port]);
+        if (app is null ? IsGiven(parsed, Store) || IsGiven(parsed, Settings) : parsed.GetValue(Name) is not null)
+        {
+            throw new BadInput(app is null
+                ? "--store and --settings are for an application: add --app PATH."
+                : "lab test takes an algorithm or --app, not both.");
+        }
+
+        var name = app is not null ? Path.GetFileNameWithoutExtension(Path.TrimEndingDirectorySeparator(app.Apps[0])) : parsed.GetValue(Name) ?? throw new BadInput($"lab test needs the name of an algorithm. Known: {string.Join(", ", AlgorithmIndex.FormNames)}.");
         var seed = long.TryParse(parsed.GetRequiredValue(Seed), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
         return new TestRequest(name, parsed.GetRequiredValue(Set), seed, TimeOf(Time.Name, parsed.GetRequiredValue(Time)))
         {
+            App = app,
             Faults = Given(parsed, Faults),
             Plan = Given(parsed, Plan) is { } plan ? Path.GetFullPath(plan) : null,
             Against = !parsed.GetRequiredValue(Against) ? []

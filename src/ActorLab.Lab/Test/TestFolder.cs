@@ -47,6 +47,20 @@ internal static class TestFolder
         string.Concat(request.Name.Select(letter => char.IsLetterOrDigit(letter) ? letter : '-')),
         string.Create(CultureInfo.InvariantCulture, $"{DateTime.Now:yyyyMMdd-HHmmss-fff}-seed{request.Seed}"));
 
+    /// <returns>The record; with the reason in the place of its folder, if that cannot be written.</returns>
+    public static TestRecord Keep(TestRecord record, FaultPlan plan, TestPage page)
+    {
+        try
+        {
+            Write(record, plan, page);
+            return record;
+        }
+        catch (CommandFailed e)
+        {
+            return record with { Folder = null, NotKept = e.Message };
+        }
+    }
+
     /// <summary>The result comes last, so a folder that has one is whole.</summary>
     /// <exception cref="CommandFailed">It cannot be written.</exception>
     public static void Write(TestRecord record, FaultPlan plan, TestPage page)
@@ -55,9 +69,11 @@ internal static class TestFolder
         WritePlan(folder, plan);
         // Each judge's part of the history is a file that lab judge takes as it is.
         var judged = page.Result.Findings.Where(one => one.Evidence is not null).ToList();
-        foreach (var finding in judged)
+        foreach (var (i, finding) in judged.Index())
         {
-            finding.Evidence!.Save(Path.Combine(folder, judged.Count == 1 ? History : $"history.{finding.Evidence.Verdict.Judge}.jsonl"));
+            var judge = finding.Evidence!.Verdict.Judge;
+            var name = judged.Count(one => one.Evidence!.Verdict.Judge == judge) == 1 ? judge : $"{judge}{i + 1}";
+            finding.Evidence!.Save(Path.Combine(folder, judged.Count == 1 ? History : $"history.{name}.jsonl"));
         }
 
         if (judged.Count == 0)

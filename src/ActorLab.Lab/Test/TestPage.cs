@@ -31,6 +31,12 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
             ["node", "served after the faults ended"],
             [.. Record.Recovery.Select(node => new[] { Cell.Strong(node.Key), node.Value is { } seconds ? $"{seconds:0.0} s" : Cell.Bad("not in time") })]))),
         Record.Faults.Count == 0 ? Empty : Section("What each fault did", Faults()),
+        Record.Application is not { } application ? Empty : Join(
+            Section("What the resolver decided", application.Decisions.DefaultIfEmpty("Nothing.").Select(decision => Paragraph(decision))),
+            Section(
+                "What the lab overrode",
+                Join([.. application.Warnings.Select(warning => Paragraph(Cell.Warn(warning)))]),
+                Table(new Output.Table(["setting", "value"], [.. application.Overrides.Select(pair => new Cell[] { pair.Key, pair.Value })])))),
         Section("The nodes' logs", Logs.Where(line => line.At >= Result.Began - LogLeadMicros).GroupBy(line => line.Node).Select(LogOf)
             .DefaultIfEmpty(Paragraph(Cell.Dim("No node wrote a line.")))))
     {
@@ -44,7 +50,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     private static Cell[] RowOf(RunFinding finding) =>
     [
         Cell.Strong(finding.Name), TestView.WordOf(finding.Verdict),
-        finding.Basis switch { Basis.Clients => "the clients' history", Basis.Turns => "the roles' turns", _ => "the processes" }, finding.Sentence,
+        finding.Basis switch { Basis.Clients => "the clients' history", Basis.Turns => "the roles' turns", Basis.Actors => "the actors' lives", _ => "the processes" }, finding.Sentence,
     ];
 
     private static string TextOf(object? value) => SafeText.Shorten(

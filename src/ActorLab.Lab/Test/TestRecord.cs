@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
@@ -46,6 +47,10 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
 
     /// <summary>The file of a shrunk simulation that fails too; null if none was found.</summary>
     public string? Replay { get; init; }
+
+    /// <summary>Null for an algorithm.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AppRecord? Application { get; init; }
 
     public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
 
@@ -96,3 +101,7 @@ internal sealed record FaultRow(double From, double To, string Kind, string Faul
 internal sealed record ShorterRun(int Faults, string Folder);
 
 internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, string Sentence);
+
+/// <summary>What the lab changed in an application, what it warned of, and what the application's resolver decided during the run.</summary>
+internal sealed record AppRecord(
+    IReadOnlyDictionary<string, string> Overrides, IReadOnlyList<string> Warnings, IReadOnlyList<string> Decisions);

@@ -1,5 +1,7 @@
 using System.Globalization;
+using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -29,6 +31,23 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
 
     public TimeSpan? Recovery { get; init; }
 
+    /// <summary>Null for an algorithm.</summary>
+    public AppRequest? App { get; init; }
+
+    /// <summary>A plan that the user gave, with the faults that the seed draws.</summary>
+    /// <exception cref="BadInput">A fault comes after the end, or there are too many.</exception>
+    public FaultPlan Merge(FaultPlan given, Func<FaultPlan> draw)
+    {
+        if (given.Schedule.FirstOrDefault(fault => fault.At > Time) is { } late)
+        {
+            throw new BadInput($"The fault plan has a fault at {Durations.Format(late.At)}, but the faults end at {Durations.Format(Time)}: choose a longer --time.");
+        }
+
+        var plan = given with { Schedule = [.. given.Schedule.Concat(draw().Schedule).OrderBy(fault => fault.At)] };
+        return plan.Schedule.Count <= FaultJson.MostScheduled ? plan
+            : throw new BadInput($"That would be {plan.Schedule.Count:N0} faults, and a plan holds {FaultJson.MostScheduled:N0}: choose a shorter --time, or rarer faults.");
+    }
+
     /// <summary>The command that runs it again.</summary>
     public string Command() => string.Join(' ', Words().Select(ShellWord.Of));
 
@@ -42,7 +61,7 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
         ];
         return
         [
-            "lab", "test", Name, .. Against,
+            "lab", "test", .. App?.Words() ?? [Name], .. Against,
             .. switches.Where(one => one.Value is not null).SelectMany(one => new[] { one.Name, Convert.ToString(one.Value, CultureInfo.InvariantCulture)! }),
         ];
     }

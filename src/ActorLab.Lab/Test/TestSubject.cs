@@ -69,15 +69,8 @@ internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<strin
             ? Rules.IsEmpty ? ProcessFaults.Like(Mutant.Simulate.Faults, scenario) : FaultOptions.None
             : ProcessFaults.Parse(request.Faults ?? (isUsual ? ProcessFaults.All : ProcessFaults.None), Form.Test, scenario, request.Time);
         given = isUsual ? given with { Links = [.. Rules.Select((rule, i) => rule with { Id = $"l{i + 1}" })] } : given;
-        if (given.Schedule.FirstOrDefault(fault => fault.At > request.Time) is { } late)
-        {
-            throw new BadInput($"The fault plan has a fault at {Durations.Format(late.At)}, but the faults end at {Durations.Format(request.Time)}: choose a longer --time.");
-        }
-
-        var drawn = RealTimeNemesis.Draw(nodes, faults, request.Seed, request.Time, ProcessFaults.ClockErrorOf(Form.Test, scenario));
-        var plan = given with { Schedule = [.. given.Schedule.Concat(drawn.Schedule).OrderBy(fault => fault.At)] };
-        return plan.Schedule.Count <= FaultJson.MostScheduled ? plan
-            : throw new BadInput($"That would be {plan.Schedule.Count:N0} faults, and a plan holds {FaultJson.MostScheduled:N0}: choose a shorter --time, or rarer faults.");
+        var clockError = ProcessFaults.ClockErrorOf(Form.Test, scenario);
+        return request.Merge(given, () => RealTimeNemesis.Draw(nodes, faults, request.Seed, request.Time, clockError));
     }
 
     /// <summary>The parameters with which <see cref="Family"/> has the same nodes; null if no single parameter gives it those.</summary>

@@ -65,6 +65,15 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
             : string.Join(", ", record.Recovery.Select(node => node.Value is { } seconds ? $"{node.Key} {seconds:0.0} s" : $"{node.Key} not in time")));
         Row("judges", string.Join(", ", record.Judges.CountBy(judge => judge.Verdict).OrderByDescending(same => same.Key)
             .Select(same => $"{same.Value} {(same.Key == RunVerdict.Holds ? "held" : WordOf(same.Key).Text)}")));
+        if (record.Application is { } application)
+        {
+            Row("resolver", application.Decisions.Count > 0
+                ? Counted.Of(application.Decisions.Count, "decision")
+                : "no decision, so what follows one was not tested");
+            Row("overrides", $"{string.Join(", ", application.Overrides.Keys)}; the report has their values");
+            application.Warnings.ToList().ForEach(warning => Row("warning", warning));
+        }
+
         Row("report", record.Folder is null ? "not written" : Shown(Path.Combine(record.Folder, TestFolder.Page)));
         Row("again", record.Command);
     }
@@ -75,6 +84,11 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         Row("shorter", record.Shorter is { } run
             ? $"it fails with {Counted.Of(run.Faults, "fault")} too: {Shown(Path.Combine(run.Folder, TestFolder.Page))}"
             : wasInterrupted ? interrupted : "no run with fewer faults failed");
+        if (record.Application is not null)
+        {
+            return; // the simulator runs only roles
+        }
+
         Row("replay", record.Replay is { } replay ? $"lab replay {ShellWord.Of(Shown(replay))}"
             : wasInterrupted ? interrupted : "the simulator found no failure under these faults");
     }

@@ -28,6 +28,12 @@ internal sealed class CheckView(IRenderer renderer, bool json)
             }
 
             renderer.Show(new Output.Line([Cell.Strong(family.Name), $"  {family.Summary}"]));
+            if (algorithms.All.SelectMany(one => one.Aliases).Where(alias => alias != family.Name && algorithms.FamilyName(alias) == family.Name)
+                .ToList() is { Count: > 0 } aliases)
+            {
+                renderer.Show(new Output.Line([$"    also called: {string.Join(", ", aliases)}"]));
+            }
+
             renderer.Show(new Output.Line([$"    source: {family.Source}"]));
             foreach (var parameter in family.Parameters)
             {

@@ -12,6 +12,9 @@ namespace ActorLab.Lab;
 internal sealed class FaultPlanCheck(
     Set<NodeId> nodes, string whose, Func<string, Scenario> find, Func<IReadOnlyList<Scenario>> usual)
 {
+    /// <summary>Whether the nodes run an application, whose journal can be struck.</summary>
+    public bool IsOfApplication { get; init; }
+
     /// <exception cref="BadInput">The plan names a node, a scenario or a type of messages that there is not: says where.</exception>
     public void Require(FaultPlan plan)
     {
@@ -21,6 +24,11 @@ internal sealed class FaultPlanCheck(
             {
                 throw new BadInput($"The fault plan names {SafeText.Shorten(node.ToString(), 60)}, and {whose} has no such node ({place}). It has: {string.Join(", ", nodes)}.");
             }
+        }
+
+        if (!IsOfApplication && plan.Schedule.Any(fault => fault.Action is FaultAction.Journal or FaultAction.CrashAtWrite))
+        {
+            throw new BadInput("The fault plan strikes a journal, which only an application has: add --app.");
         }
 
         foreach (var (place, rule) in RulesOf(plan))
@@ -91,6 +99,8 @@ internal sealed class FaultPlanCheck(
         FaultAction.Resume resume => [(place, resume.Node)],
         FaultAction.BitRot rot => [(place, rot.Node)],
         FaultAction.Repair repair => [(place, repair.Node)],
+        FaultAction.Journal journal => [(place, journal.Node)],
+        FaultAction.CrashAtWrite crash => [(place, crash.Node)],
         FaultAction.Clock clock => [(place, clock.Node)],
         _ => [],
     };

@@ -10,7 +10,8 @@ public sealed class FolderTests
 {
     private const string Program = "ActorLab.Lab";
 
-    private static readonly string[] Projects = ["ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits", Program];
+    private static readonly string[] Projects =
+        ["ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits", "ActorLab.Applications", Program];
 
     private static readonly Lazy<IReadOnlyList<SourceUse>> Uses = new(() => SourceUses.In(Sources(), [.. Projects, "lab"]));
 

@@ -14,12 +14,18 @@ public sealed class LayerTests
         ["ActorLab.Models"] = ["ActorLab.Core", "ActorLab.Checking"],
         ["ActorLab.Simulation"] = ["ActorLab.Core"],
         ["ActorLab.Console"] = ["ActorLab.Core"],
-        ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console"],
-        ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster"],
+        ["ActorLab.Agent"] = [],
+        ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console", "ActorLab.Agent"],
+        ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster", "ActorLab.Agent"],
         ["ActorLab.Workbench"] =
             ["ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation", "ActorLab.Console"],
         ["ActorLab.Controller"] =
             ["ActorLab.Core", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench"],
+        ["ActorLab.Applications"] =
+        [
+            "ActorLab.Core", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench",
+            "ActorLab.Controller", "ActorLab.Agent",
+        ],
         ["ActorLab.Exhibits"] =
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster",
@@ -29,6 +35,7 @@ public sealed class LayerTests
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
             "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
+            "ActorLab.Agent", "ActorLab.Applications",
         ],
         ["pbm"] = ["ActorLab.Console", "ActorLab.Core"],
     };

@@ -16,6 +16,8 @@ function showFrame(frame) {
   lab.frame = frame;
   lab.scenario = frame.scenarios.find(one => one.name === lab.wanted) ?? frame.scenarios[0];
   document.querySelector("main").hidden = false;
+  document.body.classList.toggle("application", frame.isApplication);
+  for (const id of ["open-scenarios", "open-mutants", "open-diagram"]) $(id).hidden = frame.isApplication;
   update($("tabs"), names, () => names.map(name => button(name, () => { sessionStorage.setItem("scenario", lab.wanted = name); showFrame(lab.frame); })));
   [...$("tabs").children].forEach((tab, i) => tab.setAttribute("aria-current", names[i] === lab.scenario.name));
   $("open-diagram").disabled = !lab.scenario;

@@ -1,0 +1,20 @@
+namespace Shop;
+
+/// <summary>What the setting <c>MISTAKE</c> can switch on, one at a time. docs/extend/application-mistakes.md explains each.</summary>
+public enum Mistake
+{
+    None,
+    ReplyBeforePersist,
+    TellAsReliable,
+    RetryWithoutId,
+    AutoDown,
+    LastWriterWins,
+    LocalJournal,
+    SenderInCallback,
+    PoisonPill,
+    StopsItself,
+    SelfAsFirstSeed,
+    NoBackoff,
+    HashCodeShard,
+    DefaultReplayFilter,
+}

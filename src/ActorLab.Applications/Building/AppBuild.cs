@@ -1,0 +1,190 @@
+using System.Diagnostics;
+using System.Security;
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Makes a program of what a user names, with the user's own <c>dotnet build</c>.</summary>
+/// <param name="Library">The full path of the program's dll.</param>
+/// <param name="IsDescription">Whether it is a single file with a <see cref="ClusterApp"/>.</param>
+internal sealed record AppBuild(string Library, bool IsDescription)
+{
+    private const int MaxSourceBytes = 1 << 20;
+
+    private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan DescribeLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SignOfLife = TimeSpan.FromSeconds(10);
+
+    public static string AgentLibrary => typeof(ClusterApp).Assembly.Location;
+
+    /// <exception cref="BadInput">It is not there, or does not build into a program.</exception>
+    public static async Task<AppBuild> Of(string path, Action<string> progress, CancellationToken stopped)
+    {
+        var file = Directory.Exists(path) ? ProjectIn(path) : File.Exists(path) ? Path.GetFullPath(path)
+            : throw new BadInput(
+                $"There is no {SafeText.Shorten(path, 200)}: --app needs a project, its folder, a built dll or a .cs file.");
+        var extension = Path.GetExtension(file).ToLowerInvariant();
+        if (extension is not (".cs" or ".csproj" or ".fsproj" or ".vbproj"))
+        {
+            var dll = extension is ".dll" ? file : extension is ".exe" ? Path.ChangeExtension(file, ".dll") : $"{file}.dll";
+            return new(RequireProgram(dll), false);
+        }
+
+        var source = extension == ".cs" ? Read(file) : "";
+        var isDescription = source.Contains(nameof(ClusterApp), StringComparison.Ordinal);
+        var extras = Directory.CreateTempSubdirectory("actorlab-build-");
+        try
+        {
+            var build = Dotnet("build", file, "-t:Build", "-getProperty:TargetPath", "--disable-build-servers");
+            build.WorkingDirectory = Path.GetDirectoryName(file); // for its global.json
+            build.Environment.TryAdd("DOTNET_TieredPGO", "0"); // profiling costs a short-lived compiler more than it gains
+            if (isDescription)
+            {
+                var hasAgent = source.Contains("#:package ActorLab", StringComparison.Ordinal);
+                build.Environment["CustomAfterMicrosoftCommonProps"] = WriteExtras(extras.FullName, hasAgent);
+            }
+
+            var (exit, lines) = await Run(build, BuildLimit, took => progress($"building {path}{took}"), stopped).ConfigureAwait(false);
+            return exit != 0
+                ? throw new BadInput($"{path} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(path)} shows all.")
+                : lines.LastOrDefault(line => line.EndsWith(".dll", StringComparison.Ordinal)) is { } library
+                    ? new(RequireProgram(library), isDescription)
+                : throw new BadInput($"{path} has several target frameworks: build it, and name the dll of one.");
+        }
+        finally
+        {
+            extras.Delete(recursive: true);
+        }
+    }
+
+    /// <exception cref="BadInput">It is a library, or not .NET's.</exception>
+    public static string RequireProgram(string library) =>
+        File.Exists(library) && File.Exists(Path.ChangeExtension(library, ".runtimeconfig.json"))
+            ? library
+            : throw new BadInput($"{Path.GetFileName(library)} is not a .NET program with its runtimeconfig.json beside it: "
+                + "name the project that has the Main method.");
+
+    /// <summary>A program that a description names, in its own project's output if that is still there: see Programs.targets.</summary>
+    /// <inheritdoc cref="RequireProgram" path="/exception"/>
+    public static string OriginalOf(string copy, string description)
+    {
+        var list = Path.ChangeExtension(description, ".programs");
+        var originals = (File.Exists(list) ? File.ReadLines(list) : []).Where(File.Exists);
+        return RequireProgram(originals.FirstOrDefault(path => Path.GetFileName(path) == Path.GetFileName(copy)) ?? copy);
+    }
+
+    /// <summary>Asks a description, in a process of its own, what it describes.</summary>
+    /// <exception cref="BadInput">There is no such description, or its constructor throws.</exception>
+    public static async Task<AppManifest> Describe(string library, string? type, string shown, CancellationToken stopped)
+    {
+        var start = WithAgent(library);
+        start.Environment[AppManifest.Variable] = type ?? "*";
+        var (exit, lines) = await Run(start, DescribeLimit, _ => { }, stopped).ConfigureAwait(false);
+        var answer = lines.FirstOrDefault(line => line.StartsWith(AgentEvent.Mark, StringComparison.Ordinal))?[AgentEvent.Mark.Length..];
+        return exit == 0 && answer is not null
+            ? AgentJson.Read<AppManifest>(answer)
+            : throw new BadInput($"{shown} cannot be read as a description. {SafeText.Shorten(answer ?? FirstError(lines), 500)}");
+    }
+
+    /// <summary>A start of a user's program with the agent in it, on the .NET that runs the lab or a later one.</summary>
+    public static ProcessStartInfo WithAgent(string library, params IEnumerable<string> arguments)
+    {
+        var start = Dotnet([library, .. arguments]);
+        start.WorkingDirectory = Path.GetDirectoryName(library);
+        start.Environment["DOTNET_ROLL_FORWARD"] = "LatestMajor";
+        var hooks = start.Environment.TryGetValue("DOTNET_STARTUP_HOOKS", out var others) ? $"{Path.PathSeparator}{others}" : "";
+        start.Environment["DOTNET_STARTUP_HOOKS"] = AgentLibrary + hooks;
+        return start;
+    }
+
+    private static ProcessStartInfo Dotnet(params IEnumerable<string> arguments) => new(OwnProgram.DotnetHost(), arguments)
+    {
+        RedirectStandardInput = true,
+        RedirectStandardOutput = true,
+        RedirectStandardError = true,
+        StandardOutputEncoding = System.Text.Encoding.UTF8,
+        StandardErrorEncoding = System.Text.Encoding.UTF8,
+    };
+
+    private static string Read(string file)
+    {
+        try
+        {
+            return TextFile.Read(file, MaxSourceBytes);
+        }
+        catch (Exception e) when (e is FormatException or IOException)
+        {
+            throw new BadInput($"{file} cannot be read: {e.Message}");
+        }
+    }
+
+    private static string ProjectIn(string folder) => Directory.GetFiles(Path.GetFullPath(folder), "*.??proj") is [var only]
+        ? only
+        : throw new BadInput($"The folder {SafeText.Shorten(folder, 200)} does not have exactly one project: name the project's file.");
+
+    /// <summary>
+    /// A single file gets what it would otherwise have to say itself: the agent's types, a Main that nobody calls, and a name that
+    /// differs from its program's.
+    /// </summary>
+    private static string WriteExtras(string folder, bool hasAgent)
+    {
+        var (main, props) = (Path.Combine(folder, "Main.cs"), Path.Combine(folder, "ActorLab.props"));
+        File.WriteAllText(main, "// <auto-generated />\nfile static class Entry { static void Main() { } }\n");
+        using (var copy = File.Create(Path.Combine(folder, "Programs.targets")))
+        {
+            typeof(AppBuild).Assembly.GetManifestResourceStream("Programs.targets")!.CopyTo(copy);
+        }
+
+        File.WriteAllText(props, $"""
+            <Project>
+              <Import Project="Programs.targets" Condition="'$(FileBasedProgram)' == 'true'" />
+              <PropertyGroup Condition="'$(FileBasedProgram)' == 'true'">
+                <AssemblyName>$(AssemblyName).Description</AssemblyName>
+                <PublishAot>false</PublishAot>
+              </PropertyGroup>
+              <ItemGroup Condition="'$(FileBasedProgram)' == 'true'">
+                <Compile Include="{SecurityElement.Escape(main)}" />
+                <Reference Include="{SecurityElement.Escape(AgentLibrary)}" Condition="{!hasAgent}" ExternallyResolved="true" />
+              </ItemGroup>
+            </Project>
+            """);
+        return props;
+    }
+
+    private static string FirstError(string[] lines)
+    {
+        var line = lines.FirstOrDefault(line => line.Contains(": error ", StringComparison.Ordinal))
+            ?? lines.FirstOrDefault() ?? "no output";
+        var message = line.EndsWith("proj]", StringComparison.Ordinal) ? line[..line.LastIndexOf(" [")] : line;
+        return SafeText.Shorten(message.TrimEnd('.'), 500);
+    }
+
+    private static async Task<(int Exit, string[] Lines)> Run(
+        ProcessStartInfo start, TimeSpan limit, Action<string> alive, CancellationToken stopped)
+    {
+        using var process = Process.Start(start)!;
+        var (watch, exited) = (Stopwatch.StartNew(), process.WaitForExitAsync(CancellationToken.None));
+        var texts = Task.WhenAll(new[] { process.StandardError, process.StandardOutput }.Select(pipe => pipe.ReadToEndAsync(stopped)));
+        try
+        {
+            for (var took = ""; !exited.IsCompleted; took = $" ({watch.Elapsed.TotalSeconds:0} s)")
+            {
+                alive(watch.Elapsed < limit
+                    ? took
+                    : throw new BadInput($"{start.ArgumentList[0]} took more than {Durations.Format(limit)}."));
+                await Task.WhenAny(exited, Task.Delay(SignOfLife, stopped)).ConfigureAwait(false);
+                stopped.ThrowIfCancellationRequested();
+            }
+
+            return (process.ExitCode, string.Join('\n', await texts.ConfigureAwait(false))
+                .Split(['\n', '\r'], StringSplitOptions.RemoveEmptyEntries));
+        }
+        finally
+        {
+            process.Kill(entireProcessTree: true);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+namespace ActorLab.Applications;
+
+/// <summary>An application as a command line names it.</summary>
+/// <param name="Apps">Each is a project, a folder, a built program or a description, as <c>PATH[#TYPE][:COUNT[:ROLE,ROLE]]</c>.</param>
+internal sealed record AppRequest(IReadOnlyList<string> Apps)
+{
+    public const string AsConfigured = "as-configured";
+
+    /// <summary>For the command line of every node.</summary>
+    public IReadOnlyList<string> Arguments { get; init; } = [];
+
+    public IReadOnlyDictionary<string, string> Environment { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>HOCON that wins over the application's.</summary>
+    public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
+
+    public bool KeepsSeeds { get; init; }
+
+    public bool KeepsJournal { get; init; }
+
+    /// <summary>The switches that say the same.</summary>
+    public IEnumerable<string> Words() =>
+    [
+        .. Apps.SelectMany(app => new[] { "--app", app }),
+        .. Arguments.Select(argument => $"--arg={argument}"),
+        .. Environment.SelectMany(pair => new[] { "--env", $"{pair.Key}={pair.Value}" }),
+        .. Settings.SelectMany(pair => new[] { "--settings", $"{pair.Key}={pair.Value}" }),
+        .. KeepsSeeds ? new[] { "--seeds", AsConfigured } : [],
+        .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
+    ];
+}

@@ -1,0 +1,88 @@
+using System.Text.RegularExpressions;
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Applications;
+
+/// <summary>An application that is built and ready to start.</summary>
+/// <param name="Name">For people: that of its description, or of its programs.</param>
+/// <param name="Request">How it was named.</param>
+/// <param name="Nodes">The program of each node, from n1 on.</param>
+internal sealed partial record Application(string Name, AppRequest Request, IReadOnlyList<ProgramManifest> Nodes)
+{
+    public const int MaxNodes = 9;
+
+    private const int UsualNodes = 3;
+
+    /// <summary>See <see cref="AgentConfig.Description"/>.</summary>
+    public string? Description { get; init; }
+
+    public IReadOnlyList<WorkloadManifest> Workloads { get; init; } = [];
+
+    /// <summary>Builds what needs building, and reads the description if there is one.</summary>
+    /// <param name="request">What to build.</param>
+    /// <param name="nodes">What <c>--nodes</c> says; null if it is not given.</param>
+    /// <param name="progress">Told what is going on.</param>
+    /// <param name="stopped">Ends a build, and leaves no process.</param>
+    /// <exception cref="BadInput">It is not there, does not build, or the counts make no sense.</exception>
+    public static async Task<Application> Of(AppRequest request, int? nodes, Action<string> progress, CancellationToken stopped)
+    {
+        var (programs, described) = (new List<ProgramManifest>(), default((string Library, AppManifest Manifest)?));
+        foreach (var (path, type, count, roles) in request.Apps.Select(Split))
+        {
+            var built = await AppBuild.Of(path, progress, stopped).ConfigureAwait(false);
+            if (type is null && !built.IsDescription)
+            {
+                programs.Add(new ProgramManifest(built.Library, count ?? (request.Apps.Count == 1 ? UsualNodes : 1), roles, [], []));
+                continue;
+            }
+
+            if (request.Apps.Count > 1 || count is not null)
+            {
+                throw new BadInput(
+                    $"{path} is a description, which says itself what the nodes run: give it as the only --app, with no count.");
+            }
+
+            described = (built.Library, await AppBuild.Describe(built.Library, type, path, stopped).ConfigureAwait(false));
+            programs.AddRange(
+                described.Value.Manifest.Programs.Select(one => one with { Path = AppBuild.OriginalOf(one.Path, built.Library) }));
+        }
+
+        var name = described?.Manifest.Type.Split('.', '+')[^1]
+            ?? string.Join(" + ", programs.Select(program => Path.GetFileNameWithoutExtension(program.Path)).Distinct());
+        return new Application(name, request, Spread(programs, nodes))
+        {
+            Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
+            Workloads = described?.Manifest.Workloads ?? [],
+        };
+    }
+
+    /// <summary>A path that exists is taken as it is, whatever letters it has.</summary>
+    internal static (string Path, string? Type, int? Count, string[] Roles) Split(string app)
+    {
+        if (Path.Exists(app) || Spec().Match(app) is not { Success: true, Groups: var parts })
+        {
+            return (app, null, null, []);
+        }
+
+        return (parts["path"].Value, parts["type"].Success ? parts["type"].Value : null,
+            parts["count"].Success ? int.Parse(parts["count"].Value, System.Globalization.CultureInfo.InvariantCulture) : null,
+            parts["roles"].Value.Split(',', StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    private static List<ProgramManifest> Spread(List<ProgramManifest> programs, int? nodes)
+    {
+        programs = (programs, nodes) is ([var only], { } count) ? [only with { Count = count }] : programs;
+        var all = programs.Sum(program => (long)program.Count);
+        return programs.Count == 0 ? throw new BadInput("The description has no nodes: call Nodes<T>(3) with a type of the program.")
+            : all > MaxNodes || programs.Exists(program => program.Count < 1)
+                ? throw new BadInput(
+                    $"That makes {Counted.Of(all, "node")}: each program needs at least one, and a lab has at most {MaxNodes}.")
+            : nodes is not null && nodes != all ? throw new BadInput($"The programs have {all} nodes, not {nodes}: leave --nodes out.")
+            : [.. programs.SelectMany(program => Enumerable.Repeat(program, program.Count))];
+    }
+
+    [GeneratedRegex(@"^(?<path>.+?)(#(?<type>[\w.+]+))?(:(?<count>[0-9]{1,4})(:(?<roles>[\w,-]+))?)?$")]
+    private static partial Regex Spec();
+}

@@ -1,0 +1,113 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorLab.Agent;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>The processes of an application in one lab: how each starts, and what its agent is told.</summary>
+internal sealed class AppNodes(Application application) : INodePrograms
+{
+    private readonly ConcurrentDictionary<string, string> _replaced = [];
+    private DataFolder _folder = null!;
+    private Supervisor _supervisor = null!;
+    private string? _postgres;
+
+    public Application Application => application;
+
+    public AgentReports Reports { get; private set; } = null!;
+
+    public string LabId => _folder.Run.LabId;
+
+    public bool KeepsSeeds => application.Request.KeepsSeeds;
+
+    public void Join(DataFolder folder, Supervisor supervisor, string? postgres)
+    {
+        (_folder, _supervisor, _postgres, Reports) = (folder, supervisor, postgres, new AgentReports(folder, supervisor));
+        supervisor.StopLimit = TimeSpan.FromSeconds(35); // a generic host gives its services 30 s
+        supervisor.Ended += (node, _) => Reports.Residences.Ended(node);
+    }
+
+    /// <summary>The node runs this program from its next start on, with the same arguments and roles.</summary>
+    public void Replace(string node, string library) => _replaced[node] = library;
+
+    public ProgramManifest ProgramOf(string node)
+    {
+        var program = application.Nodes[_supervisor.Names.Index().First(one => one.Item == node).Index];
+        return program with { Path = _replaced.GetValueOrDefault(node, program.Path) };
+    }
+
+    public ProcessStartInfo Prepare(NodeConfig config, FaultPlan plan)
+    {
+        var (node, program, data) = (config.Name, ProgramOf(config.Name), Path.Combine(_folder.Root, LabFiles.Application));
+        var file = Path.Combine(Directory.CreateDirectory(Path.Combine(data, node)).FullName, "agent.json");
+        File.WriteAllText(file, AgentJson.Write(new AgentConfig
+        {
+            Node = node,
+            Incarnation = _supervisor[node].Starts + 1,
+            Ports = config.Peers.ToDictionary(peer => peer.Name, peer => peer.RemotingPort),
+            ControlPort = config.ControlPort,
+            HttpPort = config.ClientPort,
+
+            // Only the first seed may found a cluster, and only the lab knows when no node can be in one.
+            Seeds = KeepsSeeds ? null : config.MayFoundCluster == true ? [node] : [.. _supervisor.Names.Where(name => name != node)],
+            Roles = program.Roles,
+            Settings = new(application.Request.Settings),
+            Folder = data,
+            Schema = _postgres is null ? null : PostgresStore.SchemaOf(config.LabId, ""),
+            KeepsJournal = application.Request.KeepsJournal,
+            TokenFile = config.TokenFile,
+            ParentPid = config.ParentPid,
+            Drivers = Drivers(),
+            Description = application.Description,
+            Faults = AppFaults.For(new NodeId(node), _supervisor.Names, plan),
+        }));
+        var start = AppBuild.WithAgent(program.Path, [.. program.Arguments, .. application.Request.Arguments]);
+        start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0"); // a killed process would leave the debugger's files behind
+        start.Environment["ASPNETCORE_URLS"] = $"http://127.0.0.1:{config.ClientPort}";
+        if (Path.GetFullPath("../../../wwwroot", start.WorkingDirectory) is var pages && Directory.Exists(pages))
+        {
+            start.Environment.TryAdd("ASPNETCORE_WEBROOT", pages); // a build leaves them in the project's folder
+        }
+
+        foreach (var (name, value) in program.Environment.Concat(application.Request.Environment))
+        {
+            start.Environment[name] = value;
+        }
+
+        (start.Environment[AgentConfig.Variable], start.Environment["ACTORLAB_NODE"]) = (file, node);
+        start.Environment[AgentConfig.PostgresVariable] = _postgres;
+        Reports.Starts(node);
+        return start;
+    }
+
+    public object FaultsFor(string node, FaultPlan plan) => AppFaults.For(new NodeId(node), _supervisor.Names, plan);
+
+    public string? Hear(string node, string line) => Reports.Hear(node, line);
+
+    public string WhyNotStarted(NodeInfo node)
+    {
+        var name = $"{Path.GetFileNameWithoutExtension(ProgramOf(node.Name).Path)} does not start as {node.Name}";
+        var last = NodeProcess.ReasonIn(_supervisor.LastLines(node.Name)).TrimEnd('.');
+        return Reports.TroubleOf(node.Name) is { } trouble
+            ? $"{name}: {char.ToLowerInvariant(trouble[0])}{trouble[1..]}"
+            : $"{name}: it exited with code {node.ExitCode}{(last.Length > 0 ? $" after printing \"{last[2..]}\"" : "")}, "
+                + "and a node must keep running: pass what it needs with --arg and --env.";
+    }
+
+    public void Dispose() => Reports?.Dispose();
+
+    /// <summary>An application that is written for another database lacks those of the lab.</summary>
+    private static string[] Drivers()
+    {
+        static string[] Listed(string name) => ((string?)AppContext.GetData(name) ?? "").Split(Path.PathSeparator);
+        string[] drivers = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
+        return
+        [
+            .. Listed("TRUSTED_PLATFORM_ASSEMBLIES").Where(path => drivers.Any(name => Path.GetFileName(path).StartsWith(name))),
+            .. Listed("NATIVE_DLL_SEARCH_DIRECTORIES"),
+        ];
+    }
+}

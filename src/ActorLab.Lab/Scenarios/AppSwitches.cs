@@ -1,0 +1,55 @@
+using System.CommandLine;
+using ActorLab.Applications;
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>The switches with which <c>lab up</c> and <c>lab test</c> take a user's application.</summary>
+internal static class AppSwitches
+{
+    private const string Labs = "lab";
+
+    private static readonly Option<string[]> App = new("--app")
+    {
+        Description = "Run your own Akka.NET application: a project, a built dll, or a .cs file that describes it. "
+            + "Repeat it for several programs, each as PATH:COUNT or PATH:COUNT:ROLE,ROLE",
+        HelpName = "PATH",
+    };
+
+    private static readonly Option<string[]> Arg =
+        new("--arg") { Description = "An argument for the application; repeatable", HelpName = "TEXT" };
+    private static readonly Option<IReadOnlyDictionary<string, string>> Env = Switches.Pairs("--env", "The application's environment");
+    private static readonly Option<string> Seeds =
+        Switches.Choice("--seeds", "Whose order of seed nodes the application gets", Labs, Labs, AppRequest.AsConfigured);
+
+    private static readonly Option<string> Journal =
+        Switches.Choice("--journal", "Whose database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
+
+    public static IEnumerable<Option> All => [App, Arg, Env, Seeds, Journal];
+
+    /// <param name="parsed">The command line.</param>
+    /// <param name="settings">What its <c>--settings</c> say.</param>
+    /// <param name="others">Its switches that do not apply to an application.</param>
+    /// <returns>Null without <c>--app</c>.</returns>
+    /// <exception cref="BadInput">A switch is given that has no effect.</exception>
+    public static AppRequest? Read(ParseResult parsed, IReadOnlyDictionary<string, string> settings, IEnumerable<Option> others)
+    {
+        Option? FirstGiven(IEnumerable<Option> options) =>
+            options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false });
+        if (parsed.GetValue(App) is not { Length: > 0 } apps)
+        {
+            return FirstGiven(All) is { } stray ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.") : null;
+        }
+
+        return FirstGiven(others) is { } other
+            ? throw new BadInput($"{other.Name} does not apply to an application: leave it out.")
+            : new AppRequest(apps)
+            {
+                Arguments = parsed.GetValue(Arg) ?? [],
+                Environment = parsed.GetRequiredValue(Env),
+                Settings = settings,
+                KeepsSeeds = parsed.GetRequiredValue(Seeds) != Labs,
+                KeepsJournal = parsed.GetRequiredValue(Journal) != Labs,
+            };
+    }
+}

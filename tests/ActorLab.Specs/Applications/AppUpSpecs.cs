@@ -1,0 +1,124 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using ActorLab.Lab;
+using ActorLab.Specs.Processes;
+
+namespace ActorLab.Specs.Applications;
+
+/// <summary><c>lab up --app</c>, with programs that know nothing of the lab.</summary>
+public sealed class AppUpSpecs
+{
+    [Fact]
+    public async Task A_hosted_application_keeps_its_data_through_a_split_and_a_kill_at_a_write()
+    {
+        await using var lab = await LabProcess.Start("--app", Apps.Shop);
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        Uri Url(int node, string path) => new($"http://127.0.0.1:{lab.Run.Nodes[node - 1].ClientPort}/baskets/{path}");
+        async Task<bool> Adds(string path) => (await http.PostAsync(Url(2, path), null)).IsSuccessStatusCode;
+        await lab.Until(() => Adds("ann/7"), Apps.Limit, "an item is added");
+        Assert.Matches(@"ann +\d +n\d\n", await lab.Succeeds("cluster-sharding show-entities baskets"));
+        Assert.Matches(@"/user/orders +n1\n", await lab.Succeeds("actor singletons"));
+        Assert.Matches(@"/user/quotes +Quotes", await lab.Succeeds("actor hierarchy"));
+        Assert.Equal(HttpStatusCode.Unauthorized, (await http.GetAsync(lab.NodeUri("n1", "status"))).StatusCode);
+
+        await lab.Succeeds("journal fail");
+        Assert.False(await Adds("bob/1"));
+        await lab.Succeeds("journal heal");
+
+        await lab.Succeeds("partition isolate n1");
+        await lab.Shows("node list", "n1 was ended by the split-brain resolver: n1 cannot reach 2 of 3 members");
+        await lab.Shows("actor singletons", @"/user/orders +n[23]\n");
+        await lab.Until(async () => (await http.GetAsync(Url(2, "ann"))).IsSuccessStatusCode, Apps.Limit, "the basket is back");
+        Assert.Contains("7", await http.GetStringAsync(Url(3, "ann")), StringComparison.Ordinal);
+        Assert.Contains("SBR took decision", await lab.Succeeds("log peek --lines 200"), StringComparison.Ordinal);
+        Assert.Matches("One Instance +holds", await lab.Succeeds("live verdict"));
+
+        await lab.Succeeds("journal kill n2,n3");
+        _ = http.PostAsync(Url(2, "ann/8"), null);
+        await lab.Shows("node list", @"n[23] +ended .* killed");
+    }
+
+    [Fact]
+    public async Task Programs_without_a_host_get_roles_delays_and_an_upgrade_and_die_with_the_lab()
+    {
+        await using var lab = await LabProcess.Start("--app", $"{Apps.Plain}:2:front", "--app", $"{Apps.Plain}:1:back,db");
+        await lab.Shows("cluster show", @"(?s)\[front\] +Up.*\[front\] +Up.*\[(back, db|db, back)\] +Up");
+
+        await lab.Succeeds("link delay 50ms --from n1");
+        await lab.Shows("link show", @"l1 .* [1-9]\d*\n");
+        await lab.Succeeds("link clear");
+        Assert.Equal(2, (await lab.Pbm("link duplicate")).Exit);
+
+        await lab.Succeeds("partition one-way n3>n1");
+        await lab.Shows("partition show", @"n3 +cut +ok +-");
+        await lab.Succeeds("partition heal");
+
+        await lab.Succeeds("node kill n2");
+        await lab.Shows("cluster show --node n1", @"n2 .* unreachable\nn3 .* reachable");
+        await lab.Succeeds("cluster down-unreachable --node n1");
+        await lab.Shows("cluster show --node n1", "Count: 2");
+        Assert.Matches(@"n1 +[1-9]", await lab.Succeeds("remote stats"));
+
+        Assert.Equal(2, (await lab.Pbm("node restart n2 --app nowhere")).Exit);
+        var upgrade = Path.Combine(lab.Folder, "v2", "PlainApp.dll");
+        Directory.CreateSymbolicLink(Path.GetDirectoryName(upgrade)!, Path.GetDirectoryName(Apps.Plain)!);
+        await lab.Succeeds($"node restart n2 --app {upgrade}");
+        await lab.Shows("cluster show", @"(?s)n2 .*\[front\] +Up.*Count: 3");
+        Assert.Contains(upgrade, await File.ReadAllTextAsync($"/proc/{(await lab.NodePids())[1]}/cmdline"), StringComparison.Ordinal);
+
+        await lab.Succeeds("node pause n3");
+        await lab.KillController();
+        await lab.UntilNoNodeIsLeft();
+    }
+
+    [Fact]
+    public async Task A_node_without_a_cluster_joins_by_address_and_its_children_end_with_it()
+    {
+        await using var lab = await LabProcess.Start("--app", Apps.Plain, "--nodes=3", "--without=n2,n3", "--arg=forks");
+        await lab.Succeeds("node start n3");
+        await lab.Shows("cluster show", "Count: 2");
+        var address = $"akka.tcp://plain@127.0.0.1:{lab.Run.Nodes[0].RemotingPort}";
+        Assert.Contains("in a cluster already", (await lab.Pbm($"cluster join n3 --address {address}")).Output, StringComparison.Ordinal);
+        Assert.Equal(2, (await lab.Pbm("cluster down --address akka.tcp://plain@127.0.0.1:1")).Exit);
+
+        var child = int.Parse(Regex.Match(await File.ReadAllTextAsync($"{lab.Folder}/output/n1.log"), @"child (\d+)").Groups[1].Value);
+        await lab.Succeeds($"cluster leave --address {address}");
+        await lab.Until(() => !LabProcess.IsAlive(child), Apps.Limit, "the node's child is gone");
+    }
+
+    [Theory]
+    [InlineData("exited with code 0 after printing \"usage: plain CONFIG\"", "exits")]
+    [InlineData("has no cluster: call WithClustering", "hocon", "akka.actor.provider=remote")]
+    [InlineData(
+        "provider that the lab cannot configure", "hocon", "akka.actor.provider=\"Akka.Cluster.ClusterActorRefProvider,Akka.Cluster\"")]
+    [InlineData("add --journal as-configured", "hocon", "akka.persistence.journal.mongo.connection-string=\"mongodb://db.invalid\"")]
+    [InlineData("min-nr-of-members is 4: start that many", "hocon", "akka.cluster.min-nr-of-members=4")]
+    [InlineData("binds a fixed port of its own", "binds", null)]
+    public async Task A_program_that_cannot_be_a_node_gets_one_sentence(string sentence, params string?[] arguments)
+    {
+        var words = arguments.Select(argument => $"--arg={argument ?? $"{Ports.Free(1)[0]}"}");
+        await Refused(sentence, ["--app", Apps.Plain, "--nodes=2", .. words]);
+    }
+
+    [Fact]
+    public async Task So_does_one_that_is_missing_is_a_library_has_no_Akka_or_does_not_build()
+    {
+        await Refused("There is no nowhere", "--app", "nowhere");
+        await Refused("is not a .NET program", "--app", Path.Combine(AppContext.BaseDirectory, "Akka.dll"));
+        await Refused("does not use Akka.NET", "--app", Path.Combine(AppContext.BaseDirectory, "pbm.dll"), "--nodes=1");
+        await Refused("--run does not apply", "--app", Apps.Plain, "--run=raft");
+        var folder = LabProcess.NewFolder();
+        await File.WriteAllTextAsync($"{folder}/broken.cs", "return Missing();");
+        await Refused("does not build: .*error CS0103", "--app", $"{folder}/broken.cs");
+        Directory.Delete(folder, recursive: true);
+    }
+
+    private static async Task Refused(string pattern, params string[] switches)
+    {
+        var folder = LabProcess.NewFolder();
+        var (exit, _, error) = await LabProcess.RunToEnd(folder, ["up", "--port=0", .. switches]);
+        Directory.Delete(folder, recursive: true);
+        Assert.Matches($"^[^\n]*{pattern}[^\n]*\n$", error);
+        Assert.Equal(2, exit);
+    }
+}
