@@ -47,6 +47,15 @@ public sealed class ExperimentSpecs : IDisposable
         Assert.Equal(levels.Count, (await File.ReadAllTextAsync(page)).AsSpan().Count("answered calls a second by link delay"));
     }
 
+    [Fact]
+    public async Task Keep_oldest_lets_a_minority_survive_if_it_has_the_oldest_member()
+    {
+        var (exit, output, error) = await Run("experiment", "resolver", "--strategy=keep-oldest", "--cut=minority", "--json");
+        Assert.True(exit == 0, error);
+        var result = Assert.Single(JsonNode.Parse(output)!["results"]!.AsArray())!;
+        Assert.Equal(["n1", "n2"], result["survivors"]!.AsArray().Select(node => (string?)node));
+    }
+
     private static async Task<(int Exit, string Output, string Error)> Run(params string[] arguments)
     {
         using var lab = Process.Start(OwnProgram.StartInfo(arguments))!;
