@@ -48,13 +48,13 @@ internal static class NodePalette
         }),
         OnNodes(lab, "start", "Starts stopped nodes from their data.", (c, node) => Start(lab, c, node, lab.Supervisor.Start)),
         Upgrading(
-            lab.App,
+            lab,
             OnNodes(lab, "restart", "Stops nodes gracefully and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart))),
         .. MachineCommands.For(lab),
     ]);
 
     /// <summary>An application's node can come back with another program. That is built first, so a mistake stops no node.</summary>
-    private static Command Upgrading(AppNodes? app, Command restart) => app is null ? restart : restart with
+    private static Command Upgrading(LabContext lab, Command restart) => lab.App is not { } app ? restart : restart with
     {
         Parameters =
         [
@@ -64,16 +64,51 @@ internal static class NodePalette
         TimeLimit = TimeSpan.FromMinutes(20),
         Handler = async (c, stopped) =>
         {
-            if (c.TextOrNull("app") is { } path)
+            if (c.TextOrNull("app") is not { } path)
             {
-                var built = await AppBuild.Of(path, c.Progress, stopped).ConfigureAwait(false);
-                var library = built.IsDescription ? throw new BadInput($"{path} is a description: name the program itself.") : built.Library;
-                c.Nodes("nodes").ToList().ForEach(node => app.Replace(node, library));
+                await restart.Handler!(c, stopped).ConfigureAwait(false);
+                return;
             }
 
-            await restart.Handler!(c, stopped).ConfigureAwait(false);
+            var built = await AppBuild.Of(path, c.Progress, stopped).ConfigureAwait(false);
+            var library = built.IsDescription ? throw new BadInput($"{path} is a description: name the program itself.") : built.Library;
+            foreach (var node in c.Nodes("nodes"))
+            {
+                lab.Log.Information("node restart {Node} with {Library}", node, library);
+                app.Replace(node, library);
+                await Start(lab, c, node, lab.Supervisor.Restart).ConfigureAwait(false);
+                await UntilUp(lab, c, node, stopped).ConfigureAwait(false);
+            }
         },
+        GoesOn = "A node that is restarting still starts again: node list shows what each node runs.",
     };
+
+    /// <summary>If the next node left before this one is back, an upgrade could take the cluster's last member away.</summary>
+    private static async Task UntilUp(LabContext lab, CommandContext c, string node, CancellationToken stopped)
+    {
+        c.Progress($"{node} joins the cluster");
+        for (var end = DateTimeOffset.Now + StartLimit; DateTimeOffset.Now < end; await Task.Delay(Pause, stopped).ConfigureAwait(false))
+        {
+            try
+            {
+                if ((await lab.Nodes.Status(node, stopped).ConfigureAwait(false)).ClusterStatus == "Up")
+                {
+                    return;
+                }
+            }
+            catch (NodeSilent) when (lab.Supervisor[node].Life is NodeLife.Failed or NodeLife.Stopped)
+            {
+                throw new CommandFailed(lab.App!.WhyNotStarted(lab.Supervisor[node]));
+            }
+            catch (NodeSilent)
+            {
+                // It is busy; the next look asks again.
+            }
+        }
+
+        throw new CommandFailed(
+            $"{node} runs the new program, but is not up after {Durations.Format(StartLimit)}: cluster status shows who reaches whom.");
+    }
 
     /// <summary>A command that does one thing to each of the named nodes, to all at one time.</summary>
     private static Command OnNodes(LabContext lab, string name, string description, Func<CommandContext, string, Task> work) =>

@@ -63,7 +63,7 @@ public sealed class AppUpSpecs
         var upgrade = Path.Combine(lab.Folder, "v2", "PlainApp.dll");
         Directory.CreateSymbolicLink(Path.GetDirectoryName(upgrade)!, Path.GetDirectoryName(Apps.Plain)!);
         await lab.Succeeds($"node restart n2 --app {upgrade}");
-        await lab.Shows("cluster show", @"(?s)n2 .*\[front\] +Up.*Count: 3");
+        Assert.Matches(@"(?s)n2 [^\n]*\[front\] +Up.*Count: 3", await lab.Succeeds("cluster show --node n2"));
         Assert.Contains(upgrade, await File.ReadAllTextAsync($"/proc/{(await lab.NodePids())[1]}/cmdline"), StringComparison.Ordinal);
 
         await lab.Succeeds("node pause n3");
@@ -74,14 +74,16 @@ public sealed class AppUpSpecs
     [Fact]
     public async Task A_node_without_a_cluster_joins_by_address_and_its_children_end_with_it()
     {
-        await using var lab = await LabProcess.Start("--app", Apps.Plain, "--nodes=3", "--without=n2,n3", "--arg=forks");
+        await using var lab = await LabProcess.Start("--app", Apps.Plain, "--without=n3", "--seeds=as-configured", "--arg=forks");
+        await lab.Succeeds("cluster leave n1"); // the only seed
         await lab.Succeeds("node start n3");
-        await lab.Shows("cluster show", "Count: 2");
-        var address = $"akka.tcp://plain@127.0.0.1:{lab.Run.Nodes[0].RemotingPort}";
+        var address = $"akka.tcp://plain@127.0.0.1:{lab.Run.Nodes[1].RemotingPort}";
+        Assert.Matches("joined the cluster of .*n2, n3", await lab.Succeeds($"cluster join n3 --address {address}"));
+        await lab.Shows("cluster show --node n3", "n3 .* Up");
         Assert.Contains("in a cluster already", (await lab.Pbm($"cluster join n3 --address {address}")).Output, StringComparison.Ordinal);
         Assert.Equal(2, (await lab.Pbm("cluster down --address akka.tcp://plain@127.0.0.1:1")).Exit);
 
-        var child = int.Parse(Regex.Match(await File.ReadAllTextAsync($"{lab.Folder}/output/n1.log"), @"child (\d+)").Groups[1].Value);
+        var child = int.Parse(Regex.Match(await File.ReadAllTextAsync($"{lab.Folder}/output/n2.log"), @"child (\d+)").Groups[1].Value);
         await lab.Succeeds($"cluster leave --address {address}");
         await lab.Until(() => !LabProcess.IsAlive(child), Apps.Limit, "the node's child is gone");
     }
