@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -6,8 +7,7 @@ using System.Text.Json;
 namespace ActorLab.Agent;
 
 /// <summary>
-/// The agent's control port, with those routes of the lab's own nodes that make sense for an application. It uses .NET's own listener,
-/// because a program need not have ASP.NET Core.
+/// The agent's control port, with those routes of the lab's own nodes that make sense for an application.
 /// </summary>
 internal sealed class AgentPort(NodeAgent node)
 {
@@ -18,12 +18,12 @@ internal sealed class AgentPort(NodeAgent node)
 
     public static void Open(NodeAgent node)
     {
-        var listener = new HttpListener { Prefixes = { $"http://127.0.0.1:{node.Config.ControlPort}/" } };
+        var listener = new TcpListener(IPAddress.Loopback, node.Config.ControlPort);
         try
         {
             listener.Start();
         }
-        catch (HttpListenerException e)
+        catch (SocketException e)
         {
             AgentEvent.Refuse($"Its control port {node.Config.ControlPort} cannot be opened ({e.Message}): start the lab again.");
         }
@@ -33,47 +33,71 @@ internal sealed class AgentPort(NodeAgent node)
 
     public static (int Status, object? Body) Refusal(int status, string sentence) => (status, new { error = sentence });
 
-    private async Task Serve(HttpListener listener)
+    private async Task Serve(TcpListener listener)
     {
         while (true)
         {
-            var context = await listener.GetContextAsync().ConfigureAwait(false);
-            _ = Task.Run(() => Respond(context));
+            try
+            {
+                var socket = await listener.AcceptSocketAsync().ConfigureAwait(false);
+                _ = Task.Run(() => Converse(socket));
+            }
+            catch (SocketException)
+            {
+                await Task.Delay(100).ConfigureAwait(false); // the client has gone already, or the process is out of files
+            }
         }
     }
 
-    private async Task Respond(HttpListenerContext context)
+    private async Task Converse(Socket socket)
     {
-        var (status, json) = (0, "");
+        using var stream = new NetworkStream(socket, ownsSocket: true);
+        using var input = new BufferedStream(stream);
         try
         {
-            (status, var body) = Refuse(context.Request) ?? await Answer(context.Request).ConfigureAwait(false);
-            json = AgentJson.Write(body);
+            socket.NoDelay = true;
+            for (var isOpen = true; isOpen && await PortRequest.Read(input).ConfigureAwait(false) is { } request;)
+            {
+                var (status, json) = await Respond(request, input).ConfigureAwait(false);
+                isOpen = status is not (401 or 403 or 413);
+                var head = $"HTTP/1.1 {status} {(HttpStatusCode)status}\r\nContent-Type: application/json\r\n"
+                    + $"Content-Length: {Encoding.UTF8.GetByteCount(json)}\r\n{(isOpen ? "" : "Connection: close\r\n")}\r\n";
+                await stream.WriteAsync(Encoding.UTF8.GetBytes(head + json)).ConfigureAwait(false);
+            }
+        }
+        catch (Exception e) when (e is IOException or SocketException)
+        {
+            // The client has gone.
+        }
+    }
+
+    private async Task<(int Status, string Json)> Respond(PortRequest request, Stream input)
+    {
+        try
+        {
+            var (status, body) = Refuse(request) ?? await Answer(request, input).ConfigureAwait(false);
+            return (status, AgentJson.Write(body));
         }
         catch (Exception e)
         {
-            (status, json) = (e is JsonException ? 400 : 500, AgentJson.Write(new { error = e.Message }));
+            return (e is JsonException ? 400 : 500, AgentJson.Write(new { error = e.Message }));
         }
-
-        (context.Response.StatusCode, context.Response.ContentType) = (status, "application/json");
-        context.Response.KeepAlive = status is not (401 or 403 or 413);
-        context.Response.Close(Encoding.UTF8.GetBytes(json), willBlock: true);
     }
 
-    private (int, object?)? Refuse(HttpListenerRequest request) =>
-        request.Headers["Origin"] is not null ? Refusal(403, "Requests from web pages (with an Origin header) are not served.")
-        : !CryptographicOperations.FixedTimeEquals(_token, Encoding.UTF8.GetBytes(request.Headers["Authorization"] ?? ""))
+    private (int, object?)? Refuse(PortRequest request) =>
+        request.Headers.ContainsKey("Origin") ? Refusal(403, "Requests from web pages (with an Origin header) are not served.")
+        : !CryptographicOperations.FixedTimeEquals(_token, Encoding.UTF8.GetBytes(request.Headers.GetValueOrDefault("Authorization", "")))
             ? Refusal(401, "The lab's token is missing or wrong: send \"Authorization: Bearer <token>\".")
-        : request.ContentLength64 is < 0 or > MaxBodyBytes && request.HasEntityBody
-            ? Refusal(413, $"A request's body needs a length, of at most {MaxBodyBytes} bytes.")
+        : request.Length is < 0 or > MaxBodyBytes ? Refusal(413, $"A request's body needs a length, of at most {MaxBodyBytes} bytes.")
         : null;
 
-    private async Task<(int, object?)> Answer(HttpListenerRequest request)
+    private async Task<(int, object?)> Answer(PortRequest request, Stream input)
     {
-        using var reader = new StreamReader(request.InputStream);
-        var body = await reader.ReadToEndAsync().ConfigureAwait(false);
+        var bytes = new byte[request.Length];
+        await input.ReadExactlyAsync(bytes).ConfigureAwait(false);
+        var body = Encoding.UTF8.GetString(bytes);
         var links = node.Links.All;
-        return (request.HttpMethod, request.Url!.AbsolutePath.Split('/')[1..]) switch
+        return (request.Method, request.Url.AbsolutePath.Split('/')[1..]) switch
         {
             ("PUT", ["faults"]) => (200, new { Applied = node.Obey(AgentJson.Read<AgentFaults>(body)), Version = node.FaultsVersion }),
             _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
@@ -89,11 +113,11 @@ internal sealed class AgentPort(NodeAgent node)
             }),
             ("GET", ["live"]) => (200, Array.Empty<object>()),
             ("GET", ["patience"]) => (200, node.Patience()),
-            ("GET", ["akka", var question]) => node.View.Answer(question, name => request.QueryString[name]) is { } answer
+            ("GET", ["akka", var question]) => node.View.Answer(question, request.Query) is { } answer
                 ? (200, answer)
                 : Refusal(404, "It has no such actor."),
             ("POST", ["operations"]) => await _operations.Run(AgentJson.Read<OperationOrder>(body)).ConfigureAwait(false),
-            ("POST", ["cluster", var verb]) => Change(verb, AgentJson.Read<Member>(body).Node, request.QueryString["incarnation"]),
+            ("POST", ["cluster", var verb]) => Change(verb, AgentJson.Read<Member>(body).Node, request.Query("incarnation")),
             _ => Refusal(404, "An application's node has no such route."),
         };
     }
