@@ -80,6 +80,7 @@ function setCausal(causal) { view.causal = causal; press("causality", causal); r
 let back = null;
 function drawOverview() {
   const ratio = window.devicePixelRatio || 1, w = overview.clientWidth, h = overview.clientHeight;
+  if (w === 0 || h === 0) return; // A frame may run its script before it has a size. It is drawn when it gets one.
   if (!back || back.key !== `${w},${vis.length},${view.byTime},${view.collapse},${ink.card}`) {
     back = new OffscreenCanvas(Math.max(1, w * ratio), h * ratio);
     back.key = `${w},${vis.length},${view.byTime},${view.collapse},${ink.card}`;

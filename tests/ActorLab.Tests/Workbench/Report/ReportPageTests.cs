@@ -47,4 +47,20 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
             "8px", await page.EvaluateAsync<string>("getComputedStyle(document.querySelector('.verdict.Broken')).borderLeftWidth"));
         Assert.Contains("Content Security Policy", Assert.Single(browser.Errors), StringComparison.Ordinal);
     }
+
+    [BrowserFact]
+    public async Task A_diagram_that_starts_without_a_size_works_once_it_has_one()
+    {
+        var frame = DiagramHtml.Embedded(Samples.Raft);
+        var report = new ReportPage("Hidden", new ReportPart("<div id=\"box\" hidden>"), frame, new ReportPart("</div>"));
+
+        var page = await browser.Open(report.Save);
+        var diagram = Assert.Single(page.MainFrame.ChildFrames);
+        await diagram.WaitForLoadStateAsync();
+        await page.Locator("#box").EvaluateAsync("box => { box.hidden = false; }");
+        var button = diagram.Locator("#causality");
+        var before = await button.GetAttributeAsync("aria-pressed");
+        await button.ClickAsync();
+        Assert.NotEqual(before, await button.GetAttributeAsync("aria-pressed"));
+    }
 }
