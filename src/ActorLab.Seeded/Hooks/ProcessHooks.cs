@@ -1,0 +1,54 @@
+using System.Collections;
+using System.Reflection;
+
+namespace ActorLab.Seeded;
+
+/// <summary>What each simulated process has of its own.</summary>
+internal static class ProcessHooks
+{
+    [Hook("System.Environment", "Exit(Int32)")]
+    internal static void Exit(int code) => throw World.Current.Process.Exit(code);
+
+    /// <summary>These events are the real process's. Their handlers would never run, and would keep every run alive.</summary>
+    [Hook("System.AppDomain", "add_ProcessExit(EventHandler)")]
+    internal static void OnExit(object domain, EventHandler handler)
+    {
+    }
+
+    /// <inheritdoc cref="OnExit"/>
+    [Hook("System.Console", "add_CancelKeyPress(ConsoleCancelEventHandler)", Assembly = "System.Console")]
+    internal static void OnCancelKey(ConsoleCancelEventHandler handler)
+    {
+    }
+
+    [Hook("System.Environment", "GetEnvironmentVariable(String)")]
+    internal static string? Variable(string name) => World.Current.Process.Variables.TryGetValue(name, out var value)
+        ? value
+        : Hooks.Outside(() => Environment.GetEnvironmentVariable(name));
+
+    [Hook("System.Environment", "SetEnvironmentVariable(String,String)")]
+    internal static void SetVariable(string name, string? value) => World.Current.Process.Variables[name] = value;
+
+    [Hook("System.Environment", "GetEnvironmentVariables()")]
+    internal static IDictionary Variables()
+    {
+        var all = Hooks.Outside(Environment.GetEnvironmentVariables);
+        foreach (var (name, value) in World.Current.Process.Variables)
+        {
+            all.Remove(name);
+            if (value is not null)
+            {
+                all[name] = value;
+            }
+        }
+
+        return all;
+    }
+
+    [Hook("System.Reflection.RuntimeAssembly", "GetManifestResourceStream(String)")]
+    internal static Stream? Resource(object assembly, string name)
+    {
+        var own = Hooks.Outside(() => ((Assembly)assembly).GetManifestResourceStream(name));
+        return own is null ? null : World.Current.Process.ReadResource?.Invoke((Assembly)assembly, name, own) ?? own;
+    }
+}

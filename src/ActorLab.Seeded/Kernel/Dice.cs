@@ -1,0 +1,24 @@
+namespace ActorLab.Seeded;
+
+/// <summary>SplitMix64, so that a seed means the same on every version of .NET.</summary>
+internal struct Dice(ulong seed)
+{
+    private ulong _state = Scramble(seed);
+
+    public static ulong Scramble(ulong value)
+    {
+        value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9;
+        value = (value ^ (value >> 27)) * 0x94D049BB133111EB;
+        return value ^ (value >> 31);
+    }
+
+    public ulong Next() => Scramble(_state += 0x9E3779B97F4A7C15);
+
+    /// <summary>From 0, and below the limit.</summary>
+    public long Below(long limit) => (long)Math.BigMul(Next(), (ulong)limit, out _);
+
+    /// <summary>In whole microseconds, and at most the limit.</summary>
+    public TimeSpan UpTo(TimeSpan limit) => TimeSpan.FromMicroseconds(Below((long)limit.TotalMicroseconds + 1));
+
+    public bool Chance(double probability) => Below(1_000_000) < probability * 1_000_000;
+}

@@ -1,0 +1,67 @@
+using System.Reflection;
+
+namespace ActorLab.Seeded;
+
+/// <summary>Unwinds a thread whose process has ended.</summary>
+internal sealed class ProcessEnded() : Exception("The simulated process has ended.");
+
+/// <summary>A simulated process. Work belongs to the process whose work queued it, and dies or pauses with it.</summary>
+internal sealed class SeededProcess(World world, string name)
+{
+    public const int Killed = 137, Aborted = 134;
+
+    private (long Since, long Offset, long DriftPerSecond) _skew;
+
+    /// <summary>With the exit code, and the exception that nothing caught. It is raised in the middle of a step.</summary>
+    public event Action<int, Exception?>? Ended;
+
+    public string Name => name;
+
+    /// <summary>At the start of a sentence.</summary>
+    public string Title { get => field ?? name; init; }
+
+    /// <summary>After the run all are, so nothing that their threads do while they unwind is recorded.</summary>
+    public bool IsDead { get => field || world.IsOver; private set; }
+
+    /// <summary>The work that became ready during a pause; null while it runs.</summary>
+    public List<object>? Held { get; private set; }
+
+    /// <summary>They win over those of the real process. Null takes one away.</summary>
+    public Dictionary<string, string?> Variables { get; } = [];
+
+    /// <summary>Gets each line of its standard output and error.</summary>
+    public Action<string>? Print { get; set; }
+
+    /// <summary>May return another stream for an assembly's resource.</summary>
+    public Func<Assembly, string, Stream, Stream?>? ReadResource { get; set; }
+
+    /// <summary>What its code keeps in the place of a static field.</summary>
+    public object? Tenant { get; set; }
+
+    /// <summary>What its wall clock shows at a virtual time, both in ticks.</summary>
+    public long Clock(long now) =>
+        now + _skew.Offset + (long)((Int128)(now - _skew.Since) * _skew.DriftPerSecond / TimeSpan.TicksPerSecond);
+
+    public void Skew(TimeSpan offset, TimeSpan driftPerSecond) => _skew = (world.Now.Ticks, offset.Ticks, driftPerSecond.Ticks);
+
+    public void Pause() => Held ??= [];
+
+    public void Resume()
+    {
+        (var held, Held) = (Held, null);
+        held?.ForEach(work => world.Post(this, work));
+    }
+
+    /// <returns>For the process's own code to throw, so that it goes no further.</returns>
+    public ProcessEnded Exit(int code, Exception? uncaught = null)
+    {
+        if (!IsDead)
+        {
+            IsDead = true;
+            Resume();
+            world.As(world.Host, () => Ended?.Invoke(code, uncaught));
+        }
+
+        return new ProcessEnded();
+    }
+}

@@ -1,0 +1,80 @@
+using System.Reflection;
+using System.Runtime.InteropServices;
+using System.Runtime.Loader;
+
+namespace ActorLab.Seeded;
+
+/// <summary>
+/// A user's program with its own packages, unchanged, beside the lab's in one real process. All nodes that run the program share it.
+/// </summary>
+internal sealed class ProgramContext : AssemblyLoadContext
+{
+    private static readonly Dictionary<string, ProgramContext> Known = [];
+
+    private static readonly Dictionary<string, string> OfLab = Listed("TRUSTED_PLATFORM_ASSEMBLIES")
+        .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
+
+    private static readonly string Frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
+    private static readonly string[] Shared = ["ActorLab.Seeded", "Microsoft.AspNetCore.TestHost"];
+    private static readonly string[] Lent = ["Microsoft.Data.Sqlite", "SQLitePCLRaw."];
+
+    private readonly AssemblyDependencyResolver _resolver;
+    private readonly string? _besides;
+
+    /// <summary>The frameworks look an application's parts up by name, in their own context.</summary>
+    static ProgramContext() => Default.Resolving += (_, name) =>
+        Entered?.Has(name.Name!) == true ? Entered.LoadFromAssemblyName(name) : null;
+
+    private ProgramContext(string library, string? besides)
+        : base(library)
+    {
+        (_resolver, _besides) = (new AssemblyDependencyResolver(library), besides);
+        Program = LoadFromAssemblyPath(library);
+    }
+
+    public Assembly Program { get; }
+
+    private static ProgramContext? Entered { get; set; }
+
+    /// <param name="library">The program's dll.</param>
+    /// <param name="besides">A folder with more assemblies, such as the description's.</param>
+    public static ProgramContext Of(string library, string? besides) =>
+        Known.GetValueOrDefault(library) ?? (Known[library] = new ProgramContext(library, besides));
+
+    /// <summary>Whether the program itself brings this assembly.</summary>
+    public bool Has(string name) => _resolver.ResolveAssemblyToPath(new AssemblyName(name)) is not null;
+
+    /// <summary>Makes it the program of the real process, as far as hosts ask while they start.</summary>
+    public void Enter()
+    {
+        var folder = Path.GetDirectoryName(Program.Location)!;
+        (Entered, Environment.CurrentDirectory) = (this, folder);
+        Assembly.SetEntryAssembly(Program);
+        AppContext.SetData("APP_CONTEXT_BASE_DIRECTORY", folder + Path.DirectorySeparatorChar);
+    }
+
+    /// <summary>It never falls back to the lab's own packages, which may be of other versions.</summary>
+    protected override Assembly? Load(AssemblyName assemblyName)
+    {
+        var (name, labs) = (assemblyName.Name!, OfLab.GetValueOrDefault(assemblyName.Name!));
+        if (Shared.Contains(name) || labs?.StartsWith(Frameworks, StringComparison.Ordinal) == true)
+        {
+            return Default.LoadFromAssemblyName(new AssemblyName(name));
+        }
+
+        var path = name == "ActorLab.Agent" ? labs : _resolver.ResolveAssemblyToPath(assemblyName)
+            ?? (Lent.Any(name.StartsWith) ? labs : _besides is null ? null : Path.Combine(_besides, $"{name}.dll"));
+        return File.Exists(path) ? LoadFromAssemblyPath(path)
+            : labs is null ? null
+            : throw new FileNotFoundException($"The program has no assembly {name}.", name);
+    }
+
+    /// <summary>All programs get the lab's SQLite, because they share its databases in memory.</summary>
+    protected override nint LoadUnmanagedDll(string unmanagedDllName) => (unmanagedDllName == "e_sqlite3"
+        ? Listed("NATIVE_DLL_SEARCH_DIRECTORIES").Where(Directory.Exists)
+            .SelectMany(folder => Directory.EnumerateFiles(folder, $"*{unmanagedDllName}.*")).FirstOrDefault()
+        : _resolver.ResolveUnmanagedDllToPath(unmanagedDllName)) is { } path ? LoadUnmanagedDllFromPath(path) : 0;
+
+    private static string[] Listed(string name) =>
+        $"{AppContext.GetData(name)}".Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
+}

@@ -1,0 +1,95 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace ActorLab.Seeded;
+
+/// <summary>The simulation cannot be done here. The message is a sentence for the user.</summary>
+internal sealed class CannotSimulate(string sentence) : Exception(sentence);
+
+/// <summary>A patched copy of the running .NET, in the user's cache folder. The installed one is only read.</summary>
+internal static class PrivateRuntime
+{
+    /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
+    private const int Revision = 1;
+
+    private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
+
+    public static string UsualCache => Path.Combine(
+        Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } cache ? cache
+        : OperatingSystem.IsWindows() ? Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData)
+        : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
+        "actorlab");
+
+    /// <summary>
+    /// Makes the copy if it is not there. It gets its name only when it is whole, so several processes may do this at once.
+    /// </summary>
+    /// <param name="cache">Where copies are kept.</param>
+    /// <param name="making">Called before a copy is made, with its folder.</param>
+    /// <param name="more">Hooks beside the usual ones.</param>
+    /// <returns>The copy's <c>dotnet</c>.</returns>
+    /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
+    public static string Require(string cache, Action<string> making, params IEnumerable<(string Name, HookAttribute Hook)> more)
+    {
+        var core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
+        var hooks = HookAttribute.All.Select(one => (one.Stand.Name, one.Hook)).Concat(more).ToList();
+        var frameworks = $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';').Select(file => Path.GetDirectoryName(file) ?? "")
+            .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == Path.GetFullPath("../..", core)).ToList();
+        var identity = $"{Revision} {typeof(object).Module.ModuleVersionId} {string.Join(' ', frameworks)} {string.Join(' ', hooks)}";
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..12];
+        var folder = Path.GetFullPath(Path.Combine(cache, $"runtime-{Environment.Version}-{hash}"));
+        try
+        {
+            if (!Directory.Exists(folder))
+            {
+                making(folder);
+                Make(folder, core, frameworks, hooks);
+            }
+
+            return Path.Combine(folder, Program);
+        }
+        catch (MissingMethodException e)
+        {
+            throw Lacks(e.Message);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new CannotSimulate($"A copy of .NET cannot be kept in {cache} ({e.Message}): name another folder in XDG_CACHE_HOME.");
+        }
+    }
+
+    public static CannotSimulate Lacks(string member) => new(
+        $"{RuntimeInformation.FrameworkDescription} lacks {member}, which the simulation relies on: "
+        + "use a newer ActorLab, or lab test --app, which needs no hooks.");
+
+    private static void Make(string folder, string core, List<string> frameworks, List<(string, HookAttribute)> hooks)
+    {
+        var (root, draft) = (Path.GetFullPath("../../..", core), $"{folder}.{Guid.NewGuid():N}.part");
+        try
+        {
+            var files = frameworks.Append(Path.Combine(root, "host"))
+                .SelectMany(one => Directory.EnumerateFiles(one, "*", SearchOption.AllDirectories));
+            foreach (var file in files.Append(Path.Combine(root, Program)))
+            {
+                var copy = Path.Combine(draft, Path.GetRelativePath(root, file));
+                Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+                File.Copy(file, copy);
+                new FileInfo(copy).IsReadOnly = false;
+            }
+
+            Patcher.Patch(core, Path.Combine(draft, Path.GetRelativePath(root, core)), hooks);
+            Directory.Move(draft, folder);
+        }
+        catch (IOException) when (Directory.Exists(folder))
+        {
+            // Another process was faster, and made the same.
+        }
+        finally
+        {
+            if (Directory.Exists(draft))
+            {
+                Directory.Delete(draft, recursive: true);
+            }
+        }
+    }
+}
