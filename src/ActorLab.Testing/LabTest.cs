@@ -27,15 +27,26 @@ public static class LabTest
     /// <param name="arguments">The other switches of <c>lab test</c>, a word each.</param>
     /// <exception cref="SpecFailure">The arguments make no sense, or the application does not start.</exception>
     public static Task<LabTestResult> Run<TApp>(params string[] arguments)
-        where TApp : Agent.ClusterApp
-    {
-        var tests = LibraryOf(typeof(TApp));
-        return Start(
-        [
-            "exec", "--runtimeconfig", Path.ChangeExtension(tests, ".runtimeconfig.json"), "--depsfile", Path.ChangeExtension(tests, ".deps.json"),
-            Path.Combine(AppContext.BaseDirectory, "lab.dll"), .. Test(["--app", $"{tests}#{typeof(TApp).FullName}", .. arguments]),
-        ]);
-    }
+        where TApp : Agent.ClusterApp => StartLab(typeof(TApp), Test(["--app", DescriptionOf<TApp>(), .. arguments]));
+
+    /// <summary>
+    /// Runs <c>lab simulate --app</c>: your application in virtual time, from seeds. A failure's message has the seed, the story of the
+    /// shrunk run, and the command that replays it.
+    /// </summary>
+    /// <typeparam name="TApp">Describes the application. Its project must reference the application's.</typeparam>
+    /// <param name="arguments">The other switches of <c>lab simulate</c>, a word each, such as <c>"--runs", "100"</c>.</param>
+    /// <exception cref="SpecFailure">The arguments make no sense.</exception>
+    public static Task<LabTestResult> Simulate<TApp>(params string[] arguments)
+        where TApp : Agent.ClusterApp => StartLab(typeof(TApp), Kept("simulate", ["--app", DescriptionOf<TApp>(), .. arguments]));
+
+    /// <summary>Runs one test of local actors under many schedules, in virtual time, as <c>lab simulate --test</c> does.</summary>
+    /// <typeparam name="TTests">The class of the test. It may derive from Akka's <c>TestKit</c>.</typeparam>
+    /// <param name="method">The name of a method without parameters, which throws if something is wrong.</param>
+    /// <param name="runs">How many schedules.</param>
+    /// <exception cref="SpecFailure">There is no such method.</exception>
+    public static Task<LabTestResult> Explore<TTests>(string method, int runs = 1_000) => StartLab(
+        typeof(TTests),
+        Kept("simulate", ["--app", LibraryOf(typeof(TTests)), "--test", $"{typeof(TTests).FullName}.{method}", "--runs", $"{runs}"]));
 
     /// <summary>
     /// Runs <c>lab replay</c> on the shrunk run of a failure, without a cluster. The result counts as broken if the violation recurs.
@@ -45,11 +56,19 @@ public static class LabTest
     /// <exception cref="SpecFailure">The file is not a run of this program.</exception>
     public static Task<LabTestResult> Replay(Type program, string file) => Start([LibraryOf(program), "replay", file]);
 
-    private static string[] Test(string[] arguments) =>
+    private static string[] Test(string[] arguments) => Kept("test", [.. arguments, .. Unless(arguments, "--shrink-time", "0")]);
+
+    private static string[] Kept(string command, string[] arguments) =>
+        [command, .. arguments, "--json", .. Unless(arguments, "--out", Path.Combine(AppContext.BaseDirectory, "lab-tests"))];
+
+    private static string DescriptionOf<TApp>() => $"{LibraryOf(typeof(TApp))}#{typeof(TApp).FullName}";
+
+    /// <summary>The lab's own program, with the packages of a test project.</summary>
+    private static Task<LabTestResult> StartLab(Type ofTests, string[] arguments) => Start(
     [
-        "test", .. arguments, "--json",
-        .. Unless(arguments, "--out", Path.Combine(AppContext.BaseDirectory, "lab-tests")), .. Unless(arguments, "--shrink-time", "0"),
-    ];
+        "exec", "--runtimeconfig", Path.ChangeExtension(LibraryOf(ofTests), ".runtimeconfig.json"),
+        "--depsfile", Path.ChangeExtension(LibraryOf(ofTests), ".deps.json"), Path.Combine(AppContext.BaseDirectory, "lab.dll"), .. arguments,
+    ]);
 
     private static string[] Unless(string[] arguments, string name, string value) =>
         arguments.Any(word => word == name || word.StartsWith($"{name}=", StringComparison.Ordinal)) ? [] : [name, value];

@@ -53,15 +53,10 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
 
     public static long Now => (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 
-    public static void Tell(AgentEventKind kind, string subject, string text = "")
-    {
-        var told = new AgentEvent(Now, kind, Shorten(subject), Shorten(text));
-        var line = Encoding.UTF8.GetBytes($"{Mark}{AgentJson.Write(told)}\n");
-        lock (Pipe)
-        {
-            Pipe.Write(line);
-        }
-    }
+    /// <summary>Takes kind, subject and text to the lab. A simulation has another way.</summary>
+    public static Action<AgentEventKind, string, string> Sink { get; set; } = Print;
+
+    public static void Tell(AgentEventKind kind, string subject, string text = "") => Sink(kind, Shorten(subject), Shorten(text));
 
     /// <summary>Ends the process at once, before the program can reach anything that it is configured for.</summary>
     [System.Diagnostics.CodeAnalysis.DoesNotReturn]
@@ -69,6 +64,15 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
     {
         Tell(AgentEventKind.Refusal, "", sentence);
         Lifeline.Kill();
+    }
+
+    private static void Print(AgentEventKind kind, string subject, string text)
+    {
+        var line = Encoding.UTF8.GetBytes($"{Mark}{AgentJson.Write(new AgentEvent(Now, kind, subject, text))}\n");
+        lock (Pipe)
+        {
+            Pipe.Write(line);
+        }
     }
 
     private static string Shorten(string text) => text.Length <= MaxText ? text : $"{text[..MaxText]}...";

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.DependencyInjection;
+
 namespace ActorLab.Agent;
 
 /// <summary>
@@ -14,6 +16,9 @@ public abstract class ClusterApp
 
     private readonly List<NodeGroup> _groups = [];
     private readonly Dictionary<string, (WorkloadManifest Manifest, Func<AppNode, OperationOrder, Task<object?>> Run)> _workloads = [];
+
+    /// <summary>Not by their type, which a program without a host does not have.</summary>
+    internal List<Delegate> Replacements { get; } = [];
 
     /// <summary>Adds nodes that run a program. They are named n1, n2 and so on, in the order of these calls.</summary>
     /// <typeparam name="TProgram">Any public type of the program's own project.</typeparam>
@@ -82,6 +87,12 @@ public abstract class ClusterApp
     /// <param name="check">Gets the calls of every <see cref="Operation"/>. Returns null if the claim holds, or else what is wrong.</param>
     protected void Finally(string claim, Func<AppNode, IReadOnlyList<AppOperation>, Task<string?>> check) =>
         Add(new(claim, WorkloadKind.Check), async (node, order) => await check(node, order.History));
+
+    /// <summary>
+    /// Changes the services of every node's host under <c>lab simulate</c>, after the program has added its own. Use it to put a stand-in
+    /// in the place of what needs a socket or a thread.
+    /// </summary>
+    protected void ReplaceInSimulation(Action<IServiceCollection> replace) => Replacements.Add(replace);
 
     internal AppManifest ToManifest() =>
         new(GetType().FullName!, [.. _groups.Select(group => group.Program)], [.. _workloads.Values.Select(one => one.Manifest)]);

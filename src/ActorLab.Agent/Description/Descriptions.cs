@@ -27,7 +27,8 @@ internal static class Descriptions
     {
         var at = description?.LastIndexOf('#') ?? throw new OperationRefusedException("This application has no description.");
         AssemblyFallback.DescriptionFolder = Path.GetDirectoryName(description[..at]);
-        return Create(AssemblyLoadContext.Default.LoadFromAssemblyPath(description[..at]), description[(at + 1)..]);
+        var context = AssemblyLoadContext.GetLoadContext(typeof(ClusterApp).Assembly)!;
+        return Create(context.LoadFromAssemblyPath(description[..at]), description[(at + 1)..]);
     }
 
     private static ClusterApp Create(Assembly assembly, string name)

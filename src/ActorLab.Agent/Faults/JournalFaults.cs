@@ -12,6 +12,9 @@ internal sealed class JournalFaults
     /// <summary>Null for a healthy journal.</summary>
     public JournalFault? Fault { get; set; }
 
+    /// <summary>How long a call takes, for a simulated database, which would take no time at all. Null for a real one.</summary>
+    public Func<TimeSpan>? Latency { get; set; }
+
     public long Writes => Interlocked.Read(ref _writes);
 
     /// <summary>The calls that were delayed or failed.</summary>
@@ -47,11 +50,18 @@ internal sealed class JournalFaults
     {
         if (Fault?.Fails != true)
         {
-            return read();
+            return Latency is null ? read() : Late(read(), Latency());
         }
 
         Interlocked.Increment(ref _struck);
         return Task.FromException<T>(new IOException("The lab makes this journal fail."));
+    }
+
+    private static async Task<T> Late<T>(Task<T> call, TimeSpan latency)
+    {
+        var result = await call.ConfigureAwait(false);
+        await Task.Delay(latency).ConfigureAwait(false);
+        return result;
     }
 
     private static void Kill(string when)

@@ -16,8 +16,11 @@ internal static class AssemblyFallback
     /// <summary>Where the description is, with the assemblies that only it needs.</summary>
     public static string? DescriptionFolder { get; set; }
 
+    /// <summary>Whether the program has an assembly. In a simulation, the real process is not the program's.</summary>
+    public static Func<string, bool> Has { get; set; } = name => Own.Contains(name);
+
     /// <returns>Null if the program does not have it.</returns>
-    public static Assembly? OfProgram(string name) => Own.Contains(name) ? Assembly.Load(name) : null;
+    public static Assembly? OfProgram(string name) => Has(name) ? Assembly.Load(name) : null;
 
     /// <param name="drivers">See <see cref="AgentConfig.Drivers"/>.</param>
     public static void Install(string[] drivers)

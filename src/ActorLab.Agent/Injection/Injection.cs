@@ -14,6 +14,12 @@ internal static class Injection
     {
         Lifeline.Hold(config.ParentPid);
         AssemblyFallback.Install(config.Drivers);
+        RequireAkka(needsCluster: true);
+        Attach(config);
+    }
+
+    public static void RequireAkka(bool needsCluster)
+    {
         if (AssemblyFallback.OfProgram("Akka")?.GetName().Version is not { } version)
         {
             AgentEvent.Refuse("It does not use Akka.NET: name the project that creates the actor system.");
@@ -22,23 +28,27 @@ internal static class Injection
         {
             AgentEvent.Refuse($"It uses Akka.NET {version.ToString(3)}, and the lab needs {Oldest} or a later 1.5: update its packages.");
         }
-        else if (AssemblyFallback.OfProgram("Akka.Cluster") is null)
+        else if (needsCluster && AssemblyFallback.OfProgram("Akka.Cluster") is null)
         {
             AgentEvent.Refuse("It has no cluster: add the package Akka.Cluster, and set akka.actor.provider = cluster.");
         }
+    }
 
-        Attach(config);
+    public static void RedirectProviders()
+    {
+        PrivateMembers.Redirect(ProviderSelection.Cluster.Instance, typeof(LabProvider));
+        PrivateMembers.Redirect(ProviderSelection.Remote.Instance, typeof(RefusingProvider));
+        PrivateMembers.Redirect(ProviderSelection.Local.Instance, typeof(RefusingProvider));
     }
 
     /// <summary>A method of its own, because compiling it loads Akka.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void Attach(AgentConfig config)
     {
-        var node = NodeAgent.Current = new NodeAgent(config);
-        PrivateMembers.Redirect(ProviderSelection.Cluster.Instance, typeof(LabProvider));
-        PrivateMembers.Redirect(ProviderSelection.Remote.Instance, typeof(RefusingProvider));
-        PrivateMembers.Redirect(ProviderSelection.Local.Instance, typeof(RefusingProvider));
-        HostHooks.Install(node);
+        var node = new ProcessAgent(config);
+        NodeAgent.Find = () => node;
+        RedirectProviders();
+        HostHooks.Install();
         AppDomain.CurrentDomain.AssemblyLoad += (_, load) => RefuseOwnRemoting(node, load.LoadedAssembly);
         ThreadPool.QueueUserWorkItem(_ => AgentPort.Open(node));
     }

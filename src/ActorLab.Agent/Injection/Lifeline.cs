@@ -10,6 +10,9 @@ internal static class Lifeline
     private const int SetParentDeathSignal = 1;
     private const int SigKill = 9;
 
+    /// <summary>How this process is killed. A simulated one has another way.</summary>
+    public static Action Killer { get; set; } = () => Process.GetCurrentProcess().Kill();
+
     /// <summary>The process ends with the lab, even while it is paused, and Ctrl-C in the lab's terminal does not reach it.</summary>
     public static void Hold(int parentPid)
     {
@@ -31,7 +34,7 @@ internal static class Lifeline
     [DoesNotReturn]
     public static void Kill()
     {
-        Process.GetCurrentProcess().Kill();
+        Killer();
         throw new UnreachableException();
     }
 

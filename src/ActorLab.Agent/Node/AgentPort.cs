@@ -2,19 +2,17 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
+using static ActorLab.Agent.AgentRoutes;
 
 namespace ActorLab.Agent;
 
-/// <summary>
-/// The agent's control port, with those routes of the lab's own nodes that make sense for an application.
-/// </summary>
+/// <summary>The agent's control port, on loopback.</summary>
 internal sealed class AgentPort(NodeAgent node)
 {
     private const int MaxBodyBytes = 8 << 20;
 
     private readonly byte[] _token = Encoding.UTF8.GetBytes($"Bearer {File.ReadAllText(node.Config.TokenFile).Trim()}");
-    private readonly OperationHost _operations = new(node);
+    private readonly AgentRoutes _routes = new(node);
 
     public static void Open(NodeAgent node)
     {
@@ -30,8 +28,6 @@ internal sealed class AgentPort(NodeAgent node)
 
         _ = new AgentPort(node).Serve(listener);
     }
-
-    public static (int Status, object? Body) Refusal(int status, string sentence) => (status, new { error = sentence });
 
     private async Task Serve(TcpListener listener)
     {
@@ -73,15 +69,15 @@ internal sealed class AgentPort(NodeAgent node)
 
     private async Task<(int Status, string Json)> Respond(PortRequest request, Stream input)
     {
-        try
+        if (Refuse(request) is var (status, why))
         {
-            var (status, body) = Refuse(request) ?? await Answer(request, input).ConfigureAwait(false);
-            return (status, AgentJson.Write(body));
+            return (status, AgentJson.Write(why));
         }
-        catch (Exception e)
-        {
-            return (e is JsonException ? 400 : 500, AgentJson.Write(new { error = e.Message }));
-        }
+
+        var body = new byte[request.Length];
+        await input.ReadExactlyAsync(body).ConfigureAwait(false);
+        return await _routes.Answer(request.Method, request.Url.AbsolutePath[1..], request.Query, Encoding.UTF8.GetString(body))
+            .ConfigureAwait(false);
     }
 
     private (int, object?)? Refuse(PortRequest request) =>
@@ -90,52 +86,4 @@ internal sealed class AgentPort(NodeAgent node)
             ? Refusal(401, "The lab's token is missing or wrong: send \"Authorization: Bearer <token>\".")
         : request.Length is < 0 or > MaxBodyBytes ? Refusal(413, $"A request's body needs a length, of at most {MaxBodyBytes} bytes.")
         : null;
-
-    private async Task<(int, object?)> Answer(PortRequest request, Stream input)
-    {
-        var bytes = new byte[request.Length];
-        await input.ReadExactlyAsync(bytes).ConfigureAwait(false);
-        var body = Encoding.UTF8.GetString(bytes);
-        var links = node.Links.All;
-        return (request.Method, request.Url.AbsolutePath.Split('/')[1..]) switch
-        {
-            ("PUT", ["faults"]) => (200, new { Applied = node.Obey(AgentJson.Read<AgentFaults>(body)), Version = node.FaultsVersion }),
-            _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
-            ("GET", ["status"]) => (200, node.Status()),
-            ("GET", ["links"]) => (200, links.Select(link => link.Status())),
-            ("GET", ["faults"]) => (200, new
-            {
-                Version = node.FaultsVersion,
-                Rules = links.SelectMany(link => link.Counts())
-                    .Append(new { Rule = $"journal {node.Config.Node}", To = "", Hit = node.Journal.Struck }),
-                Lines = Array.Empty<object>(),
-                LostInCuts = links.Sum(link => link.Lost),
-            }),
-            ("GET", ["live"]) => (200, Array.Empty<object>()),
-            ("GET", ["patience"]) => (200, node.Patience()),
-            ("GET", ["akka", var question]) => node.View.Answer(question, request.Query) is { } answer
-                ? (200, answer)
-                : Refusal(404, "It has no such actor."),
-            ("POST", ["operations"]) => await _operations.Run(AgentJson.Read<OperationOrder>(body)).ConfigureAwait(false),
-            ("POST", ["cluster", var verb]) => Change(verb, AgentJson.Read<Member>(body).Node, request.Query("incarnation")),
-            _ => Refusal(404, "An application's node has no such route."),
-        };
-    }
-
-    private (int, object?) Change(string verb, string? other, string? incarnation)
-    {
-        var (cluster, address) = (node.Cluster, node.AddressOf(other ?? ""));
-        Action? change = verb switch
-        {
-            "leave" => () => cluster.Leave(cluster.SelfAddress),
-            "found" when incarnation == $"{node.Config.Incarnation}" => () => cluster.Join(cluster.SelfAddress),
-            "join" when address is not null => () => cluster.Join(address),
-            "down" when address is not null => () => cluster.Down(address),
-            _ => null,
-        };
-        change?.Invoke();
-        return change is null ? Refusal(404, "The lab has no such node or incarnation.") : (202, new { verb });
-    }
-
-    private sealed record Member(string? Node);
 }

@@ -3,17 +3,17 @@ using Akka.Event;
 namespace ActorLab.Agent;
 
 /// <summary>Copies Akka's log to the lab, beside the application's own loggers. A flood costs the application little.</summary>
-internal static class LogRelay
+internal sealed class LogRelay
 {
     private const int MaxLinesPerSecond = 200;
 
-    private static readonly Lock Gate = new();
-    private static (long Second, int Lines) _told;
+    private readonly Lock _gate = new();
+    private (long Second, int Lines) _told;
 
-    public static void Tell(LogEvent line)
+    public void Tell(LogEvent line)
     {
         int count;
-        lock (Gate)
+        lock (_gate)
         {
             var second = Environment.TickCount64 / 1_000;
             _told = (second, count = _told.Second == second ? _told.Lines + 1 : 1);

@@ -7,17 +7,19 @@ using Akka.Event;
 
 namespace ActorLab.Agent;
 
-/// <summary>The agent of this process.</summary>
-internal sealed class NodeAgent
+/// <summary>The agent of one process, real or simulated.</summary>
+internal abstract class NodeAgent
 {
     private static readonly TimeSpan SystemWithin = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ExitWithin = TimeSpan.FromSeconds(5);
 
     private readonly Stopwatch _uptime = Stopwatch.StartNew();
     private readonly Lock _gate = new();
+    private readonly LogRelay _log = new();
     private Func<bool> _isStarted = () => true;
+    private TimeSpan? _endedAt;
 
-    public NodeAgent(AgentConfig config)
+    protected NodeAgent(AgentConfig config)
     {
         (Config, Links) = (config, new PeerLinks(config));
         Obey(config.Faults);
@@ -25,7 +27,10 @@ internal sealed class NodeAgent
     }
 
     /// <summary>Akka creates the provider, the adapter and the journals by name, so they cannot be given it.</summary>
-    public static NodeAgent Current { get; set; } = null!;
+    public static NodeAgent Current => Find()!;
+
+    /// <summary>Finds the agent of the process whose code is running.</summary>
+    public static Func<NodeAgent?> Find { get; set; } = () => null;
 
     public AgentConfig Config { get; }
 
@@ -50,7 +55,15 @@ internal sealed class NodeAgent
     /// <summary>Whether the actor system runs, and the program's host has started all its services.</summary>
     public bool IsReady => System is not null && _isStarted();
 
-    public void HasHost(IServiceProvider services, Func<bool> isStarted) => (Services, _isStarted) = (services, isStarted);
+    /// <param name="services">The host's <c>IServiceCollection</c>, a type that a program without a host does not have.</param>
+    public abstract void Configure(object services);
+
+    public abstract HttpMessageHandler WayToOwnHttp();
+
+    /// <summary>Prepares a database that all nodes share.</summary>
+    public abstract (string Connection, string Shown) SqliteFor(string name);
+
+    public virtual void HasHost(IServiceProvider services, Func<bool> isStarted) => (Services, _isStarted) = (services, isStarted);
 
     /// <returns>False if this plan or a newer one is in force.</returns>
     public bool Obey(AgentFaults faults)
@@ -84,9 +97,10 @@ internal sealed class NodeAgent
 
         var (hocon, setups) = (new SettingOverrides(own), PrivateMembers.SetupsOf(settings).ToList());
         ClusterOverrides.Apply(hocon, Config, system);
-        new StoreOverrides(hocon, Config, setups.Exists(StoreOverrides.IsDataOptions)).Apply();
+        Override(hocon);
+        new StoreOverrides(hocon, Config, setups.Exists(StoreOverrides.IsDataOptions), SqliteFor).Apply();
         setups.RemoveAll(setup => ClusterOverrides.Replaces(setup) || (!Config.KeepsJournal && StoreOverrides.IsDataOptions(setup)));
-        PrivateMembers.Replace(settings, hocon.Result, setups);
+        PrivateMembers.Replace(settings, Finish(hocon.Result), setups);
         SettingOverrides.Say("actor telemetry", "on, to see entities start and stop");
         IsConfigured = true;
         return settings;
@@ -110,7 +124,7 @@ internal sealed class NodeAgent
             return Task.FromResult(Done.Instance);
         });
         System = system;
-        new Thread(Tick) { IsBackground = true, Name = "actorlab" }.Start();
+        Repeat(AgentEvent.TickEvery, Tick);
     }
 
     /// <returns>Null if the lab has no such node.</returns>
@@ -159,26 +173,37 @@ internal sealed class NodeAgent
     public string NameOf(Address address) =>
         Config.Ports.FirstOrDefault(node => node.Value == address.Port && address.Host == "127.0.0.1").Key ?? address.ToString();
 
-    /// <summary>On a thread of its own, so that a gap means that the whole process stood still.</summary>
-    private void Tick()
+    /// <summary>What this kind of process needs beside addresses and stores.</summary>
+    protected abstract void Override(SettingOverrides hocon);
+
+    /// <summary>The settings in the form in which Akka gets them.</summary>
+    protected virtual Config Finish(Config settings) => settings;
+
+    /// <summary>Does the work now, and again until it returns false.</summary>
+    protected abstract void Repeat(TimeSpan every, Func<bool> work);
+
+    private bool Tick()
     {
-        do
+        if (!System!.WhenTerminated.IsCompleted)
         {
             AgentEvent.Tell(AgentEventKind.Tick, $"{Cluster.SelfUniqueAddress.Uid}");
         }
-        while (!System!.WhenTerminated.Wait(AgentEvent.TickEvery));
+        else if (_uptime.Elapsed - (_endedAt ??= _uptime.Elapsed) > ExitWithin)
+        {
+            AgentEvent.Tell(AgentEventKind.Warning, "", $"The actor system of {Config.Node} has ended, but its process goes on, "
+                + "so it will never rejoin unless something restarts it.");
+            return false;
+        }
 
-        Thread.Sleep(ExitWithin);
-        AgentEvent.Tell(AgentEventKind.Warning, "", $"The actor system of {Config.Node} has ended, but its process goes on, "
-            + $"so it will never rejoin: node restart {Config.Node} starts another.");
+        return true;
     }
 
     private void RequireSystem()
     {
         if (!IsConfigured)
         {
-            AgentEvent.Refuse($"It created no actor system within {SystemWithin.TotalSeconds} s: check what its start waits for, "
-                + "and pass what it needs with --arg and --env.");
+            AgentEvent.Refuse($"It created no clustered actor system within {SystemWithin.TotalSeconds} s: "
+                + "set akka.actor.provider = cluster, or pass what its start waits for with --arg and --env.");
         }
     }
 
@@ -196,7 +221,7 @@ internal sealed class NodeAgent
                 AgentEvent.Tell(AgentEventKind.Downed, $"{downed.Member.UniqueAddress.Uid}");
                 break;
             case LogEvent line:
-                LogRelay.Tell(line);
+                _log.Tell(line);
                 break;
             default:
                 break; // an actor that may live anywhere

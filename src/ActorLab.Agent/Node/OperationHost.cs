@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Akka.Cluster;
-using static ActorLab.Agent.AgentPort;
+using static ActorLab.Agent.AgentRoutes;
 
 namespace ActorLab.Agent;
 
@@ -11,7 +11,7 @@ internal sealed class OperationHost(NodeAgent node)
     public const string Membership = "";
 
     private readonly Lazy<ClusterApp> _app = new(() => Descriptions.Load(node.Config.Description));
-    private readonly Lazy<HttpClient> _http = new(() => new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+    private readonly Lazy<HttpClient> _http = new(() => new(node.WayToOwnHttp())
     {
         BaseAddress = new Uri($"http://127.0.0.1:{node.Config.HttpPort}/"),
     });

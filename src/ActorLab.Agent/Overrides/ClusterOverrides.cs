@@ -5,11 +5,11 @@ using static ActorLab.Agent.SettingOverrides;
 namespace ActorLab.Agent;
 
 /// <summary>
-/// What a cluster on one machine needs: addresses on loopback, seed nodes in place of discovery, and the adapter for cuts.
+/// What a cluster on one machine needs: addresses on loopback, seed nodes in place of discovery, and an adapter for cuts.
 /// </summary>
 internal static class ClusterOverrides
 {
-    private const string Tcp = "akka.remote.dot-netty.tcp";
+    public const string Tcp = "akka.remote.dot-netty.tcp";
     private const string Loopback = "127.0.0.1";
 
     /// <summary>Whether it would undo these overrides.</summary>
@@ -51,6 +51,17 @@ internal static class ClusterOverrides
         }
     }
 
+    public static void UseAdapter(SettingOverrides hocon)
+    {
+        hocon.Set("akka.remote.adapters.actorlab", $"{typeof(LinkAdapterProvider)},ActorLab.Agent"); // Akka takes no space here
+        Array.ForEach(Sections(hocon), tcp => hocon.Set($"{tcp}.applied-adapters", new[] { "actorlab" }));
+        Say("transport adapter", "the lab's, for cuts and delays");
+    }
+
+    /// <summary>Akka reads the section of its first transport too, if a program has one.</summary>
+    private static string[] Sections(SettingOverrides hocon) =>
+        hocon.Own.HasPath("akka.remote.helios.tcp") ? [Tcp, "akka.remote.helios.tcp"] : [Tcp];
+
     private static bool IsDiscovery(string type) =>
         type.StartsWith("Akka.Management.", StringComparison.Ordinal) || type.StartsWith("Akka.Discovery.", StringComparison.Ordinal);
 
@@ -58,22 +69,17 @@ internal static class ClusterOverrides
     {
         var port = node.Ports[node.Node];
         hocon.Set("akka.remote.enabled-transports", new[] { Tcp });
-        hocon.Set("akka.remote.adapters.actorlab", $"{typeof(LinkAdapterProvider)},ActorLab.Agent"); // Akka takes no space here
-
-        // Akka reads the section of its first transport too, if a program has one.
-        foreach (var tcp in hocon.Own.HasPath("akka.remote.helios.tcp") ? [Tcp, "akka.remote.helios.tcp"] : new[] { Tcp })
+        foreach (var tcp in Sections(hocon))
         {
             hocon.Set($"{tcp}.hostname", Loopback);
             hocon.Set($"{tcp}.public-hostname", Loopback);
             hocon.Set($"{tcp}.port", port);
             hocon.Set($"{tcp}.public-port", port);
             hocon.Set($"{tcp}.enable-ssl", false);
-            hocon.Set($"{tcp}.applied-adapters", new[] { "actorlab" });
         }
 
         var was = hocon.Own.HasPath($"{Tcp}.port") ? $"{hocon.Own.GetString($"{Tcp}.hostname")}:{OwnPort(hocon)}" : "";
         Say("remoting", $"{Loopback}:{port}", was);
-        Say("transport adapter", "the lab's, for cuts and delays");
         if (hocon.Own.GetBoolean($"{Tcp}.enable-ssl"))
         {
             Say("TLS between nodes", "off");

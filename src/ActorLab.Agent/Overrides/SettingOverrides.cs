@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Akka.Configuration;
+using Akka.Configuration.Hocon;
 
 namespace ActorLab.Agent;
 
@@ -8,6 +9,7 @@ namespace ActorLab.Agent;
 internal sealed class SettingOverrides(Config own)
 {
     private readonly List<string> _lines = [];
+    private List<(string, HoconObject)>? _sections;
 
     public Config Own => own;
 
@@ -19,4 +21,20 @@ internal sealed class SettingOverrides(Config own)
     public void Set(string path, object? value) => _lines.Add($"{path} = {JsonSerializer.Serialize(value, AgentJson.Options)}");
 
     public IList<string> ListAt(string path) => own.HasPath(path) ? own.GetStringList(path) : [];
+
+    /// <summary>Empty if the section has no such key, or an object under it.</summary>
+    public static string TextAt(HoconObject section, string key) =>
+        section.GetKey(key) is { } value && !value.IsObject() ? value.GetString() ?? "" : "";
+
+    /// <summary>All of the application's, since a plug-in or a dispatcher may stand anywhere.</summary>
+    public IEnumerable<(string Path, HoconObject Section)> Sections() => _sections ??= [.. Below(own.Root?.GetObject(), "")];
+
+    /// <summary>Keys that need quotes are those of bindings and deployments.</summary>
+    private static IEnumerable<(string, HoconObject)> Below(HoconObject? parent, string prefix) =>
+        from item in parent?.Items ?? []
+        where item.Key.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_')
+        let section = item.Value.GetObject()
+        where section is not null
+        from one in Below(section, $"{prefix}{item.Key}.").Prepend((prefix + item.Key, section))
+        select one;
 }

@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
 using Akka.Actor.Setup;
-using Akka.Configuration;
 using Akka.Configuration.Hocon;
 using static ActorLab.Agent.SettingOverrides;
 
@@ -12,13 +11,17 @@ namespace ActorLab.Agent;
 /// <param name="hocon">Gets the changes.</param>
 /// <param name="node">Says where the lab's databases are.</param>
 /// <param name="hasDataOptions">Whether the program gave Akka.Persistence.Sql its connections in code.</param>
-internal sealed class StoreOverrides(SettingOverrides hocon, AgentConfig node, bool hasDataOptions)
+/// <param name="sqliteFor">See <see cref="NodeAgent.SqliteFor"/>.</param>
+internal sealed class StoreOverrides(
+    SettingOverrides hocon, AgentConfig node, bool hasDataOptions, Func<string, (string Connection, string Shown)> sqliteFor)
 {
+    public const string SqliteDriver = "Microsoft.Data.Sqlite.SqliteConnection, Microsoft.Data.Sqlite";
+
     private const string Sql = "Akka.Persistence.Sql.";
     private const string SqlJournal = $"{Sql}Journal.SqlWriteJournal";
     private const string MemoryJournal = "Akka.Persistence.Journal.MemoryJournal";
 
-    private readonly HashSet<string> _prepared = [];
+    private readonly Dictionary<string, (string Connection, string Shown)> _prepared = [];
 
     public static bool IsDataOptions(Setup setup) => setup.GetType().Name is "DataOptionsSetup" or "MultiDataOptionsSetup";
 
@@ -36,9 +39,9 @@ internal sealed class StoreOverrides(SettingOverrides hocon, AgentConfig node, b
         hocon.Set("akka.cluster.sharding.distributed-data.durable.lmdb.dir", Path.Combine(folder, "sharding"));
         Say("local snapshots and durable data", Path.Combine(node.Folder, "NODE"));
         var plugins = new[] { "journal", "snapshot-store" }.Select(kind => hocon.Own.GetString($"akka.persistence.{kind}.plugin")).ToList();
-        foreach (var path in Sections(hocon.Own.Root, "").Where(path => path.Length > 0))
+        foreach (var (path, section) in hocon.Sections())
         {
-            Redirect(path, hocon.Own.GetConfig(path), isDefault: plugins.Contains(path));
+            Redirect(path, section, isDefault: plugins.Contains(path));
         }
 
         if (plugins[0] == "akka.persistence.journal.inmem")
@@ -50,14 +53,20 @@ internal sealed class StoreOverrides(SettingOverrides hocon, AgentConfig node, b
     public static void WarnOfLocalJournal() => AgentEvent.Tell(
         AgentEventKind.Warning, "", "The journal is in each node's memory, so an entity that moves or restarts forgets its state.");
 
-    /// <summary>A plug-in may stand anywhere. Keys that need quotes are those of bindings and deployments, not of plug-ins.</summary>
-    private static IEnumerable<string> Sections(HoconValue value, string path) => !value.IsObject() ? [] : value.GetObject().Items
-        .Where(item => item.Key.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_'))
-        .SelectMany(item => Sections(item.Value, path.Length == 0 ? item.Key : $"{path}.{item.Key}")).Prepend(path);
-
-    private void Redirect(string path, Config section, bool isDefault)
+    /// <returns>The open connection.</returns>
+    public static DbConnection Open(string driver, string connection, string firstCommand)
     {
-        string Text(string key) => section.GetValue(key) is { } value && !value.IsObject() ? value.GetString() ?? "" : "";
+        var database = (DbConnection)Activator.CreateInstance(Type.GetType(driver, throwOnError: true)!, connection)!;
+        database.Open();
+        using var command = database.CreateCommand();
+        command.CommandText = firstCommand;
+        command.ExecuteNonQuery();
+        return database;
+    }
+
+    private void Redirect(string path, HoconObject section, bool isDefault)
+    {
+        string Text(string key) => SettingOverrides.TextAt(section, key);
         var (type, connection) = (Text("class").Split(',')[0].Trim(), Text("connection-string"));
         var isOfPersistence = path.StartsWith("akka.persistence.", StringComparison.Ordinal);
         type = (type, path) switch
@@ -87,7 +96,7 @@ internal sealed class StoreOverrides(SettingOverrides hocon, AgentConfig node, b
         else if ((connection.Length > 0 && (isOfPersistence || type.Length > 0)) || (isDefault && !IsLocal(type, path)))
         {
             AgentEvent.Refuse($"Its store {path} is not Akka.Persistence.Sql, so the lab cannot keep it out of the real database: "
-                + "point it at a test database, and add --journal as-configured.");
+                + "point it at a test database, and run it on processes with --journal as-configured.");
         }
     }
 
@@ -112,31 +121,25 @@ internal sealed class StoreOverrides(SettingOverrides hocon, AgentConfig node, b
     private void ToLab(string path, string mapping, string original)
     {
         var name = $"db{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(original)))[..4]}";
-        var (file, schema) = (Path.Combine(node.Folder, $"{name}.db"), node.Schema is null ? null : node.Schema + name);
-        var connection = schema is null
-            ? new DbConnectionStringBuilder { ["Data Source"] = file }.ConnectionString
-            : Environment.GetEnvironmentVariable(AgentConfig.PostgresVariable)!;
-        hocon.Set($"{path}.connection-string", connection);
+        var schema = node.Schema is null ? null : node.Schema + name;
+        if (!_prepared.TryGetValue(name, out var database))
+        {
+            database = _prepared[name] = schema is null ? sqliteFor(name) : PostgresFor(schema);
+        }
+
+        hocon.Set($"{path}.connection-string", database.Connection);
         hocon.Set($"{path}.provider-name", schema is null ? "SQLite.MS" : "PostgreSQL.15");
         hocon.Set($"{path}.{mapping}.schema-name", schema);
         hocon.Set($"{path}.auto-initialize", true);
-        Say(path, schema is null ? $"SQLite, {file}" : $"PostgreSQL, schema {schema}");
-        if (_prepared.Add(name))
-        {
-            Prepare(connection, schema);
-        }
+        Say(path, database.Shown);
     }
 
-    /// <summary>With a write-ahead log, the nodes' reads do not wait for each other's writes.</summary>
-    private static void Prepare(string connection, string? schema)
+    private static (string, string) PostgresFor(string schema)
     {
-        var driver = schema is null ? "Microsoft.Data.Sqlite.SqliteConnection, Microsoft.Data.Sqlite" : "Npgsql.NpgsqlConnection, Npgsql";
-        using var database = (DbConnection)Activator.CreateInstance(Type.GetType(driver, throwOnError: true)!, connection)!;
-        database.Open();
-        using var command = database.CreateCommand();
-        command.CommandText = schema is null
-            ? "pragma journal_mode = wal"
-            : $"begin; select pg_advisory_xact_lock(hashtext('{schema}')); create schema if not exists \"{schema}\"; commit";
-        command.ExecuteNonQuery();
+        var connection = Environment.GetEnvironmentVariable(AgentConfig.PostgresVariable)!;
+        Open(
+            "Npgsql.NpgsqlConnection, Npgsql", connection,
+            $"begin; select pg_advisory_xact_lock(hashtext('{schema}')); create schema if not exists \"{schema}\"; commit").Dispose();
+        return (connection, $"PostgreSQL, schema {schema}");
     }
 }

@@ -9,7 +9,7 @@ namespace ActorLab.Applications;
 
 /// <summary>Makes a program of what a user names, with the user's own <c>dotnet build</c>.</summary>
 /// <param name="Library">The full path of the program's dll.</param>
-/// <param name="IsDescription">Whether it is a single file with a <see cref="ClusterApp"/>.</param>
+/// <param name="IsDescription">Whether it is a single file with a <see cref="ClusterApp"/> or a test, and no Main.</param>
 internal sealed record AppBuild(string Library, bool IsDescription)
 {
     private const int MaxSourceBytes = 1 << 20;
@@ -21,7 +21,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     public static string AgentLibrary => typeof(ClusterApp).Assembly.Location;
 
     /// <exception cref="BadInput">It is not there, or does not build into a program.</exception>
-    public static async Task<AppBuild> Of(string path, Action<string> progress, CancellationToken stopped)
+    public static async Task<AppBuild> Of(string path, Action<string> progress, CancellationToken stopped, bool isTest = false)
     {
         var file = Directory.Exists(path) ? ProjectIn(path) : File.Exists(path) ? Path.GetFullPath(path)
             : throw new BadInput(
@@ -34,7 +34,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         }
 
         var source = extension == ".cs" ? Read(file) : "";
-        var isDescription = source.Contains(nameof(ClusterApp), StringComparison.Ordinal);
+        var isDescription = source.Contains(nameof(ClusterApp), StringComparison.Ordinal) || (isTest && extension == ".cs");
         var extras = Directory.CreateTempSubdirectory("actorlab-build-");
         try
         {

@@ -18,10 +18,14 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps)
 
     public bool KeepsJournal { get; init; }
 
+    /// <summary>A method with local actors, which is simulated in the place of a cluster; null for none.</summary>
+    public string? Test { get; init; }
+
     /// <summary>The switches that say the same.</summary>
     public IEnumerable<string> Words() =>
     [
         .. Apps.SelectMany(app => new[] { "--app", app }),
+        .. Test is null ? [] : new[] { "--test", Test },
         .. Arguments.Select(argument => $"--arg={argument}"),
         .. Environment.SelectMany(pair => new[] { "--env", $"{pair.Key}={pair.Value}" }),
         .. Settings.SelectMany(pair => new[] { "--settings", $"{pair.Key}={pair.Value}" }),

@@ -15,6 +15,9 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
 
     private const int UsualNodes = 3;
 
+    /// <summary>How long a node may take to stop before it is killed. A generic host gives its services 30 s.</summary>
+    public static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(35);
+
     /// <summary>See <see cref="AgentConfig.Description"/>.</summary>
     public string? Description { get; init; }
 
@@ -31,8 +34,8 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         var (programs, described) = (new List<ProgramManifest>(), default((string Library, AppManifest Manifest)?));
         foreach (var (path, type, count, roles) in request.Apps.Select(Split))
         {
-            var built = await AppBuild.Of(path, progress, stopped).ConfigureAwait(false);
-            if (type is null && !built.IsDescription)
+            var built = await AppBuild.Of(path, progress, stopped, isTest: request.Test is not null).ConfigureAwait(false);
+            if (request.Test is not null || (type is null && !built.IsDescription))
             {
                 programs.Add(new ProgramManifest(built.Library, count ?? (request.Apps.Count == 1 ? UsualNodes : 1), roles, [], []));
                 continue;
@@ -49,13 +52,25 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
                 described.Value.Manifest.Programs.Select(one => one with { Path = AppBuild.OriginalOf(one.Path, built.Library) }));
         }
 
-        var name = described?.Manifest.Type.Split('.', '+')[^1]
+        var name = request.Test ?? described?.Manifest.Type.Split('.', '+')[^1]
             ?? string.Join(" + ", programs.Select(program => Path.GetFileNameWithoutExtension(program.Path)).Distinct());
         return new Application(name, request, Spread(programs, nodes))
         {
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
         };
+    }
+
+    /// <summary>What a node's environment has beside the lab's own. A later pair wins.</summary>
+    public IEnumerable<KeyValuePair<string, string>> VariablesOf(string node, ProgramManifest program)
+    {
+        const string webRoot = "ASPNETCORE_WEBROOT";
+
+        // A build leaves the pages in the project's folder.
+        var pages = Path.GetFullPath("../../../../wwwroot", program.Path);
+        var hasPages = Directory.Exists(pages) && Environment.GetEnvironmentVariable(webRoot) is null;
+        KeyValuePair<string, string>[] first = hasPages ? [new(webRoot, pages)] : [];
+        return [.. first, .. program.Environment, .. Request.Environment, new("ACTORLAB_NODE", node)];
     }
 
     /// <summary>A path that exists is taken as it is, whatever letters it has.</summary>

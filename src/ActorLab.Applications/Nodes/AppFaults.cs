@@ -8,7 +8,7 @@ namespace ActorLab.Applications;
 /// <summary>The lab's faults as they apply to an application, whose messages the lab sees only as packets.</summary>
 internal static class AppFaults
 {
-    public const string OneClock = "The processes of an application share this machine's clock: leave clock faults out.";
+    public const string OneClock = "The processes of an application share this machine's clock: only lab simulate has clock faults.";
 
     public static AgentFaults For(NodeId node, IReadOnlyList<string> all, FaultPlan plan)
     {
@@ -43,13 +43,13 @@ internal static class AppFaults
     }
 
     /// <inheritdoc cref="Require(LinkRule)"/>
-    public static void Require(FaultPlan plan)
+    public static void Require(FaultPlan plan, bool isSimulated)
     {
         foreach (var (_, action) in FaultPlayer.ScheduleOf(plan))
         {
             IEnumerable<LinkRule> rules = action switch
             {
-                FaultAction.Clock => throw new BadInput(OneClock),
+                FaultAction.Clock when !isSimulated => throw new BadInput(OneClock),
                 FaultAction.SetLinks links => links.Rules,
                 FaultAction.Messages messages => messages.Rules.SelectMany(rule => LinkRule.Of(rule.Faults)),
                 FaultAction.Duplicate { Probability: > 0 } => [new LinkRule.Duplicate()],

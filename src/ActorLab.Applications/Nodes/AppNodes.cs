@@ -17,7 +17,9 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
     public Application Application => application;
 
-    public AgentReports Reports { get; private set; } = null!;
+    public ProcessOutput Output { get; private set; } = null!;
+
+    public AgentReports Reports => Output.Reports;
 
     public string LabId => _folder.Run.LabId;
 
@@ -25,8 +27,9 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
     public void Join(DataFolder folder, Supervisor supervisor, string? postgres)
     {
-        (_folder, _supervisor, _postgres, Reports) = (folder, supervisor, postgres, new AgentReports(folder, supervisor));
-        supervisor.StopLimit = TimeSpan.FromSeconds(35); // a generic host gives its services 30 s
+        (_folder, _supervisor, _postgres) = (folder, supervisor, postgres);
+        Output = new ProcessOutput(folder, supervisor, application.Nodes.Count);
+        supervisor.StopLimit = Application.StopLimit;
         supervisor.Ended += (node, _) => Reports.Residences.Ended(node);
     }
 
@@ -67,37 +70,32 @@ internal sealed class AppNodes(Application application) : INodePrograms
         var start = AppBuild.WithAgent(program.Path, [.. program.Arguments, .. application.Request.Arguments]);
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0"); // a killed process would leave the debugger's files behind
         start.Environment["ASPNETCORE_URLS"] = $"http://127.0.0.1:{config.ClientPort}";
-        if (Path.GetFullPath("../../../wwwroot", start.WorkingDirectory) is var pages && Directory.Exists(pages))
-        {
-            start.Environment.TryAdd("ASPNETCORE_WEBROOT", pages); // a build leaves them in the project's folder
-        }
-
-        foreach (var (name, value) in program.Environment.Concat(application.Request.Environment))
+        foreach (var (name, value) in application.VariablesOf(node, program))
         {
             start.Environment[name] = value;
         }
 
-        (start.Environment[AgentConfig.Variable], start.Environment["ACTORLAB_NODE"]) = (file, node);
+        start.Environment[AgentConfig.Variable] = file;
         start.Environment[AgentConfig.PostgresVariable] = _postgres;
-        Reports.Starts(node);
+        Output.Starts(node);
         return start;
     }
 
     public object FaultsFor(string node, FaultPlan plan) => AppFaults.For(new NodeId(node), _supervisor.Names, plan);
 
-    public string? Hear(string node, string line) => Reports.Hear(node, line);
+    public string? Hear(string node, string line) => Output.Hear(node, line);
 
     public string WhyNotStarted(NodeInfo node)
     {
         var name = $"{Path.GetFileNameWithoutExtension(ProgramOf(node.Name).Path)} does not start as {node.Name}";
         var last = NodeProcess.ReasonIn(_supervisor.LastLines(node.Name)).TrimEnd('.');
-        return Reports.TroubleOf(node.Name) is { } trouble
+        return Output.TroubleOf(node.Name) is { } trouble
             ? $"{name}: {char.ToLowerInvariant(trouble[0])}{trouble[1..]}"
             : $"{name}: it exited with code {node.ExitCode}{(last.Length > 0 ? $" after printing \"{last[2..]}\"" : "")}, "
                 + "and a node must keep running: pass what it needs with --arg and --env.";
     }
 
-    public void Dispose() => Reports?.Dispose();
+    public void Dispose() => Output?.Dispose();
 
     /// <summary>An application that is written for another database lacks those of the lab.</summary>
     private static string[] Drivers()

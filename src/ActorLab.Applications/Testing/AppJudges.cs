@@ -12,6 +12,9 @@ internal static class AppJudges
 {
     public const string WholeCluster = "Whole Cluster";
     public const string EveryKey = "Every Key Answers";
+    public const string KeepRunning = "Nodes Keep Running";
+
+    public static readonly RunFinding KeptRunning = new(KeepRunning, Basis.Nodes, RunVerdict.Holds, "No process ended by itself.");
 
     public static Seq<JudgeOfRun> Of(AppWorkload workload) =>
     [

@@ -10,7 +10,7 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class AppNemesis
 {
-    private const string Journal = "journal", Slow = "journal.slow", Fail = "journal.fail", AtWrite = "crash.write";
+    private const string Journal = "journal", Slow = "journal.slow", Fail = "journal.fail", AtWrite = "crash.write", Stop = "stop";
 
     /// <summary>The names that mean the same as for an algorithm.</summary>
     private static readonly string[] Shared = ["all", "none", "crash", "power", "partition", "pause", "slow", "delay", "drop"];
@@ -26,12 +26,12 @@ internal static class AppNemesis
     {
         var usual = UsualFor(time, patience);
         var parts = faults.Split(',').Select(part => part.Trim())
-            .ToLookup(part => part.Split('=')[0] is Journal or Slow or Fail or AtWrite);
+            .ToLookup(part => part.Split('=')[0] is Journal or Slow or Fail or AtWrite or Stop);
         if (parts[false].Select(part => part.Split('=')[0]).FirstOrDefault(name => !Shared.Contains(name.Split('.')[0])) is { } unknown)
         {
             throw new BadInput(unknown == "clock"
                 ? AppFaults.OneClock
-                : Suggest.Unknown("fault of an application", unknown, [.. Shared, Journal, Slow, Fail, AtWrite]));
+                : Suggest.Unknown("fault of an application", unknown, [.. Shared, Journal, Slow, Fail, AtWrite, Stop]));
         }
 
         var others = string.Join(',', parts[false].DefaultIfEmpty("none"));
@@ -53,7 +53,7 @@ internal static class AppNemesis
                 : throw new BadInput(
                     $"{name} needs the mean time between two faults, at least 100ms, not \"{SafeText.Shorten(rate, 40)}\"."),
             [_] => usual.CrashEvery / 6,
-            _ => parts[false].Contains("all") ? usual.CrashEvery * 0.7 : TimeSpan.Zero,
+            _ => parts[false].Contains("all") && names is not [Stop] ? usual.CrashEvery * 0.7 : TimeSpan.Zero,
         };
 
         // The one nemesis draws these too, as slow spells and crashes with seeds of their own.
@@ -68,6 +68,8 @@ internal static class AppNemesis
             .. Drawn(2, spell with { SlowEvery = Every(Journal, Fail) }, (action, at) => OfJournal((FaultAction.Slow)action, true, at)),
             .. Drawn(
                 3, FaultOptions.None with { CrashEvery = Every(AtWrite), PowerCut = 0, Downtime = Wait.Millis(2_000, 5_000) }, AtAWrite),
+            .. Drawn(4, FaultOptions.None with { CrashEvery = Every(Stop), PowerCut = 0, Downtime = usual.Downtime }, (action, _) =>
+                action is FaultAction.Crash crash ? new FaultAction.Stop(crash.Node) : action),
         ];
         return FaultPlan.None with { Schedule = [.. schedule.OrderBy(fault => fault.At)] };
     }

@@ -16,7 +16,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
 {
     public const string Whole = "whole";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4), WarmUpLimit = TimeSpan.FromSeconds(20);
 
     private readonly List<WorkloadManifest> _drawn = [.. application.Workloads.Where(one => one.Kind != WorkloadKind.Check)];
     private readonly Seq<Address> _all = [.. NodeId.Range(application.Nodes.Count).Select(node => new Address(node, "client"))];
@@ -27,6 +27,18 @@ internal sealed class AppWorkload(Application application) : IWorkload
 
     public Seq<Address> Clients => [.. _all.Where((_, i) => application.Nodes[i].HasClients || _drawn.Count == 0)];
 
+    /// <summary>
+    /// The operations to send, each at its time. Those that are drawn besides only read, if the description has anything to read.
+    /// </summary>
+    public Seq<Errand>? Script { get; init; }
+
+    public Seq<Call> First =>
+    [
+        .. from errand in Script ?? []
+           select Draw(Clients[errand.Client % Clients.Count], errand.Number, errand.Seed, onlyReads: false, errand.Writes)
+               with { After = errand.At },
+    ];
+
     public TimeSpan Think => TimeSpan.FromMilliseconds(_drawn.Count == 0 ? 2_000 : 500);
 
     /// <summary>Whether, in one round of last reads, every node saw all nodes as up and reachable.</summary>
@@ -35,9 +47,14 @@ internal sealed class AppWorkload(Application application) : IWorkload
     /// <summary>The keys that no round of last reads got an answer for, on some node.</summary>
     public IReadOnlyList<(Address Client, string Key)> Silent => [.. _answers.Where(one => !one.Value).Select(one => one.Key)];
 
+    /// <summary>How many workloads have operations.</summary>
+    public int Count => _drawn.Count;
+
     public int LastReads => _answers.Count;
 
     public int OwnAcknowledged => _own.Values.Count(one => one.IsAcknowledged);
+
+    private IEnumerable<WorkloadManifest> Readable => _drawn.Where(one => one.Kind is not (WorkloadKind.Queue or WorkloadKind.Operation));
 
     /// <summary>The keys under which a workload's operations stand in the history.</summary>
     public static IEnumerable<string> KeysOf(WorkloadManifest workload) =>
@@ -45,32 +62,23 @@ internal sealed class AppWorkload(Application application) : IWorkload
             ? Enumerable.Range(0, workload.Keys).Select(number => $"{workload.Name}-{number}")
             : [workload.Name];
 
-    public Call Next(Address client, long number, int seed, int users)
+    /// <summary>Reads every key once, for a while, so that the first faults meet an application that serves. Nobody judges these.</summary>
+    public static async Task WarmUp(Application application, IRunNodes nodes, CancellationToken stopped)
     {
-        if (_drawn.Count == 0)
+        var workload = new AppWorkload(application);
+        var clients = new RunClients(nodes.Ask, workload, 0) { KeepsHistory = false };
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        limit.CancelAfter(WarmUpLimit);
+        do
         {
-            return Plain(client, OperationHost.Membership, "member", null);
+            await Task.WhenAll(workload.Reads(isFinal: false).Select(call => clients.Send(call, limit.Token))).ConfigureAwait(false);
+            await Task.Delay(200, stopped).ConfigureAwait(false);
         }
-
-        var dice = new Random(seed);
-        var (workload, unique) = (_drawn[dice.Next(_drawn.Count)], (number * application.Nodes.Count) + (client.Node.Name[^1] - '0'));
-        var (key, reads) = (KeysOf(workload).ElementAt(dice.Next(KeysOf(workload).Count())), dice.Next(10));
-        return workload.Kind switch
-        {
-            WorkloadKind.Set when reads > 1 => Plain(client, workload.Name, "add", key, unique),
-            WorkloadKind.Counter when reads > 1 => Plain(client, workload.Name, "add", key, dice.Next(1, 10)),
-            WorkloadKind.Register when reads > 4 => Plain(client, workload.Name, "write", key, unique) with
-            {
-                Command = new ObjectCommand.Write($"{unique}") { Key = key },
-            },
-            WorkloadKind.Queue => reads > 3
-                ? Plain(client, workload.Name, "enqueue", key, unique)
-                : Plain(client, workload.Name, "dequeue", key),
-            WorkloadKind.Bank when reads > 3 => Transfer(client, workload, dice),
-            WorkloadKind.Operation => Own(client, workload.Name, unique),
-            _ => Read(client, workload, key, isFinal: false),
-        };
+        while (workload.Silent.Count > 0 && !limit.IsCancellationRequested);
     }
+
+    public Call Next(Address client, long number, int seed, int users) =>
+        Draw(client, number + (Script is null ? 0 : Storm.MaxOperations), seed, onlyReads: Script is not null);
 
     public Seq<Call> Last(bool isFinal)
     {
@@ -93,7 +101,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
     /// <summary>A read of every key through every node.</summary>
     public IEnumerable<Call> Reads(bool isFinal)
     {
-        foreach (var workload in _drawn.Where(one => one.Kind is not (WorkloadKind.Queue or WorkloadKind.Operation)))
+        foreach (var workload in Readable)
         {
             foreach (var place in Clients.SelectMany(_ => KeysOf(workload), (client, key) => (client, key)))
             {
@@ -141,6 +149,35 @@ internal sealed class AppWorkload(Application application) : IWorkload
         return new Call(
             client, new PlainCall("transfer", bank.Name, new JsonObject { ["from"] = from, ["to"] = to, ["amount"] = amount }),
             RequestFor(new OperationOrder(bank.Name, "transfer", $"{from}", amount, Limit) { To = $"{to}" }), _ => new(Outcome.Ok, null));
+    }
+
+    private Call Draw(Address client, long number, int seed, bool onlyReads, int? writes = null)
+    {
+        if (_drawn.Count == 0)
+        {
+            return Plain(client, OperationHost.Membership, "member", null);
+        }
+
+        var (dice, choice) = (new Random(seed), onlyReads && Readable.Any() ? [.. Readable] : _drawn);
+        var workload = choice[writes % choice.Count ?? dice.Next(choice.Count)];
+        var unique = (number * application.Nodes.Count) + (client.Node.Name[^1] - '0');
+        var key = KeysOf(workload).ElementAt(dice.Next(KeysOf(workload).Count()));
+        var reads = onlyReads ? 0 : writes is null ? dice.Next(10) : 9;
+        return workload.Kind switch
+        {
+            WorkloadKind.Set when reads > 1 => Plain(client, workload.Name, "add", key, unique),
+            WorkloadKind.Counter when reads > 1 => Plain(client, workload.Name, "add", key, dice.Next(1, 10)),
+            WorkloadKind.Register when reads > 4 => Plain(client, workload.Name, "write", key, unique) with
+            {
+                Command = new ObjectCommand.Write($"{unique}") { Key = key },
+            },
+            WorkloadKind.Queue => reads > 3
+                ? Plain(client, workload.Name, "enqueue", key, unique)
+                : Plain(client, workload.Name, "dequeue", key),
+            WorkloadKind.Bank when reads > 3 => Transfer(client, workload, dice),
+            WorkloadKind.Operation => Own(client, workload.Name, unique),
+            _ => Read(client, workload, key, isFinal: false),
+        };
     }
 
     private Call Own(Address client, string name, long number)

@@ -59,6 +59,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     {
         FaultAction.Crash crash => Kill([crash.Node.Name]),
         FaultAction.PowerCut => Kill(supervisor.Names),
+        FaultAction.Stop stop => Stop(stop.Node.Name),
         FaultAction.Restart restart => Task.WhenAll(Disarm(faults, restart.Node, stopped), Start([restart.Node.Name])),
         FaultAction.Journal or FaultAction.CrashAtWrite => StrikeJournal(action, stopped),
         FaultAction.RestartAll => Start(supervisor.Names),
@@ -149,9 +150,15 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
 
     private Task Kill(IEnumerable<string> nodes) => Task.WhenAll(nodes.Where(node => !IsDown(node)).Select(node =>
     {
-        _down.Add(node);
+        lock (_down)
+        {
+            _down.Add(node);
+        }
+
         return supervisor.Kill(node);
     }));
+
+    private Task Stop(string node) => supervisor[node].Life == NodeLife.Running ? supervisor.Stop(node) : Task.CompletedTask;
 
     private Task Start(IEnumerable<string> nodes) => Task.WhenAll(nodes.Where(IsDown).Select(node => supervisor.Start(node)));
 
@@ -220,6 +227,7 @@ internal static class FaultWords
     public static string Of(FaultAction action) => action switch
     {
         FaultAction.Crash crash => $"crash {crash.Node}",
+        FaultAction.Stop stop => $"stop {stop.Node}",
         FaultAction.PowerCut => "power cut",
         FaultAction.Restart restart => $"restart {restart.Node}",
         FaultAction.RestartAll => "restart all",

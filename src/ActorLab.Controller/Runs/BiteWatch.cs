@@ -31,7 +31,11 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
     public async Task Strike(FaultAction action, CancellationToken stopped)
     {
         var moment = new Moment(action, await nodes.Look(FaultSpans.IsRepair(action) ? Patience : Glance, stopped).ConfigureAwait(false), TraceRing.Now);
-        _moments.Add(moment);
+        lock (_moments)
+        {
+            _moments.Add(moment);
+        }
+
         Interlocked.Add(ref _count, FaultSpans.IsRepair(action) ? 0 : 1);
         try
         {
@@ -73,6 +77,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
         var (kind, effect, didBite) = action switch
         {
             FaultAction.Crash crash => Stopping("crash", "killed", crash.Node),
+            FaultAction.Stop stop => Stopping("graceful stop", "stopped", stop.Node),
             FaultAction.Pause pause => Stopping("pause", "froze", pause.Node),
             FaultAction.PowerCut => ("power cut", $"killed {Counted.Of(before.Running.Count, "node")}", !before.Running.IsEmpty),
             FaultAction.Cut cut => Cutting(cut.Links),

@@ -20,6 +20,7 @@ internal static class FaultSpans
         (Slow slow, Slow other) => slow.Node == other.Node,
         (Journal journal, Journal other) => journal.Node == other.Node,
         (CrashAtWrite crash, Restart restart) => crash.Node == restart.Node,
+        (Stop stop, Restart restart) => stop.Node == restart.Node,
         (Clock clock, Clock other) => clock.Node == other.Node,
         (Lose, Lose) or (Duplicate, Duplicate) or (Messages, Messages) or (SetLinks, SetLinks) => true,
         _ => false,

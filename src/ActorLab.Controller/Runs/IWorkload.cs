@@ -7,7 +7,11 @@ namespace ActorLab.Lab;
 /// <param name="Command">What the history says was asked.</param>
 /// <param name="Request">What the node gets.</param>
 /// <param name="Read">Makes sense of an answer whose status says that it was done.</param>
-internal sealed record Call(Address Client, object Command, NodeRequest Request, Func<NodeAnswer, CallEnd> Read);
+internal sealed record Call(Address Client, object Command, NodeRequest Request, Func<NodeAnswer, CallEnd> Read)
+{
+    /// <summary>For one of <see cref="IWorkload.First"/>: how long after the start it is sent.</summary>
+    public TimeSpan After { get; init; }
+}
 
 /// <summary>How an operation ended: see <see cref="HistoryOperation"/>.</summary>
 internal sealed record CallEnd(Outcome Outcome, object? Reply, string Reason = "");
@@ -24,7 +28,7 @@ internal interface IWorkload
     /// <summary>False for operations that were meant to be sent once: a healthy node may then refuse them for good.</summary>
     bool CanAlwaysSucceed => true;
 
-    /// <summary>Sent once, all at the start.</summary>
+    /// <summary>Sent once each, without waiting for each other.</summary>
     Seq<Call> First => [];
 
     /// <summary>Reads that are sent after recovery, again and again until all nodes give the same answers.</summary>

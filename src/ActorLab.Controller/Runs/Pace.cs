@@ -10,6 +10,9 @@ internal sealed record Pace(int Clients, double Rate = double.PositiveInfinity)
     /// <summary>Timers are late, so clients may catch up by this much. A longer stall is not made up for with a burst.</summary>
     private static readonly long MaxBacklog = Stopwatch.Frequency / 20;
 
+    /// <summary>How long the clients wait before their first operation.</summary>
+    public TimeSpan After { get; init; }
+
     /// <summary>Runs the clients. Those that wait for a slow node leave their share of the rate to the others.</summary>
     /// <param name="operate">One operation of a client, which is numbered from 0; false when that client is done.</param>
     /// <param name="over">No operation begins after it. Those under way are awaited.</param>
@@ -20,6 +23,7 @@ internal sealed record Pace(int Clients, double Rate = double.PositiveInfinity)
 
         async Task Loop(int client)
         {
+            await Task.Delay(After, over).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             do
             {
                 if (between > 0 && NextWait() is { TotalMilliseconds: >= 1 } wait)

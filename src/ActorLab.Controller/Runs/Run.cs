@@ -15,6 +15,9 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
 
     /// <summary>How soon every node must serve once the faults have ended and all processes are up.</summary>
     public required TimeSpan RecoversWithin { get; init; }
+
+    /// <summary>Strikes more faults, at moments that no plan can know, until it is stopped. Null for none.</summary>
+    public Func<IFaultTarget, CancellationToken, Task>? Aimed { get; init; }
 }
 
 /// <summary>What came of a run. Times are microseconds since <paramref name="Began"/>.</summary>

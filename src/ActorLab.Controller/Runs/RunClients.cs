@@ -56,7 +56,7 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
     /// <param name="stopped">Nobody waits for an answer after it.</param>
     public Task Drive(Pace pace, CancellationToken over, CancellationToken stopped) => Task.WhenAll(
     [
-        .. workload.First.Select(call => Send(call, stopped)),
+        .. workload.First.Select(call => SendInTime(call, over, stopped)),
         workload.Clients.IsEmpty ? Task.CompletedTask : pace.Drive(Operator(pace.Clients, stopped), over),
     ]);
 
@@ -98,6 +98,13 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
         Interlocked.Add(ref _succeeded, outcome == Outcome.Ok ? 1 : 0);
         Ended?.Invoke(operation);
         return operation;
+    }
+
+    private async Task SendInTime(Call call, CancellationToken over, CancellationToken stopped)
+    {
+        var due = call.After > TimeSpan.Zero ? Task.Delay(call.After, over) : Task.CompletedTask;
+        await due.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await (due.IsCanceled ? Task.CompletedTask : Send(call, stopped)).ConfigureAwait(false);
     }
 
     private (int Place, HistoryOperation Operation) Begin(Call call)

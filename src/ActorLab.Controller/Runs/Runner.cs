@@ -89,7 +89,7 @@ internal sealed class Runner
     private async Task<bool> Disturb(FaultPlayer player, Task load, CancellationToken stopped)
     {
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        var broken = Watch(watching.Token);
+        var (broken, aimed) = (Watch(watching.Token), _run.Aimed?.Invoke(_bites, watching.Token));
         try
         {
             while (TimeSpan.FromMicroseconds(_clients.Now) is var now && now < _run.Time && !broken.IsCompleted && !load.IsFaulted
@@ -105,7 +105,10 @@ internal sealed class Runner
         finally
         {
             await watching.CancelAsync().ConfigureAwait(false);
-            await (player.Faults.Count > 0 ? player.Stop(CancellationToken.None) : Task.CompletedTask).ConfigureAwait(false);
+            await (aimed ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await (player.Faults.Count > 0 ? player.Stop(CancellationToken.None)
+                : aimed is not null ? _bites.TakeBack(CancellationToken.None)
+                : Task.CompletedTask).ConfigureAwait(false);
         }
     }
 
@@ -122,7 +125,8 @@ internal sealed class Runner
     private async Task ReadLast(CancellationToken stopped)
     {
         var deadline = _clients.Now + (long)_run.RecoversWithin.TotalMicroseconds;
-        while (!await Agree(isFinal: false).ConfigureAwait(false) && _clients.Now < deadline)
+        var isSettled = false;
+        while (!(isSettled = await Agree(isFinal: false).ConfigureAwait(false)) && _clients.Now < deadline)
         {
             _progress("waiting for the replicas to agree");
             await Task.Delay(5 * Poll, stopped).ConfigureAwait(false);
@@ -132,10 +136,17 @@ internal sealed class Runner
 
         async Task<bool> Agree(bool isFinal)
         {
-            var reads = await Task.WhenAll(_run.Workload.Last(isFinal).Select(call => _clients.Send(call, stopped))).ConfigureAwait(false);
+            var reads = await Task.WhenAll(_run.Workload.Last(isFinal).Select(Read)).ConfigureAwait(false);
             stopped.ThrowIfCancellationRequested();
             return reads.All(read => read.Outcome == Outcome.Ok)
                 && reads.GroupBy(read => read.Command, read => read.Reply?.ToString()).All(replies => replies.Distinct().Count() == 1);
+        }
+
+        // Nodes that have just answered may still lose one read, such as to a shard that moves.
+        async Task<HistoryOperation> Read(Call call)
+        {
+            var read = await _clients.Send(call, stopped).ConfigureAwait(false);
+            return isSettled && read.Outcome == Outcome.Unknown ? await _clients.Send(call, stopped).ConfigureAwait(false) : read;
         }
     }
 

@@ -41,6 +41,18 @@ public static class OwnProgram
         return info;
     }
 
+    /// <summary>What any <c>dotnet</c> needs to start this program. Under a test, its settings are the test project's.</summary>
+    internal static string[] HostArguments()
+    {
+        LabVersion.RequireInstalled();
+        var dependencies = $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';')[0];
+        return
+        [
+            "exec", "--runtimeconfig", $"{dependencies[..^"deps.json".Length]}runtimeconfig.json", "--depsfile", dependencies,
+            Path.Combine(AppContext.BaseDirectory, Path.GetFileName(_library)),
+        ];
+    }
+
     /// <summary>The executable beside the library; without one, <c>dotnet</c> with the library.</summary>
     private static (string Program, IEnumerable<string> First) Find(string library)
     {

@@ -24,6 +24,7 @@ namespace ActorLab.Core;
 [MemoryPackUnion(16, typeof(SetLinks))]
 [MemoryPackUnion(17, typeof(Journal))]
 [MemoryPackUnion(18, typeof(CrashAtWrite))]
+[MemoryPackUnion(19, typeof(Stop))]
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(Crash), "crash")]
 [JsonDerivedType(typeof(PowerCut), "powerCut")]
@@ -44,6 +45,7 @@ namespace ActorLab.Core;
 [JsonDerivedType(typeof(SetLinks), "links")]
 [JsonDerivedType(typeof(Journal), "journal")]
 [JsonDerivedType(typeof(CrashAtWrite), "crashAtWrite")]
+[JsonDerivedType(typeof(Stop), "stop")]
 public abstract partial record FaultAction
 {
     private FaultAction()
@@ -142,6 +144,10 @@ public abstract partial record FaultAction
     /// <param name="IsStored">Whether that write is stored. It is never acknowledged.</param>
     [MemoryPackable]
     public sealed partial record CrashAtWrite(NodeId Node, bool IsStored = false) : FaultAction;
+
+    /// <summary>An application's node is asked to end, as by SIGTERM, and stays down until a <see cref="Restart"/>.</summary>
+    [MemoryPackable]
+    public sealed partial record Stop(NodeId Node) : FaultAction;
 }
 
 /// <summary>What a crash did to one role's writes in progress.</summary>

@@ -21,10 +21,11 @@ internal static class JoinCommand
 
     public static Command Build()
     {
-        var command = new Command("join", "Add this machine to a lab on another one, which can then run nodes and simulations here. Runs until Ctrl-C or SIGTERM.")
+        var command = new Command("join", "Add this machine to a lab on another one, which can then run nodes and simulations here. With --app, it also simulates that application for lab simulate --spread. Runs until Ctrl-C or SIGTERM.")
         {
             Target, Code, CodeFile, Name, Listen, Port, Data, Wait,
         };
+        SimulateApp.Subject.ToList().ForEach(command.Options.Add);
         command.SetAction(parsed => Run(parsed));
         return command;
     }
@@ -40,7 +41,8 @@ internal static class JoinCommand
         SpreadJob.ReserveThreads();
         using var signals = new StopSignals();
         using var folder = new AgentFolder(parsed.GetRequiredValue(Data));
-        await using var agent = new MachineAgent(AlgorithmIndex.Known, folder, address, Say);
+        using var pool = await PoolOf(parsed, Say, signals.Token).ConfigureAwait(false);
+        await using var agent = new MachineAgent(AlgorithmIndex.Known, folder, address, Say) { Simulates = pool is null ? null : pool.DoForLab };
 
         // The port closes before the nodes stop, so the console sees a machine that left rather than nodes that failed.
         await using var port = new MachinePort(new IPEndPoint(address, parsed.GetRequiredValue(Port)), folder.Certificate);
@@ -58,6 +60,15 @@ internal static class JoinCommand
         return ExitCode.Success;
 
         void Say(string sentence) => view.Line(sentence);
+    }
+
+    private static async Task<SeedPool?> PoolOf(ParseResult parsed, Action<string> say, CancellationToken stopped)
+    {
+        var (pool, subject) = (default(SeedPool), SimulateApp.SubjectOf(parsed, SimulateApp.Subject));
+        return subject is var (app, nodes)
+            && await SimulateApp.TroubleOf(async () => pool = await SeedPool.Start(app, nodes, say, stopped).ConfigureAwait(false), stopped).ConfigureAwait(false) is { } trouble
+            ? throw new CommandFailed(trouble)
+            : pool;
     }
 
     private static IPEndPoint EndPointOf(string text) => text.Split(':') switch

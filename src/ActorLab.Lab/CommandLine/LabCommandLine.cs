@@ -20,14 +20,14 @@ public static class LabCommandLine
         ["status"] = _ => StatusCommand.Build(),
         ["pbm"] = _ => PbmCommand.Build(),
         ["check"] = known => CheckCommand.Build(known),
-        ["simulate"] = known => SimulateCommand.Build(known, SpreadLab.ForSeeds),
+        ["simulate"] = known => SimulateApp.AddTo(SimulateCommand.Build(known, SpreadLab.ForSeeds)),
         ["test"] = _ => TestCommand.Build(),
-        ["replay"] = _ => ReplayCommand.Build(AlgorithmIndex.Recorded, new StagedRun(AlgorithmIndex.Recorded).Run),
+        ["replay"] = _ => ReplayApp.AddTo(ReplayCommand.Build(AlgorithmIndex.Recorded, new StagedRun(AlgorithmIndex.Recorded).Run)),
         ["replay-game"] = _ => ReplayGameCommand.Build(),
         ["mutants"] = known => MutantsCommand.Build(known, SpreadLab.ForMutants),
         ["diagram"] = _ => DiagramCommand.Build(),
         ["judge"] = _ => JudgeCommand.Build(),
-        ["bench"] = known => BenchCommand.Build(known, TemporaryPage.Start),
+        ["bench"] = known => SeedBench.AddTo(BenchCommand.Build(known, TemporaryPage.Start)),
         ["experiment"] = known => Experiment.ExperimentCommand.Build(known, TemporaryPage.Start, PbmIo.OfProcess),
         ["node"] = _ => NodeCommand.Build(),
     };
@@ -44,6 +44,11 @@ public static class LabCommandLine
             if (arguments is [PbmCommand.Name, ..])
             {
                 return await PbmProgram.Run([.. arguments.Skip(1)]).ConfigureAwait(false);
+            }
+
+            if (arguments is [SeededHostProgram.Name])
+            {
+                return SeededHostProgram.Run();
             }
 
             // The list of commands names no algorithm, and building them all would take most of its time.

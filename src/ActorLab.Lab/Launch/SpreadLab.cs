@@ -37,14 +37,15 @@ internal sealed class SpreadLab(LabAddress lab)
             var packed = new SpreadWork(
                 work.Count, work.MaxPerJob, (first, count) => pack(work.JobOf(first, count)),
                 (first, result) => work.Collect(first, unpack(result)));
-            return spread.Share(packed with { UsesAllCores = usesAllCores }, unit, threads, stopped);
+            var here = new SpreadWorker(MachineIdentity.ConsoleName, threads, (job, token) => job.Run(AlgorithmIndex.Known, token));
+            return spread.Share(packed with { UsesAllCores = usesAllCores }, unit, here, stopped).GetAwaiter().GetResult();
         });
 
     /// <param name="parsed">The command line.</param>
     /// <param name="whyNot">Why this command cannot be spread; null if it can.</param>
     /// <returns>Null without <c>--spread</c>.</returns>
     /// <exception cref="CommandFailed">No lab runs.</exception>
-    private static SpreadLab? Of(ParseResult parsed, string? whyNot) =>
+    public static SpreadLab? Of(ParseResult parsed, string? whyNot) =>
         parsed.GetRequiredValue(Spread) ? (whyNot is null ? new SpreadLab(LabAddress.Find(parsed, Data, Port)) : throw new BadInput(whyNot))
         : Options.Skip(1).FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } stray
             ? throw new BadInput($"{stray.Name} names the lab whose machines share the work: add --spread.")
@@ -63,17 +64,16 @@ internal sealed class SpreadLab(LabAddress lab)
     /// <summary>Does the work. Remarks go to standard error, so the report reads as it does on one machine.</summary>
     /// <param name="work">What to do.</param>
     /// <param name="unit">What an item is called.</param>
-    /// <param name="threads">How many cores of this machine work.</param>
+    /// <param name="here">This machine.</param>
     /// <param name="stopped">Ends it early.</param>
     /// <returns>See <see cref="WorkSharing.Interrupted"/>.</returns>
-    private int Share(SpreadWork work, string unit, int threads, CancellationToken stopped)
+    public async Task<int> Share(SpreadWork work, string unit, SpreadWorker here, CancellationToken stopped)
     {
         SpreadJob.ReserveThreads();
         using var http = lab.Client(Timeout.InfiniteTimeSpan);
-        var here = new SpreadWorker(MachineIdentity.ConsoleName, threads, (job, token) => job.Run(AlgorithmIndex.Known, token));
         var sharing = new WorkSharing(work, machine => Remark($"Machine {machine} dropped out; the others take over its {unit}s. {_failures.GetValueOrDefault(machine)}".TrimEnd()));
         var hasAnswered = false;
-        sharing.Run(Workers, stopped).GetAwaiter().GetResult();
+        await sharing.Run(Workers, stopped).ConfigureAwait(false);
         Remark($"Spread: {string.Join(", ", sharing.Shares.Select(share => $"{Counted.Of(share.Value, unit)} on {share.Key}").DefaultIfEmpty("nothing finished"))}.");
         return sharing.Interrupted;
 
@@ -99,6 +99,7 @@ internal sealed class SpreadLab(LabAddress lab)
         {
             var result = await http.Call<SpreadResult>($"lab/machines/{machine}/work", job, Timeout.InfiniteTimeSpan, stopped).ConfigureAwait(false);
             return result.Runs?.Runs == job.Seeds?.Count && (result.Catches is null) == (job.Mutant is null)
+                && result.AppRuns?.Count == job.App?.Count
                 ? result
                 : throw new CommandFailed("The result is not that of the job.");
         }

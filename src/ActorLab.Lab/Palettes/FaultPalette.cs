@@ -55,7 +55,7 @@ internal static class FaultPalette
 
         if (lab.App is not null)
         {
-            AppFaults.Require(plan);
+            AppFaults.Require(plan, isSimulated: false);
         }
 
         lab.PlanCheck.Require(plan);

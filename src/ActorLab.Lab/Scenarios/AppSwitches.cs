@@ -25,6 +25,10 @@ internal static class AppSwitches
     private static readonly Option<string> Journal =
         Switches.Choice("--journal", "Whose database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
 
+    /// <summary>For commands that have no <c>--settings</c> of their own.</summary>
+    public static Option<IReadOnlyDictionary<string, string>> Settings { get; } =
+        Switches.Pairs("--settings", "HOCON settings that override the application's");
+
     public static IEnumerable<Option> All => [App, Arg, Env, Seeds, Journal];
 
     /// <param name="parsed">The command line.</param>

@@ -27,29 +27,34 @@ internal static class FewerFaults
     {
         var end = failedAt is { } at && at + Margin < failed.Time ? at + Margin : failed.Time;
         var faults = FaultSpans.FaultsOf(failed.Plan).Where(fault => fault.At <= (failedAt ?? end)).ToList();
-        var shortest = default(Trial);
-        for (var parts = 1; faults.Count > 0 && !stopped.IsCancellationRequested;)
+        var fewest = await Fewest(faults, kept => fails(TrialOf(failed.Plan, kept, end)), stopped).ConfigureAwait(false);
+        return fewest.Count < faults.Count ? TrialOf(failed.Plan, fewest, end) : null;
+    }
+
+    /// <returns>The last list that failed.</returns>
+    public static async Task<List<T>> Fewest<T>(List<T> items, Func<List<T>, Task<bool>> fails, CancellationToken stopped)
+    {
+        for (var parts = 1; items.Count > 0 && !stopped.IsCancellationRequested;)
         {
             var isSmaller = false;
-            foreach (var left in faults.Chunk((faults.Count + parts - 1) / parts).TakeWhile(_ => !stopped.IsCancellationRequested))
+            foreach (var left in items.Chunk((items.Count + parts - 1) / parts).TakeWhile(_ => !stopped.IsCancellationRequested))
             {
-                var kept = faults.Except(left).ToList();
-                if (TrialOf(failed.Plan, kept, end) is var trial && await fails(trial).ConfigureAwait(false))
+                if (items.Except(left).ToList() is var kept && await fails(kept).ConfigureAwait(false))
                 {
-                    (faults, shortest, isSmaller) = (kept, trial, true);
+                    (items, isSmaller) = (kept, true);
                     break;
                 }
             }
 
-            if (!isSmaller && parts >= faults.Count)
+            if (!isSmaller && parts >= items.Count)
             {
                 break;
             }
 
-            parts = Math.Min(Math.Max(1, faults.Count), isSmaller ? Math.Max(2, parts - 1) : 2 * parts);
+            parts = Math.Min(Math.Max(1, items.Count), isSmaller ? Math.Max(2, parts - 1) : 2 * parts);
         }
 
-        return shortest;
+        return items;
     }
 
     /// <summary>Without the idle time before the first fault that is kept.</summary>

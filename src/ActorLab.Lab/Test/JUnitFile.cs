@@ -16,7 +16,7 @@ internal static class JUnitFile
         "testsuites",
         new XElement(
             "testsuite",
-            new XAttribute("name", Text($"lab test {runs[0].Name}")),
+            new XAttribute("name", Text($"lab {(runs[0].Command.StartsWith("lab simulate", StringComparison.Ordinal) ? "simulate" : "test")} {runs[0].Name}")),
             new XAttribute("tests", runs.Count),
             new XAttribute("failures", runs.Count(run => run.Verdict == RunVerdict.Broken)),
             new XAttribute("errors", runs.Count(run => run.Verdict == RunVerdict.Undecided)),

@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// <summary>The processes of a lab as the runner sees them, whatever they run.</summary>
 internal abstract class LabProcesses : IRunNodes, IDisposable
 {
-    protected const string KeepRunning = "Nodes Keep Running";
+    protected const string KeepRunning = Applications.AppJudges.KeepRunning;
 
     /// <summary>The exit codes after SIGINT, SIGKILL and SIGTERM. Ctrl-C reaches a node that is just starting.</summary>
     private static readonly int[] FromOutside = [128 + 2, 128 + 9, 128 + 15];

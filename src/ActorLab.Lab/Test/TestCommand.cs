@@ -36,8 +36,7 @@ internal static class TestCommand
     private static readonly Option<string> Store = Switches.Text(
         "--store", "Where an application's journal goes: sqlite, or postgres as for lab up", "STORE", "sqlite");
 
-    private static readonly Option<IReadOnlyDictionary<string, string>> Settings =
-        Switches.Pairs("--settings", "HOCON settings that override the application's");
+    private static readonly Option<IReadOnlyDictionary<string, string>> Settings = AppSwitches.Settings;
 
     private static readonly Option<string> Data = LabAddress.DataSwitch();
     private static readonly Option<int> Port = LabAddress.PortSwitch();
@@ -48,7 +47,7 @@ internal static class TestCommand
             "test",
             "Run an algorithm, or your application with --app, on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
             + "The faults have the names that lab simulate --help lists, except those of disks. all means all that the algorithm promises to survive. "
-            + "An application also has journal.slow, journal.fail and crash.write.\n\n"
+            + "An application also has journal.slow, journal.fail, crash.write and stop.\n\n"
             + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, something could not be judged, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
@@ -176,7 +175,7 @@ internal static class TestCommand
 
     private static string? Given(ParseResult parsed, Option<string> option) => IsGiven(parsed, option) ? parsed.GetRequiredValue(option) : null;
 
-    private static TimeSpan TimeOf(string name, string text) => Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestTime
+    internal static TimeSpan TimeOf(string name, string text) => Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestTime
         ? time
         : throw new BadInput($"{name} needs a time above 0 and up to 6 hours, such as 10s or 5m, not \"{SafeText.Shorten(text, 60)}\".");
 }

@@ -24,8 +24,9 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
         Section("", Paragraph(Cell.Strong("Promise. "), Record.Promise), Paragraph(Cell.Strong("Operations. "), $"{TestView.OperationsOf(Record)}."),
             Paragraph(Cell.Strong("Faults. "), $"{TestView.FaultsOf(Record)}."), Plots(TestPlots.Of(Result))),
+        Record.Simulation is { Story.Count: > 0 } simulation ? Section("What happened", StoryOf(simulation.Story)) : Empty,
         Result.Failure is { } failure ? Around(failure) : Empty,
-        Picture is null ? Empty : Section("The space-time diagram at that moment", DiagramHtml.Embedded(Picture)),
+        Picture is null ? Empty : Section(Record.Simulation is null ? "The space-time diagram at that moment" : "The space-time diagram", DiagramHtml.Embedded(Picture)),
         Section("Judges", Table(new Output.Table(["judge", "verdict", "reads", "why"], [.. Result.Findings.OrderByDescending(one => one.Verdict).Select(RowOf)]))),
         Record.Recovery.Count == 0 ? Empty : Section("Recovery", Table(new Output.Table(
             ["node", "served after the faults ended"],
@@ -40,12 +41,18 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         Section("The nodes' logs", Logs.Where(line => line.At >= Result.Began - LogLeadMicros).GroupBy(line => line.Node).Select(LogOf)
             .DefaultIfEmpty(Paragraph(Cell.Dim("No node wrote a line.")))))
     {
-        Banner = new Banner(
-            Record.Verdict switch { RunVerdict.Holds => HistoryStanding.Holds, RunVerdict.Broken => HistoryStanding.Broken, _ => HistoryStanding.Undecided },
-            TestView.WordOf(Record.Verdict).Text + (Record.FailedAtSeconds is { } at ? $" at {at:0.0} s" : ""),
-            Record.Sentence),
+        Banner = BannerOf(Record),
         Command = Record.Command,
     };
+
+    public static Banner BannerOf(TestRecord record) => new(
+        record.Verdict switch { RunVerdict.Holds => HistoryStanding.Holds, RunVerdict.Broken => HistoryStanding.Broken, _ => HistoryStanding.Undecided },
+        TestView.WordOf(record.Verdict).Text + (record.FailedAtSeconds is { } at ? $" at {at:0.0} s" : ""),
+        record.Sentence);
+
+    private static ReportPart StoryOf(IReadOnlyList<string> story) => Table(new Output.Table(
+        [Column.Right("time"), "event"],
+        [.. story.Select(line => line.Trim().Split("  ", 2)).Select(parts => new Cell[] { parts.Length > 1 ? parts[0] : "", parts[^1] })]));
 
     private static Cell[] RowOf(RunFinding finding) =>
     [
@@ -54,7 +61,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     ];
 
     private static string TextOf(object? value) => SafeText.Shorten(
-        value switch { null => "", string or PlainCall or Txn or System.Text.Json.Nodes.JsonNode => $"{value}", _ => Canonical.Text(value) }, MaxLetters);
+        value switch { null => "", PlainCall call => $"{call.F} {call.Key} {call.Value}", string or Txn or System.Text.Json.Nodes.JsonNode => $"{value}", _ => Canonical.Text(value) }, MaxLetters);
 
     /// <summary>The judge's own picture if it has one, and otherwise the operations that began closest to the failure.</summary>
     private ReportPart Around(RunFinding failure)

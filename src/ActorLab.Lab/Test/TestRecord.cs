@@ -52,6 +52,13 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AppRecord? Application { get; init; }
 
+    /// <summary>Of a simulated run: equal for two runs only if they took the same steps.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TraceHash { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SimulationRecord? Simulation { get; init; }
+
     public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
 
     public static TestRecord Of(TestRequest request, string promise, int nodes, RunResult result) =>
@@ -105,3 +112,12 @@ internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, st
 /// <summary>What the lab changed in an application, what it warned of, and what the application's resolver decided during the run.</summary>
 internal sealed record AppRecord(
     IReadOnlyDictionary<string, string> Overrides, IReadOnlyList<string> Warnings, IReadOnlyList<string> Decisions);
+
+/// <param name="Steps">How many the run took.</param>
+/// <param name="VirtualSeconds">With the start of the nodes and the last reads.</param>
+/// <param name="CpuSeconds">Of its real process, meanwhile.</param>
+internal sealed record SimulationRecord(long Steps, double VirtualSeconds, double CpuSeconds)
+{
+    /// <summary>What happened, a line each; empty unless the run has a report.</summary>
+    public IReadOnlyList<string> Story { get; init; } = [];
+}

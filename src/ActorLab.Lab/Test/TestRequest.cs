@@ -34,6 +34,16 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
     /// <summary>Null for an algorithm.</summary>
     public AppRequest? App { get; init; }
 
+    /// <summary>Whether the application's journal is in PostgreSQL. Its connection string may hold a password, and is not kept.</summary>
+    public bool UsesPostgres { get; init; }
+
+    /// <summary>What a simulation did to the application, to be done to its processes; null to draw faults and operations.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public Storm? Storm { get; init; }
+
+    /// <summary>The command, if it is not <c>lab test</c>.</summary>
+    public string? OtherCommand { get; init; }
+
     /// <summary>A plan that the user gave, with the faults that the seed draws.</summary>
     /// <exception cref="BadInput">A fault comes after the end, or there are too many.</exception>
     public FaultPlan Merge(FaultPlan given, Func<FaultPlan> draw)
@@ -49,14 +59,14 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
     }
 
     /// <summary>The command that runs it again.</summary>
-    public string Command() => string.Join(' ', Words().Select(ShellWord.Of));
+    public string Command() => OtherCommand ?? string.Join(' ', Words().Select(ShellWord.Of));
 
     private IEnumerable<string> Words()
     {
         IEnumerable<(string Name, object? Value)> switches =
         [
             .. Values.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => ("--set", (object?)$"{pair.Key}={pair.Value}")),
-            ("--nodes", Nodes), ("--faults", Faults), ("--plan", ShownPlan ?? Plan), ("--time", Durations.Format(Time)), ("--rate", Rate), ("--clients", Clients),
+            ("--store", UsesPostgres ? "postgres" : null), ("--nodes", Nodes), ("--faults", Faults), ("--plan", ShownPlan ?? Plan), ("--time", Durations.Format(Time)), ("--rate", Rate), ("--clients", Clients),
             ("--recovery", Recovery is { } limit ? Durations.Format(limit) : null), ("--seed", Seed),
         ];
         return

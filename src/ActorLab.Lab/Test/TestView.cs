@@ -70,7 +70,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
             Row("resolver", application.Decisions.Count > 0
                 ? Counted.Of(application.Decisions.Count, "decision")
                 : "no decision, so what follows one was not tested");
-            Row("overrides", $"{string.Join(", ", application.Overrides.Keys)}; the report has their values");
+            Row("overrides", $"{string.Join("; ", application.Overrides.Keys)}. The report has their values.");
             application.Warnings.ToList().ForEach(warning => Row("warning", warning));
         }
 
@@ -107,13 +107,13 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
             ["test", Column.Right("runs"), "last", "failure", "report"],
             runs.GroupBy(run => run.Command).Select(same => new Cell[]
             {
-                same.Key["lab test ".Length..], same.Count(), WordOf(same.Last().Verdict), TestTrend.Of([.. same]), Shown(Path.Combine(same.Last().Folder!, TestFolder.Page)),
+                same.Key[(same.Key.StartsWith("lab test ", StringComparison.Ordinal) ? "lab test " : "lab ").Length..], same.Count(), WordOf(same.Last().Verdict), TestTrend.Of([.. same]), Shown(Path.Combine(same.Last().Folder!, TestFolder.Page)),
             }));
     }
 
-    private static string Shown(string path) => Path.GetRelativePath(".", path) is var near && near.StartsWith("..", StringComparison.Ordinal) ? path : near;
+    public static string Shown(string path) => Path.GetRelativePath(".", path) is var near && near.StartsWith("..", StringComparison.Ordinal) ? path : near;
 
-    private void Row(string name, string text) => _output.Line(Cell.Dim(name.PadRight(12)), text);
+    public void Row(string name, string text) => _output.Line(Cell.Dim(name.PadRight(12)), text);
 }
 
 /// <summary>What became of the failures of one command over its runs.</summary>

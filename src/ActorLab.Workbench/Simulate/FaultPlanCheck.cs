@@ -31,6 +31,11 @@ internal sealed class FaultPlanCheck(
             throw new BadInput("The fault plan strikes a journal, which only an application has: add --app.");
         }
 
+        if (!IsOfApplication && plan.Schedule.Any(fault => fault.Action is FaultAction.Stop))
+        {
+            throw new BadInput("The fault plan stops a node gracefully, which is for an application: write crash, or add --app.");
+        }
+
         foreach (var (place, rule) in RulesOf(plan))
         {
             Require(rule, sentence => new BadInput($"The fault plan is invalid: {place}: {sentence}"));
@@ -101,6 +106,7 @@ internal sealed class FaultPlanCheck(
         FaultAction.Repair repair => [(place, repair.Node)],
         FaultAction.Journal journal => [(place, journal.Node)],
         FaultAction.CrashAtWrite crash => [(place, crash.Node)],
+        FaultAction.Stop stop => [(place, stop.Node)],
         FaultAction.Clock clock => [(place, clock.Node)],
         _ => [],
     };

@@ -14,6 +14,8 @@ internal static class Apps
 
     public static string Plain => Path.Combine(Root, "tests/PlainApp", Built, "PlainApp.dll");
 
+    public static string LocalActors => Path.Combine(Root, "tests/LocalActors", Built, "LocalActors.dll");
+
     public static string Example(string name) => Path.Combine(Root, "docs/examples", name);
 
     public static async Task<string> Succeeds(this LabProcess lab, string line)

@@ -69,6 +69,19 @@ public sealed class MachineSpecs(ITestOutputHelper output)
     }
 
     [NetworkFact]
+    public async Task A_machine_simulates_only_the_application_that_its_own_user_named()
+    {
+        var app = $"--app {Applications.Apps.LocalActors} --test";
+        await using var network = new TestNetwork();
+        var (desk, ada) = (await network.Add("desk", "192.0.2.1"), await network.Add("ada", "192.0.2.2"));
+        var lab = desk.Lab($"up --listen {desk.Address} --nodes 1 --store memory --run none");
+        ada.Lab($"{(await lab.Prints(JoinLine))[0]} --name ada {app} Asks");
+        await desk.PbmUntil("node list", "^ada .* up");
+        Assert.Matches("Spread: .* on ada", await desk.Lab($"simulate {app} Asks --runs 3000 --threads 1 --spread").Output());
+        Assert.Contains("It has another build", await desk.Lab($"simulate {app} Everything --runs 20 --threads 1 --spread").Output());
+    }
+
+    [NetworkFact]
     public async Task A_test_strikes_the_nodes_of_another_machine()
     {
         await using var network = new TestNetwork();

@@ -50,7 +50,7 @@ public sealed class StoreOverridesTests : IDisposable
             ParentPid = 0,
             Faults = new(0, [], [], [], null),
         };
-        new StoreOverrides(hocon, node, hasDataOptions: false).Apply();
+        new StoreOverrides(hocon, node, hasDataOptions: false, name => ($"Data Source={Path.Combine(node.Folder, name)}.db", name)).Apply();
         return hocon.Result;
     }
 }

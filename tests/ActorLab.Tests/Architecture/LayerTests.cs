@@ -14,7 +14,8 @@ public sealed class LayerTests
         ["ActorLab.Models"] = ["ActorLab.Core", "ActorLab.Checking"],
         ["ActorLab.Simulation"] = ["ActorLab.Core"],
         ["ActorLab.Console"] = ["ActorLab.Core"],
-        ["ActorLab.Agent"] = [],
+        ["ActorLab.Seeded"] = [],
+        ["ActorLab.Agent"] = ["ActorLab.Seeded"],
         ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console", "ActorLab.Agent"],
         ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster", "ActorLab.Agent"],
         ["ActorLab.Workbench"] =
@@ -24,7 +25,7 @@ public sealed class LayerTests
         ["ActorLab.Applications"] =
         [
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench",
-            "ActorLab.Controller", "ActorLab.Agent",
+            "ActorLab.Controller", "ActorLab.Agent", "ActorLab.Seeded",
         ],
         ["ActorLab.Exhibits"] =
         [
@@ -35,7 +36,7 @@ public sealed class LayerTests
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
             "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
-            "ActorLab.Agent", "ActorLab.Applications",
+            "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Seeded",
         ],
         ["pbm"] = ["ActorLab.Console", "ActorLab.Core"],
     };
@@ -59,6 +60,7 @@ public sealed class LayerTests
     [InlineData("ActorLab.Simulation")]
     [InlineData("ActorLab.Console")]
     [InlineData("ActorLab.Workbench")]
+    [InlineData("ActorLab.Seeded")]
     [InlineData("pbm")]
     public void Only_the_cluster_and_what_builds_on_it_see_Akka(string layer)
     {

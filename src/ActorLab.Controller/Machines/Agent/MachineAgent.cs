@@ -15,6 +15,9 @@ internal sealed class MachineAgent(AlgorithmSet algorithms, AgentFolder folder, 
     private volatile AgentSession? _session;
     private long _heard = Stopwatch.GetTimestamp();
 
+    /// <summary>Runs seeds of the application that this machine's user has named; null if there is none.</summary>
+    public Func<AppSeeds, CancellationToken, Task<IReadOnlyList<string>>>? Simulates { get; init; }
+
     /// <summary>The time since the console's last pulse.</summary>
     public TimeSpan Silence => Stopwatch.GetElapsedTime(Volatile.Read(ref _heard));
 
@@ -72,7 +75,9 @@ internal sealed class MachineAgent(AlgorithmSet algorithms, AgentFolder folder, 
         await _cores.WaitAsync(stopped).ConfigureAwait(false);
         try
         {
-            return await job.Run(algorithms, stopped).ConfigureAwait(false);
+            return job.App is not { } seeds ? await job.Run(algorithms, stopped).ConfigureAwait(false)
+                : Simulates is null ? throw new CommandFailed("It simulates no application: start lab join there with the same --app.")
+                : new(null, null) { AppRuns = await Simulates(seeds, stopped).ConfigureAwait(false) };
         }
         finally
         {

@@ -2,8 +2,8 @@ using ActorLab.Simulation;
 
 namespace ActorLab.Lab;
 
-/// <summary>A piece of work that any machine of the same build can do: a range of seeds, or one mutant.</summary>
-internal sealed record SpreadJob(SeedRange? Seeds = null, MutantTrial? Mutant = null)
+/// <summary>A piece of work that any machine of the same build can do: a range of seeds, one mutant, or seeds of an application.</summary>
+internal sealed record SpreadJob(SeedRange? Seeds = null, MutantTrial? Mutant = null, AppSeeds? App = null)
 {
     public const int MaxCores = 64;
 
@@ -16,4 +16,15 @@ internal sealed record SpreadJob(SeedRange? Seeds = null, MutantTrial? Mutant = 
         stopped, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 }
 
-internal sealed record SpreadResult(SummaryPart? Runs, IReadOnlyDictionary<Instrument, Catch>? Catches);
+internal sealed record SpreadResult(SummaryPart? Runs, IReadOnlyDictionary<Instrument, Catch>? Catches)
+{
+    /// <summary>For <see cref="AppSeeds"/>: the JSON of each run. This machine ends a job early when the search is over.</summary>
+    public IReadOnlyList<string>? AppRuns { get; init; }
+}
+
+/// <summary>Consecutive seeds of an application. It names no file and no type: a machine runs only what its own user has named.</summary>
+/// <param name="Build">Tells that application from any other.</param>
+/// <param name="Weather">What is drawn from each seed, as JSON.</param>
+/// <param name="First">The first seed.</param>
+/// <param name="Count">How many.</param>
+internal sealed record AppSeeds(string Build, string Weather, long First, int Count);

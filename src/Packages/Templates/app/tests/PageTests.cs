@@ -20,6 +20,6 @@ public sealed class PageTests
         (await LabTest.Run<Views>("--faults", "journal=4s", "--time", "10s")).RequireHolds();
 
     [Fact]
-    public async Task Nor_when_nodes_die_in_the_middle_of_a_write() =>
-        (await LabTest.Run<Views>("--faults", "crash.write=6s", "--time", "15s")).RequireHolds();
+    public async Task Nor_in_twenty_simulated_storms() =>
+        (await LabTest.Simulate<Views>("--faults", "crash,stop,journal,crash.write", "--runs", "20")).RequireHolds();
 }

@@ -1,0 +1,62 @@
+using ActorLab.Seeded;
+using Akka.Actor;
+using Akka.Actor.Internal;
+using Akka.Configuration;
+using Akka.Configuration.Hocon;
+using Akka.Dispatch;
+
+namespace ActorLab.Agent;
+
+/// <summary>Makes each message of each mailbox a step of the run.</summary>
+internal sealed class SeededDispatchers : MessageDispatcherConfigurator
+{
+    private readonly OneAtATime _dispatcher;
+
+    public SeededDispatchers(Config config, IDispatcherPrerequisites prerequisites)
+        : base(config, prerequisites)
+    {
+        _dispatcher = new OneAtATime(this, config.GetString("id"));
+
+        // A test's system has no agent that would override its own dispatchers. The default one is created before any of those.
+        if (_dispatcher.Id == Dispatchers.DefaultDispatcherId && World.Current.Process.Tenant is Guest)
+        {
+            var own = new SettingOverrides(PrivateMembers.UserConfigOf(prerequisites.Settings));
+            foreach (var (_, section) in SeededDefaults.DispatchersIn(own))
+            {
+                section.GetKey("type").NewValue(new HoconLiteral { Value = SeededDefaults.Dispatcher });
+            }
+        }
+    }
+
+    public override MessageDispatcher Dispatcher() => _dispatcher;
+
+    private sealed class OneAtATime : MessageDispatcher
+    {
+        private readonly World _world = World.Current;
+        private readonly Guest _guest = SeededEntry.Guest;
+
+        public OneAtATime(MessageDispatcherConfigurator owner, string id)
+            : base(owner) => (Id, Throughput, ShutdownTimeout) = (id, 1, TimeSpan.FromSeconds(1));
+
+        public override void Dispatch(ActorCell cell, Envelope envelope)
+        {
+            var path = cell.Self.Path;
+            _world.Log.Sends(envelope.Message.GetType(), path, path.Uid);
+            if (_guest.Sees is { } sees && UserMessages.Within(envelope.Message) is { } message && path.Elements is ["user", _, ..])
+            {
+                // The guardian only passes on what was sent to an actor before it had started.
+                var from = InternalCurrentActorCellKeeper.Current?.Self.Path.Elements is ["user", .., var name] ? name : null;
+                sees(from, path.Name, message);
+            }
+
+            base.Dispatch(cell, envelope);
+        }
+
+        protected override void ExecuteTask(IRunnable run) =>
+            _world.Post(_guest.Process, run is IThreadPoolWorkItem ? run : (Action)run.Run);
+
+        protected override void Shutdown()
+        {
+        }
+    }
+}

@@ -1,0 +1,168 @@
+using ActorLab.Agent;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>Something that a story or a picture may show.</summary>
+/// <param name="At">On <see cref="TraceRing.Now"/>'s clock, which is the run's.</param>
+/// <param name="Where">A node or an actor; empty for a fault.</param>
+/// <param name="Kind">How a picture draws it.</param>
+/// <param name="What">A clause, or a message of the user's, which is asked for its text only after the run.</param>
+internal sealed record Happening(long At, string Where, TraceKind Kind, object What)
+{
+    /// <summary>The other end of a message.</summary>
+    public string? Peer { get; init; }
+
+    /// <summary>The same object for the sending and the arrival of a message.</summary>
+    public object? Identity { get; init; }
+
+    /// <summary>The cuts from here on; null if they do not change.</summary>
+    public Set<Link>? Cuts { get; init; }
+
+    /// <summary>Whether the story tells it. A picture shows all.</summary>
+    public bool IsTold { get; init; }
+}
+
+/// <summary>
+/// Keeps the logs and happenings of a simulated run. It takes no step and draws no dice, so the run is the same without it.
+/// </summary>
+/// <param name="isFull">Whether messages and the actors' lives are kept too.</param>
+internal sealed class RunRecording(bool isFull)
+{
+    private const int MaxKept = 200_000;
+
+    private readonly List<LogLine> _logs = [];
+    private readonly List<Happening> _happenings = [];
+    private string _aim = "";
+
+    public IReadOnlyList<LogLine> Logs => _logs;
+
+    public IReadOnlyList<Happening> Happenings => _happenings;
+
+    /// <summary>For <see cref="Guest.Sees"/>.</summary>
+    public Action<string?, string, object>? Local => !isFull ? null : (from, to, message) =>
+    {
+        var sent = new Happening(TraceRing.Now, from ?? "test", TraceKind.Send, message) { Peer = to, Identity = new object() };
+        Add(sent);
+        Add(sent with { Where = to, Kind = TraceKind.Deliver, Peer = sent.Where });
+    };
+
+    public void Follow(AgentReports reports, SeededNetwork network)
+    {
+        reports.Logged += Log;
+        reports.Happened += (moment, node) =>
+            Note(node, TraceKind.Note, reports.Decisions is [.., var last] ? last.Sentence : "", moment == Moment.Decision);
+        network.Observer = !isFull ? null : (end, packet, hasArrived) =>
+        {
+            var (from, to) = (end.Owner.Name, end.Peer.Owner.Name);
+            Add(new(TraceRing.Now, hasArrived ? to : from, hasArrived ? TraceKind.Deliver : TraceKind.Send, packet.Label!)
+            {
+                Peer = hasArrived ? from : to,
+                Identity = packet,
+            });
+        };
+    }
+
+    public void Log(LogLine line)
+    {
+        if (_logs.Count < MaxKept)
+        {
+            _logs.Add(line);
+        }
+    }
+
+    public void Print(SeededProcess process, string? line, string? node = null)
+    {
+        if (!process.IsDead && !string.IsNullOrWhiteSpace(line))
+        {
+            Log(new LogLine(TraceRing.Now, node ?? process.Name, "console", "info", line));
+        }
+    }
+
+    public void Note(string node, TraceKind kind, string clause, bool isTold = true)
+    {
+        if (isTold)
+        {
+            Add(new(TraceRing.Now, node, kind, clause) { IsTold = true });
+        }
+    }
+
+    public void Hear(string node, AgentEvent told)
+    {
+        if (isFull && told.Kind is AgentEventKind.Started or AgentEventKind.Stopped)
+        {
+            Add(new(
+                told.At, node, TraceKind.Note, $"{told.Subject} {(told.Kind == AgentEventKind.Started ? "starts" : "stops")} on {node}"));
+        }
+
+        Note(node, TraceKind.Note, $"{node} is about to be killed {told.Text}", told.Kind == AgentEventKind.Killed);
+    }
+
+    /// <summary>The next fault is aimed, and this says at what.</summary>
+    public void Aims(string clause) => _aim = $", {clause}";
+
+    /// <summary>Ends and starts of processes are told when they happen.</summary>
+    /// <param name="action">Null for one that changes nothing.</param>
+    public void Strikes(FaultAction? action)
+    {
+        var clause = action switch
+        {
+            FaultAction.Cut cut => CutWords.Of(cut.Links),
+            FaultAction.Flap flap => $"on and off, every {flap.Period.TotalSeconds:0.0} s: {CutWords.Of(flap.Links)}",
+            FaultAction.Heal => "the links heal",
+            FaultAction.Stop stop => $"{stop.Node} is asked to stop",
+            FaultAction.Pause pause => $"{pause.Node} freezes",
+            FaultAction.Resume resume => $"{resume.Node} goes on",
+            FaultAction.Slow { By.Most: > 0 } slow => $"the packets of {slow.Node} take up to {slow.By.Most / 1_000} ms longer",
+            FaultAction.Crash crash when _aim.Length > 0 => $"the lab kills {crash.Node}",
+            null or FaultAction.Crash or FaultAction.PowerCut or FaultAction.CrashAtWrite => null,
+            FaultAction.Restart or FaultAction.RestartAll => null,
+            _ => FaultWords.Of(action),
+        };
+        var cuts = action switch
+        {
+            FaultAction.Cut cut => cut.Links,
+            FaultAction.Flap flap => flap.Links,
+            FaultAction.Heal => [],
+            _ => (Set<Link>?)null,
+        };
+        if (clause is not null)
+        {
+            Add(new(TraceRing.Now, "", TraceKind.Fault, clause + _aim) { IsTold = true, Cuts = cuts });
+        }
+
+        _aim = "";
+    }
+
+    public void Heals(bool isAnyInForce)
+    {
+        if (isAnyInForce)
+        {
+            Add(new(TraceRing.Now, "", TraceKind.Fault, "all faults end") { IsTold = true, Cuts = [] });
+        }
+    }
+
+    private void Add(Happening happening)
+    {
+        if (_happenings.Count < MaxKept)
+        {
+            _happenings.Add(happening);
+        }
+    }
+
+    private static class CutWords
+    {
+        /// <summary>Nodes that lose the same peers are named together.</summary>
+        public static string Of(Set<Link> links)
+        {
+            var both = links.Where(link => links.Contains(new Link(link.To, link.From))).ToList();
+            var hub = both.CountBy(link => link.From).OrderByDescending(pair => pair.Value).Select(pair => pair.Key).ToList();
+            var clauses = both.Where(link => hub.IndexOf(link.From) < hub.IndexOf(link.To)).GroupBy(link => link.From, link => link.To)
+                .Select(same => $"{same.Key} is cut off from {string.Join(" and ", same)}");
+            return string.Join("; ", clauses.Concat(links.Except(both).Select(link => $"{link.To} no longer hears {link.From}")));
+        }
+    }
+}

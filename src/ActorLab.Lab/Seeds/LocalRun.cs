@@ -1,0 +1,110 @@
+using ActorLab.Applications;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Seeded;
+using static ActorLab.Lab.ReportPart;
+
+namespace ActorLab.Lab;
+
+/// <summary>One schedule of a test method with local actors. It holds if the method returns.</summary>
+internal static class LocalRun
+{
+    private const string Judge = "The test";
+    private const int MaxLogLines = 300;
+
+    private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
+
+    /// <param name="application">Has the test.</param>
+    /// <param name="test">Its name.</param>
+    /// <param name="recording">Is told what happens.</param>
+    /// <returns>What the test threw; null if it returned.</returns>
+    public static Task<Exception?> Start(Application application, string test, RunRecording recording)
+    {
+        var (world, program) = (World.Current, SeededProgram.Of(application, application.Nodes[0]));
+        var (process, ended) = (new SeededProcess(world, "test") { Title = Judge }, new TaskCompletionSource<Exception?>());
+        var guest = new Guest(process, new SeededNetwork(world))
+        {
+            Orders = test,
+            Sees = recording.Local,
+            Hear = (_, _, refusal) => world.End(
+                new Console.BadInput($"{Path.GetFileName(application.Nodes[0].Path)} cannot be simulated. {refusal}")),
+        };
+        application.Request.Environment.ToList().ForEach(pair => process.Variables[pair.Key] = pair.Value);
+        process.Print = line => recording.Print(process, line);
+        var hasReturned = false;
+        process.Ended += (code, uncaught) =>
+            ended.TrySetResult(uncaught ?? (hasReturned ? null : new InvalidOperationException($"It exited with code {code}.")));
+        program.Reset();
+        world.Post(process, () => program.Test(guest).ContinueWith(
+            done =>
+            {
+                hasReturned = true;
+                process.Exit(0, done.Exception?.InnerException ?? (done.IsCanceled ? new TaskCanceledException(done) : null));
+            },
+            CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default));
+        world.After(Limit, world.Host, () => ended.TrySetResult(
+            new TimeoutException("After an hour of virtual time it is still waiting: something that it awaits never comes.")));
+        return ended.Task;
+    }
+
+    public static TestRecord Do(
+        World world, Application application, SeedJob job, TestRequest request, RunRecording recording,
+        Func<TestRecord, TestRecord> measured)
+    {
+        var (began, thrown) = (0L, default(Exception));
+        var trouble = world.Run(async () =>
+        {
+            began = TraceRing.Now;
+            SeededRuns.StopInTime(world, job, () => "");
+            thrown = await Start(application, application.Request.Test!, recording).ConfigureAwait(false);
+            world.Log.Mix(thrown?.GetType().Name ?? "");
+        });
+        if (trouble is Console.BadInput)
+        {
+            throw trouble;
+        }
+
+        var record = measured(SeededRuns.Unfinished(request, trouble?.Message ?? "") with { Seconds = world.Now.TotalSeconds });
+        record = trouble is not null ? record : thrown is null
+            ? record with { Verdict = RunVerdict.Holds, Sentence = $"The test passed after {Counted.Of(world.Log.Count, "step")}." }
+            : record with
+            {
+                Verdict = RunVerdict.Broken,
+                Failure = Judge,
+                FailedAtSeconds = Math.Round(world.Now.TotalSeconds, 3),
+                Sentence = $"{Judge} threw {thrown.GetType().Name}: {SafeText.Shorten(thrown.Message.ReplaceLineEndings(" "), 600)}",
+            };
+        return job.Folder is null || world.IsStuck
+            ? record with { Folder = null }
+            : Keep(record, new RunTelling(recording, began), recording, began, thrown);
+    }
+
+    private static TestRecord Keep(TestRecord record, RunTelling telling, RunRecording recording, long began, Exception? thrown)
+    {
+        record = record with { Simulation = record.Simulation! with { Story = [.. telling.Messages()] } };
+        var picture = telling.PictureOf(
+            $"{record.Name}, seed {record.Seed}", null, long.MaxValue, actor => new(new NodeId("local"), actor), []);
+        var page = new ReportPage(
+            $"{record.Name}, seed {record.Seed}",
+            picture.Events.IsEmpty ? Empty : Section("The messages, in the order in which they were sent", DiagramHtml.Embedded(picture)),
+            thrown is null ? Empty : Section("The exception", Log(thrown.GetType().Name, $"{thrown}".Split('\n'))),
+            Section("The log", Log(
+                Counted.Of(recording.Logs.Count, "line"),
+                recording.Logs.TakeLast(MaxLogLines).Select(line => $"{(line.At - began) / 1e6,8:0.000}  {line.Text}"))))
+        {
+            Banner = TestPage.BannerOf(record),
+            Command = record.Command,
+        };
+        try
+        {
+            TestFolder.WritePlan(record.Folder!, FaultPlan.None);
+            page.Save(Path.Combine(record.Folder!, TestFolder.Page));
+            TestFolder.WriteResult(record);
+            return record;
+        }
+        catch (Console.CommandFailed e)
+        {
+            return record with { Folder = null, NotKept = e.Message };
+        }
+    }
+}

@@ -1,0 +1,117 @@
+using System.CommandLine;
+using System.CommandLine.Invocation;
+using ActorLab.Console;
+using ActorLab.Core;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Lab;
+
+/// <summary>Adds the runs of <c>lab simulate --app</c> to <c>lab replay</c>.</summary>
+internal static class ReplayApp
+{
+    private static readonly Option<string> Until = Switches.Text(
+        "--until", "Stop an application's run at this time of its story, and show what each node sees", "TIME", "the end");
+
+    private static readonly Option<bool> Debug = Switches.Flag(
+        "--debug", "Wait for a debugger before an application's run; with --until, break at that time");
+
+    public static Command AddTo(Command replay)
+    {
+        var ofRoles = (AsynchronousCommandLineAction)replay.Action!;
+        replay.Options.Add(Until);
+        replay.Options.Add(Debug);
+        replay.Description += "\nThe run.json of lab simulate --app builds and runs the application that it names: 1 if it fails, 0 if it "
+            + "holds, 3 if undecided.";
+        replay.SetAction((parsed, stopped) =>
+            parsed.GetRequiredValue<string[]>("file") is [var path] && StormFile.IsOne(path) ? Run(parsed, path)
+            : new Option[] { Until, Debug }.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } stray
+                ? throw new BadInput($"{stray.Name} is for a run of lab simulate --app: leave it out.")
+            : ofRoles.InvokeAsync(parsed, stopped));
+        return replay;
+    }
+
+    private static async Task<int> Run(ParseResult parsed, string path)
+    {
+        var (file, io, isOnCluster) = (StormFile.Load(path), PbmIo.OfProcess(), parsed.GetRequiredValue<bool>("--on-cluster"));
+        TimeSpan? until = parsed.GetResult(Until) is { Implicit: false }
+            ? TestCommand.TimeOf(Until.Name, parsed.GetRequiredValue(Until))
+            : null;
+        if (DiagramOutputs.AnyWanted(parsed) || parsed.GetRequiredValue<bool>("--keep"))
+        {
+            throw new BadInput("An application's replay takes only --until, --debug and --on-cluster: its report has the diagram.");
+        }
+
+        if (isOnCluster && (until is not null || parsed.GetRequiredValue(Debug) || file.Storm is null))
+        {
+            throw new BadInput(
+                "--on-cluster plays a cluster's faults in real time, so it takes no --until, --debug or test of local actors.");
+        }
+
+        var (renderer, root, exit) = (Renderers.For(io, json: false), Path.GetFullPath(TestFolder.Usual), JudgeCommand.Undecided);
+        var request = new TestRequest("replay", new Dictionary<string, string>(), file.Seed, file.Storm?.Time ?? default)
+        {
+            App = file.App,
+            Nodes = file.Nodes,
+            Recovery = file.Recovery,
+            OtherCommand = $"lab replay {ShellWord.Of(path)}{(isOnCluster ? " --on-cluster" : "")}",
+        };
+        TestFolder.Try(root);
+        using var signals = new StopSignals();
+        var job = new SeedJob(file.Seed, new Weather(ProcessFaults.None, null, null, null, file.Recovery))
+        {
+            Storm = file.Storm?.ToJson(),
+            Folder = TestFolder.For(root, request),
+            Command = request.Command(),
+            Until = until,
+            WaitsForDebugger = parsed.GetRequiredValue(Debug),
+        };
+        var trouble = await SimulateApp.TroubleOf(
+            async () => exit = await (isOnCluster
+                ? OnCluster(file, request, root, renderer, io.OutIsTerminal, signals.Token)
+                : Simulate(file, job, new SeedView(renderer, io.OutIsTerminal), signals.Token)).ConfigureAwait(false),
+            signals.Token).ConfigureAwait(false);
+        if (trouble is not null)
+        {
+            renderer.Show(new Output.Error(trouble));
+        }
+
+        return exit;
+    }
+
+    private static async Task<int> Simulate(StormFile file, SeedJob job, SeedView view, CancellationToken stopped)
+    {
+        using var pool = await SeedPool.Start(file.App, file.Nodes, view.Remark, stopped).ConfigureAwait(false);
+        AppRuns.Checked(file.Storm?.Plan ?? FaultPlan.None, NodeId.Range(pool.Application.Nodes.Count).ToSet(), isSimulated: true);
+        var record = (await pool.DoFresh(job, stopped).ConfigureAwait(false)).Record;
+        view.Show(record);
+        view.ShowStory(record);
+        if (record.TraceHash != file.TraceHash && record.Verdict != RunVerdict.Undecided)
+        {
+            view.Warn($"The faults and operations were the same, but not the steps (the file has {file.TraceHash}): "
+                + "the application, its packages, .NET or the lab has changed since.");
+        }
+
+        return record.Exit;
+    }
+
+    private static async Task<int> OnCluster(
+        StormFile file, TestRequest request, string root, IRenderer renderer, bool isTerminal, CancellationToken stopped)
+    {
+        var (storm, view) = (file.Storm!, new TestView(renderer, isTerminal));
+        var isOfClock = storm.Plan.Schedule.ToLookup(fault => fault.Action is FaultAction.Clock);
+        if (isOfClock[true].Any())
+        {
+            view.Row("left out", "the clock faults, because processes share this machine's clock");
+        }
+
+        await using var host = new AppTestLab(("sqlite", null));
+        var job = new TestJob(host, view, root, stopped);
+        await job.Run(request with { Storm = storm with { Plan = storm.Plan with { Schedule = [.. isOfClock[false]] } } }, 1, TimeSpan.Zero)
+            .ConfigureAwait(false);
+
+        // Processes keep no order of steps, so a run that holds there does not show that the failure is gone.
+        return job.Trouble is { } trouble ? throw new CommandFailed(trouble)
+            : job.Exit == ExitCode.Success ? JudgeCommand.Undecided
+            : job.Exit;
+    }
+}

@@ -1,0 +1,72 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Seeded;
+
+namespace ActorLab.Lab;
+
+/// <summary>The first line that a seeded host reads.</summary>
+/// <param name="Application">What it runs.</param>
+/// <param name="Scratch">A folder for its files, which the lab removes.</param>
+internal sealed record HostSetup(Application Application, string Scratch);
+
+/// <summary>The child process of <see cref="SeedWorker"/>. It reads a job from each line of its input, and answers with a line.</summary>
+internal static class SeededHostProgram
+{
+    public const string Name = "seeded-host";
+
+    /// <summary>Before an outcome, and before a sentence that ends the process. The application may write other lines.</summary>
+    public const string Outcome = "\u001eoutcome ", Refusal = "\u001erefusal ", Remark = "\u001eremark ";
+
+    public static int Run()
+    {
+        using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
+        using var lines = Input();
+        try
+        {
+            Terminal.Install();
+            Hooks.Install();
+            AppContext.SetSwitch("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", true); // it compiles anew for each host
+            World.Slow = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
+            var runs = new SeededRuns(AgentJson.Read<HostSetup>(lines.Take()));
+            runs.WarmUp();
+            while (true)
+            {
+                var job = AgentJson.Read<SeedJob>(lines.Take());
+                if (job.WaitsForDebugger)
+                {
+                    output.WriteLine($"\n{Remark}waiting for a debugger: attach one to process {Environment.ProcessId}");
+                    SpinWait.SpinUntil(() => Debugger.IsAttached);
+                }
+
+                output.WriteLine($"\n{Outcome}{AgentJson.Write(runs.Do(job))}");
+            }
+        }
+        catch (Exception e) when (e is CannotSimulate or Escaped or BadInput)
+        {
+            output.WriteLine(
+                $"\n{Refusal}{(e is BadInput ? ExitCode.BadInput : JudgeCommand.Undecided)} {e.Message.ReplaceLineEndings(" ")}");
+            return ExitCode.Failed;
+        }
+    }
+
+    /// <summary>The input ends when the lab does, however that ends, and then this process must not stay.</summary>
+    private static BlockingCollection<string> Input()
+    {
+        var lines = new BlockingCollection<string>();
+        new Thread(() =>
+        {
+            using var input = new StreamReader(System.Console.OpenStandardInput());
+            while (input.ReadLine() is { } line)
+            {
+                lines.Add(line);
+            }
+
+            Process.GetCurrentProcess().Kill();
+        })
+        { IsBackground = true }.Start();
+        return lines;
+    }
+}

@@ -1,0 +1,185 @@
+using System.CommandLine;
+using System.CommandLine.Invocation;
+using System.Globalization;
+using System.Text.Json;
+using ActorLab.Applications;
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Seeded;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Lab;
+
+/// <summary>Adds <c>--app</c> to <c>lab simulate</c>, which by itself knows only roles.</summary>
+internal static class SimulateApp
+{
+    private const int MaxRuns = 1_000_000;
+
+    private static readonly Option<string> Test = new("--test")
+    {
+        Description = "Run one test method with local actors under many schedules, in the place of a cluster",
+        HelpName = "CLASS.METHOD",
+    };
+
+    private static readonly Option<int?> Nodes = Switches.NumberIfGiven(
+        "--nodes", "How many nodes the application has", 1, Application.MaxNodes);
+    private static readonly Option<int?> Rate = Switches.NumberIfGiven("--rate", "The application's operations a second", 1, 1_000);
+    private static readonly Option<string> Recovery =
+        Switches.Text("--recovery", "How soon the application's nodes must serve after the healing", "TIME", "from its settings");
+
+    private static readonly Option<bool> KeepGoing = Switches.Flag(
+        "--keep-going", "Run all of the application's seeds, even after one has failed");
+    private static readonly Option<string> JUnit = Switches.Text(
+        "--junit", "Also write the application's verdicts as JUnit XML", "FILE", "none");
+
+    /// <summary>Those that say what runs. A machine that shares the work has them too.</summary>
+    public static IEnumerable<Option> Subject => [.. AppSwitches.All, AppSwitches.Settings, Nodes, Test];
+
+    public static Command AddTo(Command simulate)
+    {
+        var ofRoles = (SynchronousCommandLineAction)simulate.Action!;
+        Option[] own = [.. Subject, Rate, Recovery, KeepGoing, JUnit];
+        Array.ForEach(own, simulate.Options.Add);
+        simulate.Description += "\n\nWith --app, your own Akka.NET application runs from the seed. Its faults are those of "
+            + "lab test --app, and clock and aimed; all is the default. --out is a folder, --json prints a line for each run, "
+            + "and the first failure ends the search.";
+        simulate.SetAction(
+            parsed => SubjectOf(parsed, own) is var (app, nodes) ? Run(parsed, app, nodes) : Task.FromResult(ofRoles.Invoke(parsed)));
+        return simulate;
+    }
+
+    /// <param name="parsed">The command line.</param>
+    /// <param name="own">The switches that need <c>--app</c>.</param>
+    /// <returns>Null without <c>--app</c>.</returns>
+    public static (AppRequest App, int? Nodes)? SubjectOf(ParseResult parsed, IEnumerable<Option> own)
+    {
+        var settings = parsed.GetRequiredValue(AppSwitches.Settings);
+        if (AppSwitches.Read(parsed, settings, []) is not { } app)
+        {
+            return own.FirstOrDefault(option => IsGiven(parsed, option.Name)) is { } stray
+                ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.")
+                : null;
+        }
+
+        try
+        {
+            LabHocon.FromPairs(settings);
+        }
+        catch (NodeRefusal e)
+        {
+            throw new BadInput(e.Message);
+        }
+
+        return parsed.GetValue(Test) is { } test && (app.Apps.Count > 1 || test.Length == 0)
+            ? throw new BadInput("--test needs the name of a method, and one --app with the project or file that has it.")
+            : (app with { Test = parsed.GetValue(Test) }, parsed.GetValue(Nodes));
+    }
+
+    /// <summary>Turns what keeps a simulation from being made into its sentence, and the exit code for undecided.</summary>
+    public static async Task<string?> TroubleOf(Func<Task> work, CancellationToken stopped)
+    {
+        try
+        {
+            await work().ConfigureAwait(false);
+            stopped.ThrowIfCancellationRequested();
+            return null;
+        }
+        catch (OperationCanceledException) when (stopped.IsCancellationRequested)
+        {
+            return "The simulation was interrupted.";
+        }
+        catch (Exception e) when (e is CannotSimulate or CommandFailed or IOException)
+        {
+            return e.Message;
+        }
+    }
+
+    private static async Task<int> Run(ParseResult parsed, AppRequest app, int? nodes)
+    {
+        var (request, junit, io) = (RequestOf(parsed, app) with { Nodes = nodes }, Given(parsed, JUnit.Name), PbmIo.OfProcess());
+        var (renderer, spread) = (Renderers.For(io, json: false), SpreadLab.Of(parsed, null));
+        var (view, search) = (new SeedView(renderer, io.OutIsTerminal), default(SeedSearch));
+        if (junit is not null)
+        {
+            WholeFile.Try(junit, JUnitFile.What);
+        }
+
+        TestFolder.Try(request.Root);
+        using var signals = new StopSignals();
+        var trouble = await TroubleOf(
+            async () =>
+            {
+                using var pool = await SeedPool.Start(app, nodes, view.Remark, signals.Token).ConfigureAwait(false);
+
+                // Faults that make no sense are refused before any host starts.
+                (request.Weather with { Plan = null }).StormOf(request.Seed, pool.Application, patience: TimeSpan.FromSeconds(5));
+                search = new SeedSearch(pool, request, view, signals.Token);
+                await search.Search(spread).ConfigureAwait(false);
+                await search.Explain().ConfigureAwait(false);
+            },
+            signals.Token).ConfigureAwait(false);
+        List<TestRecord> records = [.. search?.Records ?? []];
+        if (trouble is not null && !records.Exists(record => record.Verdict != RunVerdict.Holds))
+        {
+            var seed = request.Seed + records.Count;
+            records.Add(new(app.Test ?? Path.GetFileName(app.Apps[0]), seed, request.CommandFor(seed), RunVerdict.Undecided, trouble)
+            {
+                Operations = new(0, 0, 0, 0, 0, 0),
+            });
+        }
+
+        if (junit is not null)
+        {
+            JUnitFile.Write(junit, records);
+        }
+
+        foreach (var record in parsed.GetRequiredValue<bool>("--json") ? records : [])
+        {
+            await io.Out.WriteLineAsync(record.ToJson()).ConfigureAwait(false);
+        }
+
+        await io.Out.FlushAsync().ConfigureAwait(false);
+        if (trouble is not null)
+        {
+            renderer.Show(new Output.Error(trouble));
+        }
+
+        return records.MaxBy(record => record.Verdict)!.Exit;
+    }
+
+    private static SeedRequest RequestOf(ParseResult parsed, AppRequest app)
+    {
+        string[] ofClusters = ["--faults", "--plan", "--time", "--rate", "--recovery", "--nodes", "--seeds", "--settings", "--arg"];
+        if (((string[])["--list", "--set", "--quiet", .. app.Test is null ? [] : ofClusters])
+            .FirstOrDefault(name => IsGiven(parsed, name)) is { } stray)
+        {
+            throw new BadInput($"{stray} does not apply to {(app.Test is null ? "an application" : "--test")}: leave it out.");
+        }
+
+        TimeSpan? Time(string name) => Given(parsed, name) is { } text ? TestCommand.TimeOf(name, text) : null;
+        var (plan, seed, runs) = (Given(parsed, "--plan"), parsed.GetRequiredValue<string>("--seed"), parsed.GetValue<int?>("--runs") ?? 1);
+        var weather = new Weather(
+            Given(parsed, "--faults") ?? (plan is null ? ProcessFaults.All : ProcessFaults.None),
+            plan is null ? null : JsonSerializer.Serialize(SimulateCommand.PlanIn(plan), FaultJson.Options),
+            Time("--time"), parsed.GetValue(Rate), Time(Recovery.Name));
+        return parsed.GetValue<string>("name") is not null ? throw new BadInput("lab simulate takes a scenario or --app, not both.")
+            : runs > MaxRuns ? throw new BadInput($"An application takes up to {MaxRuns:N0} runs at a time: go on with a later --seed.")
+            : !long.TryParse(seed, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var first)
+                ? throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(seed, 60)}\".")
+            : new SeedRequest(app, weather, first, runs, Path.GetFullPath(Given(parsed, "--out") ?? TestFolder.Usual))
+            {
+                PlanFile = plan,
+                Threads = parsed.GetRequiredValue<int>("--threads"),
+                ShrinkTime = Given(parsed, "--shrink-time") is "0" or "0s"
+                    ? TimeSpan.Zero
+                    : Time("--shrink-time") ?? TimeSpan.FromMinutes(1),
+                GoesOn = parsed.GetRequiredValue(KeepGoing),
+            };
+    }
+
+    private static bool IsGiven(ParseResult parsed, string name) =>
+        parsed.GetResult(name) is System.CommandLine.Parsing.OptionResult { Implicit: false };
+
+    private static string? Given(ParseResult parsed, string name) => IsGiven(parsed, name) ? parsed.GetValue<string>(name) : null;
+}

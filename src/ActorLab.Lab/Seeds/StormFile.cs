@@ -1,0 +1,76 @@
+using System.Text.Json;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>A simulated run of an application, for <c>lab replay</c>.</summary>
+/// <param name="SeededRun">The format's number, whose name tells this file from others.</param>
+/// <param name="App">Its paths are relative to the file, so the two can be committed together.</param>
+/// <param name="Nodes">What <c>--nodes</c> said.</param>
+/// <param name="Seed">Decides the order of steps.</param>
+/// <param name="Storm">Null for a test of local actors.</param>
+/// <param name="Recovery">What <c>--recovery</c> said.</param>
+/// <param name="TraceHash">Of the run, with the build that made it.</param>
+internal sealed record StormFile(int SeededRun, AppRequest App, int? Nodes, long Seed, Storm? Storm, TimeSpan? Recovery, string? TraceHash)
+{
+    public const string Name = "run.json";
+
+    private const int Format = 1, MaxBytes = 16 << 20;
+
+    private static readonly JsonSerializerOptions Options = new(FaultJson.Options) { WriteIndented = true };
+
+    public static bool IsOne(string path)
+    {
+        try
+        {
+            using var reader = new StreamReader(path);
+            var head = new char[200];
+            return new string(head, 0, reader.ReadBlock(head)).Contains("\"seededRun\"", StringComparison.Ordinal);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return false;
+        }
+    }
+
+    /// <exception cref="CommandFailed">It cannot be written.</exception>
+    public static string Save(TestRecord record, AppRequest app, int? nodes, string? storm, TimeSpan? recovery)
+    {
+        var path = Path.Combine(record.Folder!, Name);
+        var file = new StormFile(
+            Format, app with { Apps = [.. app.Apps.Select(one => Path.GetRelativePath(record.Folder!, one))] }, nodes, record.Seed,
+            storm is null ? null : Storm.Read(storm), recovery, record.TraceHash);
+        WholeFile.Write(path, "The run", JsonSerializer.Serialize(file, Options));
+        return path;
+    }
+
+    /// <exception cref="BadInput">It is damaged, or of a later version.</exception>
+    public static StormFile Load(string path)
+    {
+        try
+        {
+            var file = JsonSerializer.Deserialize<StormFile>(TextFile.Read(path, MaxBytes), Options);
+            if (file?.SeededRun != Format)
+            {
+                throw new BadInput($"{path} has format {file?.SeededRun}, and this version reads format {Format}: use a newer ActorLab.");
+            }
+
+            if (file.App?.Apps is not { Count: > 0 } apps
+                || (file.App.Test is null && file.Storm is not { Plan: not null, Time.TotalHours: > 0 and <= 6 })
+                || file.Storm?.Operations.Any(one => one is not { Client: >= 0, At.Ticks: >= 0 }) == true
+                || file.Storm?.Aims.Any(one => one is not { From.Ticks: >= 0, Delay.Ticks: >= 0, For.Ticks: >= 0 }) == true)
+            {
+                throw new JsonException("It lacks its application or its storm, or has a time below 0.");
+            }
+
+            var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+            return file with { App = file.App with { Apps = [.. apps.Select(one => TestView.Shown(Path.GetFullPath(one, folder)))] } };
+        }
+        catch (Exception e) when (e is JsonException or FormatException or IOException or NotSupportedException)
+        {
+            throw new BadInput($"{SafeText.Shorten(path, 200)} is not a whole run: {e.Message}");
+        }
+    }
+}

@@ -1,0 +1,68 @@
+using ActorLab.Specs.Applications;
+
+namespace ActorLab.Specs.Seeded;
+
+/// <summary><c>lab simulate --test</c>, with the methods of <c>tests/LocalActors</c>.</summary>
+public sealed class LocalActorSpecs : IDisposable
+{
+    private readonly Workplace _here = new();
+
+    [Theory]
+    [InlineData("Everything")]
+    [InlineData("Waits_end_on_time")]
+    [InlineData("Locks_keep_others_out")]
+    [InlineData("WithTestKit.Expects")]
+    public async Task Ordinary_code_holds_and_repeats(string test) =>
+        Assert.Contains("2 seeds ran twice", await Simulate(0, test, "--runs", "45"), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("Wrong.Thread", @"starts a thread named ""mailer"" through Thread.Start in Wrong.Thread \(Wrong.cs, line \d+\)")]
+    [InlineData("Wrong.Socket", "opens a socket through new TcpListener in Wrong.Socket")]
+    [InlineData("Wrong.Name", "looks up the host localhost through Dns.GetHostEntry")]
+    [InlineData("Wrong.Program", "starts the program true")]
+    [InlineData("Wrong.Spin", "waits for the clock in a loop")]
+    [InlineData("Wrong.Restless", "has not come to rest .* continues Wrong.Restless")]
+    [InlineData("Wrong.Static", "Two runs of seed 1 differ. They part at step 3")]
+    [InlineData("Wrong.FailsLater", "was not confirmed")]
+    public async Task What_escapes_or_does_not_repeat_is_undecided(string test, string sentence) =>
+        Assert.Matches(sentence, await Simulate(3, test, "--runs", "5"));
+
+    [Fact]
+    public async Task A_race_is_found_under_some_schedules_and_its_file_replays_it()
+    {
+        var runs = Workplace.RunsIn(await Simulate(1, "Race", "--runs", "20", "--keep-going", "--json"));
+        Assert.Equal(["broken", "holds"], runs.Select(run => (string)run["verdict"]!).Distinct().Order());
+        var failed = runs.First(run => run["replay"] is not null);
+        Assert.Contains((string)failed["traceHash"]!, await _here.Lab(1, "replay", (string)failed["replay"]!), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Deadlock", "still waiting")]
+    [InlineData("Exits", "exited with code 0")]
+    public async Task A_test_that_never_returns_is_broken(string test, string sentence) =>
+        Assert.Contains(sentence, await Simulate(1, test), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("Nothing", "no method called Nothing")]
+    [InlineData("Unawaited", "is async void")]
+    public async Task A_test_that_cannot_be_run_is_bad_input(string test, string sentence) =>
+        Assert.Contains(sentence, await Simulate(2, test), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task From_xunit_a_failure_names_its_seed_and_its_replay()
+    {
+        var run = await LabTest.Explore<LocalActorSpecs>(nameof(FirstComeFirstServed), runs: 30);
+        Assert.Matches(@"(?s)seed \d+: broken.*lab replay \S+run.json", Assert.Throws<SpecFailure>(run.RequireHolds).Message);
+    }
+
+    public void Dispose() => _here.Dispose();
+
+    private static async Task FirstComeFirstServed()
+    {
+        var (first, second) = (Task.Run(() => 1), Task.Run(() => 2));
+        Assert.Same(first, await Task.WhenAny(first, second));
+    }
+
+    private Task<string> Simulate(int exit, string test, params string[] more) =>
+        _here.Lab(exit, ["simulate", "--app", Apps.LocalActors, "--test", test, "--threads", "1", .. more]);
+}

@@ -1,0 +1,77 @@
+using System.Xml.Linq;
+using ActorLab.Agent;
+using ActorLab.Specs.Applications;
+
+namespace ActorLab.Specs.Seeded;
+
+/// <summary><c>lab simulate --app</c> with whole clusters.</summary>
+public sealed class SeededClusterSpecs : IDisposable
+{
+    private readonly Workplace _here = new();
+
+    /// <summary>Which seeds meet a gap of Akka's resolver depends on the build, so one or two may fail.</summary>
+    [Fact]
+    public async Task Twenty_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
+        "(?s)runs that held +(18|19|20) of 20.*equal trace hashes in both processes +20 of 20",
+        await _here.Lab(0, "bench", "seeded", "--app", Apps.Example("shop.cs"), "--runs", "20"));
+
+    [Fact]
+    public async Task A_lost_write_is_shrunk_told_and_replayed()
+    {
+        var output = await _here.Lab(
+            1, "simulate", "--app", Apps.Example("shop.cs"), "--env", "MISTAKE=ReplyBeforePersist", "--faults", "crash.write=5s",
+            "--time", "10s", "--runs", "20", "--threads", "1", "--json", "--junit", "runs.xml");
+        Assert.Matches("(?s)Shrunk from .* to 1 fault and [12] operations?:.*asks add .*: acknowledged.*killed before a write", output);
+        Assert.Single(XDocument.Load(Path.Combine(_here.Folder, "runs.xml")).Descendants("failure"));
+
+        var file = (string)Workplace.RunsIn(output)[^1]["replay"]!;
+        Assert.Contains("What happened", await File.ReadAllTextAsync(Path.Combine(Path.GetDirectoryName(file)!, "report.html")));
+        Assert.DoesNotContain("not the steps", await _here.Lab(1, "replay", file), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_bare_program_without_a_host_is_judged_and_a_replay_stops_where_it_is_told()
+    {
+        var autoDown = "akka.cluster.downing-provider-class=\"Akka.Cluster.AutoDowning, Akka.Cluster\"";
+        var output = await _here.Lab(
+            1, "simulate", "--app", Apps.Plain, "--settings", autoDown, "--settings", "akka.cluster.auto-down-unreachable-after=2s",
+            "--faults", "partition.isolate=5s", "--runs", "20", "--shrink-time", "0", "--threads", "1", "--json");
+        var failed = Workplace.RunsIn(output)[^1];
+        Assert.Matches("One Instance|Whole Cluster", (string)failed["failure"]!);
+        Assert.Matches(
+            "Stopped at 0.5 s, after step .* n1 sees n1 Up, n2 Up, n3 Up",
+            await _here.Lab(3, "replay", (string)failed["replay"]!, "--until", "500ms"));
+    }
+
+    [Fact]
+    public async Task From_xunit_each_node_has_its_own_clock()
+    {
+        (await LabTest.Simulate<Clocks>("--faults", "stop,pause", "--runs", "3", "--threads", "1")).RequireHolds();
+        var skewed = await LabTest.Simulate<Clocks>("--faults", "clock=1h", "--shrink-time", "0");
+        Assert.Equal("Clocks agree", skewed.Failure);
+    }
+
+    [Theory]
+    [InlineData("--faults", "disk", "fault of an application")]
+    [InlineData("--faults", "clock=soon", "how far a clock may be off")]
+    [InlineData("--quiet", "1s", "does not apply to an application")]
+    [InlineData("--journal", "as-configured", "reaches no real database")]
+    public async Task Bad_input_gets_a_sentence(string name, string value, string sentence) =>
+        Assert.Contains(sentence, await _here.Lab(2, "simulate", "--app", Apps.Plain, name, value), StringComparison.Ordinal);
+
+    public void Dispose() => _here.Dispose();
+
+    private sealed class Clocks : ClusterApp
+    {
+        public Clocks()
+        {
+            Nodes<PlainApp.Program>(3);
+            Operation("skew", (node, _) => Task.FromResult(Math.Round(
+                (DateTime.UtcNow - DateTime.UnixEpoch - node.System.Scheduler.MonotonicClock).TotalSeconds)));
+            Finally("Clocks agree", (node, calls) => Task.FromResult(
+                calls.Where(call => call.IsAcknowledged).DistinctBy(call => $"{call.Reply}").Count() > 1
+                    ? $"{node.Name} has seen several."
+                    : null));
+        }
+    }
+}

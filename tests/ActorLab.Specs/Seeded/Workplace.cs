@@ -1,0 +1,39 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using ActorLab.Lab;
+using ActorLab.Specs.Processes;
+
+namespace ActorLab.Specs.Seeded;
+
+/// <summary>A folder in which <c>lab</c> runs, and which is removed afterwards.</summary>
+internal sealed class Workplace : IDisposable
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    public string Folder { get; } = LabProcess.NewFolder();
+
+    /// <returns>All that it printed.</returns>
+    public async Task<string> Lab(int exit, params string[] arguments)
+    {
+        var start = OwnProgram.StartInfo(arguments);
+        start.WorkingDirectory = Folder;
+        using var lab = Process.Start(start)!;
+        try
+        {
+            var text = string.Join('\n', await Task.WhenAll(lab.StandardOutput.ReadToEndAsync(), lab.StandardError.ReadToEndAsync())
+                .WaitAsync(Limit));
+            await lab.WaitForExitAsync();
+            Assert.True(lab.ExitCode == exit, $"lab {string.Join(' ', arguments)} ended with {lab.ExitCode}:\n{text}");
+            return text;
+        }
+        finally
+        {
+            lab.Kill();
+        }
+    }
+
+    public static List<JsonNode> RunsIn(string output) =>
+        [.. output.Split('\n').Where(line => line.StartsWith('{')).Select(line => JsonNode.Parse(line)!)];
+
+    public void Dispose() => Directory.Delete(Folder, recursive: true);
+}

@@ -1,0 +1,38 @@
+using System.Security.Cryptography;
+using ActorLab.Seeded;
+
+namespace ActorLab.Tests.Seeded;
+
+public sealed class PrivateRuntimeTests : IDisposable
+{
+    private readonly DirectoryInfo _cache = Directory.CreateTempSubdirectory("actorlab-cache-");
+
+    [Fact]
+    public async Task Two_makers_at_once_leave_one_copy_and_the_installed_runtime_as_it_was()
+    {
+        var installed = SHA256.HashData(await File.ReadAllBytesAsync(typeof(object).Assembly.Location));
+        using var both = new Barrier(2);
+        var made = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Factory.StartNew(
+            () => PrivateRuntime.Require(_cache.FullName, _ => both.SignalAndWait()),
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+
+        Assert.Equal(made[0], made[1]);
+        Assert.Equal(Path.GetDirectoryName(made[0]), Assert.Single(_cache.GetDirectories()).FullName);
+        Assert.Equal(made[0], PrivateRuntime.Require(_cache.FullName, _ => Assert.Fail("It is made again.")));
+        Assert.Equal(installed, SHA256.HashData(await File.ReadAllBytesAsync(typeof(object).Assembly.Location)));
+    }
+
+    [Fact]
+    public void A_runtime_that_lacks_a_hook_is_refused_by_name_and_version()
+    {
+        var refusal = Assert.Throws<CannotSimulate>(
+            () => PrivateRuntime.Require(_cache.FullName, _ => { }, ("Gone", new HookAttribute("System.DateTime", "Yesterday()"))));
+        Assert.StartsWith($".NET {Environment.Version} lacks System.DateTime.Yesterday()", refusal.Message, StringComparison.Ordinal);
+        Assert.Empty(_cache.GetFileSystemInfos());
+    }
+
+    [Fact]
+    public void The_installed_runtime_is_refused() => Assert.Throws<CannotSimulate>(Hooks.Install);
+
+    public void Dispose() => _cache.Delete(recursive: true);
+}
