@@ -13,13 +13,15 @@ public sealed class Basket : ReceivePersistentActor
     private readonly Mistake _mistake;
     private int _writes;
 
-    public Basket(string id, Mistake mistake)
+    public Basket(string id, Mistake mistake, bool fencesReads)
     {
         (PersistenceId, _mistake) = ($"basket-{id}", mistake);
         Recover<Added>(added => _items[added.Request] = added.Item);
         Command<Add>(add => Sender.Tell(new Done()), add => _items.ContainsKey(add.Request));
         Command<Add>(Store);
-        Command<Get>(_ => Sender.Tell(new Items([.. _items.Values])));
+        Recover<Fence>(_ => { });
+        Command<Get>(_ => Persist(new Fence(), _ => Answer()), _ => fencesReads);
+        Command<Get>(_ => Answer());
         Command<Close>(_ => Context.Stop(Self));
     }
 
@@ -29,6 +31,8 @@ public sealed class Basket : ReceivePersistentActor
     }
 
     public override string PersistenceId { get; }
+
+    private void Answer() => Sender.Tell(new Items([.. _items.Values]));
 
     private void Store(Add add)
     {

@@ -8,7 +8,7 @@ public sealed class Orders : ReceivePersistentActor
 {
     private readonly List<long> _numbers = [];
 
-    public Orders()
+    public Orders(bool fencesReads)
     {
         Recover<Placed>(placed => _numbers.Add(placed.Number));
         Command<Place>(place => Persist(new Placed(place.Number), placed =>
@@ -16,10 +16,14 @@ public sealed class Orders : ReceivePersistentActor
             _numbers.Add(placed.Number);
             Sender.Tell(placed);
         }));
-        Command<Get>(_ => Sender.Tell(new Book([.. _numbers])));
+        Recover<Fence>(_ => { });
+        Command<Get>(_ => Persist(new Fence(), _ => Answer()), _ => fencesReads);
+        Command<Get>(_ => Answer());
     }
 
     public override string PersistenceId => "orders";
+
+    private void Answer() => Sender.Tell(new Book([.. _numbers]));
 
     public sealed record Place(long Number);
 

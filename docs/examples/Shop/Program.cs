@@ -4,8 +4,9 @@ using Shop;
 var builder = WebApplication.CreateBuilder(args);
 var mistake = builder.Configuration.GetValue<Mistake>("MISTAKE");
 var clockError = builder.Configuration.GetValue<TimeSpan>("CLOCK_ERROR");
+var fencesReads = builder.Configuration.GetValue<bool>("FENCED_READS");
 
-builder.Services.AddAkka("shop", akka => akka.AddShop(builder.Configuration.GetConnectionString("Shop")!, mistake));
+builder.Services.AddAkka("shop", akka => akka.AddShop(builder.Configuration.GetConnectionString("Shop")!, mistake, fencesReads));
 builder.Services.AddSingleton(services => new Baskets(services.GetRequiredService<IRequiredActor<Basket>>(), mistake));
 builder.Services.AddSingleton(services => new Prices(services.GetRequiredService<Akka.Actor.ActorSystem>(), clockError, mistake));
 

@@ -30,7 +30,7 @@ public static class ShopSetup
         akka.cluster.auto-down-unreachable-after = 6s
         """;
 
-    public static void AddShop(this AkkaConfigurationBuilder akka, string database, Mistake mistake)
+    public static void AddShop(this AkkaConfigurationBuilder akka, string database, Mistake mistake, bool fencesReads)
     {
         string[] seeds = ["akka.tcp://shop@a.shop.invalid:4053", "akka.tcp://shop@b.shop.invalid:4053"];
         akka.WithRemoting("0.0.0.0", 4053, publicHostname: "this.shop.invalid")
@@ -59,18 +59,17 @@ public static class ShopSetup
         }
 
         akka.WithShardRegion<Basket>(
-                "baskets", id => Props.Create(() => new Basket(id, mistake)), new BasketRouting(mistake),
+                "baskets", id => Props.Create(() => new Basket(id, mistake, fencesReads)), new BasketRouting(mistake),
                 new ShardOptions { StateStoreMode = StateStoreMode.DData, HandOffStopMessage = new Basket.Close() })
-            .WithSingleton<Orders>("orders", OrdersProps(mistake))
+            .WithSingleton<Orders>("orders", OrdersProps(Props.Create(() => new Orders(fencesReads)), mistake))
             .WithActors((system, registry) => registry.Register<Quotes>(system.ActorOf(Props.Create(() => new Quotes(mistake)), "quotes")));
     }
 
     /// <summary>A persistent actor stops when a write fails. A shard starts its entities again; nobody does that for a singleton.</summary>
-    private static Props OrdersProps(Mistake mistake) => mistake == Mistake.NoBackoff
-        ? Props.Create<Orders>()
+    private static Props OrdersProps(Props book, Mistake mistake) => mistake == Mistake.NoBackoff
+        ? book
         : BackoffSupervisor.Props(Backoff.OnStop(
-            Props.Create<Orders>(), "book", TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(2),
-            randomFactor: 0.2, maxNrOfRetries: -1));
+            book, "book", TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(2), randomFactor: 0.2, maxNrOfRetries: -1));
 
     private sealed class BasketRouting(Mistake mistake) : IMessageExtractor
     {
