@@ -13,6 +13,9 @@ internal static class PrivateRuntime
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
     private const int Revision = 1;
 
+    /// <summary>Lists a copy's files, because a tool that cleans caches may take some of them.</summary>
+    private const string Contents = "contents.txt";
+
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
 
     public static string UsualCache => Path.Combine(
@@ -22,7 +25,7 @@ internal static class PrivateRuntime
         "actorlab");
 
     /// <summary>
-    /// Makes the copy if it is not there. It gets its name only when it is whole, so several processes may do this at once.
+    /// Makes the copy if it is missing or damaged. It gets its name only when it is whole, so several processes may do this at once.
     /// </summary>
     /// <param name="cache">Where copies are kept.</param>
     /// <param name="making">Called before a copy is made, with its folder.</param>
@@ -40,6 +43,11 @@ internal static class PrivateRuntime
         var folder = Path.GetFullPath(Path.Combine(cache, $"runtime-{Environment.Version}-{hash}"));
         try
         {
+            if (Directory.Exists(folder) && !IsWhole(folder))
+            {
+                Discard(folder);
+            }
+
             if (!Directory.Exists(folder))
             {
                 making(folder);
@@ -62,6 +70,35 @@ internal static class PrivateRuntime
         $"{RuntimeInformation.FrameworkDescription} lacks {member}, which the simulation relies on: "
         + "use a newer ActorLab, or lab test --app, which needs no hooks.");
 
+    private static IEnumerable<string> ContentsOf(string folder) => new DirectoryInfo(folder)
+        .EnumerateFiles("*", SearchOption.AllDirectories).Select(file => $"{file.Length} {Path.GetRelativePath(folder, file.FullName)}");
+
+    private static bool IsWhole(string folder)
+    {
+        try
+        {
+            return File.ReadAllLines(Path.Combine(folder, Contents)) is [_, ..] listed && !listed.Except(ContentsOf(folder)).Any();
+        }
+        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return false;
+        }
+    }
+
+    private static void Discard(string folder)
+    {
+        try
+        {
+            var aside = $"{folder}.{Guid.NewGuid():N}.part";
+            Directory.Move(folder, aside);
+            Directory.Delete(aside, recursive: true);
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // Another process saw the damage too.
+        }
+    }
+
     private static void Make(string folder, string core, List<string> frameworks, List<(string, HookAttribute)> hooks)
     {
         var (root, draft) = (Path.GetFullPath("../../..", core), $"{folder}.{Guid.NewGuid():N}.part");
@@ -78,6 +115,7 @@ internal static class PrivateRuntime
             }
 
             Patcher.Patch(core, Path.Combine(draft, Path.GetRelativePath(root, core)), hooks);
+            File.WriteAllLines(Path.Combine(draft, Contents), ContentsOf(draft).ToList());
             Directory.Move(draft, folder);
         }
         catch (IOException) when (Directory.Exists(folder))

@@ -23,6 +23,17 @@ public sealed class PrivateRuntimeTests : IDisposable
     }
 
     [Fact]
+    public void A_damaged_copy_is_made_again()
+    {
+        var program = PrivateRuntime.Require(_cache.FullName, _ => { });
+        var length = new FileInfo(program).Length;
+        File.WriteAllText(program, "");
+
+        Assert.Equal(length, new FileInfo(PrivateRuntime.Require(_cache.FullName, _ => { })).Length);
+        Assert.Single(_cache.GetDirectories());
+    }
+
+    [Fact]
     public void A_runtime_that_lacks_a_hook_is_refused_by_name_and_version()
     {
         var refusal = Assert.Throws<CannotSimulate>(
