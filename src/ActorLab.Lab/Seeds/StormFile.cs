@@ -51,7 +51,10 @@ internal sealed record StormFile(int SeededRun, AppRequest App, int? Nodes, long
     {
         try
         {
-            var file = JsonSerializer.Deserialize<StormFile>(TextFile.Read(path, MaxBytes), Options);
+            var text = TextFile.Read(path, MaxBytes);
+            var file = JsonShape.SyntaxMistake(text) is { } mistake
+                ? throw new JsonException(mistake)
+                : JsonSerializer.Deserialize<StormFile>(text, Options);
             if (file?.SeededRun != Format)
             {
                 throw new BadInput($"{path} has format {file?.SeededRun}, and this version reads format {Format}: use a newer ActorLab.");

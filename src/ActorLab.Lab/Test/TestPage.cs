@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
@@ -61,7 +62,15 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     ];
 
     private static string TextOf(object? value) => SafeText.Shorten(
-        value switch { null => "", PlainCall call => $"{call.F} {call.Key} {call.Value}", string or Txn or System.Text.Json.Nodes.JsonNode => $"{value}", _ => Canonical.Text(value) }, MaxLetters);
+        value switch
+        {
+            null => "",
+            PlainCall call => $"{call.F} {call.Key} {call.Value}",
+            JsonArray or JsonObject => ((JsonNode)value).ToJsonString(),
+            string or Txn or JsonNode => $"{value}",
+            _ => Canonical.Text(value),
+        },
+        MaxLetters);
 
     /// <summary>The judge's own picture if it has one, and otherwise the operations that began closest to the failure.</summary>
     private ReportPart Around(RunFinding failure)
