@@ -25,6 +25,13 @@ internal sealed record StormFile(int SeededRun, AppRequest App, int? Nodes, long
     {
         try
         {
+            // A pipe has no length. Reading it would wait, or take bytes that the next reader needs.
+            var file = new FileInfo(path);
+            if ((file.ResolveLinkTarget(returnFinalTarget: true) ?? file) is not FileInfo { Length: > 0 })
+            {
+                return false;
+            }
+
             using var reader = new StreamReader(path);
             var head = new char[200];
             return new string(head, 0, reader.ReadBlock(head)).Contains("\"seededRun\"", StringComparison.Ordinal);
