@@ -93,7 +93,7 @@ public sealed class AppUpSpecs
     [InlineData("has no cluster: call WithClustering", "hocon", "akka.actor.provider=remote")]
     [InlineData(
         "provider that the lab cannot configure", "hocon", "akka.actor.provider=\"Akka.Cluster.ClusterActorRefProvider,Akka.Cluster\"")]
-    [InlineData("add --journal as-configured", "hocon", "akka.persistence.journal.mongo.connection-string=\"mongodb://db.invalid\"")]
+    [InlineData("with --journal as-configured", "hocon", "akka.persistence.journal.mongo.connection-string=\"mongodb://db.invalid\"")]
     [InlineData("min-nr-of-members is 4: start that many", "hocon", "akka.cluster.min-nr-of-members=4")]
     [InlineData("binds a fixed port of its own", "binds", null)]
     public async Task A_program_that_cannot_be_a_node_gets_one_sentence(string sentence, params string?[] arguments)
