@@ -99,6 +99,12 @@ public sealed class Replayed
     /// <param name="fairness">The fairness conditions to apply; null for the scenario's own.</param>
     public string? WhyNot(Property? property, Seq<Fairness>? fairness = null) => _judge.WhyNot(property, fairness ?? _fairness);
 
+    /// <summary>Reads the last world.</summary>
+    internal T InTheEnd<T>(Func<IWorld, T> read) => _judge.ReadLast(read);
+
+    /// <summary>The number of steps after which no run avoids the violation; 0 if none ever did.</summary>
+    internal int PointOfNoReturn(Property.Always property) => _judge.PointOfNoReturn(property);
+
     public override string ToString() => Story.ToString();
 }
 
@@ -123,12 +129,15 @@ public sealed record Story(Seq<StoryStep> Boots, Seq<StoryStep> Steps)
     public Seq<MessageUnderWay>? UnderWay { get; init; }
 
     /// <summary>Formats the story with one line per step, followed by what the step changed and sent.</summary>
-    public override string ToString()
+    public override string ToString() => Marked((_, _) => []);
+
+    /// <param name="marks">The lines to add below a step, given its number: from 1, and 0 for a first boot.</param>
+    internal string Marked(Func<StoryStep, int, IEnumerable<string>> marks)
     {
         var text = new StringBuilder();
         foreach (var step in Boots.Where(step => !step.Effects.IsEmpty || !step.Changed.IsEmpty || step.Error is not null))
         {
-            Append(text, "-", step);
+            Append(text, "-", step, marks(step, 0));
         }
 
         for (var i = 0; i < Steps.Count; i++)
@@ -138,16 +147,16 @@ public sealed record Story(Seq<StoryStep> Boots, Seq<StoryStep> Steps)
                 text.Append("    the rest repeats forever:\n");
             }
 
-            Append(text, $"{i + 1}", Steps[i]);
+            Append(text, $"{i + 1}", Steps[i], marks(Steps[i], i + 1));
         }
 
         return text.ToString();
     }
 
-    private static void Append(StringBuilder text, string number, StoryStep step)
+    private static void Append(StringBuilder text, string number, StoryStep step, IEnumerable<string> marks)
     {
         text.Append(number.PadLeft(3)).Append(' ').Append(step.Text).Append('\n');
-        foreach (var line in Details(step).Concat(step.Boots.SelectMany(Details)).Where(line => line is not null))
+        foreach (var line in Details(step).Concat(step.Boots.SelectMany(Details)).Concat(marks).Where(line => line is not null))
         {
             text.Append("      ").Append(line).Append('\n');
         }

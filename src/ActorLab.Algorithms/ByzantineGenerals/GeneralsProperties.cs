@@ -12,11 +12,18 @@ public sealed class GeneralsProperties(Council council)
     [
         new Property.Always(
             "IC1", "All loyal lieutenants obey the same order.",
-            world => Decisions(world, council.Generals.Where(general => !council.Commanders.Contains(general))).Count <= 1),
+            world => Decisions(world, council.Generals.Where(general => !council.Commanders.Contains(general))).Count <= 1)
+        {
+            Explain = Obeyed,
+        },
         new Property.Always(
             "IC2", "If the commanding general is loyal, then every loyal lieutenant obeys the order he sends.",
             world => council.Commanders.All(commander => OrderOf(world, commander) is not { } order
-                || Decisions(world, council.Generals).All(decision => decision == order))),
+                || Decisions(world, council.Generals).All(decision => decision == order)))
+        {
+            Explain = world => string.Concat(council.Commanders.Select(commander =>
+                $"the loyal commander {commander} ordered {OrderOf(world, commander)}, but ")) + Obeyed(world),
+        },
     ];
 
     /// <summary>
@@ -89,6 +96,10 @@ public sealed class GeneralsProperties(Council council)
 
     private static IEnumerable<Loyal> Decided(IWorld world) =>
         world.All<Loyal>().Select(loyal => loyal.State).Where(loyal => loyal.Decision is not null);
+
+    private string Obeyed(IWorld world) => string.Join(" and ", world.All<Loyal>()
+        .Where(loyal => loyal.State.Decision is not null && !council.Commanders.Contains(loyal.Address.Node))
+        .Select(loyal => $"the loyal lieutenant {loyal.Address.Node} obeys {loyal.State.Decision}"));
 
     private List<string> Opinions(IWorld world) =>
         [.. council.Commanders.Select(commander => OrderOf(world, commander)).OfType<string>().Distinct()];

@@ -39,6 +39,48 @@ internal sealed class StoryJudge
         };
     }
 
+    public T ReadLast<T>(Func<IWorld, T> read)
+    {
+        _view.Show(_worlds[^1]);
+        return read(_view);
+    }
+
+    /// <summary>The number of steps after which no run avoids the violation. A search that grows too large counts as a way out.</summary>
+    public int PointOfNoReturn(Property.Always property)
+    {
+        const int maxWorlds = 5_000, maxDepth = 100;
+        var isDoomed = new Dictionary<Fingerprint, bool>();
+        var successors = new Successors(_space);
+        var steps = _worlds.Count - 1;
+        while (steps > 0 && IsDoomed(_worlds[steps - 1], 0))
+        {
+            steps--;
+        }
+
+        return steps;
+
+        bool IsDoomed(int[] world, int depth)
+        {
+            var print = Successors.Of(_space, world);
+            if (Holds(property.Holds, world) != true)
+            {
+                return true;
+            }
+
+            // A world that is met again on its own path is on a cycle, which is a way out.
+            if (!isDoomed.TryAdd(print, false) || isDoomed.Count > maxWorlds || depth > maxDepth)
+            {
+                return isDoomed[print];
+            }
+
+            successors.From(world, print);
+            _space.Steps(world, successors, learn: true);
+            var next = Enumerable.Range(0, successors.Count).Where(step => !successors.HasFailedAt(step) && !successors.StaysAt(step))
+                .Select(step => successors.Build(step).ToArray()).ToList();
+            return isDoomed[print] = next.Count > 0 && next.TrueForAll(one => IsDoomed(one, depth + 1));
+        }
+    }
+
     private string? WhyNoDeadlock(int[] last)
     {
         var steps = new Successors(_space);

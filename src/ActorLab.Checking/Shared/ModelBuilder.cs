@@ -105,6 +105,10 @@ public sealed class ModelBuilder(string name)
     public void Always(string name, string claim, Func<State, bool> holds) =>
         Add(new Property.Always(name, claim, Lift(holds)));
 
+    /// <summary>Adds a safety property, and a clause with the values that violate it: see <see cref="Property.Always.Explain"/>.</summary>
+    public void Always(string name, string claim, Func<State, bool> holds, Func<State, string> explain) =>
+        Add(new Property.Always(name, claim, Lift(holds)) { Explain = world => explain(((SharedView)world).State) });
+
     /// <summary>Adds a condition that must be true in at least one reachable world.</summary>
     public void Sometimes(string name, string claim, Func<State, bool> reached) =>
         Add(new Property.Sometimes(name, claim, Lift(reached)));

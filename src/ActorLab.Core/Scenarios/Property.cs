@@ -69,6 +69,12 @@ public abstract record Property(string Name, string Claim)
         /// verdict on it.
         /// </summary>
         public Coverage? Covers { get; init; }
+
+        /// <summary>
+        /// Given a world that violates the property, returns a clause with the values at fault, such as <c>x is 1, but 2 threads have
+        /// written</c>. A counterexample ends with it. If null, it ends with the fields that the property read.
+        /// </summary>
+        public Func<IWorld, string?>? Explain { get; init; }
     }
 
     /// <summary>

@@ -43,9 +43,10 @@ public static class Increment
         }
 
         bool IsInside(State s, NodeId id) => thread.At(s, id) is "read" or "write";
+        int Written(State s) => threads.Count(id => thread.At(s, id) is "release" or Process<NodeId>.Done);
         m.Always(
-            "fin", "The number is how many threads have written.",
-            s => x[s] == threads.Count(id => thread.At(s, id) is "release" or Process<NodeId>.Done));
+            "fin", "The number is how many threads have written.", s => x[s] == Written(s),
+            s => $"x is {x[s]}, but {Written(s)} threads have written");
         if (locked)
         {
             m.Always("no interloping", "Only one thread reads or writes.", s => threads.Count(id => IsInside(s, id)) <= 1);

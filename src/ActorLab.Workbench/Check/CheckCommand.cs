@@ -31,6 +31,7 @@ internal static class CheckCommand
     private static readonly Option<string[]> Property = new("--property") { Description = "Judge this property; repeatable", HelpName = "NAME" };
     private static readonly Option<bool> Symmetry = Switches.Flag("--symmetry", "Treat worlds that differ only in node names as one");
     private static readonly Option<bool> Valency = Switches.Flag("--valency", "For a consensus scenario: which decisions every world can still reach");
+    private static readonly Option<bool> Example = Switches.Flag("--example", "If nothing is violated, tell one run step by step");
     private static readonly Option<bool> All = Switches.Flag("--all", "Continue after the first violation");
     private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop at this many distinct worlds", "N", "none");
     private static readonly Option<int?> MaxDepth = Switches.NumberIfGiven("--max-depth", "Explore no deeper than this many steps", 0, int.MaxValue);
@@ -51,7 +52,7 @@ internal static class CheckCommand
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[
             Set, List, Lossy, Duplicating, Fifo, NoOpsStay, LastDelivered, OneCopy, Crashes, Drops, Duplicates, Property, Symmetry, Valency, All,
-            MaxStates, MaxDepth, Memory, Threads, Out, Json])
+            Example, MaxStates, MaxDepth, Memory, Threads, Out, Json])
         {
             command.Options.Add(option);
         }
@@ -96,12 +97,20 @@ internal static class CheckCommand
 
         if (parsed.GetRequiredValue(Valency))
         {
-            return ShowValency(algorithms, target, options, request, file, parsed.GetRequiredValue(Json), renderer, view);
+            return parsed.GetRequiredValue(Example)
+                ? throw new BadInput("--valency tells runs of its own: leave --example out.")
+                : ShowValency(algorithms, target, options, request, file, parsed.GetRequiredValue(Json), renderer, view);
         }
 
         var result = Refused(() => target.Check(options));
         var (saved, trouble) = Save(algorithms, file, request, result); // First, for whoever reads on may stop early.
-        view.Show(name, result);
+        var words = StoryWords.For(algorithms, name, target);
+        view.Show(name, result, words);
+        if (parsed.GetRequiredValue(Example))
+        {
+            ExampleRun.Show(renderer, words, target, result);
+        }
+
         saved.ForEach(view.Saved);
         view.End(name, result);
         return trouble is null ? CodeOf(result) : throw trouble;
@@ -151,6 +160,7 @@ internal static class CheckCommand
             view.Saved(ReplayFile.Save(algorithms, file, request, run.Story, target.Undecided!.Value.Claim.Name, ExitCode.Success));
         }
 
+        view.Conclude(request.Name, result);
         if (json)
         {
             ValencyView.End(request.Name, result);

@@ -96,19 +96,17 @@ internal sealed class CheckView(IRenderer renderer, bool json)
         }
     }
 
-    public void Show(string name, CheckResult result)
+    public void Show(string name, CheckResult result, StoryWords words)
     {
         Clear();
         renderer.Show(new Output.Table(
             ["property", "verdict", "claim"],
             [.. result.Verdicts.Select(verdict => new Cell[] { Cell.Strong(verdict.Property.Name), CellOf(verdict), verdict.Property.Claim })]));
-        foreach (var (title, story, error) in Stories(result))
+        foreach (var (title, story, error, violated) in Stories(result))
         {
             renderer.Show(new Output.Line([Cell.Bad(title)]));
-            foreach (var line in $"{error}\n{story}".Split('\n').Where(line => line.Length > 0))
-            {
-                renderer.Show(new Output.Line([line]));
-            }
+            StoryWords.Show(renderer, $"{error}".Split('\n', StringSplitOptions.RemoveEmptyEntries));
+            StoryWords.Show(renderer, words.Counterexample(story, error is null ? violated : null));
         }
 
         renderer.Show(new Output.Line(
@@ -172,22 +170,22 @@ internal sealed class CheckView(IRenderer renderer, bool json)
             OutputJson.Options));
     }
 
-    private static IEnumerable<(string Title, Story Story, string? Error)> Stories(CheckResult result)
+    private static IEnumerable<(string Title, Story Story, string? Error, Property? Violated)> Stories(CheckResult result)
     {
         foreach (var verdict in result.Verdicts.Where(verdict => verdict is { Kind: VerdictKind.Violated, Story: not null }))
         {
             yield return verdict.Property == ModelChecker.DeadlockFreedom ? (
                 $"Deadlock: no step is possible, and this is not a valid end; the shortest trace has {verdict.Story!.Steps.Count} steps.",
-                verdict.Story, null) : (
+                verdict.Story, null, verdict.Property) : (
                 $"{verdict.Property.Name} is violated: {(verdict.Story!.LoopsTo is null ? "a shortest trace" : "a fair behaviour")} "
-                + $"of {verdict.Story.Steps.Count} steps.", verdict.Story, verdict.Error);
+                + $"of {verdict.Story.Steps.Count} steps.", verdict.Story, verdict.Error, verdict.Property);
         }
 
         if (result.Failure is { } failure)
         {
             yield return (
                 failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}",
-                failure.Story ?? new Story([], []), null);
+                failure.Story ?? new Story([], []), null, null);
         }
     }
 

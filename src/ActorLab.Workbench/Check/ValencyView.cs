@@ -44,6 +44,25 @@ internal sealed class ValencyView(IRenderer renderer)
 
     public void Saved(string file) => Line($"The undecided run is in {file}; lab replay {DiagramOutputs.Quoted(file)} shows it again.");
 
+    /// <summary>What the result means for the theorem of Fischer, Lynch and Paterson.</summary>
+    public void Conclude(string name, ValencyResult result)
+    {
+        if (!result.Complete)
+        {
+            return;
+        }
+
+        Title("Conclusion: " + result.Undecided switch
+        {
+            null => $"every fair run of {name} decides, within the faults and bounds that were explored. That does not refute FLP, "
+                + "which allows any delay and one crash: then a deterministic protocol either risks disagreement or may never decide.",
+            { WayOut: not null } => $"a fair run of {name} never decides, but only if its random choices keep falling the wrong way. "
+                + "FLP rules out deterministic consensus that always terminates; chance is a way around it.",
+            _ => $"{name} has a fair run that never decides. FLP says that this is no accident: with unbounded delays and one "
+                + "possible crash, no deterministic consensus protocol always terminates.",
+        });
+    }
+
     /// <summary>The line of JSON.</summary>
     public static void End(string name, ValencyResult result)
     {

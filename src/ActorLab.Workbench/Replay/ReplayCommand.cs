@@ -105,15 +105,12 @@ internal static class ReplayCommand
 
         var (target, story) = replay;
         renderer.Show(new Output.Line([file.Title]));
+        var violated = target.Properties.FirstOrDefault(property => property.Name == file.Property);
         if (!DiagramOutputs.WantsText(parsed))
         {
-            foreach (var line in story.ToString().Split('\n').Where(line => line.Length > 0))
-            {
-                renderer.Show(new Output.Line([line]));
-            }
+            StoryWords.Show(renderer, StoryWords.For(algorithms, file.Name, target).Counterexample(story, violated));
         }
 
-        var violated = target.Properties.FirstOrDefault(property => property.Name == file.Property);
         DiagramOutputs.Show(
             parsed, StoryPicture.Of(file.Name, target.Scenario, story, violated, $"lab replay {DiagramOutputs.Quoted(path)}"), renderer);
 

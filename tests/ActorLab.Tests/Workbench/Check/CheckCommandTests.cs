@@ -23,6 +23,7 @@ public sealed class CheckCommandTests
     [InlineData("check twophase --max-depth -1", "--max-depth needs a whole number")]
     [InlineData("check twophase --property Nothing", "Unknown property of twophase \"Nothing\".")]
     [InlineData("check raft --valency", "Consensus scenarios are: ben-or, ben-or-byzantine, first-come, paxos, rotating-coordinator, wait-for-all.")]
+    [InlineData("check ben-or --valency --example", "leave --example out")]
     [InlineData("check twophase --valency", "does not define what a state has decided")]
     [InlineData("check wait-for-all --valency --symmetry", "without symmetry")]
     [InlineData("check ben-or --set processes=3 --set t=2", "use at most t=1")]
@@ -154,7 +155,9 @@ public sealed class CheckCommandTests
         string Shown(bool stops)
         {
             var lines = new Lines();
-            new CheckView(lines, json: false).Show("x", ModelChecker.Check(TwoMinds(), new CheckOptions { StopAtViolation = stops }));
+            var model = TwoMinds();
+            var target = new CheckTarget([], how => ModelChecker.Check(model, how), (steps, loop) => ModelChecker.Replay(model, steps, loop));
+            new CheckView(lines, json: false).Show("x", target.Check(new() { StopAtViolation = stops }), new StoryWords("x", target, []));
             return lines.Text;
         }
 

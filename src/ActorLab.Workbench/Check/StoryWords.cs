@@ -1,0 +1,135 @@
+using ActorLab.Checking;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>A story of the checker for a reader: its steps, marks at those that matter, and the values with which it ends.</summary>
+/// <param name="name">Of the scenario or model.</param>
+/// <param name="target">What was checked.</param>
+/// <param name="forms">The algorithm's forms on a cluster, whose words for a violation serve where the property has none.</param>
+internal sealed class StoryWords(string name, CheckTarget target, Seq<ClusterForm> forms)
+{
+    public const string Mark = "<== ";
+
+    private const int MaxFacts = 6;
+    private const int MaxFactLength = 160;
+
+    public static StoryWords For(AlgorithmSet algorithms, string name, CheckTarget target)
+    {
+        var family = target.Scenario is null ? null : algorithms.FamilyName(name).Split(':')[0];
+        var owner = family is null ? null : algorithms.All.FirstOrDefault(one => one.Families.Any(known => known.Name == family));
+        return new(name, target, [.. (owner?.OnCluster ?? []).OrderBy(form => form.Name != family)]);
+    }
+
+    public static void Show(IRenderer renderer, IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+        {
+            renderer.Show(new Output.Line([line.TrimStart().StartsWith(Mark, StringComparison.Ordinal) ? Cell.Warn(line) : line]));
+        }
+    }
+
+    /// <param name="story">The story.</param>
+    /// <param name="violated">What it breaks; null where a step fails.</param>
+    public IEnumerable<string> Counterexample(Story story, Property? violated) =>
+        [.. Steps(story, violated), .. Ending(story, violated) is { } ending ? [ending] : Array.Empty<string>()];
+
+    /// <summary>The steps, with the lies marked, and the step after which no run avoids the violation.</summary>
+    public IEnumerable<string> Steps(Story story, Property? violated)
+    {
+        var noReturn = violated is Property.Always always && always != ModelChecker.DeadlockFreedom
+            ? Replay(story)?.PointOfNoReturn(always) ?? 0
+            : 0;
+        var traitors = story.Boots.Where(boot => NotesOf(boot).Any(note => note.StartsWith("is a traitor", StringComparison.Ordinal)))
+            .Select(boot => boot.Where).ToSet();
+        return LinesOf(story.Marked((step, number) => new[]
+        {
+            LieIn(step, traitors),
+            violated is Property.Temporal && (step.Kind == StepKind.Crash || step.Torn is not null) && IsForGood(story, step, number)
+                ? $"{step.Where.Node} never comes back"
+                : null,
+            number > 0 && number == noReturn
+                ? $"{(number == story.Steps.Count ? "this step" : "from here on, every run")} violates {violated!.Name}"
+                : null,
+        }.OfType<string>().Select(mark => Mark + mark)));
+    }
+
+    /// <summary>The steps of a run that breaks nothing, with the algorithm's highlights marked.</summary>
+    public IEnumerable<string> Example(Story story) => LinesOf(story.Marked((step, _) =>
+        step is { Input: { } input, After: { } after, Counts: true }
+        && target.Scenario?.HighlightOf(new Happening(step.Where, input, input is Input.Boot ? null : step.Before, after, step.Effects))
+            is { } highlight
+            ? [$"{Mark}{step.Where} {highlight.Text}"]
+            : []));
+
+    /// <summary>A sentence with the values that make the story a counterexample; null where it has none to tell.</summary>
+    public string? Ending(Story story, Property? violated)
+    {
+        if (violated is null)
+        {
+            return null;
+        }
+
+        if (violated is Property.Always always && Replay(story)?.InTheEnd(world => OwnWords(always, world)) is { } clause)
+        {
+            return $"At the end, {clause.TrimEnd('.')}.";
+        }
+
+        var broken = StoryPicture.Of(name, target.Scenario, story, violated, null).Violation;
+        var facts = (broken?.Facts ?? []).ToList();
+        facts = facts.Exists(fact => fact.Matters) ? facts.FindAll(fact => fact.Matters) : facts;
+        var values = string.Join("; ", facts.Take(MaxFacts).Select(fact => TextOf(fact, violated)))
+            + (facts.Count > MaxFacts ? $"; and {facts.Count - MaxFacts} more" : "");
+        return violated is Property.Temporal ? $"{broken?.Reason}{(facts.Count > 0 ? $" In this run, {values}." : "")}"
+            : facts.Count > 0 ? $"At the end, {values}."
+            : null;
+    }
+
+    private string TextOf(PictureFact fact, Property violated) => SafeText.Shorten(
+        violated is Property.Temporal && target.Scenario is not null
+            ? $"\"{fact.Of}\" is {fact.Value}"
+            : $"{$"{fact.Of} {fact.Path}".Trim()} = {fact.Value}",
+        MaxFactLength);
+
+    private string? OwnWords(Property.Always property, IWorld world) => forms
+        .Select(form => (Func<IWorld, string?>?)(seen => form.Live.Explain(property.Name, seen))).Prepend(property.Explain)
+        .Select(explain => OrNull(() => explain?.Invoke(world))).FirstOrDefault(clause => !string.IsNullOrWhiteSpace(clause));
+
+    /// <summary>Null for roles that are not deterministic, which the check itself reports.</summary>
+    private Replayed? Replay(Story story) => OrNull(() => target.Replay(story.Ordinals, story.LoopsTo));
+
+    /// <summary>A form's words may read an observer that only its scenario on the cluster has.</summary>
+    private static T? OrNull<T>(Func<T?> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return null;
+        }
+    }
+
+    private static bool IsForGood(Story story, StoryStep crash, int number) =>
+        !story.Steps.Skip(Math.Min(number, story.LoopsTo ?? number))
+            .Any(later => later.Kind == StepKind.Restart && later.Where.Node == crash.Where.Node);
+
+    /// <summary>A role that rewrites a loyal one's messages notes each lie. Of other traitors, all that they say is suspect.</summary>
+    private static string? LieIn(StoryStep step, Set<Address> traitors)
+    {
+        var lies = NotesOf(step).Where(note => note.StartsWith("lies to ", StringComparison.Ordinal)
+            || note.StartsWith("says nothing to ", StringComparison.Ordinal)).Distinct().ToList();
+        var told = step.Effects.OfType<Effect.Send>().Select(send => send.To.Node).Distinct().ToList();
+        return lies.Count > 0 ? $"the traitor {step.Where.Node} {string.Join(", and ", lies)}"
+            : traitors.Contains(step.Where) && told.Count > 0
+                ? $"the traitor {step.Where.Node} tells {string.Join(" and ", told)} whatever it likes"
+            : null;
+    }
+
+    private static IEnumerable<string> NotesOf(StoryStep step) => step.Effects.OfType<Effect.Note>().Select(note => note.Text);
+
+    private static string[] LinesOf(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+}
