@@ -11,6 +11,7 @@ internal static class GeneralsLive
             + "Too many traitors can break IC1 and IC2. A battle with lost messages is not judged.",
         Rows = state => LastOf(state) is { } battle ? [OrdersOf(battle, (CampState)state)] : [],
         Caption = state => LastOf(state) is { } battle ? PartIn(battle) : null,
+        IsTraitor = state => LastOf(state) is { General: not GeneralState.Loyal },
         Describe = value => value switch
         {
             GeneralsCommand.Give give => $"order {give.Order}{string.Concat(give.Traitors.Select(traitor => $", {traitor.Key} {traitor.Value}"))}",

@@ -10,13 +10,21 @@ internal static class SnapshotLive
     public static LiveForm Form { get; } = new()
     {
         Legend = "Each node's last snapshot: money in accounts + money in channels. Dashed ones still wait for markers there.",
-        Rows = state => state is AccountState account ? [SnapshotsOf(account)] : [],
+        Rows = state => state is AccountState account ? [SnapshotsOf(account), .. CaughtIn(account)] : [],
         Caption = state => state is AccountState account && account.Disk.Parts.Values.Any(part => !part.IsComplete) ? "recording" : null,
+        Collects = (state, lab) => (state as AccountState)?.Disk.Parts.Values.LastOrDefault(part => !part.IsComplete) is { } part
+            ? new("markers", Math.Max(0, lab.Nodes.Count - 1 - part.Open.Count), lab.Nodes.Count - 1)
+            : null,
+
+        // On loopback money is in a channel for a fraction of a millisecond, and no snapshot would catch any.
+        Load = (n, nodes) => n % 31 == 10 ? "take" : $"send {nodes[(int)((n + 1 + (n / nodes.Count % Math.Max(1, nodes.Count - 1))) % nodes.Count)]} {1 + (n % 9)}",
+        Rate = 15,
+        LoadDelay = TimeSpan.FromMilliseconds(250),
         Describe = value => value switch
         {
             BankCommand.Take => "take",
             BankCommand.Send(var to, var amount) => $"send {to} {amount}",
-            GlobalSnapshot snapshot => $"{snapshot.Id}: total {snapshot.Total}",
+            GlobalSnapshot snapshot => $"{snapshot.Id}: total {snapshot.Total}, {snapshot.InFlight} of it in channels",
             _ => null,
         },
         JudgesFrom = _ => true, // the properties read the present states only
@@ -39,6 +47,16 @@ internal static class SnapshotLive
     {
         Note = $"balance {account.Disk.Balance}",
     };
+
+    private static Seq<StateRow> CaughtIn(AccountState account) => account.Disk.Collected.Values.LastOrDefault() is not { } last ? [] :
+    [
+        new("caught in channels",
+        [
+            .. from part in last.Parts
+               from channel in part.Value.Channels
+               select new StateCell($"{channel.Key}→{part.Key} {channel.Value.Sum()}", Group: 0),
+        ]),
+    ];
 
     private static string Totals(IWorld world)
     {

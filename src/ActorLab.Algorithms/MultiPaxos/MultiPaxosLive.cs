@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Core;
 
@@ -16,6 +17,13 @@ internal static class MultiPaxosLive
             _ => [],
         },
         Caption = state => (state as LeaderState)?.Phase.ToString().ToLowerInvariant(),
+        Collects = (state, lab) => state switch
+        {
+            LeaderState { Preparation: { } ballot } => new("promises", ballot.Promised.Count, Quorums.Majority(AcceptorsIn(lab))),
+            LeaderState { Leadership.Open: var open } when open.Values.FirstOrDefault(slot => !slot.IsChosen) is { } slot =>
+                new("acceptances", slot.Accepted.Count, Quorums.Majority(AcceptorsIn(lab))),
+            _ => null,
+        },
         Explain = (property, world) => property == MultiPaxosRecord.TruthfulLearning ? Unchosen(world) : null,
         Mutants =
         [
@@ -23,6 +31,8 @@ internal static class MultiPaxosLive
                 nodes => $"leaders={nodes} acceptors={nodes} learners={nodes}", new LinkRule.Delay { By = TimeSpan.FromMilliseconds(40) }),
         ],
     };
+
+    private static int AcceptorsIn(ScenarioRequest lab) => lab.NodesOf("acceptors").Count;
 
     private static StateRow VotesOf(AcceptorDisk disk)
     {

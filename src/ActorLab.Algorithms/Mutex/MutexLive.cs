@@ -15,6 +15,12 @@ internal static class MutexLive
             _ => [],
         },
         Caption = state => (state as MutexState)?.Disk.Phase.ToString().ToLowerInvariant(),
+        Collects = (state, lab) => state is MutexState { Disk: { Phase: Phase.Waiting, Requests: not MaekawaDatabase and var known } }
+            ? new("replies", Math.Max(0, lab.Nodes.Count - 1 - known.WaitsFor().Count), lab.Nodes.Count - 1)
+            : null,
+
+        // The mark outlasts the stay, and must not read as if the node were still inside.
+        Describe = value => value is Highlight ? "was inside last" : null,
         Explain = (property, world) => property == MutexProperties.MutualExclusion ? $"{string.Join(" and ", Inside(world))} were inside at the same time" : null,
     };
 

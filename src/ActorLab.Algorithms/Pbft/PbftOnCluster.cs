@@ -23,24 +23,19 @@ internal static class PbftOnCluster
         Answer = KvOnCluster.Answer,
         Show = KvShow.Show,
         StorePaths = ["/pbft"],
-        Live = KvLive.Form with
-        {
-            Legend = "Each box is a sequence number and shows how its batch's digest begins; ∅ is the null request. "
-                + "Colours are views. Dashed boxes are not executed yet. Use betray to make a traitor.",
-            Rows = state => state is ReplicaState replica ? [LogOf(replica)] : [],
-            Caption = state => state is ReplicaState replica ? RoleOf(replica) : null,
-            Explain = PbftProperties.Agreement.Explain,
-            JudgesFrom = _ => true, // the properties compare only what they see
-        },
+        Live = PbftLive.Form,
     }.WithBetray(PbftGroup.ReplicaRole, PbftLies.For(default));
+
+    internal static PbftGroup GroupOf(ScenarioRequest request) =>
+        PbftScenario.GroupOf(request.NodesOf("nodes"), new ScenarioArguments(PbftScenario.Name, Parameters, request.Parameters));
 
     private static Scenario Build(ScenarioRequest request)
     {
         var given = new ScenarioArguments(PbftScenario.Name, Parameters, request.Parameters);
-        return PbftScenario.Of(PbftScenario.GroupOf(request.NodesOf("nodes"), given), given.IsOn("signatures"));
+        return PbftScenario.Of(GroupOf(request), given.IsOn("signatures"));
     }
 
-    private static string RoleOf(ReplicaState replica) =>
+    internal static string RoleOf(ReplicaState replica) =>
         !replica.IsActive ? "changing view" : replica.IsFetching ? "fetching state" : replica.IsPrimary ? "primary" : "backup";
 
     private static Seq<Fact> Inspect(object state) => state switch
@@ -72,18 +67,4 @@ internal static class PbftOnCluster
             ? Cell.Warn("no primary: a new view takes a waiting request and a quorum")
             : Cell.Good($"{primary.Node} is the primary of view {primary.Term}"));
     }
-
-    private static StateRow LogOf(ReplicaState replica)
-    {
-        var first = replica.Recent is [var oldest, ..] ? oldest.Number : replica.Executed + 1;
-        var row = StateRow.Tail("log", first, Math.Max(replica.Executed, replica.Disk.Log.Keys.LastOrDefault()), number =>
-            replica.Recent.FirstOrDefault(one => one.Number == number) is { } done
-                ? new StateCell(Brief(done.Digest), done.View, Detail: $"{Counted.Of(done.Requests, "request")}, committed in view {done.View}")
-            : replica.SlotAt(number).Accepted is { } open
-                ? new StateCell(Brief(open.Digest), open.View, IsPending: true, replica.IsPrepared(number) ? "prepared" : "pre-prepared")
-            : new StateCell("", IsPending: true));
-        return row with { Note = $"view {replica.View}, checkpoint {replica.Low}" };
-    }
-
-    private static string Brief(string digest) => digest == PbftKeys.NullDigest ? "∅" : digest[..2];
 }

@@ -43,6 +43,20 @@ public static class PbftProperties
         };
     }
 
+    /// <summary>What made a property false, without the signatures that fill the replicas' states.</summary>
+    internal static string? Explain(string property, IWorld world) => property switch
+    {
+        Validity => "a loyal replica had logged a request that no client signed",
+        CheckpointsAgree => "two loyal replicas had different states at the same checkpoint",
+        CommitsSurvive => (from one in world.All<ReplicaState>()
+                           from done in one.State.Recent
+                           from next in world.All<ReplicaState>().Select(other => other.State.Disk.NewView).OfType<NewView>()
+                           where done.View < next.View && !Keeps(next, done)
+                           select $"{one.Address.Node} had executed number {done.Number} in view {done.View}, "
+                               + $"and view {next.View} began without that batch").FirstOrDefault(),
+        _ => Agreement.Explain(property, world),
+    };
+
     /// <summary>For a closed model.</summary>
     internal static Property AllExecute(int f) => new Property.Temporal(
         Progress, "Eventually f + 1 loyal replicas have executed every request, which is enough for a client.",

@@ -33,6 +33,10 @@ internal static class QuorumOnCluster
             Legend = $"Each node's first {MaxListed} keys, coloured by version. A dashed copy is kept for another node.",
             Rows = state => state is ReplicaState replica ? [new StateRow("copies", [.. replica.Disk.Rows.Take(MaxListed).Select(CellOf)])] : [],
             Caption = state => state is ReplicaState { Hinted.Count: > 0 and var hints } ? Counted.Of(hints, "hint") : null,
+            Setting = SettingOf,
+            Collects = (state, _) => (state as CoordinatorState)?.Open.Values.FirstOrDefault(one => one.Phase <= RequestPhase.Store) is { } open
+                ? new(open.Phase == RequestPhase.Query ? "replies" : "stored", open.Replied.Count, open.Needed)
+                : null,
             Load = (n, _) => n % 4 == 0 ? $"put load{n / 4 % 3} {n}" : $"get load{n / 4 % 3} --write-back",
             Explain = (property, world) => world.Observed(QuorumProperties.Observer).Broken.Find(property),
             JudgesFrom = _ => true,
@@ -49,6 +53,16 @@ internal static class QuorumOnCluster
         var given = new ScenarioArguments(QuorumScenario.Name, Parameters, request.Parameters);
         var ring = QuorumScenario.RingOf(request.Nodes.ToSet(), given);
         return QuorumScenario.Of(ring, QuorumScenario.LevelOf(ring, given), given.IsOn(QuorumScenario.Repair.Name));
+    }
+
+    private static Cell SettingOf(ScenarioRequest request)
+    {
+        var given = new ScenarioArguments(QuorumScenario.Name, Parameters, request.Parameters);
+        var ring = QuorumScenario.RingOf(request.Nodes.ToSet(), given);
+        var (n, (r, w, _, _)) = (ring.Replicas, QuorumScenario.LevelOf(ring, given));
+        var numbers = $"N = {n} copies of a key, R = {r} to read, W = {w} to write.";
+        return r + w > n ? $"{numbers} R + W > N, so a read meets every finished write."
+            : Cell.Warn($"{numbers} R + W ≤ N, so a read can miss a finished write.");
     }
 
     private static OperationAnswer Answer(QuorumReply reply) => reply.Copy.Value is null

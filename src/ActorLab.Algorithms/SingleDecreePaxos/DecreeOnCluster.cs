@@ -19,6 +19,7 @@ internal static class DecreeOnCluster
             : throw new FormatException($"{Name} takes no parameters: check:{PaxosScenario.Name} takes those of lab check {PaxosScenario.Name}."))
     {
         FirstCommand = "decree propose blue",
+        Live = DecreeLive.Form,
         Test = new TestForm
         {
             Load = scenario => new ClientLoad(

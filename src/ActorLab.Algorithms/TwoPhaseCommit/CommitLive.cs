@@ -15,6 +15,9 @@ internal static class CommitLive
             ParticipantState<ParticipantDisk> participant => participant.Disk.Prepared.IsEmpty ? "idle" : "in doubt",
             _ => null,
         },
+        Collects = (state, _) => (state as CoordinatorState)?.Open.Values.FirstOrDefault() is { } voting
+            ? new("Yes votes", voting.Yes.Count, voting.Participants.Count)
+            : null,
         Describe = value => value switch
         {
             CommitCommand.Transfer transfer => $"transfer {transfer.From} {string.Join(",", transfer.To)} {transfer.Amount}",

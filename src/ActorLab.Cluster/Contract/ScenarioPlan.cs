@@ -38,4 +38,11 @@ public sealed record ScenarioPlan(string Name, IReadOnlyDictionary<string, int> 
 public sealed record ScenarioPlans(long Version, IReadOnlyList<ScenarioPlan> Scenarios)
 {
     public static ScenarioPlans None { get; } = new(0, []);
+
+    /// <summary>By label, for the scenarios whose time was ever held.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, TimePlan>? Times { get; init; }
+
+    internal TimePlan TimeOf(ScenarioPlan plan) => Times?.GetValueOrDefault(plan.Label) ?? TimePlan.Real;
 }

@@ -1,5 +1,4 @@
 using System.Buffers;
-using Akka.Actor;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -9,8 +8,6 @@ namespace ActorLab.Cluster;
 /// <summary>The gates of a node's roles over HTTP, where <c>actorlab.gates = on</c>. Each call answers when its turn is durable.</summary>
 internal sealed class GateApi(LabNode node)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
-
     private IEnumerable<(HostedScenario Scenario, Placement Placement)> Placements =>
         from scenario in node.Scenarios
         from placement in scenario.Scenario.Placements
@@ -69,7 +66,7 @@ internal sealed class GateApi(LabNode node)
                     here => here.Scenario.Name == its && here.Placement.Address.ToString() == name);
                 return placement is null
                     ? ControlApi.Refusal(StatusCodes.Status404NotFound, $"{node.Node} hosts no role {name} of {its}.")
-                    : await Tell(scenario, placement.Address, command(placement.Role)).ConfigureAwait(false) is { } whyNot
+                    : await RoleGate.Tell(node, scenario, placement.Address, command(placement.Role)).ConfigureAwait(false) is { } whyNot
                         ? ControlApi.Refusal(StatusCodes.Status409Conflict, whyNot)
                         : ControlApi.Json(new { done = verb });
             }
@@ -90,7 +87,7 @@ internal sealed class GateApi(LabNode node)
         foreach (var (scenario, placement) in Placements)
         {
             var look = new GateCommand.Look();
-            if (await Tell(scenario, placement.Address, look).ConfigureAwait(false) is { } whyNot)
+            if (await RoleGate.Tell(node, scenario, placement.Address, look).ConfigureAwait(false) is { } whyNot)
             {
                 return ControlApi.Refusal(StatusCodes.Status503ServiceUnavailable, whyNot);
             }
@@ -108,24 +105,6 @@ internal sealed class GateApi(LabNode node)
         : !node.Gated ? ControlApi.Refusal(
             StatusCodes.Status409Conflict, $"{node.Node} has no gates: start it with the setting actorlab.gates = on.")
         : null;
-
-    private async Task<string?> Tell(HostedScenario scenario, Address role, GateCommand command)
-    {
-        if (RoleDirectory.Of(node.System).ActorOf(scenario.Plan.Label, role) is not { } actor)
-        {
-            return $"{role} is starting.";
-        }
-
-        actor.Tell(command, ActorRefs.NoSender);
-        try
-        {
-            return await command.Done.WaitAsync(Limit).ConfigureAwait(false);
-        }
-        catch (TimeoutException)
-        {
-            return $"{role} did not answer within {Limit.TotalSeconds:0} s.";
-        }
-    }
 
     private static HeldMessage Show(RoleEnvelope envelope, RoleBinding binding)
     {

@@ -16,6 +16,9 @@ internal abstract record GateCommand : INoSerializationVerificationNeeded
 
     public sealed record Drop(Address Sender, long Number) : GateCommand;
 
+    /// <summary>A message that waits gets a copy beside it.</summary>
+    public sealed record Duplicate(Address Sender, long Number) : GateCommand;
+
     public sealed record Expire(string Timer) : GateCommand;
 
     /// <summary>A work that is under way is taken to its end.</summary>
@@ -29,6 +32,19 @@ internal abstract record GateCommand : INoSerializationVerificationNeeded
 
     /// <summary>A message from outside, which goes through at once.</summary>
     public sealed record Operate(object Message) : GateCommand;
+
+    /// <summary>While time is held: what waits, once the role has come to rest.</summary>
+    /// <param name="Role">Whose gate it is.</param>
+    /// <param name="Admits">Users' operations and finished works go through first.</param>
+    public sealed record Watch(Address Role, bool Admits) : GateCommand
+    {
+        public IReadOnlyList<RoleEnvelope> Held { get; set; } = [];
+
+        public IReadOnlyList<(string Name, TimeSpan Due, TimeSpan Length)> Timers { get; set; } = [];
+
+        /// <summary>How often it went to the end of the mailbox, behind what the role told itself.</summary>
+        public int Rounds { get; set; }
+    }
 
     /// <summary>What is held, and which timers are armed.</summary>
     public sealed record Look : GateCommand

@@ -6,7 +6,9 @@ namespace ActorLab.Cluster;
 /// <summary>What became of a frame on its way out.</summary>
 /// <param name="LostTo">Why it will not arrive, or not whole; null where it will.</param>
 /// <param name="IsRepeated">It arrives twice.</param>
-internal readonly record struct Passage(string? LostTo, bool IsRepeated);
+/// <param name="Delay">How long the rules hold it back, in microseconds.</param>
+/// <param name="Overtakes">It may arrive out of order.</param>
+internal readonly record struct Passage(string? LostTo, bool IsRepeated, long Delay = 0, bool Overtakes = false);
 
 /// <summary>
 /// One direction of a link while rules are in force: frames of all roles of this node to one other pass here, one at a time,
@@ -69,7 +71,8 @@ internal sealed class LinkLine : IDisposable
         }
     }
 
-    public Passage Send(IActorRef target, byte[] frame, string scenario, string message)
+    /// <summary>While a scenario's time is held its frames leave at once, and the lab lets their delay pass in that time.</summary>
+    public Passage Send(IActorRef target, byte[] frame, string scenario, string message, bool isTimeHeld = false)
     {
         lock (_lock)
         {
@@ -91,11 +94,11 @@ internal sealed class LinkLine : IDisposable
                 Damage(frame, fate.Damage);
             }
 
-            var leaves = Pass(target, frame, now, fate.Delay, fate.Overtakes);
-            var again = fate.IsRepeated && Pass(target, frame, now, fate.AgainDelay, fate.Overtakes);
+            var leaves = Pass(target, frame, now, isTimeHeld ? 0 : fate.Delay, isTimeHeld || fate.Overtakes);
+            var again = fate.IsRepeated && Pass(target, frame, now, isTimeHeld ? 0 : fate.AgainDelay, isTimeHeld || fate.Overtakes);
             return new Passage(
                 fate.DamagedBy is { } damager ? $"corrupted by {damager}" : leaves || again ? null : "too much waits on the link",
-                leaves && again);
+                leaves && again, fate.Delay, fate.Overtakes);
         }
     }
 

@@ -69,8 +69,11 @@ public sealed class ActivitySampler
 
         return new RecentActivity(
             past.Sent,
-            [.. past.Messages.Select(one => new SeenMessage(one.Sent.Send.To.Node.Name, MessageNames.Of(one.Sent.Send.Message), one.Sent.LostTo is not null, now - one.At))],
-            [.. past.Highlights.Values.Select(one => one with { Text = Text(one.Text) })],
+            [.. past.Messages.Select(one => new SeenMessage(one.Sent.Send.To.Node.Name, MessageNames.Of(one.Sent.Send.Message), one.Sent.LostTo is not null, now - one.At)
+            {
+                IsLie = one.Sent.IsLie,
+            })],
+            [.. past.Highlights.Values.Select(one => one with { Text = Text(form.Describe(one) ?? one.Text) })],
             past.Counts,
             [.. past.Operations.Select(one => new SeenOperation(
                 Text(one.Command), one.Result.Outcome, Text(one.Result.Reply ?? one.Result.Reason), one.Millis, now - one.At))]);

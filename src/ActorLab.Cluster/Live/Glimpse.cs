@@ -10,7 +10,13 @@ namespace ActorLab.Cluster;
 /// <param name="Activity">What it did.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Glimpse(
-    string Label, string Caption, long? Leads, string? Trouble, string? Gap, IReadOnlyList<GlimpseRow>? Rows, RecentActivity Activity);
+    string Label, string Caption, long? Leads, string? Trouble, string? Gap, IReadOnlyList<GlimpseRow>? Rows, RecentActivity Activity)
+{
+    /// <summary>What its roles are collecting.</summary>
+    public IReadOnlyList<LiveTally> Tallies { get; init; } = [];
+
+    public bool IsTraitor { get; init; }
+}
 
 /// <inheritdoc cref="StateRow"/>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -26,7 +32,11 @@ public sealed record RecentActivity(
 
 /// <summary>A message to another node, and how many milliseconds before the look it left.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SeenMessage(string To, string Name, bool IsLost, long Age);
+public sealed record SeenMessage(string To, string Name, bool IsLost, long Age)
+{
+    /// <summary>A traitor sent it in the place of the truth.</summary>
+    public bool IsLie { get; init; }
+}
 
 /// <summary>An operation that ended, and how many milliseconds before the look it did.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -8,6 +8,7 @@ namespace ActorLab.Cluster;
 internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
 {
     private const int MaxRows = 12;
+    private const int MaxTallies = 2;
     private const int MaxText = 120;
 
     private readonly ConditionalWeakTable<HostedScenario, StrongBox<Seq<StateRow>>> _shown = [];
@@ -59,8 +60,17 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
             TroubleOf(running) is { } trouble ? SafeText.Shorten(trouble, 400) : null,
             running.Feed?.Gap,
             isSame ? null : [.. rows.Where((_, place) => place < MaxRows).Select(Bounded)],
-            running.Activity.Take(entry.Live));
+            running.Activity.Take(entry.Live))
+        {
+            Tallies = [.. states.Select(one => TallyOf(running, entry.Live, one.Role, one.State)).OfType<LiveTally>().Take(MaxTallies)
+                .Select(tally => tally with { What = Short(tally.What) })],
+            IsTraitor = states.Exists(one => entry.Live.IsTraitor(one.State)),
+        };
     }
+
+    private LiveTally? TallyOf(HostedScenario running, LiveForm form, string role, object state) => form.Collects is { } collects
+        ? running.Request is { } request ? collects(TurncoatState.Unmask(state), request) : null
+        : running.Time.IsHeld ? running.Role(role)!.Gathering.Of(state, node.Nodes) : null;
 
     private static string? TroubleOf(HostedScenario running) =>
         running.Trouble ?? running.Roles.Where(role => role.Broke is not null).Select(role => $"{role.Address} runs again after: {role.Broke}").FirstOrDefault();

@@ -36,6 +36,7 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         routes.MapGet("/scenarios/{scenario}/roles/{role}/state", GetState);
         routes.MapPut("/scenarios/{scenario}/crash-point", PutCrashPoint);
         routes.MapPost("/scenarios/{scenario}/operations", new OperationsApi(node, builder.Catalogue).Post);
+        routes.MapPost("/scenarios/{scenario}/time", new TimeApi(node, builder.Catalogue).Post);
         routes.MapPost("/cluster/leave", () =>
         {
             cluster.Leave();

@@ -32,6 +32,11 @@ public sealed record ScenarioSetup(Scenario Scenario, ScenarioPlan Plan)
     /// <inheritdoc cref="ScenarioEntry.Stopped"/>
     public Func<ActorSystem, TimeSpan, Task>? Stopped { get; init; }
 
+    internal TimePlan Time { get; init; } = TimePlan.Real;
+
+    /// <summary>What it was built from; null on a node that no lab asked.</summary>
+    internal ScenarioRequest? Request { get; init; }
+
     /// <summary>Where its sharded entities are kept; null if it has none.</summary>
     internal EntityDatabase? Entities { get; init; }
 
@@ -55,7 +60,8 @@ public sealed class HostedScenario : IDisposable
     {
         (_here, _setup, _stopLimit) = (here, setup, limits.StopLimit);
         Feed = setup.FeedDir is { } folder ? new FeedWriter(folder, setup.Plan, here) : null;
-        Operations = new OperationGateway(setup.Scenario.Name, limits.OperationsWaiting);
+        Operations = new OperationGateway(setup.Scenario.Name, limits.OperationsWaiting) { Time = Time };
+        Time.Follow(setup.Time);
         Roles = [.. Placements.Select(placement => new HostedRole(placement.Address, setup.Becomes))];
         foreach (var role in Roles)
         {
@@ -90,6 +96,11 @@ public sealed class HostedScenario : IDisposable
 
     internal FeedWriter? Feed { get; }
 
+    internal ScenarioTime Time { get; } = new();
+
+    /// <inheritdoc cref="ScenarioSetup.Request"/>
+    internal ScenarioRequest? Request => _setup.Request;
+
     /// <summary>Null until a client asks for an operation of its workload.</summary>
     internal ScenarioLoad? Load { get; set; }
 
@@ -121,6 +132,18 @@ public sealed class HostedScenario : IDisposable
             .ToList();
         _supervisor = host.System.ActorOf(Props.Create(() => new ScenarioActor(Plan.Label, roles, sharded)), Plan.Label);
         _setup.Started?.Invoke(host.System); // last: where a start fails, nothing of it goes on
+    }
+
+    /// <summary>Holds its time, or lets it run again.</summary>
+    internal void Follow(TimePlan plan)
+    {
+        if (Time.Follow(plan) && _system is not null)
+        {
+            foreach (var role in Roles)
+            {
+                RoleDirectory.Of(_system).ActorOf(Plan.Label, role.Address)?.Tell(RoleActor.TimeRuns.Instance);
+            }
+        }
     }
 
     /// <summary>Ends the roles; their disks stay. Callers who wait are told.</summary>
@@ -165,7 +188,7 @@ public sealed class HostedScenario : IDisposable
             $"{Plan.Disks}/{placement.Address}",
             placement.Address,
             placement.Role,
-            new RolePost(host.System, Plan.Label, Scenario, _here, host.Peers, host.Links),
+            new RolePost(host.System, Plan.Label, Scenario, _here, host.Peers, host.Links) { Time = Time },
             hosted,
             Operations.Open(placement.Address.Role),
             host.Trace.Of(Name),
@@ -187,7 +210,8 @@ public sealed class HostedScenario : IDisposable
         {
             Activity = Activity,
             HasRoom = host.HasRoom,
-            ReadClock = () => host.Clock.Read(Name),
+            Time = Time,
+            ReadClock = () => host.Clock.Read(Name, Time),
             Log = (text, reading) => host.Log.Note($"{Name}/{placement.Address.Role}", text, clock, reading),
             Feed = Feed is null ? null : new RoleFeed(Feed, Scenario.Placements.ToList().IndexOf(placement), placement.Role),
         };

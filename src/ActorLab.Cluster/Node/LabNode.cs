@@ -213,6 +213,11 @@ public sealed class LabNode : IDisposable
                 Volatile.Write(ref _scenarios, _scenarios.Add(hosted.Name, hosted));
             }
 
+            foreach (var scenario in wanted)
+            {
+                Find(scenario.Scenario.Name)?.Follow(scenario.Time);
+            }
+
             Interlocked.Exchange(ref _version, version);
             return true;
         }

@@ -15,7 +15,7 @@ internal sealed class ScenarioBuilder(NodeConfig config, ScenarioCatalogue catal
         var scenarios = plans.Scenarios ?? [];
         return scenarios.Select(plan => plan?.Name).Distinct().Count() < scenarios.Count
             ? throw new NodeRefusal("A scenario runs once on a node: name each one once.")
-            : [.. scenarios.Select(Build)];
+            : [.. scenarios.Select(plan => Build(plan) with { Time = plans.TimeOf(plan) })];
     }
 
     private ScenarioSetup Build(ScenarioPlan? plan)
@@ -28,9 +28,11 @@ internal sealed class ScenarioBuilder(NodeConfig config, ScenarioCatalogue catal
         var entry = catalogue.Find(plan.Name);
         try
         {
-            var scenario = entry.For(new ScenarioRequest(Nodes, plan.Parameters, new HoconSettings(hocon)));
+            var request = new ScenarioRequest(Nodes, plan.Parameters, new HoconSettings(hocon));
+            var scenario = entry.For(request);
             return new ScenarioSetup(scenario, plan)
             {
+                Request = request,
                 Recording = new RecordingPlan(PathOf(plan), StartOf(plan, entry)),
                 FeedDir = config.FeedDir,
                 Becomes = entry.Becomes,

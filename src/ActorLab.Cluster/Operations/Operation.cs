@@ -14,14 +14,14 @@ public static class Operation
     public static async Task<OperationAnswer> Run(
         HostedScenario running, ScenarioEntry entry, string role, object command, TimeSpan limit, CancellationToken stopped)
     {
-        var began = Stopwatch.GetTimestamp();
+        var deadline = running.Time.Elapsed + limit;
         var before = running.Role(role)?.DurableState;
         var result = await Submit(
             running, entry, role, command, number => MessageFor(running, entry, new OperationRequest(role, number, command, limit)), limit, stopped)
             .ConfigureAwait(false);
         var answer = Answer(entry, result);
         return answer.Status == StatusCodes.Status200OK && before is not null && entry.FinalAnswerTo(command) is { } final
-            ? await End(running.Role(role)!, now => final(ReliableLinks.RoleState(before), ReliableLinks.RoleState(now)), limit - Stopwatch.GetElapsedTime(began), stopped).ConfigureAwait(false)
+            ? await End(running.Role(role)!, now => final(ReliableLinks.RoleState(before), ReliableLinks.RoleState(now)), () => running.Time.Elapsed >= deadline, stopped).ConfigureAwait(false)
             : answer;
     }
 
@@ -59,16 +59,16 @@ public static class Operation
             ?? request.Command;
 
     /// <summary>Looks at the role until its state tells how the operation ended.</summary>
-    private static async Task<OperationAnswer> End(HostedRole role, Func<object, OperationAnswer?> final, TimeSpan limit, CancellationToken stopped)
+    private static async Task<OperationAnswer> End(HostedRole role, Func<object, OperationAnswer?> final, Func<bool> isLate, CancellationToken stopped)
     {
-        for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(Pause, stopped).ConfigureAwait(false))
+        for (; ; await Task.Delay(Pause, stopped).ConfigureAwait(false))
         {
             if (role.DurableState is { } now && final(now) is { } answer)
             {
                 return answer;
             }
 
-            if (Stopwatch.GetElapsedTime(began) >= limit)
+            if (isLate())
             {
                 return OperationAnswer.Error(StatusCodes.Status504GatewayTimeout, SayUnknown($"It started, but {role.Address} did not see it finish in time."));
             }

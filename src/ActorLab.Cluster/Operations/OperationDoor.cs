@@ -32,6 +32,11 @@ internal sealed class OperationDoor : IDisposable
         _sweeper = new System.Threading.Timer(_ => Sweep());
     }
 
+    /// <summary>The time in which operations run out of patience.</summary>
+    public ScenarioTime Time { get; init; } = new();
+
+    public bool HasWaiting => !_queue.IsEmpty;
+
     /// <summary>Why nothing is taken; null while the door is open. A stop is for good, whatever the role does.</summary>
     private string? Closed => Volatile.Read(ref _stopping) ?? Volatile.Read(ref _closed);
 
@@ -48,7 +53,7 @@ internal sealed class OperationDoor : IDisposable
             return Failed($"{_role} is too busy: {_capacity} operations are waiting for an answer. Try again later.");
         }
 
-        var operation = new PendingOperation(_place, reads, build, Environment.TickCount64 + (long)patience.TotalMilliseconds);
+        var operation = new PendingOperation(_place, reads, build, Time.Elapsed + patience);
         operation.StopWith(stopped);
         _queue.Enqueue(operation);
         Wake();
@@ -184,7 +189,7 @@ internal sealed class OperationDoor : IDisposable
     private void Sweep()
     {
         Volatile.Write(ref _sweeping, 0);
-        var now = Environment.TickCount64;
+        var now = Time.Elapsed;
         foreach (var (number, operation) in _taken)
         {
             if (operation.Deadline <= now && _taken.TryRemove(number, out _))

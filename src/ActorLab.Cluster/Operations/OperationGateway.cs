@@ -23,6 +23,8 @@ public sealed class OperationGateway : IDisposable
     /// <param name="capacity">Most operations of one role that wait for an answer; more are refused.</param>
     public OperationGateway(string scenario, int capacity) => (_scenario, _capacity) = (scenario, capacity);
 
+    internal ScenarioTime Time { get; init; } = new();
+
     /// <summary>
     /// Delivers an operation to a role of this node and waits until the role reports its completion. Never throws for
     /// what can go wrong with the operation: that is the outcome.
@@ -59,5 +61,5 @@ public sealed class OperationGateway : IDisposable
         }
     }
 
-    internal OperationDoor Open(string role) => _doors.GetOrAdd(role, name => new OperationDoor(name, _capacity, _scenario));
+    internal OperationDoor Open(string role) => _doors.GetOrAdd(role, name => new OperationDoor(name, _capacity, _scenario) { Time = Time });
 }

@@ -6,8 +6,8 @@ namespace ActorLab.Cluster;
 /// <param name="place">Of the metric: scenario and role.</param>
 /// <param name="reads">It changes nothing.</param>
 /// <param name="build">The role's message, for the number that the operation gets.</param>
-/// <param name="deadline">In ticks of <see cref="Environment.TickCount64"/>.</param>
-internal sealed class PendingOperation(KeyValuePair<string, object?>[] place, bool reads, Func<long, object> build, long deadline)
+/// <param name="deadline">See <see cref="ScenarioTime.Elapsed"/>.</param>
+internal sealed class PendingOperation(KeyValuePair<string, object?>[] place, bool reads, Func<long, object> build, TimeSpan deadline)
 {
     /// <summary>Of the metric, by outcome.</summary>
     private static readonly KeyValuePair<string, object?>[] Words =
@@ -21,7 +21,7 @@ internal sealed class PendingOperation(KeyValuePair<string, object?>[] place, bo
     private CancellationTokenRegistration _stop;
     private int _taken;
 
-    public long Deadline => deadline;
+    public TimeSpan Deadline => deadline;
 
     public Task<OperationResult> Result => _result.Task;
 

@@ -52,6 +52,8 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
 
     internal RoleCounts Counts { get; } = new();
 
+    internal Gathering Gathering { get; } = new();
+
     internal void Shows(object state)
     {
         if (becomes is not null && _durableState is { } before && becomes(ReliableLinks.RoleState(before), ReliableLinks.RoleState(state)) is { } what)

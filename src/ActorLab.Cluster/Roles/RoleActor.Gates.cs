@@ -12,11 +12,16 @@ internal sealed partial class RoleActor
         {
             _dropped.Warning("A message was dropped", $"{_setup.Self} got one for {envelope.Target}");
         }
-        else if (_gate is null)
+        else if (Gate is not { } gate || (gate == _timeGate && envelope.Sender == _setup.Self))
         {
+            if (_timeGate is not null)
+            {
+                OnTimeRuns(); // this message must not overtake those that waited
+            }
+
             OnAdmitted(envelope);
         }
-        else if (!_gate.Hold(envelope))
+        else if (!gate.Hold(envelope))
         {
             _dropped.Warning("A message was dropped", $"the gate of {_setup.Self} is full");
         }
@@ -41,6 +46,12 @@ internal sealed partial class RoleActor
             case GateCommand.Look look:
                 (look.Held, look.Timers, look.Lost) = ([.. gate.Held], _engine.Timers.Armed, gate.Lost);
                 look.Answer(null);
+                break;
+            case GateCommand.Watch watch:
+                OnWatch(watch, gate);
+                break;
+            case GateCommand.Duplicate twice:
+                twice.Answer(gate.Find(twice.Sender, twice.Number) is { } copy && gate.Hold(copy) ? null : NotHeld(twice.Sender, twice.Number));
                 break;
             case GateCommand.Hold hold:
                 hold.Answer(gate.Hold(hold.Envelope) ? null : $"The gate of {_setup.Self} is full.");
@@ -114,11 +125,17 @@ internal sealed partial class RoleActor
             _unsettled.ForEach(command => command.Answer(null));
             _unsettled.Clear();
         }
+
+        if (_watching.Count > 0 && _engine.Settled)
+        {
+            WatchAgain();
+        }
     }
 
     private void Unsettle(string reason)
     {
         _unsettled.ForEach(command => command.Answer($"{_setup.Self} crashed: {reason}"));
         _unsettled.Clear();
+        WatchAgain();
     }
 }

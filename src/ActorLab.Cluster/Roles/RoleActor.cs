@@ -39,17 +39,14 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
         _setup = setup;
         _tags = new TagList { { "scenario", setup.Scenario }, { "role", setup.Self.Role } };
         _dropped = new QuietLog(_log, TimeSpan.FromSeconds(10));
-        var scheduler = Context.System.Scheduler;
         var self = Self;
-        _engine = new RoleEngine(setup, () => scheduler.MonotonicClock, work => self.Tell(work));
+        _engine = new RoleEngine(setup, work => self.Tell(work));
         _alarm = new Alarm(() => self.Tell(TimerDue.Instance));
         _restartAfter = setup.Limits.RestartAfter;
         _gate = setup.Limits.Gates ? new RoleGate(setup.Limits.GateMessages) : null;
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
-
-    private TimeSpan Now => Context.System.Scheduler.MonotonicClock;
 
     public static Props Props(RoleSetup setup) =>
         Akka.Actor.Props.Create(() => new RoleActor(setup)).WithMailbox("actorlab.role-mailbox");
@@ -78,8 +75,11 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
             case TimerDue:
                 OnTimerDue();
                 break;
-            case WorkUnderWay work when _running:
-                Guarded(static (actor, over) => actor._engine.Finish(over), work);
+            case WorkUnderWay work:
+                OnWork(work);
+                break;
+            case TimeRuns:
+                OnTimeRuns();
                 break;
             case DiskActor.Written written when written.Life == _life && _running:
                 Timings.Sync.Record(Stopwatch.GetElapsedTime(_writeBegan).TotalSeconds, _tags);
@@ -101,8 +101,11 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
                 _restartAfter = _setup.Limits.RestartAfter;
                 _setup.Hosted.HasRecovered();
                 break;
-            case GateCommand command when _gate is not null:
-                OnGate(command, _gate);
+            case GateCommand command when Gate is { } gate:
+                OnGate(command, gate);
+                break;
+            case GateCommand command:
+                command.Answer($"The time of {_setup.Self} runs by itself.");
                 break;
             case BadFrame bad:
                 _setup.Post.Refused();
@@ -177,8 +180,16 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
 
     private void OnOperations()
     {
+        if (!IsHeld)
+        {
+            TakeOperations();
+        }
+    }
+
+    private void TakeOperations()
+    {
         _setup.Door.Awake();
-        if (!_running || _engine.Full)
+        if (!_running || _engine.Full || !_setup.Door.HasWaiting)
         {
             return; // they wait at the door; the next boot or written batch looks there again
         }
@@ -196,7 +207,7 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
     private void OnTimerDue()
     {
         _alarm.Heard();
-        if (!_running)
+        if (!_running || Gate is not null)
         {
             return;
         }
@@ -242,9 +253,9 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
         }
 
         Settle();
-        if (_gate is null && _engine.Timers.Next is { } next)
+        if (Gate is null && _engine.Timers.Next is { } next)
         {
-            _alarm.Set(next, Now, _engine.Full ? NoRoomPause : TimeSpan.Zero);
+            _alarm.Set(next, _setup.Time.Elapsed, _engine.Full ? NoRoomPause : TimeSpan.Zero);
         }
     }
 

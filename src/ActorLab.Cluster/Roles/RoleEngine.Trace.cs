@@ -3,20 +3,24 @@ namespace ActorLab.Cluster;
 /// <content>What the trace shows of turns.</content>
 internal sealed partial class RoleEngine
 {
-    private void RecordSend(SentMessage sent, long at, long cause, ClockReading clock)
+    private void RecordSend(SentMessage sent, long at, long cause, TurnRecord turn)
     {
-        if (_setup.Activity.IsWatched && sent.Send.To.Node != _setup.Self.Node && sent.Send.To.Node != Address.Outside.Node)
+        if (_setup.Time.IsHeld && sent.Send.To != _setup.Self)
         {
-            _setup.Activity.Sent(sent);
+            _setup.Time.Turns.Add(_setup.Self, sent with { Effects = turn.Effects });
+        }
+        else if (_setup.Activity.IsWatched && sent.Send.To.Node != _setup.Self.Node && sent.Send.To.Node != Address.Outside.Node)
+        {
+            _setup.Activity.Sent(sent with { Effects = turn.Effects });
         }
 
         var index = _setup.Trace.Record(
-            at, TraceKind.Send, _setup.Self, sent.Send.Message, sent.Send.To, sent.Number, cause, sent.Bytes, clock);
+            at, TraceKind.Send, _setup.Self, sent.Send.Message, sent.Send.To, sent.Number, cause, sent.Bytes, turn.Clock);
         if (sent.LostTo is { } reason)
         {
             _setup.Trace.Record(at, TraceKind.Drop, _setup.Self, reason, sent.Send.To, sent.Number, index);
         }
-        else if (sent.IsRepeated)
+        else if (sent.Passage.IsRepeated)
         {
             _setup.Trace.Record(at, TraceKind.Duplicate, _setup.Self, "gets a second copy", sent.Send.To, sent.Number, index);
         }
@@ -34,9 +38,21 @@ internal sealed partial class RoleEngine
         }
     }
 
-    private void ShowHighlight(TurnRecord turn, object? before)
+    private void ShowTurn(TurnRecord turn, object? before)
     {
-        if (_setup.Activity.IsWatched && _setup.HighlightOf(new Happening(_setup.Self, turn.Input, before, turn.State, turn.Effects)) is { } highlight)
+        if (!_setup.Time.IsHeld && !_setup.Activity.IsWatched)
+        {
+            return;
+        }
+
+        var happening = new Happening(_setup.Self, turn.Input, before, turn.State, turn.Effects);
+        if (_setup.Time.IsHeld)
+        {
+            _setup.Time.Turns.Add(happening);
+            _setup.Hosted.Gathering.See(happening);
+        }
+
+        if (_setup.Activity.IsWatched && _setup.HighlightOf(happening) is { } highlight)
         {
             _setup.Activity.Achieved(highlight);
         }

@@ -42,7 +42,7 @@ internal sealed partial class RoleEngine
     private void Begin(IWork work)
     {
         GiveUp(work.Name);
-        _works[work.Name] = _setup.Limits.Gates ? new WorkUnderWay(work, null) : _setup.Works.Begin(work, _whenOver);
+        _works[work.Name] = _setup.Limits.Gates ? new WorkUnderWay(work, null) : _setup.Works.Begin(work, _whenOver, _setup.Time);
     }
 
     private void GiveUp(string name)

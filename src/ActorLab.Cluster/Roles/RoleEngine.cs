@@ -7,7 +7,6 @@ namespace ActorLab.Cluster;
 internal sealed partial class RoleEngine
 {
     private readonly RoleSetup _setup;
-    private readonly Func<TimeSpan> _monotonic;
     private readonly Action<WorkUnderWay> _whenOver;
     private readonly TurnContext _context;
     private readonly RecordedDice _dice;
@@ -20,13 +19,11 @@ internal sealed partial class RoleEngine
     private long _turns;
 
     /// <param name="setup">The role.</param>
-    /// <param name="monotonic">The clock of its timers.</param>
     /// <param name="whenOver">Told on any thread that a work is over, which is then for <see cref="Finish(WorkUnderWay)"/>.</param>
-    public RoleEngine(RoleSetup setup, Func<TimeSpan> monotonic, Action<WorkUnderWay> whenOver)
+    public RoleEngine(RoleSetup setup, Action<WorkUnderWay> whenOver)
     {
         _whenOver = whenOver;
         _setup = setup;
-        _monotonic = monotonic;
         _dice = new RecordedDice(setup.Random);
         _context = new TurnContext(setup.Self, _dice, ReadClock);
         _waiting = new WaitingTurns(setup.Limits);
@@ -37,6 +34,9 @@ internal sealed partial class RoleEngine
 
     /// <summary>A clock that stands still, where a schedule says what it shows; null for that of the machine.</summary>
     public ClockInterval? ClockShows { get; set; }
+
+    /// <summary>How many messages it has told itself.</summary>
+    public int OwnMessages { get; private set; }
 
     public bool Full => _waiting.Full;
 
@@ -60,7 +60,7 @@ internal sealed partial class RoleEngine
     /// <summary>Expires the next timer that is due.</summary>
     public bool ExpireNext()
     {
-        return Expire(Timers.TakeDue(_monotonic()));
+        return Expire(Timers.TakeDue(_setup.Time.Elapsed));
     }
 
     /// <summary>Expires an armed timer now, due or not.</summary>
@@ -104,7 +104,7 @@ internal sealed partial class RoleEngine
         {
             foreach (var sent in turn.Early)
             {
-                RecordSend(sent, turn.At, -1, turn.Clock);
+                RecordSend(sent, turn.At, -1, turn);
             }
         }
 
@@ -203,7 +203,7 @@ internal sealed partial class RoleEngine
             switch (effects[i])
             {
                 case Effect.StartTimer start:
-                    Timers.Start(start.Timer, _monotonic(), Draw(start.Timer));
+                    Timers.Start(start.Timer, _setup.Time.Elapsed, Draw(start.Timer));
                     break;
                 case Effect.CancelTimer cancel:
                     Timers.Cancel(cancel.Name);
@@ -245,7 +245,7 @@ internal sealed partial class RoleEngine
         _setup.Hosted.Shows(turn.State);
         var before = turn.Input is Input.Boot ? null : _shown;
         _shown = turn.State;
-        ShowHighlight(turn, before);
+        ShowTurn(turn, before);
         var isNoted = false;
         var index = RecordInput(turn);
         for (var i = 0; i < turn.Chosen.Count; i++)
@@ -255,7 +255,7 @@ internal sealed partial class RoleEngine
 
         for (var i = 0; i < turn.Early.Count; i++)
         {
-            RecordSend(turn.Early[i], turn.At, index, turn.Clock);
+            RecordSend(turn.Early[i], turn.At, index, turn);
         }
 
         var number = turn.FirstEnvelope;
@@ -264,7 +264,7 @@ internal sealed partial class RoleEngine
             switch (turn.Effects[i])
             {
                 case Effect.Send { Early: false } send:
-                    RecordSend(Send(send, number++, turn.Number, turn.Clock), TraceRing.Now, index, turn.Clock);
+                    RecordSend(Send(send, number++, turn.Number, turn.Clock), TraceRing.Now, index, turn);
                     break;
                 case Effect.Send:
                     number++;
@@ -300,14 +300,15 @@ internal sealed partial class RoleEngine
     private SentMessage Send(Effect.Send send, long number, long cause, ClockReading clock)
     {
         _setup.Hosted.Counts.Send(send.Message);
+        OwnMessages += send.To == _setup.Self ? 1 : 0;
         if (_setup.Post.IsCut(send.To))
         {
             _setup.Post.LostInCut();
-            return new SentMessage(send, number, 0, "the link is cut", false);
+            return new SentMessage(send, number, 0, new Passage("the link is cut", false));
         }
 
         var bytes = _setup.Post.Send(_setup.Self, send.To, send.Message, _incarnation, number, cause, clock, out var passage);
-        return new SentMessage(send, number, bytes, passage.LostTo, passage.IsRepeated);
+        return new SentMessage(send, number, bytes, passage);
     }
 
     private TimeSpan Draw(Timer timer) =>

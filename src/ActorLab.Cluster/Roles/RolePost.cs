@@ -36,6 +36,8 @@ internal sealed class RolePost
         _log = new QuietLog(Logging.GetLogger(system, "ActorLab.Post"), TimeSpan.FromSeconds(10));
     }
 
+    public required ScenarioTime Time { get; init; }
+
     /// <summary>
     /// Whether what is sent there is lost. The transport loses it too, but not what it holds back until its first connection:
     /// that would arrive once the link is healed.
@@ -89,7 +91,7 @@ internal sealed class RolePost
 
         if (_links.Lines?.Find(to.Node) is { } line)
         {
-            passage = line.Send(target.Actor, frame, _scenario.Name, MessageNames.Of(message));
+            passage = line.Send(target.Actor, frame, _scenario.Name, MessageNames.Of(message), Time.IsHeld);
         }
         else
         {

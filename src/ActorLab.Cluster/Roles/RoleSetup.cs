@@ -185,6 +185,9 @@ internal sealed record RoleSetup(
     /// <summary>Samples its messages and highlights for the live page.</summary>
     public required ActivitySampler Activity { get; init; }
 
+    /// <summary>The time of its scenario.</summary>
+    public required ScenarioTime Time { get; init; }
+
     /// <summary>The physical clock of its node.</summary>
     public required Func<ClockInterval> ReadClock { get; init; }
 

@@ -2,12 +2,12 @@ namespace ActorLab.Cluster;
 
 /// <summary>
 /// The armed timers of one role. A timer that is started again only moves its deadline: the host keeps one wake-up for
-/// all of them, and one that comes too early is armed anew. Times are those of the scheduler's monotonic clock.
+/// all of them, and one that comes too early is armed anew. Times are those of <see cref="ScenarioTime.Elapsed"/>.
 /// </summary>
 internal sealed class TimerTable
 {
     // A role has a handful of timers: a list is the quickest table.
-    private readonly List<(Timer Timer, TimeSpan Due)> _armed = [];
+    private readonly List<(Timer Timer, TimeSpan Due, TimeSpan Length)> _armed = [];
     private (string Name, TimeSpan Due)? _expiring;
 
     /// <summary>The earliest deadline; null when no timer is armed.</summary>
@@ -28,7 +28,7 @@ internal sealed class TimerTable
     {
         Cancel(timer.Name);
         var due = (_expiring is { } expiring && expiring.Name == timer.Name ? expiring.Due : now) + wait;
-        _armed.Add((timer, due > now ? due : now));
+        _armed.Add((timer, due > now ? due : now, wait));
     }
 
     public void Cancel(string name)
@@ -58,6 +58,9 @@ internal sealed class TimerTable
 
     /// <summary>The names of the armed timers.</summary>
     public IReadOnlyList<string> Armed => [.. _armed.Select(armed => armed.Timer.Name).Order(StringComparer.Ordinal)];
+
+    public IReadOnlyList<(string Name, TimeSpan Due, TimeSpan Length)> All =>
+        [.. _armed.Select(armed => (armed.Timer.Name, armed.Due, armed.Length))];
 
     /// <summary>Takes a timer out of the table, due or not; null when it is not armed. It expires as of when it was due.</summary>
     public Timer? Take(string name)
@@ -99,7 +102,7 @@ internal sealed class TimerTable
 
     private Timer TakeAt(int place)
     {
-        var (timer, due) = _armed[place];
+        var (timer, due, _) = _armed[place];
         _armed.RemoveAt(place);
         _expiring = (timer.Name, due);
         return timer;

@@ -17,9 +17,10 @@ internal sealed class WorkBench(double share)
 
     /// <param name="work">What is to be computed.</param>
     /// <param name="over">Told of the end, on any thread; not if it was given up before.</param>
-    public WorkUnderWay Begin(IWork work, Action<WorkUnderWay> over)
+    /// <param name="time">Of its scenario: a work gets its share of that time, so it slows down and pauses with it.</param>
+    public WorkUnderWay Begin(IWork work, Action<WorkUnderWay> over, ScenarioTime? time = null)
     {
-        var begun = new WorkUnderWay(work, over);
+        var begun = new WorkUnderWay(work, over) { Time = time, EarnedUntil = time?.Elapsed ?? default };
         lock (_waiting)
         {
             _waiting.Enqueue(begun);
@@ -38,7 +39,8 @@ internal sealed class WorkBench(double share)
         while (Next() is { } work)
         {
             var began = Stopwatch.GetTimestamp();
-            if (!work.ContinueFor(Spell))
+            var isAhead = work.Time is { IsHeld: true } held && held.Elapsed < work.EarnedUntil + (Spell / share);
+            if (isAhead || !work.ContinueFor(Spell))
             {
                 lock (_waiting)
                 {
@@ -47,7 +49,13 @@ internal sealed class WorkBench(double share)
             }
 
             // Where others take the processor meanwhile, the spell seems longer, and the pause is.
-            Thread.Sleep(Stopwatch.GetElapsedTime(began) * ((1 / share) - 1));
+            var spent = Stopwatch.GetElapsedTime(began);
+            if (!isAhead && work.Time is { } time)
+            {
+                work.EarnedUntil = time.IsHeld ? work.EarnedUntil + (spent / share) : time.Elapsed;
+            }
+
+            Thread.Sleep(isAhead ? Spell : spent * ((1 / share) - 1));
         }
     }
 
@@ -79,6 +87,11 @@ internal sealed class WorkUnderWay(IWork work, Action<WorkUnderWay>? over) : Akk
 
     /// <summary>What it threw: no part of the role, and yet the role's mistake.</summary>
     public Exception? Error { get; private set; }
+
+    public ScenarioTime? Time { get; init; }
+
+    /// <summary>Up to when, in that time, it has had its share.</summary>
+    public TimeSpan EarnedUntil { get; set; }
 
     public bool IsGivenUp => _isGivenUp;
 

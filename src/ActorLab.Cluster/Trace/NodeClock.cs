@@ -6,24 +6,29 @@ namespace ActorLab.Cluster;
 internal sealed class NodeClock(LabNode node, TimeSpan bound)
 {
     /// <summary>What it shows, in microseconds since the Unix epoch.</summary>
-    public long Now => Shown(Plan);
+    public long Now => Shown(Plan, TraceRing.Now);
 
     private ClockPlan Plan => node.FaultPlan.Clocks;
 
-    /// <summary>What <c>turn.Clock</c> gives the roles of a scenario.</summary>
-    public ClockInterval Read(string scenario)
+    /// <summary>What <c>turn.Clock</c> gives the roles of a scenario, in that scenario's time.</summary>
+    public ClockInterval Read(string scenario, ScenarioTime time)
     {
-        var plan = Plan;
-        var source = plan.Source is { } name && name != scenario
-            ? node.Find(name)?.Roles.Select(role => role.DurableState).OfType<ITimeSource>().FirstOrDefault()
-            : null;
-        var (now, error) = (Shown(plan), (long)(plan.Bound ?? bound).TotalMicroseconds);
-        return source?.IntervalAt(now) ?? new ClockInterval(now - error, now + error);
+        var (plan, real) = (Plan, TraceRing.Now);
+        var now = Shown(plan, time.At(real));
+        if (plan.Source is { } name && name != scenario && node.Find(name) is { } keeper
+            && keeper.Roles.Select(role => role.DurableState).OfType<ITimeSource>().FirstOrDefault() is { } source)
+        {
+            // Either scenario may have been slowed down without the other.
+            var ahead = time.At(real) - keeper.Time.At(real);
+            if (source.IntervalAt(Shown(plan, keeper.Time.At(real))) is ClockInterval told)
+            {
+                return told.Latest == long.MaxValue ? told : new ClockInterval(told.Earliest + ahead, told.Latest + ahead);
+            }
+        }
+
+        var error = (long)(plan.Bound ?? bound).TotalMicroseconds;
+        return new ClockInterval(now - error, now + error);
     }
 
-    private long Shown(ClockPlan plan)
-    {
-        var now = TraceRing.Now;
-        return plan.Skews.IsEmpty ? now : now + plan.SkewOf(node.Node).OffsetAt(now);
-    }
+    private long Shown(ClockPlan plan, long now) => plan.Skews.IsEmpty ? now : now + plan.SkewOf(node.Node).OffsetAt(now);
 }

@@ -44,6 +44,11 @@ public sealed class CommandContext(
     /// <summary>Names of nodes that this lab has, each once, as given.</summary>
     public IReadOnlyList<string> Nodes(string name) => arguments.Get<List<string>>(name);
 
+    /// <summary>The same arguments, with output that goes elsewhere.</summary>
+    internal CommandContext WritingTo(Action<Output> other) => new(arguments, other);
+
+    internal void Repeat(Output output) => Write(output);
+
     /// <summary>What is being done now; a terminal shows only the last one, and only until something else comes.</summary>
     public void Progress(string text) => Write(new Output.Progress(text));
 

@@ -94,7 +94,15 @@ public static class LabSecurity
 
         if (isOfPage && request.Path.StartsWithSegments(PageAccess.Api) && !page!.Admits(BearerOf(request)))
         {
-            return (StatusCodes.Status401Unauthorized, "This page's session has expired or was closed.");
+            if (!page.OnlyWatches(BearerOf(request)))
+            {
+                return (StatusCodes.Status401Unauthorized, "This page's session has expired or was closed.");
+            }
+
+            if (!HttpMethods.IsGet(request.Method))
+            {
+                return (StatusCodes.Status403Forbidden, "This link only watches.");
+            }
         }
 
         if (!isOfPage && !HasToken(request, expected))

@@ -25,6 +25,24 @@ public sealed class PageAccess(TimeProvider time)
     private readonly Lock _lock = new();
     private readonly List<Secret> _codes = [];
     private readonly List<Secret> _sessions = [];
+    private readonly List<Secret> _watchers = [];
+
+    /// <summary>A code that any number of tabs may use, to watch only. It is their token too.</summary>
+    internal string NewWatchCode()
+    {
+        lock (_lock)
+        {
+            return Issue(_watchers, SessionLife);
+        }
+    }
+
+    internal bool OnlyWatches(string token)
+    {
+        lock (_lock)
+        {
+            return Find(_watchers, token) is not null;
+        }
+    }
 
     public string NewCode()
     {
@@ -39,7 +57,8 @@ public sealed class PageAccess(TimeProvider time)
     {
         lock (_lock)
         {
-            return Find(_codes, code) is { } known && _codes.Remove(known) ? Issue(_sessions, SessionLife) : null;
+            return Find(_codes, code) is { } known && _codes.Remove(known) ? Issue(_sessions, SessionLife)
+                : Find(_watchers, code) is not null ? code : null;
         }
     }
 
@@ -58,6 +77,7 @@ public sealed class PageAccess(TimeProvider time)
         {
             _codes.Clear();
             _sessions.Clear();
+            _watchers.Clear();
         }
     }
 

@@ -46,6 +46,9 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     /// <summary>How far the clock of a node's machine is ahead of this one's. Traces are given in this machine's time.</summary>
     internal Func<string, TimeSpan> ClockOffset { get; set; } = _ => TimeSpan.Zero;
 
+    /// <summary>Whether a scenario's time was held at some moment of the last so long. Operations are then waited for beyond their limit.</summary>
+    internal Func<TimeSpan, bool> WasTimeHeld { get; set; } = _ => false;
+
     public void Dispose() => _http.Dispose();
 
     public Task<NodeStatus> Status(string node, CancellationToken stopped) => Get<NodeStatus>(node, "status", stopped);
@@ -104,11 +107,27 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     /// <exception cref="NodeSilent">There was no answer within the limit.</exception>
     public Task<(HttpStatusCode Status, JsonNode? Body)> Ask(
         string node, HttpMethod method, string path, object? body, TimeSpan limit, CancellationToken stopped) =>
+        Ask(node, method, path, body, limit, null, stopped);
+
+    /// <summary>The same, with another <paramref name="limit"/> of patience each time that <paramref name="goesOn"/> says so.</summary>
+    internal Task<(HttpStatusCode Status, JsonNode? Body)> Ask(
+        string node, HttpMethod method, string path, object? body, TimeSpan limit, Func<TimeSpan, bool>? goesOn, CancellationToken stopped) =>
         Limited(node, limit, stopped, async token =>
         {
             using var request = Request(node, method, path, body);
             using var response = await _http.SendAsync(request, token).ConfigureAwait(false);
             return (response.StatusCode, await ReadJson(response, token).ConfigureAwait(false));
+        }, goesOn);
+
+    /// <summary>Moves the held time of a scenario on one node.</summary>
+    internal Task<TimeView> MoveTime(string node, string scenario, TimeCall call, CancellationToken stopped) =>
+        Limited(node, TraceLimit, stopped, async token =>
+        {
+            using var request = Request(node, HttpMethod.Post, $"scenarios/{scenario}/time", call);
+            using var response = await _http.SendAsync(request, token).ConfigureAwait(false);
+            return response.IsSuccessStatusCode
+                ? (await response.Content.ReadFromJsonAsync<TimeView>(NodeJson.Options, token).ConfigureAwait(false))!
+                : throw await Refusal(node, response, token).ConfigureAwait(false);
         });
 
     /// <summary>
@@ -195,13 +214,21 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
         return request;
     }
 
-    private static async Task<T> Limited<T>(string node, TimeSpan limit, CancellationToken stopped, Func<CancellationToken, Task<T>> work)
+    private static async Task<T> Limited<T>(
+        string node, TimeSpan limit, CancellationToken stopped, Func<CancellationToken, Task<T>> work, Func<TimeSpan, bool>? goesOn = null)
     {
         using var limited = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        limited.CancelAfter(limit);
         try
         {
-            return await work(limited.Token).ConfigureAwait(false);
+            var working = work(limited.Token);
+            do
+            {
+                await ((Task)working).WaitAsync(limit, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+            while (!working.IsCompleted && goesOn?.Invoke(limit) == true);
+
+            await (working.IsCompleted ? Task.CompletedTask : limited.CancelAsync()).ConfigureAwait(false);
+            return await working.ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
         {

@@ -100,7 +100,7 @@ public sealed class ScenarioBoard
             var plan = new ScenarioPlan(name, parameters, run, _starts[name] = _starts.GetValueOrDefault(name) + 1);
             _places[name] = [.. scenario.Placements.Select(placement => placement.Address)];
             _folder.Update(file => file with { Disks = [.. file.Disks.Where(disk => disk.Name != name), plan] });
-            _plan.Current = new ScenarioPlans(Current.Version + 1, [.. Current.Scenarios, plan]);
+            _plan.Current = Current with { Version = Current.Version + 1, Scenarios = [.. Current.Scenarios, plan] };
             return plan;
         }
     }
@@ -117,9 +117,25 @@ public sealed class ScenarioBoard
                 throw new CommandFailed($"{name} is not running.");
             }
 
-            _plan.Current = new ScenarioPlans(Current.Version + 1, [.. Current.Scenarios.Where(plan => plan.Name != name)]);
+            _plan.Current = Current with { Version = Current.Version + 1, Scenarios = [.. Current.Scenarios.Where(plan => plan.Name != name)] };
         }
     }
+
+    /// <summary>Plans who moves a scenario's time. Where held time has got to is no news for nodes that run, only for those that start.</summary>
+    internal void SetTime(ScenarioPlan plan, TimePlan time)
+    {
+        lock (_plan.Gate)
+        {
+            _plan.Current = Current with
+            {
+                Version = Current.Version + (Current.TimeOf(plan).IsHeld == time.IsHeld ? 0 : 1),
+                Times = Current.Scenarios.ToDictionary(one => one.Label, one => one.Label == plan.Label ? time : Current.TimeOf(one)),
+            };
+        }
+    }
+
+    /// <summary>What a scenario is built from.</summary>
+    internal ScenarioRequest RequestOf(IReadOnlyDictionary<string, int> parameters) => new(_nodes, parameters, new HoconSettings(_hocon));
 
     /// <summary>The nodes on which a running scenario has a role, whether they run or not.</summary>
     public IReadOnlyList<string> HostsOf(string name, string role)
@@ -185,7 +201,7 @@ public sealed class ScenarioBoard
     {
         try
         {
-            var scenario = Catalogue.Find(name).For(new ScenarioRequest(_nodes, parameters, new HoconSettings(_hocon)));
+            var scenario = Catalogue.Find(name).For(RequestOf(parameters));
             return DerivedCodec.WhyNot(scenario) is { } sentence ? throw new BadInput(sentence) : scenario;
         }
         catch (Exception e) when (e is FormatException or NodeRefusal)

@@ -52,6 +52,8 @@ internal sealed class LabParts : IAsyncDisposable
         Machines = new LabMachines(folder, Options, Setup, Supervisor, Board, Faults, token.Text);
         Supervisor.Elsewhere = Machines.Start;
         Nodes.ClockOffset = node => Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
+        Time = new LabTime(Board, Supervisor, Faults, Nodes.MoveTime, log);
+        Nodes.WasTimeHeld = Time.WasHeldWithin;
         Logs = new CentralLog(folder, Supervisor, Nodes, log);
         FeedFiles.Delete(folder.Feeds); // of a lab that was killed
         if (options.Programs is { } programs)
@@ -97,6 +99,8 @@ internal sealed class LabParts : IAsyncDisposable
 
     public CentralLog Logs { get; }
 
+    public LabTime Time { get; }
+
     /// <summary>Opens <c>lab.log</c>.</summary>
     public static Serilog.Core.Logger LogIn(DataFolder folder) =>
         new LoggerConfiguration().WriteTo.File(folder.Log, outputTemplate: LogTemplate).CreateLogger();
@@ -112,6 +116,7 @@ internal sealed class LabParts : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Player.DisposeAsync().ConfigureAwait(false); // first: it starts nodes
+        await Time.DisposeAsync().ConfigureAwait(false);
         await Logs.DisposeAsync().ConfigureAwait(false);
         Faults.Dispose();
         Supervisor.StopLimit = Limits.EndLimit; // when all nodes end, none has to hand anything over

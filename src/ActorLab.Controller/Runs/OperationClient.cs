@@ -51,7 +51,8 @@ internal static class OperationClient
     public static async Task<NodeAnswer> Operate(this NodeClient nodes, string node, NodeRequest request, CancellationToken stopped)
     {
         var method = request.Body is null ? HttpMethod.Get : HttpMethod.Post;
-        var (status, body) = await nodes.Ask(node, method, request.Path, request.Body, request.Limit + Slack, stopped).ConfigureAwait(false);
+        var (status, body) = await nodes.Ask(node, method, request.Path, request.Body, request.Limit + Slack, nodes.WasTimeHeld, stopped)
+            .ConfigureAwait(false);
         return new NodeAnswer(node, (int)status, body);
     }
 

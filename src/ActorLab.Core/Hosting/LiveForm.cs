@@ -12,7 +12,22 @@ public sealed record LiveForm
     /// <summary>Returns a word or two about a role's state, to show on its node; null to show nothing.</summary>
     public Func<object, string?> Caption { get; init; } = _ => null;
 
-    /// <summary>Describes a command or a reply in a few words; returns null to use its canonical text.</summary>
+    /// <summary>
+    /// Returns what a role is collecting now, such as votes, or null. If this member is null, the page shows a set or map of nodes in the
+    /// role's state that it has seen grow.
+    /// </summary>
+    public Func<object, ScenarioRequest, LiveTally?>? Collects { get; init; }
+
+    /// <summary>Returns why a turn did what it did, in the paper's words, or null to show its notes or what it changed.</summary>
+    public Func<Happening, string?> Why { get; init; } = _ => null;
+
+    /// <summary>Returns a sentence about the numbers that the scenario runs with, such as its quorums, or null.</summary>
+    public Func<ScenarioRequest, Cell?> Setting { get; init; } = _ => null;
+
+    /// <summary>Whether a role's state is that of a traitor.</summary>
+    public Func<object, bool> IsTraitor { get; init; } = state => state is TurncoatState;
+
+    /// <summary>Describes a command, a reply or a highlight in a few words; returns null to use its own text.</summary>
     public Func<object, string?> Describe { get; init; } = _ => null;
 
     /// <summary>
@@ -24,6 +39,9 @@ public sealed record LiveForm
 
     /// <summary>The number of commands per second that makes the load worth watching.</summary>
     public int Rate { get; init; } = 5;
+
+    /// <summary>A delay that the page puts on the scenario's links while its load runs, if the idea needs messages to be under way.</summary>
+    public TimeSpan LoadDelay { get; init; }
 
     /// <summary>
     /// Given a property's name and a world that violates it, returns a clause that explains why, with the values involved. Return null to
@@ -40,6 +58,12 @@ public sealed record LiveForm
     /// <summary>Mutants that break within seconds on real processes.</summary>
     public Seq<LiveMutant> Mutants { get; init; }
 }
+
+/// <summary>What a role is collecting, shown at its node as <c>votes 2 of 3</c>.</summary>
+/// <param name="What">A word in the plural.</param>
+/// <param name="Has">How many it has.</param>
+/// <param name="Needs">How many it waits for.</param>
+public sealed record LiveTally(string What, int Has, int Needs);
 
 /// <summary>One row of a node's state on the live page. Rows with the same name are shown one above the other.</summary>
 /// <param name="Name">Such as <c>log</c>.</param>

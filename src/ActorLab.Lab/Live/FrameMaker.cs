@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
@@ -9,10 +10,13 @@ namespace ActorLab.Lab;
 internal sealed class FrameMaker(LabParts lab, LiveLab live)
 {
     private const int MaxBands = 100;
+    private const int MaxFlights = 300;
+    private const int MaxSteps = 12;
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
 
     private readonly List<NodeWatch> _nodes = [.. lab.Supervisor.Names.Select(node => new NodeWatch(lab, node))];
     private readonly AppFrame? _app = lab.Options.Programs is AppNodes app ? new AppFrame(lab, app) : null;
+    private readonly ConditionalWeakTable<ScenarioPlan, ScenarioTraits> _traits = [];
     private Task _judging = Task.CompletedTask;
     private long _last;
 
@@ -49,7 +53,11 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
             }
 
             var activity = node.IsFresh ? seen.Activity : RecentActivity.None;
-            parts.Add(new PartFrame(node.Node, seen.Caption, seen.Leads, seen.Trouble, seen.Rows ?? [], activity.Sent, activity.Messages, activity.Highlights));
+            parts.Add(new PartFrame(node.Node, seen.Caption, seen.Leads, seen.Trouble, seen.Rows ?? [], activity.Sent, activity.Messages, activity.Highlights)
+            {
+                Tallies = seen.Tallies,
+                IsTraitor = seen.IsTraitor,
+            });
             if (activity.Operations.Count > 0)
             {
                 live.Operations.Add(plan.Name, activity.Counts, activity.Operations.Select(one =>
@@ -62,6 +70,25 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
         return new ScenarioFrame(
             plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
             live.Loads.CanLoad(plan) ? form.Live.Rate : null, live.Loads.Of(plan.Name),
-            parts, live.Verdicts(plan, now, gap), operations, periods);
+            parts, live.Verdicts(plan, now, gap), operations, periods)
+        {
+            Traits = _traits.GetValue(plan, _ => TraitsOf(plan, form.Live)),
+            Time = lab.Time.Of(plan)?.State is { } time
+                ? time with
+                {
+                    Flights = [.. time.Flights.Take(MaxFlights)],
+                    Timers = [.. time.Timers.OrderBy(timer => timer.Due).Take(MaxFlights)],
+                    Steps = [.. time.Steps.TakeLast(MaxSteps)],
+                }
+                : null,
+        };
+    }
+
+    private ScenarioTraits TraitsOf(ScenarioPlan plan, LiveForm form)
+    {
+        var scenario = lab.Board.Build(plan);
+        return new ScenarioTraits(
+            [.. MessageNames.Of(scenario)], form.Setting(lab.Board.RequestOf(plan.Parameters)), LabTime.WhyNot(scenario),
+            scenario.Highlights is not null || scenario.Decision is not null, (long)form.LoadDelay.TotalMilliseconds);
     }
 }

@@ -14,26 +14,30 @@ internal sealed class FrameStream(Func<CancellationToken, Task<(LiveFrame Frame,
     /// <summary>A browser opens six connections to a host, and its commands need some of them.</summary>
     public const int MaxReaders = 4;
 
+    /// <summary>Those who only watch are counted apart, so that a class cannot lock its lecturer out.</summary>
+    public const int MaxWatchers = 100;
+
+    private static readonly TimeSpan Fastest = TimeSpan.FromMilliseconds(60);
     private static readonly TimeSpan Busy = TimeSpan.FromMilliseconds(400);
     private static readonly TimeSpan AtRest = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CalmsAfter = TimeSpan.FromSeconds(3);
 
     private readonly Lock _lock = new();
     private readonly SemaphoreSlim _wake = new(0, 1);
-    private volatile Channel<byte[]>[] _readers = [];
+    private volatile (Channel<byte[]> Channel, bool OnlyWatches)[] _readers = [];
 
     /// <returns>Lines of JSON; null if there are too many readers.</returns>
-    public ChannelReader<byte[]>? Join()
+    public ChannelReader<byte[]>? Join(bool onlyWatches = false)
     {
         var channel = Channel.CreateBounded<byte[]>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
         lock (_lock)
         {
-            if (_readers.Length == MaxReaders)
+            if (_readers.Count(one => one.OnlyWatches == onlyWatches) == (onlyWatches ? MaxWatchers : MaxReaders))
             {
                 return null;
             }
 
-            _readers = [.. _readers, channel];
+            _readers = [.. _readers, (channel, onlyWatches)];
         }
 
         Wake();
@@ -44,7 +48,7 @@ internal sealed class FrameStream(Func<CancellationToken, Task<(LiveFrame Frame,
     {
         lock (_lock)
         {
-            _readers = [.. _readers.Where(channel => channel.Reader != reader)];
+            _readers = [.. _readers.Where(one => one.Channel.Reader != reader)];
         }
     }
 
@@ -67,10 +71,12 @@ internal sealed class FrameStream(Func<CancellationToken, Task<(LiveFrame Frame,
         {
             var pause = _readers.Length == 0 ? Timeout.InfiniteTimeSpan : Stopwatch.GetElapsedTime(busyAt) < CalmsAfter ? Busy : AtRest;
             var isWoken = await _wake.WaitAsync(pause, stopped).ConfigureAwait(false);
-            if (await Publish(stopped).ConfigureAwait(false) || isWoken)
+            if ((_readers.Length > 0 && await Publish(stopped).ConfigureAwait(false)) || isWoken)
             {
                 busyAt = Stopwatch.GetTimestamp();
             }
+
+            await Task.Delay(Fastest, stopped).ConfigureAwait(false);
         }
     }
 
@@ -80,7 +86,7 @@ internal sealed class FrameStream(Func<CancellationToken, Task<(LiveFrame Frame,
         {
             var (frame, isBusy) = await next(stopped).ConfigureAwait(false);
             byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(frame, OutputJson.Options), (byte)'\n'];
-            Array.ForEach(_readers, reader => reader.Writer.TryWrite(line));
+            Array.ForEach(_readers, reader => reader.Channel.Writer.TryWrite(line));
             return isBusy;
         }
         catch (Exception e) when (e is not OperationCanceledException)

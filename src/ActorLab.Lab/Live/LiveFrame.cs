@@ -35,9 +35,29 @@ internal sealed record RuleFrame(string Id, string Text);
 /// <summary>A scenario that runs. Its verdicts are null before the judge's first look.</summary>
 internal sealed record ScenarioFrame(
     string Name, IReadOnlyDictionary<string, int> Parameters, string Summary, string Legend, bool HasLeaders, int? SuggestedRate, LoadStatus? Load,
-    IReadOnlyList<PartFrame> Parts, IReadOnlyList<LiveVerdict>? Verdicts, IReadOnlyList<LoggedOperation> Operations, IReadOnlyList<Period> Periods);
+    IReadOnlyList<PartFrame> Parts, IReadOnlyList<LiveVerdict>? Verdicts, IReadOnlyList<LoggedOperation> Operations, IReadOnlyList<Period> Periods)
+{
+    /// <summary>Null for an application.</summary>
+    public ScenarioTraits? Traits { get; init; }
+
+    /// <summary>Null while its time runs by itself.</summary>
+    public TimeState? Time { get; init; }
+}
+
+/// <summary>What stays the same while a scenario runs.</summary>
+/// <param name="Messages">All kinds, so that each has its symbol before it is first seen.</param>
+/// <param name="Setting">See <see cref="LiveForm.Setting"/>.</param>
+/// <param name="KeepsRealTime">Why it cannot be slowed down; null if it can.</param>
+/// <param name="HasHighlights">Whether time can stop at one.</param>
+/// <param name="LoadDelay">See <see cref="LiveForm.LoadDelay"/>, in milliseconds.</param>
+internal sealed record ScenarioTraits(IReadOnlyList<string> Messages, Cell? Setting, string? KeepsRealTime, bool HasHighlights, long LoadDelay);
 
 /// <summary>A scenario on one node, as it was last seen there.</summary>
 internal sealed record PartFrame(
     string Node, string Caption, long? Leads, string? Trouble, IReadOnlyList<GlimpseRow> Rows,
-    long Sent, IReadOnlyList<SeenMessage> Messages, IReadOnlyList<Highlight> Highlights);
+    long Sent, IReadOnlyList<SeenMessage> Messages, IReadOnlyList<Highlight> Highlights)
+{
+    public IReadOnlyList<LiveTally> Tallies { get; init; } = [];
+
+    public bool IsTraitor { get; init; }
+}

@@ -17,6 +17,7 @@ internal sealed class LiveLab : IAsyncDisposable
         Judge = new LiveJudge(lab, _ended.Token);
         Loads = new SteadyLoads(lab, Operations, _ended.Token);
         Stream = new FrameStream(new FrameMaker(lab, this).Next, lab.Log);
+        lab.Time.Changed += Stream.Wake;
         _running = Task.WhenAll(Judge.KeepUp(), Stream.Run(_ended.Token));
     }
 
@@ -37,7 +38,8 @@ internal sealed class LiveLab : IAsyncDisposable
     public IReadOnlyList<LiveVerdict>? Verdicts(ScenarioPlan plan, long now, string? gap) => Loads.Verdicts(plan, now) ?? Judge.Find(plan)?.Verdicts(now, gap);
 
     /// <summary>The code is in the fragment, which browsers send to nobody.</summary>
-    public string NewLink() => $"http://127.0.0.1:{_lab.Folder.Run.Port}{PageAccess.Root}/#{Access.NewCode()}";
+    public string NewLink(bool onlyWatches = false) =>
+        $"http://127.0.0.1:{_lab.Folder.Run.Port}{PageAccess.Root}/#{(onlyWatches ? Access.NewWatchCode() : Access.NewCode())}";
 
     public async ValueTask DisposeAsync()
     {

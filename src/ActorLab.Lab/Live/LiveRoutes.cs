@@ -24,7 +24,11 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         routes.MapGroup(PageAccess.Api).AddEndpointFilter(async (call, next) =>
         {
             var result = await next(call).ConfigureAwait(false);
-            live.Stream.Wake();
+            if (HttpMethods.IsPost(call.HttpContext.Request.Method))
+            {
+                live.Stream.Wake();
+            }
+
             return result;
         }).MapConsole(console);
     }
@@ -45,18 +49,22 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         }
     }
 
-    private static Task Offers(HttpContext context) => context.Response.WriteAsJsonAsync(new
+    private Task Offers(HttpContext context) => context.Response.WriteAsJsonAsync(new
     {
         scenarios = AlgorithmIndex.Forms.Select(scenario => new { scenario.Name, scenario.Summary, scenario.FirstCommand }),
         mutants = LiveMutants.All.Select(one => new { one.Name, scenario = one.Scenario.Name, one.Recipe.Mutant.GivesUp }),
         maxRate = SteadyLoads.MaxRate,
+        onlyWatches = live.Access.OnlyWatches(LabSecurity.BearerOf(context.Request)),
     });
 
     private async Task Frames(HttpContext context)
     {
-        if (live.Stream.Join() is not { } frames)
+        var token = LabSecurity.BearerOf(context.Request);
+        var onlyWatches = live.Access.OnlyWatches(token);
+        if (live.Stream.Join(onlyWatches) is not { } frames)
         {
-            await LabSecurity.RefuseWith(context, StatusCodes.Status429TooManyRequests, $"{FrameStream.MaxReaders} pages are already open: close one.").ConfigureAwait(false);
+            var most = onlyWatches ? FrameStream.MaxWatchers : FrameStream.MaxReaders;
+            await LabSecurity.RefuseWith(context, StatusCodes.Status429TooManyRequests, $"{most} pages are already open: close one.").ConfigureAwait(false);
             return;
         }
 
@@ -65,8 +73,8 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         {
             context.Response.ContentType = "application/x-ndjson";
             context.Response.Headers.CacheControl = "no-store";
-            var token = LabSecurity.BearerOf(context.Request);
-            while (await frames.ReadAsync(ended.Token).ConfigureAwait(false) is var line && live.Access.Admits(token))
+            while (await frames.ReadAsync(ended.Token).ConfigureAwait(false) is var line
+                && (live.Access.Admits(token) || live.Access.OnlyWatches(token)))
             {
                 await context.Response.Body.WriteAsync(line, ended.Token).ConfigureAwait(false);
             }

@@ -77,7 +77,11 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
         try
         {
             var operate = users.Judged is { } judged ? _ => judged.Operate(ended) : users.Clients?.Operator(users: 1, ended) ?? Typist(users, load, paletteOf);
-            await pace.Drive(async _ => lab.Board.Current.Scenarios.Contains(plan) && await operate(0).ConfigureAwait(false), over.Token).ConfigureAwait(false);
+            var between = TimeSpan.FromSeconds(1) / load.Status.Rate;
+            await pace.Drive(
+                async _ => lab.Board.Current.Scenarios.Contains(plan)
+                    && (lab.Time.Of(plan)?.AdmitsLoad(between) == false || await operate(0).ConfigureAwait(false)),
+                over.Token).ConfigureAwait(false);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {

@@ -13,17 +13,18 @@ public static class LabPalettes
         PartitionPalette.For(lab),
         LinkPalette.For(lab),
         FaultPalette.For(lab),
-        .. lab.App is null ? OfRoles(lab) : [JournalPalette.For(lab), LogPalette.For(lab), LivePalette.For(lab)],
+        .. lab.App is null ? OfRoles(lab, new PausedOperations(lab)) : [JournalPalette.For(lab), LogPalette.For(lab), LivePalette.For(lab)],
 
         // A user's algorithm keeps its name, even if it is one of these.
         .. new[] { ActorPalette.For(lab), ShardingPalette.For(lab), RemotePalette.For(lab) }
             .Where(palette => lab.App is not null || AlgorithmIndex.FindForm(palette.Name) is null),
     ];
 
-    private static IEnumerable<Palette> OfRoles(LabContext lab) =>
+    private static IEnumerable<Palette> OfRoles(LabContext lab, PausedOperations paused) =>
     [
         ScenarioPalette.For(lab),
-        .. AlgorithmIndex.Forms.Select(scenario => RoleTroubles.NamedIn(ScenarioPalette.Of(lab, scenario), lab)),
+        .. AlgorithmIndex.Forms.Select(scenario => RoleTroubles.NamedIn(paused.In(ScenarioPalette.Of(lab, scenario), scenario), lab)),
+        .. AlgorithmIndex.FindForm(TimePalette.Name) is null ? [new TimePalette(lab, paused).Palette] : Array.Empty<Palette>(),
         TracePalette.For(lab),
         LogPalette.For(lab),
         ClocksPalette.For(lab),

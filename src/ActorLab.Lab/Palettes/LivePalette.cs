@@ -25,8 +25,9 @@ internal static class LivePalette
     [
         new Command("link", "Prints a new link to the live page. It works once, within an hour.")
         {
+            Parameters = [Parameter.Flag("watch", "a link for a class instead: it only watches, in any number of browsers, for twelve hours")],
             Example = "live link",
-            Handler = AtOnce(c => c.Line(lab.Live.NewLink())),
+            Handler = AtOnce(c => c.Line(lab.Live.NewLink(c.Flag("watch")))),
         },
         new Command("close", "Ends the sessions of all open pages, and all unused links.")
         {

@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Core;
 
@@ -11,6 +12,10 @@ internal static class RaftLive
         Legend = "Each box is a log entry and shows its term. Dashed entries are not committed on that server.",
         Rows = state => state is RaftState server ? [LogOf(server)] : [],
         Caption = state => state is RaftState server ? RaftOnCluster.WordFor(server.Role) : null,
+        Collects = (state, _) => state is RaftState { Candidacy: { } votes } server
+            ? new(server.Role == ServerRole.Candidate ? "votes" : "pre-votes", votes.Granted.Count, Quorums.Majority(server.Voters.Count))
+            : null,
+        Why = RaftWhy.Of,
 
         // The observers count entries from index 1, and a whole log tells them all that they need.
         JudgesFrom = disk => disk is not RaftDisk { Log.SnapshotIndex: > 0 },

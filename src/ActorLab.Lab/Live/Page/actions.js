@@ -59,7 +59,7 @@ export async function act(palette, command, values = {}, { onOutput, signal } = 
   return entry.succeeded;
 }
 
-function download(name, text) {
+export function download(name, text) {
   const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
   make("a", { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);

@@ -1,16 +1,17 @@
 // Messages on their links. They are real ones, but sampled, and slowed down until the eye can follow.
-import { $, calm, groupClass, make, number, put, sum } from "./dom.js";
+import { $, calm, make, number, put, sum } from "./dom.js";
 import { lab } from "./lab.js";
 import { links } from "./ring.js";
+import { legendOf, symbolOf } from "./symbols.js";
 
-const FLIGHT_MS = 800, FORGET_MS = 4000, MAX_KINDS = 3, SHAPES = "●◆▲■★▼✚";
+const FLIGHT_MS = 800, FORGET_MS = 4000;
 const canvas = $("flights"), pen = canvas.getContext("2d"), kinds = new Map();
 let flights = [], lately = [], scenario = null, isAnimating = false;
 
 function kindOf(name) {
   if (!kinds.has(name)) {
-    const swatch = $("traffic").appendChild(make("b", { class: groupClass(kinds.size + 1) }, SHAPES[kinds.size % SHAPES.length]));
-    kinds.set(name, { name, swatch, colour: getComputedStyle(swatch).color });
+    const { shape, group } = symbolOf(name), swatch = $("traffic").appendChild(make("b", { class: group }));
+    kinds.set(name, { name, shape, colour: getComputedStyle(swatch).color });
     swatch.remove();
   }
   return kinds.get(name);
@@ -23,7 +24,7 @@ export function showFlights() {
   const share = Math.min(1, ...parts.filter(part => part.sent).map(part => part.messages.length / part.sent));
   const sampleOf = part => part.messages.filter(() => Math.random() < share * part.sent / part.messages.length);
   const fresh = parts.flatMap(part => sampleOf(part).map(message => ({
-    link: links.get(`${part.node}>${message.to}`), kind: kindOf(message.name), reach: message.isLost ? .5 : 1,
+    link: links.get(`${part.node}>${message.to}`), kind: kindOf(message.name), reach: message.isLost ? .5 : 1, isLie: message.isLie,
     start: calm.matches ? now - message.age % FLIGHT_MS : now + span - message.age,
   }))).filter(flight => flight.link);
   flights = [...flights.filter(flight => !calm.matches && now - flight.start < FLIGHT_MS), ...fresh];
@@ -32,14 +33,11 @@ export function showFlights() {
   if (!isAnimating) paint();
 }
 
-// The rate of the last few seconds, and the kinds of messages that were most frequent in them.
+// The rate of the last few seconds, and the kinds of messages that were drawn in them.
 function showLegend() {
   const sent = sum(lately, one => one.sent), drawn = lately.flatMap(one => one.fresh), rate = sent * 1000 / Math.max(1, sum(lately, one => one.millis));
-  const countOf = kind => drawn.filter(flight => flight.kind === kind).length;
-  const seen = [...kinds.values()].filter(countOf), frequent = seen.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, MAX_KINDS);
-  put($("traffic"), sent ? `${number(rate)} messages/s, ${sent > drawn.length ? "sampled and " : ""}slowed down` : "No messages between roles", make("br"),
-    seen.filter(kind => frequent.includes(kind)).map(kind => make("span", {}, kind.swatch, kind.name)), seen.length > MAX_KINDS && ` +${seen.length - MAX_KINDS}`);
-  $("traffic").title = seen.map(kind => `${kind.swatch.textContent} ${kind.name}`).join("\n");
+  put($("traffic"), sent ? `${number(rate)} messages/s, ${sent > drawn.length ? "sampled and " : ""}slowed down:` : "No messages between roles",
+    legendOf(drawn.map(flight => flight.kind.name), drawn.some(flight => flight.isLie)));
 }
 
 function paint() {
@@ -49,12 +47,14 @@ function paint() {
   const scale = Math.min(width / view.width, height / view.height);
   pen.reset();
   pen.setTransform(scale, 0, 0, scale, width / 2, height / 2);
-  Object.assign(pen, { font: "13px sans-serif", textAlign: "center", textBaseline: "middle" });
-  for (const { link: { start, end }, kind, reach, start: left } of flights) {
+  Object.assign(pen, { font: "13px sans-serif", textAlign: "center", textBaseline: "middle", strokeStyle: "#e5484d", lineWidth: 2.5 });
+  for (const { link: { start, end }, kind, reach, isLie, start: left } of flights) {
     const way = (now - left) / FLIGHT_MS;
     if (way < 0 || way > reach) continue;
+    const x = start.x + (end.x - start.x) * way, y = start.y + (end.y - start.y) * way;
     pen.fillStyle = kind.colour;
-    pen.fillText(kind.swatch.textContent, start.x + (end.x - start.x) * way, start.y + (end.y - start.y) * way);
+    pen.fillText(kind.shape, x, y);
+    if (isLie) pen.stroke(new Path2D(`M${x - 9} ${y}a9 9 0 1 0 0 -.01`));
   }
   isAnimating = !calm.matches && flights.some(flight => now - flight.start <= FLIGHT_MS);
   if (isAnimating) requestAnimationFrame(paint);

@@ -7,7 +7,9 @@ import { follow, lab, leader, nodesThatAre } from "./lab.js";
 import { openCommands, openFaults, openHelp, openMutants, openNodeMenu, openScenarios } from "./menus.js";
 import { openDiagram } from "./past.js";
 import { showRing } from "./ring.js";
+import { showSlow } from "./slow.js";
 import { showState } from "./state.js";
+import { showTime } from "./time.js";
 import { setLoad, showUsers } from "./users.js";
 import { showVerdict } from "./verdict.js";
 
@@ -17,6 +19,7 @@ function showFrame(frame) {
   lab.scenario = frame.scenarios.find(one => one.name === lab.wanted) ?? frame.scenarios[0];
   document.querySelector("main").hidden = false;
   document.body.classList.toggle("application", frame.isApplication);
+  document.body.classList.toggle("watching", lab.offers.onlyWatches);
   for (const id of ["open-scenarios", "open-mutants", "open-diagram"]) $(id).hidden = frame.isApplication;
   update($("tabs"), names, () => names.map(name => button(name, () => { sessionStorage.setItem("scenario", lab.wanted = name); showFrame(lab.frame); })));
   [...$("tabs").children].forEach((tab, i) => tab.setAttribute("aria-current", names[i] === lab.scenario.name));
@@ -27,6 +30,8 @@ function showFrame(frame) {
   showRing();
   showState();
   showUsers();
+  showTime();
+  showSlow();
   if (!$("past").open) showFlights();
 }
 
@@ -65,11 +70,12 @@ for (const dialog of document.querySelectorAll("dialog")) {
 
 addEventListener("keydown", event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || document.querySelector("dialog[open], .offline, main input:focus")) return;
+  if (lab.offers.onlyWatches && event.key !== "d") return;
   const node = /^[1-9]$/.test(event.key) && lab.frame.nodes[event.key - 1];
   const target = document.querySelector(`[aria-keyshortcuts="${CSS.escape(event.key)}"]:not([hidden])`);
   if (node || target) event.preventDefault();
   if (node) openNodeMenu(node.name);
-  target?.click();
+  if (!target?.closest("[hidden]")) target?.click();
 });
 
 // A new link that is pasted into this tab changes only the fragment.

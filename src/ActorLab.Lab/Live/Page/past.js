@@ -1,4 +1,5 @@
 // The space-time diagram of the last minutes, or of the moment at which a property broke.
+import { download } from "./actions.js";
 import { $, make, put, say } from "./dom.js";
 import { ask, lab } from "./lab.js";
 
@@ -6,6 +7,7 @@ export async function openDiagram(property) {
   const dialog = $("past"), closed = new AbortController();
   dialog.addEventListener("close", () => { closed.abort(); put($("past-body")); }, { once: true });
   say($("past-title"), "Drawing…");
+  $("save-page").disabled = $("save-image").disabled = true;
   dialog.showModal();
   try {
     const response = await ask(`api/diagram?${new URLSearchParams({ scenario: lab.scenario.name, property: property ?? "" })}`, undefined, closed.signal);
@@ -25,11 +27,27 @@ function close() {
 
 function ready(page, startsAtEnd) {
   say($("past-title"), "You are looking at the past. The cluster keeps running.");
-  if (startsAtEnd) page.diagram.choose(page.diagram.count - 1, true);
+  Object.assign($("save-page"), { disabled: false, onclick: () => savePage(page.frameElement.diagramData) });
+  Object.assign($("save-image"), { disabled: false, onclick: () => saveImage(page.document) });
+  if (startsAtEnd && page.diagram.chosen < 0) page.diagram.choose(page.diagram.count - 1, true);
   page.addEventListener("keydown", event => {
     if (event.key !== "Escape" || page.document.querySelector("dialog[open], #filters:not([hidden])")) return;
     event.stopPropagation();
     close();
   }, { capture: true });
   page.document.getElementById("stage").focus();
+}
+
+// The frame's own page has an empty place for its data.
+async function savePage(data) {
+  const place = '<script type="application/json" id="data">';
+  download("diagram.html", (await (await ask("diagram.html")).text()).replace(place, () => place + data));
+}
+
+function saveImage(page) {
+  const view = page.getElementById("canvas"), image = make("canvas", { width: view.width, height: view.height }), pen = image.getContext("2d");
+  pen.fillStyle = getComputedStyle(document.documentElement).getPropertyValue("--card");
+  pen.fillRect(0, 0, view.width, view.height);
+  pen.drawImage(view, 0, 0);
+  image.toBlob(blob => download("diagram.png", blob));
 }

@@ -4,9 +4,10 @@ import { $, button, calm, draw, put, say, shorten, update } from "./dom.js";
 import { lab, leader, lifeOf, nodesThatAre } from "./lab.js";
 import { openNodeMenu } from "./menus.js";
 
-const RADIUS = 41, LANE = 5, MIN_DRAG = 10, MOMENT_MS = 2500;
+export const RADIUS = 41, nodes = new Map();
+const LANE = 5, MIN_DRAG = 10, MOMENT_MS = 2500;
 const SIGNS = { down: "✕", paused: "‖", starting: "…", silent: "?" }, MOMENTS = { election: "♛", decision: "✓", cut: "✂" };
-const ring = $("ring"), knife = draw("path", { class: "knife" }), nodes = new Map();
+const ring = $("ring"), knife = draw("path", { class: "knife" });
 
 // By direction, such as n1>n2: where its arrow starts and ends.
 export const links = new Map();
@@ -26,14 +27,15 @@ function build(names) {
   for (const from of nodes.values()) {
     for (const to of nodes.values()) if (from !== to) links.set(`${from.name}>${to.name}`, linkOf(from, to));
   }
-  put(ring, [...nodes.values(), ...links.values()].map(one => one.element), [...nodes.values()].map(node => node.moment), knife);
+  put(ring, [...nodes.values(), ...links.values()].map(one => one.element), [...nodes.values()].map(node => [node.moment, node.tally]), knife);
 }
 
 function nodeAt(name, x, y) {
   const caption = draw("text", { class: "caption", y: 20 }), sign = draw("text", { class: "sign", y: -18 }), body = draw("circle", { class: "body", r: RADIUS });
   const element = draw("g", { id: `node-${name}`, transform: `translate(${x} ${y})`, ...pressable(() => openNodeMenu(name)) },
     draw("circle", { class: "halo", r: RADIUS + 5 }), body, sign, draw("text", { class: "name", y: 4 }, name), caption);
-  return { name, x, y, element, body, caption, sign, moment: draw("text", { x, y: y > 0 ? y + RADIUS + 19 : y - RADIUS - 9 }) };
+  const outside = { x, y: y > 0 ? y + RADIUS + 21 : y - RADIUS - 12 };
+  return { name, x, y, element, body, caption, sign, moment: draw("text", outside), tally: draw("text", { ...outside, class: "tally" }) };
 }
 
 function linkOf(from, to) {
@@ -69,22 +71,32 @@ export function showRing() {
 function showNode(node, life, part) {
   const leads = life === "running" && part?.leads !== undefined;
   const caption = life === "running" ? part?.caption || "running" : life === "silent" ? "no answer" : life;
-  node.element.setAttribute("class", `node ${life}${leads ? " leader" : ""}`);
+  node.element.setAttribute("class", `node ${life}${leads ? " leader" : ""}${life === "running" && part?.isTraitor ? " traitor" : ""}`);
   node.element.setAttribute("aria-label", `${node.name}, ${caption}`);
   update(node.caption, caption, () => fitted(caption, 10, 66));
   say(node.sign, leads ? "♛" : SIGNS[life] ?? (part?.trouble ? "⚠" : ""));
+  const tally = life === "running" && part?.tallies[0];
+  update(node.tally, tally, () => tally && fitted(`${tally.what} ${tally.has} of ${tally.needs}`, 18, 146));
+  node.moment.style.display = tally ? "none" : "";
   for (const highlight of part?.highlights ?? []) showMoment(node, highlight);
 }
 
-// An election is rare, so the commits that follow it do not replace it.
+function endMoment(node) {
+  clearTimeout(node.timer);
+  node.kind = null;
+  put(node.moment);
+}
+
+// An election is rare, so the commits that follow it do not replace it. It ends the mark of the last winner.
 function showMoment(node, { kind, text }) {
   if (node.kind === "election" && kind !== "election") return;
   if (node.kind !== kind && !calm.matches) node.body.animate({ strokeWidth: ["16px", "2px"] }, 700);
+  if (kind === "election") for (const other of nodes.values()) if (other.kind === kind) endMoment(other);
   node.kind = kind;
   node.moment.setAttribute("class", `moment ${kind}`);
   put(node.moment, fitted(`${MOMENTS[kind]} ${text}`, 18, 146));
   clearTimeout(node.timer);
-  node.timer = setTimeout(() => { node.kind = null; put(node.moment); }, MOMENT_MS);
+  node.timer = setTimeout(endMoment, MOMENT_MS, node);
 }
 
 const side = (a, b, p) => (b.x - a.x) * (p.y - a.y) > (b.y - a.y) * (p.x - a.x);

@@ -8,6 +8,8 @@ const COLUMNS = 16;
 export function showState() {
   const parts = (lab.scenario?.parts ?? []).map(({ node, rows, trouble }) => ({ node, rows, trouble, life: lifeOf(node) }));
   say($("summary"), lab.scenario?.summary ?? "No scenario is running. Start one under Scenarios.");
+  const setting = lab.scenario?.traits?.setting;
+  update($("setting"), setting, () => setting && make("b", { class: setting.tone }, setting.text));
   say($("legend"), lab.scenario?.legend ?? "");
   update($("rows"), parts, () => [
     [...new Set(parts.flatMap(part => part.rows.map(row => row.name)))].map(name => group(name, parts)),

@@ -1,14 +1,18 @@
 // Rows whose cells have a place in a tree: all nodes' cells make one picture, with each node's name under its head.
 import { draw, groupClass, make } from "./dom.js";
 
-const STEP = 46, WIDTH = 38, HEIGHT = 24, LANE = 48, TOP = 20, MIN_COLUMNS = 15;
+const STEP = 46, WIDTH = 38, HEIGHT = 24, LANE = 48, TOP = 20, MIN_COLUMNS = 15, MAX_REMEMBERED = 5000;
+
+// Every item that this tab has seen, by its id. Nodes tell only the end of their own branch.
+const remembered = new Map();
 
 export function tree(name, rows) {
-  const items = merge(rows), lanes = assignLanes(items), all = [...items.values()];
+  const items = withForkPoint(merge(rows)), lanes = assignLanes(items), all = [...items.values()];
   const depths = [...new Set(all.map(item => item.depth))].sort((a, b) => a - b);
   const x = item => 12 + depths.indexOf(item.depth) * STEP, y = item => TOP + item.lane * LANE;
   const edge = (item, parent) => draw("path", {
-    d: `M${x(item)} ${y(item) + HEIGHT / 2}${parent ? `h-4V${y(parent) + HEIGHT / 2}h-4` : "h-12"}`, class: parent ? null : "earlier",
+    d: `M${x(item)} ${y(item) + HEIGHT / 2}${parent ? `H${x(parent) + WIDTH + 4}V${y(parent) + HEIGHT / 2}h-4` : "h-12"}`,
+    class: parent?.depth === item.depth - 1 ? null : "earlier",
   });
   const heads = all.filter(item => item.heads.length).map(item => `${item.heads.join(", ")} at ${item.depth}`).join("; ");
   return make("div", { class: "group tree" }, make("h3", {}, name),
@@ -30,6 +34,30 @@ function merge(rows) {
     }
   }
   return items;
+}
+
+// Branches that parted before the items in view still show where they did: the fork, each one's first item, and then a gap.
+function withForkPoint(items) {
+  for (const item of items.values()) remembered.set(item.id, { ...item, heads: [] });
+  for (const id of [...remembered.keys()].slice(0, -MAX_REMEMBERED)) remembered.delete(id);
+  const pastOf = item => {
+    const past = [];
+    for (let one = item; one; one = remembered.get(one.parent)?.depth < one.depth ? remembered.get(one.parent) : null) past.push(one);
+    return past;
+  };
+  const pasts = [...items.values()].filter(item => !items.has(item.parent)).map(pastOf), ids = pasts.map(past => new Set(past.map(one => one.id)));
+  const fork = pasts.length > 1 && pasts[0].find(one => ids.every(known => known.has(one.id)));
+  if (!fork) return items;
+  const shown = new Map([[fork.id, { ...fork }]]);
+  for (const past of pasts) {
+    const first = past.find(one => one.parent === fork.id);
+    if (first) shown.set(first.id, items.get(first.id) ?? { ...first });
+  }
+  const deepestOf = item => Math.max(item.depth, ...[...items.values()].filter(one => one.parent === item.id && one.depth > item.depth).map(deepestOf));
+  const recent = [...items.values()].filter(item => deepestOf(item) - item.depth < 6);
+  for (const item of recent) shown.set(item.id, item);
+  for (const item of recent) item.parent = pastOf(item).slice(1).find(one => shown.has(one.id))?.id;
+  return shown;
 }
 
 // A branch that nodes follow gets its own lane. Any other takes the first lane in which it touches nothing.

@@ -7,11 +7,21 @@ const SECOND = 1e6, WIDTH = 310, LEFT = 40;
 const OUTCOMES = { ok: ["good", "✓ answered"], failed: ["bad", "✗ refused"], unknown: ["warn", "? unknown"] };
 let rateShownFor = null;
 
-export const setLoad = isOn => (!isOn || $("rate").reportValidity()) && act("live", "load", { scenario: lab.scenario.name, rate: isOn ? $("rate").value : 0 });
+// The delay that an algorithm wants under its load is an ordinary rule, which the user sees and can remove.
+export async function setLoad(isOn) {
+  const { name: scenario, load, traits } = lab.scenario;
+  if (isOn && !$("rate").reportValidity()) return;
+  const rule = lab.frame.rules.find(({ text }) => text.includes(scenario) && new RegExp(`delay.* ${traits.loadDelay} ?ms`).test(text));
+  if (traits.loadDelay && isOn && !load && !rule) await act("link", "delay", { by: `${traits.loadDelay}ms`, scenario });
+  if (traits.loadDelay && !isOn && rule) await act("link", "clear", { id: rule.id });
+  act("live", "load", { scenario, rate: isOn ? $("rate").value : 0 });
+}
 
 export function showUsers() {
   const { name, operations = [], periods = [], load, suggestedRate } = lab.scenario ?? {};
   $("toggle-load").hidden = $("rate-label").hidden = !suggestedRate;
+  $("operations").dataset.empty = `No operations yet. ${suggestedRate ? "Press Start load, or click" : "Click"} a node and send it a command.`;
+  $("rows").dataset.empty = `Nothing yet. ${suggestedRate ? "Start the load, or send" : "Send"} a command.`;
   say($("toggle-load"), load ? "Stop load" : "Start load");
   if (rateShownFor !== `${name} ${load?.rate}`) Object.assign($("rate"), { value: load?.rate ?? suggestedRate ?? 1, max: lab.offers.maxRate });
   rateShownFor = `${name} ${load?.rate}`;

@@ -1,0 +1,98 @@
+using ActorLab.Algorithms.KeyValue;
+using ActorLab.Core;
+using static ActorLab.Algorithms.Pbft.PbftMessage;
+
+namespace ActorLab.Algorithms.Pbft;
+
+/// <summary>PBFT on the live page: the logs, and how far the newest batch has come through the three phases.</summary>
+internal static class PbftLive
+{
+    public static LiveForm Form { get; } = KvLive.Form with
+    {
+        Legend = "Each box of a log is a sequence number and shows how its batch's digest begins; ∅ is the null request. "
+            + "Colours are views. Dashed means not yet. Use betray to make a traitor.",
+        Rows = state => state is ReplicaState replica ? [LogOf(replica), PhasesOf(replica)] : [],
+        Caption = state => state is ReplicaState replica ? PbftOnCluster.RoleOf(replica) : null,
+        Setting = lab => SettingOf(PbftOnCluster.GroupOf(lab)),
+        Collects = (state, lab) => state is ReplicaState replica ? TallyOf(replica, PbftOnCluster.GroupOf(lab)) : null,
+        Why = Why,
+        Explain = PbftProperties.Explain,
+        JudgesFrom = _ => true, // the properties compare only what they see
+    };
+
+    private static Cell SettingOf(PbftGroup group) => (group.Nodes.Count, group.F) switch
+    {
+        (var n, 0) => Cell.Warn($"{Counted.Of(n, "replica")} with f = 0 tolerate no traitor: one traitor takes 3f + 1 = 4 replicas."),
+        var (n, f) when n <= 3 * f => Cell.Warn($"{n} replicas are too few for f = {f}, which takes 3f + 1 = {(3 * f) + 1}."),
+        var (n, f) => $"{n} replicas tolerate {Counted.Of(f, "traitor")}. Prepare and commit each take a quorum of {group.Quorum}.",
+    };
+
+    /// <summary>The pre-prepare stands for the primary's prepare.</summary>
+    private static LiveTally? TallyOf(ReplicaState replica, PbftGroup group)
+    {
+        if (!replica.IsActive)
+        {
+            return new("view changes", replica.ViewChanges.Values.Count(change => change.View == replica.View), group.Quorum);
+        }
+
+        if (replica.AcceptedAt(replica.Executed + 1) is not { } open)
+        {
+            return null;
+        }
+
+        var votes = replica.Votes.Find(open.Number).Values.Where(vote => Proofs.Match(vote, open)).ToList();
+        return replica.IsPrepared(open.Number)
+            ? new("commits", 1 + votes.OfType<Commit>().Count(), group.Quorum)
+            : new("prepares", (replica.IsPrimary ? 1 : 2) + votes.OfType<Prepare>().Count(), group.Quorum);
+    }
+
+    private static string? Why(Happening turn)
+    {
+        if (turn is not { Before: ReplicaState before, After: ReplicaState after })
+        {
+            return null;
+        }
+
+        var sent = turn.Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<Vote>().LastOrDefault();
+        return ((turn.Input as Input.Deliver)?.Message, sent) switch
+        {
+            _ when after.Executed > before.Executed => $"number {after.Executed} has a quorum of commits, so it executes the batch (4.2)",
+            _ when after.View > before.View && !after.IsActive => $"gives up on the primary, and asks for view {after.View} (4.4)",
+            _ when after.IsActive && !before.IsActive => $"a quorum has asked for view {after.View}, so that view begins (4.4)",
+            (Request, PrePrepare offer) => $"as the primary it assigns number {offer.Number} to the request (pre-prepare, 4.2)",
+            (Vote, Commit commit) => $"number {commit.Number} is prepared: a quorum agrees on its batch in this view (4.2)",
+            (PrePrepare offer, Prepare) => $"accepts batch {Brief(offer.Digest)} as number {offer.Number}, and no other in this view (4.2)",
+            (Vote vote, _) when after.AcceptedAt(vote.Number) is { } accepted && !Proofs.Match(vote, accepted) =>
+                $"does not count it: it does not match batch {Brief(accepted.Digest)} of view {accepted.View}",
+            (Vote vote, _) => ReferenceEquals(before, after) ? "does not need it" : $"logs it for number {vote.Number}, and waits for a quorum",
+            (Request, _) when !after.IsPrimary => "a backup waits for the primary to order it",
+            _ => null,
+        };
+    }
+
+    private static StateRow PhasesOf(ReplicaState replica)
+    {
+        var number = replica.AcceptedAt(replica.Executed + 1) is null ? replica.Executed : replica.Executed + 1;
+        var reached = number == 0 ? 0 : number == replica.Executed || replica.IsCommitted(number) ? 3 : replica.IsPrepared(number) ? 2 : 1;
+        return new StateRow(
+            "the three phases",
+            [.. Seq.Of("pre-prepared", "prepared", "committed").Select((phase, i) => new StateCell(phase, i + 1, IsPending: i >= reached))])
+        {
+            Note = number == 0 ? null : $"number {number}",
+        };
+    }
+
+    private static StateRow LogOf(ReplicaState replica)
+    {
+        var first = replica.Recent is [var oldest, ..] ? oldest.Number : replica.Executed + 1;
+        var row = StateRow.Tail("log", first, Math.Max(replica.Executed, replica.Disk.Log.Keys.LastOrDefault()), number =>
+            replica.Recent.FirstOrDefault(one => one.Number == number) is { } done
+                ? new StateCell(Brief(done.Digest), done.View, Detail: $"{Counted.Of(done.Requests, "request")}, committed in view {done.View}")
+            : replica.SlotAt(number).Accepted is { } open
+                ? new StateCell(Brief(open.Digest), open.View, IsPending: true, replica.IsPrepared(number) ? "prepared" : "pre-prepared")
+            : new StateCell("", IsPending: true));
+        return row with { Note = $"view {replica.View}, checkpoint {replica.Low}" };
+    }
+
+    private static string Brief(string digest) => digest == PbftKeys.NullDigest ? "∅" : digest[..2];
+}

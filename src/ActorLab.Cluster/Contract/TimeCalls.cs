@@ -1,0 +1,77 @@
+namespace ActorLab.Cluster;
+
+/// <summary>Who moves a scenario's time. Times are microseconds since the Unix epoch, on the scenario's own clock.</summary>
+/// <param name="IsHeld">The lab moves it, one event at a time. Otherwise it runs by itself.</param>
+/// <param name="Lag">How far it is behind real time, from having been held.</param>
+/// <param name="Shows">Where held time has got to, for a node that starts; null if the lab has not moved it yet.</param>
+internal sealed record TimePlan(bool IsHeld, long Lag, long? Shows = null)
+{
+    public static TimePlan Real { get; } = new(false, 0);
+}
+
+/// <summary>The body of <c>POST /scenarios/{scenario}/time</c>.</summary>
+/// <param name="Now">Where the scenario's time is; 0 only to look.</param>
+/// <param name="Move">What is to happen then.</param>
+/// <param name="Awaited">Messages that were sent to this node. The answer waits a moment for them.</param>
+internal sealed record TimeCall(long Now, TimeMove? Move = null, IReadOnlyList<MessageKey>? Awaited = null);
+
+internal enum MoveKind
+{
+    Deliver,
+    Drop,
+    Duplicate,
+    Expire,
+}
+
+/// <summary>Something that happens at a role, to a message or to a timer.</summary>
+internal sealed record TimeMove(MoveKind Kind, string Role, MessageKey? Message = null, string? Timer = null);
+
+/// <summary>A message, by its sender and the number of its envelope. Its copies have the same key.</summary>
+internal sealed record MessageKey(string From, long Number);
+
+/// <summary>A node's answer to a <see cref="TimeCall"/>.</summary>
+/// <param name="Shows">Its clock.</param>
+/// <param name="Refusal">Why the move was not made; null if it was.</param>
+/// <param name="Held">The messages that wait for its roles, oldest first.</param>
+/// <param name="Timers">The armed timers.</param>
+/// <param name="Turns">Since its last answer.</param>
+/// <param name="Sent">What these turns sent.</param>
+internal sealed record TimeView(
+    long Shows, string? Refusal, IReadOnlyList<SlowMessage> Held, IReadOnlyList<ArmedTimer> Timers, IReadOnlyList<ToldTurn> Turns,
+    IReadOnlyList<SlowMessage> Sent);
+
+/// <summary>A message while time is held. Only its sender knows what the link did to it, and whether it is a lie.</summary>
+internal sealed record SlowMessage(MessageKey Key, string To, string Name, string Text)
+{
+    /// <summary>Why it will not arrive; null if it will.</summary>
+    public string? LostTo { get; init; }
+
+    /// <summary>What the rules of its link add to its way, in microseconds.</summary>
+    public long Delay { get; init; }
+
+    /// <summary>Whether it may arrive out of order.</summary>
+    public bool Overtakes { get; init; }
+
+    public bool IsLie { get; init; }
+}
+
+/// <summary>A timer that expires at <paramref name="Due"/>, after <paramref name="Length"/> microseconds in all.</summary>
+internal sealed record ArmedTimer(string Role, string Name, long Due, long Length);
+
+/// <summary>A turn in words.</summary>
+/// <param name="Role">Who took it.</param>
+/// <param name="What">What started it, such as <c>n2/server gets RequestVote from n1</c>.</param>
+/// <param name="Why">What the role made of it; empty if nothing changed.</param>
+/// <param name="Sends">What it sent; empty for nothing.</param>
+/// <param name="Highlight">Its mark in pictures.</param>
+internal sealed record ToldTurn(string Role, string What, string Why, string Sends, Highlight? Highlight)
+{
+    /// <summary>A user's operation started it.</summary>
+    public bool IsAsked { get; init; }
+
+    /// <summary>It ends a user's operation.</summary>
+    public bool Answers { get; init; }
+
+    /// <summary>The kinds of messages that it sent.</summary>
+    public IReadOnlyList<string> Kinds { get; init; } = [];
+}

@@ -1,0 +1,89 @@
+namespace ActorLab.Cluster;
+
+/// <summary>
+/// Says in one line why a turn happened and what came of it. An algorithm can give its paper's reason; otherwise the role's notes speak, or
+/// the fields that changed.
+/// </summary>
+internal sealed class TurnWords(Scenario scenario, LiveForm form)
+{
+    private const int MaxChanges = 3;
+    private const int MaxValue = 40;
+    private const int MaxText = 300;
+
+    /// <summary>Null for what a role tells itself without anything to show for it.</summary>
+    public ToldTurn? Of(Happening happening)
+    {
+        var turn = Unwrapped(happening);
+        var highlight = scenario.HighlightOf(happening);
+        var (reason, sends) = (ReasonOf(turn) ?? highlight?.Text, SendsOf(turn));
+        return turn.Input is Input.Deliver deliver && deliver.Sender == turn.Where && reason is null && sends == ""
+            ? null
+            : new ToldTurn(turn.Where.ToString(), Short(WhatOf(turn)), Short(reason ?? ChangesOf(turn)), Short(sends), highlight)
+            {
+                IsAsked = turn.Input is Input.Deliver asked && asked.Sender == Address.Outside,
+                Answers = turn.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }),
+                Kinds = [.. turn.Effects.OfType<Effect.Send>().Select(send => MessageNames.Of(send.Message)).Distinct()],
+            };
+    }
+
+    private static Happening Unwrapped(Happening turn) => turn with
+    {
+        Input = turn.Input is Input.Deliver { Message: ICarrier { Carried: { } carried } } frame ? frame with { Message = carried } : turn.Input,
+        Before = turn.Before is null ? null : TurncoatState.Unmask(ReliableLinks.RoleState(turn.Before)),
+        After = TurncoatState.Unmask(ReliableLinks.RoleState(turn.After)),
+    };
+
+    private static string ChangesOf(Happening turn) => turn.Before is null ? "" : string.Join(
+        ", ",
+        Canonical.ChangesWithoutBefore(turn.Before, turn.After).Take(MaxChanges)
+            .Select(change => $"{change.Path} = {SafeText.Shorten(change.After, MaxValue)}"));
+
+    private static string SendsOf(Happening turn) => string.Join(
+        "; ",
+        from send in turn.Effects.OfType<Effect.Send>()
+        where send.To != turn.Where
+        group send.To by MessageNames.Of(send.Message) into kind
+        select $"{kind.Key} to {string.Join(", ", kind.Select(to => NameOf(to, turn.Where)).Distinct())}");
+
+    /// <summary>A role of another node is named by that node, and one of the same node by its own name.</summary>
+    private static string NameOf(Address other, Address self) => other.Node == self.Node ? $"its {other.Role}" : other.Node.Name;
+
+    private static string Short(string text) => SafeText.Shorten(text, MaxText);
+
+    private string WhatOf(Happening turn) => turn.Input switch
+    {
+        Input.Expire expire => $"{turn.Where}: its {expire.Timer.Name} timer expires",
+        Input.Deliver { Sender: var sender, Message: var message } when sender == Address.Outside =>
+            $"{turn.Where} is asked: {Described((message as Invoke)?.Command ?? message)}",
+        Input.Deliver { Message: IWork work } => $"{turn.Where} finishes {work.Name}",
+        Input.Deliver own when own.Sender == turn.Where => $"{turn.Where} gets its own {MessageNames.Of(own.Message)}",
+        Input.Deliver deliver => $"{turn.Where} gets {MessageNames.Of(deliver.Message)} from {NameOf(deliver.Sender, turn.Where)}",
+        _ => $"{turn.Where} starts from its disk",
+    };
+
+    private string? ReasonOf(Happening turn)
+    {
+        var notes = turn.Effects.OfType<Effect.Note>().Select(note => note.Text).ToList();
+        var answers = from report in turn.Effects.OfType<Effect.Report>()
+                      let done = report.Event as HistoryEvent.Completed
+                      where done is not null
+                      select done.Reply is { } reply ? $"answers its user: {Described(reply)}" : $"tells its user: {done.Reason}";
+        var said = Guarded(() => form.Why(turn)) is { } why ? notes.Where(Turncoats.IsOfBetrayal).Prepend(why) : notes;
+        return string.Join("; ", said.Concat(answers).Distinct()) is { Length: > 0 } text ? text : null;
+    }
+
+    private string Described(object value) => SafeText.Shorten(Guarded(() => form.Describe(value)) ?? Canonical.Text(value), 2 * MaxValue);
+
+    /// <summary>Forms are users' code: one that throws costs its words, not the step.</summary>
+    private static string? Guarded(Func<string?> words)
+    {
+        try
+        {
+            return words();
+        }
+        catch (Exception e)
+        {
+            return $"its LiveForm threw {e.GetType().Name}";
+        }
+    }
+}

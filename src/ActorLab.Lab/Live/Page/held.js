@@ -1,0 +1,25 @@
+// What a frame says of a scenario whose time is held. Times are microseconds of that time.
+import { lab } from "./lab.js";
+
+/**
+ * @typedef {{key: {from: string}, to: string, name: string, text: string, lostTo?: string, isLie: boolean}} Message
+ * @typedef {{id: number, message: Message, left: number, due: number}} Flight
+ * @typedef {{role: string, name: string, due: number, length: number}} Timer
+ * @typedef {{what: string, why: string, sends: string, highlight?: {kind: string, text: string}}} Turn
+ * @typedef {{number: number, at: number, turn: Turn}} Step
+ * @typedef {{now: number, slow?: number, until?: string, flights: Flight[], timers: Timer[], steps: Step[]}} Time
+ * @typedef {{messages: string[], keepsRealTime?: string, hasHighlights: boolean}} Traits
+ * @typedef {{name: string, hasLeaders: boolean, traits?: Traits, time?: Time, parts: {highlights: {kind: string}[]}[]}} Scenario
+ */
+
+/** @returns {Scenario | undefined} The scenario in view. */
+export const scenario = () => /** @type {Scenario | undefined} */ (/** @type {unknown} */ (lab.scenario));
+
+/** @param {string} role Such as n1/server. */
+export const nodeOf = role => role.split("/")[0];
+
+/** @param {number} micros */
+export const millis = micros => `${(Math.max(0, micros) / 1000).toFixed(1)} ms`;
+
+/** @param {string} id Of an element that the page has. */
+export const part = id => /** @type {HTMLElement} */ (document.getElementById(id));
