@@ -16,7 +16,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         var turn = Unwrapped(happening);
         var highlight = scenario.HighlightOf(happening);
         var (reason, sends) = (ReasonOf(turn) ?? highlight?.Text, SendsOf(turn));
-        return turn.Input is Input.Deliver deliver && deliver.Sender == turn.Where && reason is null && sends == ""
+        return turn.Input is Input.Deliver deliver && deliver.Sender == turn.Where && deliver.Message is not IWork
+            && highlight is null && sends == "" && !turn.Effects.OfType<Effect.Report>().Any()
             ? null
             : new ToldTurn(turn.Where.ToString(), Short(WhatOf(turn)), Short(reason ?? ChangesOf(turn)), Short(sends), highlight)
             {
@@ -33,10 +34,13 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         After = TurncoatState.Unmask(ReliableLinks.RoleState(turn.After)),
     };
 
-    private static string ChangesOf(Happening turn) => turn.Before is null ? "" : string.Join(
+    private static string ChangesOf(Happening turn) => turn.Before is null || IsOfClient(turn.After.GetType()) ? "" : string.Join(
         ", ",
-        Canonical.ChangesWithoutBefore(turn.Before, turn.After).Take(MaxChanges)
-            .Select(change => $"{change.Path} = {SafeText.Shorten(change.After, MaxValue)}"));
+        Canonical.ChangesWithoutBefore(turn.Before, turn.After).Where(change => change.After.Length <= MaxValue).Take(MaxChanges)
+            .Select(change => change.After == Difference.Absent ? $"{change.Path} is gone" : $"{change.Path} = {change.After}"));
+
+    /// <summary>The bookkeeping of the lab's own client is not part of anybody's algorithm.</summary>
+    private static bool IsOfClient(Type state) => state.IsGenericType && state.GetGenericTypeDefinition() == typeof(ClientState<>);
 
     private static string SendsOf(Happening turn) => string.Join(
         "; ",
@@ -52,7 +56,7 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
 
     private string WhatOf(Happening turn) => turn.Input switch
     {
-        Input.Expire expire => $"{turn.Where}: its {expire.Timer.Name} timer expires",
+        Input.Expire expire => $"{turn.Where}'s {expire.Timer.Name} timer expires",
         Input.Deliver { Sender: var sender, Message: var message } when sender == Address.Outside =>
             $"{turn.Where} is asked: {Described((message as Invoke)?.Command ?? message)}",
         Input.Deliver { Message: IWork work } => $"{turn.Where} finishes {work.Name}",

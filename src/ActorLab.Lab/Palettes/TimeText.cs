@@ -19,7 +19,7 @@ internal static class TimeText
         {
             output.Line(
                 Cell.Dim($"{Millis(at),10}  "), turn.What,
-                new Cell(turn.Why == "" ? "" : $": {turn.Why}", turn.Highlight is null ? Tone.Plain : Tone.Good),
+                new Cell(turn.Why == "" ? "" : $" → {turn.Why}", turn.Highlight is null ? Tone.Plain : Tone.Good),
                 Cell.Dim(turn.Sends == "" ? "" : $"; sends {turn.Sends}"));
         }
     }

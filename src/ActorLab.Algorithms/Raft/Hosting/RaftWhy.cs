@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Consensus;
 using ActorLab.Core;
 using static ActorLab.Algorithms.Raft.RaftMessage;
 
@@ -62,7 +63,7 @@ internal static class RaftWhy
 
     private static string Counting(bool granted, RaftState after) =>
         after.Candidacy is not { } votes ? "it cannot win, so it is a follower again"
-        : $"{(granted ? "counts the vote" : "is refused")}, and has {votes.Granted.Count} of {after.Voters.Count}: no majority yet";
+        : $"{(granted ? "counts the vote" : "is refused")}, and has {votes.Granted.Count} of the {Quorums.Majority(after.Voters.Count)} that it needs";
 
     private static T? ReplyIn<T>(Happening turn) => turn.Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<T>().FirstOrDefault();
 }

@@ -57,7 +57,7 @@ function showTimers(timers) {
   for (const { name, x, y } of nodes.values()) {
     const own = timers.filter(timer => nodeOf(timer.role) === name).slice(0, MAX_ARCS).sort((a, b) => a.name.localeCompare(b.name));
     for (const [ring, timer] of own.entries()) {
-      const radius = RADIUS - 5 + (ring ? 5 + 5 * ring : 0);
+      const radius = RADIUS + 4.5 + 4 * ring;
       const element = draw("circle", { class: `arc ${colourOf(kindOf(timer))}`, r: radius, transform: `translate(${x} ${y}) rotate(-90)` });
       arcs.set(`${timer.role} ${timer.name}`, { timer, element, radius });
       part("held").prepend(element);
@@ -116,7 +116,7 @@ function placeOf({ message, left, due }, now, taken) {
   if (!link) {
     const { x, y } = nodes.get(nodeOf(message.to));
     const angle = (x < 0 ? Math.PI : 0) + (x < 0 ? -1 : 1) * (others.push(0) - 1.5) * 0.34;
-    return { x: x + (RADIUS + 13) * Math.cos(angle), y: y + (RADIUS + 13) * Math.sin(angle) };
+    return { x: x + (RADIUS + 19) * Math.cos(angle), y: y + (RADIUS + 19) * Math.sin(angle) };
   }
   const [dx, dy] = [link.end.x - link.start.x, link.end.y - link.start.y];
   const length = Math.hypot(dx, dy);

@@ -39,7 +39,7 @@ export function showTime() {
   say(part("clock"), !time ? "" : `${time.slow ? `${time.slow} times slower` : "paused"} at ${millis(time.now)}`);
   update(part("steps"), time?.steps, () => [...time?.steps ?? []].reverse().map(({ at, turn }) => make("li", {},
     make("span", { class: "dim" }, millis(at)),
-    make("span", {}, turn.what, turn.why && [": ", make("b", { class: turn.highlight && "good" }, turn.why)],
+    make("span", {}, turn.what, turn.why && [" → ", make("b", { class: turn.highlight && "good" }, turn.why)],
       turn.sends && make("span", { class: "dim" }, `; sends ${turn.sends}`)))));
 }
 
