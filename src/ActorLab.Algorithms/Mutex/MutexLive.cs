@@ -20,7 +20,7 @@ internal static class MutexLive
             : null,
 
         // The mark outlasts the stay, and must not read as if the node were still inside.
-        Describe = value => value is Highlight ? "was inside last" : null,
+        Moment = _ => "was just inside",
         Explain = (property, world) => property == MutexProperties.MutualExclusion ? $"{string.Join(" and ", Inside(world))} were inside at the same time" : null,
     };
 

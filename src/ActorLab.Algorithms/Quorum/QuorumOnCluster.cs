@@ -32,7 +32,7 @@ internal static class QuorumOnCluster
         {
             Legend = $"Each node's first {MaxListed} keys, coloured by version. A dashed copy is kept for another node.",
             Rows = state => state is ReplicaState replica ? [new StateRow("copies", [.. replica.Disk.Rows.Take(MaxListed).Select(CellOf)])] : [],
-            Caption = state => state is ReplicaState { Hinted.Count: > 0 and var hints } ? Counted.Of(hints, "hint") : null,
+            Caption = state => state is ReplicaState { Hinted.Count: > 0 and var hints } ? Counted.Of(hints, "hint") : state is ReplicaState ? "replica" : null,
             Setting = SettingOf,
             Collects = (state, _) => (state as CoordinatorState)?.Open.Values.FirstOrDefault(one => one.Phase <= RequestPhase.Store) is { } open
                 ? new(open.Phase == RequestPhase.Query ? "replies" : "stored", open.Replied.Count, open.Needed)

@@ -24,6 +24,19 @@ internal static class TerminationOnCluster
         Reads = command => command is not WorkCommand.Work,
         Answer = reply => OperationAnswer.Ok(Body(reply)),
         Show = Show,
+        Live = new LiveForm
+        {
+            Legend = "All nodes may look idle while a task is still in a channel. Only a snapshot without any task proves that the work is done.",
+            Caption = state => (state as WorkerState)?.Disk.Account.Balance is > 0 and var tasks ? Counted.Of(tasks, "task") : "idle",
+            Describe = value => value switch
+            {
+                WorkCommand.Work(var tasks) => $"work {tasks}",
+                WorkCommand.Detect => "detect",
+                WorkDone done => $"done, says snapshot {done.By}",
+                AccountStatement statement => $"has {Counted.Of(statement.Balance, "task")}",
+                _ => null,
+            },
+        },
     };
 
     private static Seq<Fact> Inspect(object state) => state is WorkerState worker

@@ -73,7 +73,7 @@ public sealed class ActivitySampler
             {
                 IsLie = one.Sent.IsLie,
             })],
-            [.. past.Highlights.Values.Select(one => one with { Text = Text(form.Describe(one) ?? one.Text) })],
+            [.. past.Highlights.Values.Select(one => one with { Text = Text(form.Moment(one)) })],
             past.Counts,
             [.. past.Operations.Select(one => new SeenOperation(
                 Text(one.Command), one.Result.Outcome, Text(one.Result.Reply ?? one.Result.Reason), one.Millis, now - one.At))]);

@@ -23,7 +23,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
             {
                 IsAsked = turn.Input is Input.Deliver asked && asked.Sender == Address.Outside,
                 Answers = turn.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }),
-                Kinds = [.. turn.Effects.OfType<Effect.Send>().Select(send => MessageNames.Of(send.Message)).Distinct()],
+                Kinds = [.. turn.Effects.OfType<Effect.Send>().Where(send => send.To != turn.Where)
+                    .Select(send => MessageNames.Of(send.Message)).Distinct()],
             };
     }
 
@@ -36,8 +37,9 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
 
     private static string ChangesOf(Happening turn) => turn.Before is null || IsOfClient(turn.After.GetType()) ? "" : string.Join(
         ", ",
-        Canonical.ChangesWithoutBefore(turn.Before, turn.After).Where(change => change.After.Length <= MaxValue).Take(MaxChanges)
-            .Select(change => change.After == Difference.Absent ? $"{change.Path} is gone" : $"{change.Path} = {change.After}"));
+        Canonical.ChangesWithoutBefore(turn.Before, turn.After)
+            .Where(change => change.After.Length <= MaxValue && change.After != Difference.Absent).Take(MaxChanges)
+            .Select(change => $"{change.Path} = {change.After}"));
 
     /// <summary>The bookkeeping of the lab's own client is not part of anybody's algorithm.</summary>
     private static bool IsOfClient(Type state) => state.IsGenericType && state.GetGenericTypeDefinition() == typeof(ClientState<>);
@@ -50,7 +52,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         select $"{kind.Key} to {string.Join(", ", kind.Select(to => NameOf(to, turn.Where)).Distinct())}");
 
     /// <summary>A role of another node is named by that node, and one of the same node by its own name.</summary>
-    private static string NameOf(Address other, Address self) => other.Node == self.Node ? $"its {other.Role}" : other.Node.Name;
+    private static string NameOf(Address other, Address self) =>
+        other.Node == self.Node ? $"its {other.Role}" : other.Node == Address.Outside.Node ? other.Role : other.Node.Name;
 
     private static string Short(string text) => SafeText.Shorten(text, MaxText);
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
@@ -27,6 +28,8 @@ internal sealed class Conductor(
 {
     /// <summary>Users who never stop asking must not keep one look from ending.</summary>
     private const int MaxRounds = 8;
+
+    private static readonly TimeSpan ShardingLimit = TimeSpan.FromMilliseconds(500);
 
     private readonly HashSet<NodeId> _answering = [];
     private long _steps;
@@ -99,10 +102,26 @@ internal sealed class Conductor(
     /// <summary>Asks these nodes, and then the receivers of what they sent, until every message is at its gate.</summary>
     private async Task Exchange(Dictionary<NodeId, TimeCall> calls, CancellationToken stopped)
     {
+        var due = Table.Arrivals + await Chase(calls, stopped).ConfigureAwait(false);
+
+        // Only Akka knows where an entity lives, and how long its journal takes. So all nodes are asked until these messages are somewhere.
+        for (var began = Stopwatch.GetTimestamp(); Table.Arrivals < due && Stopwatch.GetElapsedTime(began) < ShardingLimit;)
+        {
+            await Task.Delay(ShardingLimit / 50, stopped).ConfigureAwait(false);
+            due += await Chase(Running.ToDictionary(node => node, _ => new TimeCall(Now)), stopped).ConfigureAwait(false);
+        }
+    }
+
+    /// <returns>How many arrivals the turns lead to, if any of their messages went to sharding; else 0.</returns>
+    private async Task<int> Chase(Dictionary<NodeId, TimeCall> calls, CancellationToken stopped)
+    {
+        var (direct, sharded) = (0, 0);
         for (var round = 0; calls.Count > 0 && round < MaxRounds; round++)
         {
             var views = await Task.WhenAll(calls.Select(call => Ask(call.Key, call.Value, stopped))).ConfigureAwait(false);
-            var sent = views.SelectMany(view => view?.Sent ?? []).Select(WithFate).ToList();
+            var ways = views.SelectMany(view => view?.Sent ?? []).ToLookup(message => NodeOf(message.To) == Address.Outside.Node);
+            var sent = ways[false].Select(WithFate).ToList();
+            (direct, sharded) = (direct + sent.Count(message => message.LostTo is null), sharded + ways[true].Count());
             sent.ForEach(message => Table.Announce(message, Now));
             foreach (var (node, view) in calls.Keys.Zip(views))
             {
@@ -114,6 +133,8 @@ internal sealed class Conductor(
                 .Where(some => LifeOf(some.Key) == NodeLife.Running)
                 .ToDictionary(some => some.Key, some => new TimeCall(Now, Awaited: [.. some.Select(message => message.Key)]));
         }
+
+        return sharded == 0 ? 0 : direct + sharded;
     }
 
     private void See(NodeId node, TimeView? view)

@@ -84,7 +84,7 @@ internal sealed class HeldTime : IDisposable
         async () =>
         {
             Set(null, null);
-            await _conductor.Look(CancellationToken.None).ConfigureAwait(false);
+            await LookIf(_conductor.Next is null, CancellationToken.None).ConfigureAwait(false);
             var next = _conductor.Next
                 ?? throw new CommandFailed("Nothing waits: no running node has a message in flight or a timer armed. Send a command first.");
             await _conductor.Take(next, CancellationToken.None).ConfigureAwait(false);
@@ -100,7 +100,7 @@ internal sealed class HeldTime : IDisposable
             { Message.LostTo: { } why } => throw new CommandFailed($"Message {id} is already lost: {why}."),
             { To: var to } when _conductor.LifeOf(to) != NodeLife.Running =>
                 throw new CommandFailed($"Message {id} waits for {to}, which is not running."),
-            { From: var from, To: var to } when from == to && kind != MoveKind.Deliver =>
+            { IsOnLink: false, To: var to } when kind != MoveKind.Deliver =>
                 throw new CommandFailed($"Message {id} stays inside {to}, and only links lose or repeat messages."),
             var flight => _conductor.Do(kind, flight, CancellationToken.None),
         },
@@ -147,12 +147,7 @@ internal sealed class HeldTime : IDisposable
     /// <returns>How long nothing is due.</returns>
     private async Task<TimeSpan> Advance(CancellationToken stopped)
     {
-        if (Stopwatch.GetElapsedTime(_lookedAt) >= LookEach)
-        {
-            await _conductor.Look(stopped).ConfigureAwait(false);
-            _lookedAt = Stopwatch.GetTimestamp();
-        }
-
+        await LookIf(false, stopped).ConfigureAwait(false);
         if (_slow is not { } slow)
         {
             return LookEach;
@@ -172,6 +167,15 @@ internal sealed class HeldTime : IDisposable
         _passedAt = real - (long)((owed - toNext).TotalSeconds * Stopwatch.Frequency);
         await _conductor.Take(next!, stopped).ConfigureAwait(false);
         return TimeSpan.Zero;
+    }
+
+    private async Task LookIf(bool isNeeded, CancellationToken stopped)
+    {
+        if (isNeeded || Stopwatch.GetElapsedTime(_lookedAt) >= LookEach)
+        {
+            await _conductor.Look(stopped).ConfigureAwait(false);
+            _lookedAt = Stopwatch.GetTimestamp();
+        }
     }
 
     private void Set(int? slow, TimeGoal? goal)

@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 
 /// <summary>
 /// Takes the time of scenarios in hand, and gives it back. A scenario's clocks stay behind real time afterwards, by as much as it was
-/// slowed down, so that no role sees them jump.
+/// slowed down, so that no role sees them jump. A step over a long timer puts them ahead.
 /// </summary>
 internal sealed class LabTime(ScenarioBoard board, Supervisor supervisor, FaultPlans faults, MoveTime move, ILogger log) : IAsyncDisposable
 {
@@ -23,15 +23,14 @@ internal sealed class LabTime(ScenarioBoard board, Supervisor supervisor, FaultP
 
     /// <summary>Null if its time can be held.</summary>
     public static string? WhyNot(Scenario scenario) =>
-        scenario.Placements.IsEmpty ? $"{scenario.Name} has no roles: it runs on Akka's own timers, which keep real time."
-        : !scenario.ShardedKinds.IsEmpty ? $"{scenario.Name} runs on Akka's sharding, which keeps real time."
-        : null;
+        scenario.Placements.IsEmpty ? $"{scenario.Name} has no roles: it runs on Akka's own timers, which keep real time." : null;
 
     /// <summary>Null while its time runs by itself.</summary>
     public HeldTime? Of(ScenarioPlan plan) => _held.TryGetValue(plan.Label, out var held) ? held.Time : null;
 
     public bool WasHeldWithin(TimeSpan last) =>
-        !_held.IsEmpty || (Interlocked.Read(ref _releasedAt) is > 0 and var at && Stopwatch.GetElapsedTime(at) < last);
+        board.Current.Times?.Values.Any(time => time.IsHeld) == true
+        || (Interlocked.Read(ref _releasedAt) is > 0 and var at && Stopwatch.GetElapsedTime(at) < last);
 
     /// <summary>If its time was running, it is paused now.</summary>
     /// <exception cref="CommandFailed">A node cannot be told.</exception>
@@ -60,8 +59,8 @@ internal sealed class LabTime(ScenarioBoard board, Supervisor supervisor, FaultP
             }
 
             var shows = await time.End().ConfigureAwait(false);
-            board.SetTime(plan, new TimePlan(false, Math.Max(0, TraceRing.Now - shows)));
             Interlocked.Exchange(ref _releasedAt, Stopwatch.GetTimestamp());
+            board.SetTime(plan, new TimePlan(false, TraceRing.Now - shows));
             _held.TryRemove(plan.Label, out _);
             await board.Fan(_ended.Token).ConfigureAwait(false);
             Changed?.Invoke();

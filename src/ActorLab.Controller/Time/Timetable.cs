@@ -10,9 +10,14 @@ namespace ActorLab.Lab;
 /// <param name="Due">When it arrives.</param>
 internal sealed record Flight(long Id, SlowMessage Message, long Left, long Due)
 {
-    public NodeId From { get; } = Address.Parse(Message.Key.From).Node;
+    /// <summary>The receiver's own node for what no role sent, such as an answer of the entities' journal.</summary>
+    public NodeId From { get; } = Address.Parse(Message.Key.From).Node is var node && node != Address.Outside.Node
+        ? node
+        : Address.Parse(Message.To).Node;
 
     public NodeId To { get; } = Address.Parse(Message.To).Node;
+
+    public bool IsOnLink => From != To;
 
     public bool IsLost => Message.LostTo is not null;
 }
@@ -36,6 +41,9 @@ internal sealed class Timetable(Random random)
     private readonly SortedDictionary<NodeId, IReadOnlyList<ArmedTimer>> _timers = [];
     private readonly Dictionary<(NodeId From, NodeId To), long> _lastInOrder = [];
     private long _ids;
+
+    /// <summary>How many messages have been found at gates.</summary>
+    public long Arrivals { get; private set; }
 
     public IEnumerable<Flight> Flights => _flights.OrderBy(flight => flight.Due);
 
@@ -68,6 +76,7 @@ internal sealed class Timetable(Random random)
         {
             if (unmatched.GetValueOrDefault(message.Key)?.TryDequeue(out _) != true)
             {
+                Arrivals++;
                 Add(_announced.Remove(message.Key, out var told) ? told : message, now);
             }
         }
@@ -88,7 +97,7 @@ internal sealed class Timetable(Random random)
     private void Add(SlowMessage message, long now)
     {
         var flight = new Flight(++_ids, message, now, now);
-        var due = now + message.Delay + (flight.From == flight.To ? LocalLatency : random.Next(MinLatency, MaxLatency));
+        var due = now + message.Delay + (flight.IsOnLink ? random.Next(MinLatency, MaxLatency) : LocalLatency);
         if (!message.Overtakes && !flight.IsLost)
         {
             var link = (flight.From, flight.To);

@@ -27,7 +27,10 @@ public sealed record LiveForm
     /// <summary>Whether a role's state is that of a traitor.</summary>
     public Func<object, bool> IsTraitor { get; init; } = state => state is TurncoatState;
 
-    /// <summary>Describes a command, a reply or a highlight in a few words; returns null to use its own text.</summary>
+    /// <summary>Words a highlight for the ring, where it stays for some seconds and has room for 24 characters.</summary>
+    public Func<Highlight, string> Moment { get; init; } = highlight => highlight.Text;
+
+    /// <summary>Describes a command or a reply in a few words; returns null to use its canonical text.</summary>
     public Func<object, string?> Describe { get; init; } = _ => null;
 
     /// <summary>

@@ -3,7 +3,7 @@ import { lab } from "./lab.js";
 
 /**
  * @typedef {{key: {from: string}, to: string, name: string, text: string, lostTo?: string, isLie: boolean}} Message
- * @typedef {{id: number, message: Message, left: number, due: number}} Flight
+ * @typedef {{id: number, message: Message, left: number, due: number, isOnLink: boolean}} Flight
  * @typedef {{role: string, name: string, due: number, length: number}} Timer
  * @typedef {{what: string, why: string, sends: string, highlight?: {kind: string, text: string}}} Turn
  * @typedef {{number: number, at: number, turn: Turn}} Step

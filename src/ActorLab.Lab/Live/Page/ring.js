@@ -83,6 +83,7 @@ function showNode(node, life, part) {
 
 function endMoment(node) {
   clearTimeout(node.timer);
+  for (const pulse of node.body.getAnimations()) pulse.cancel();
   node.kind = null;
   put(node.moment);
 }
@@ -90,8 +91,8 @@ function endMoment(node) {
 // An election is rare, so the commits that follow it do not replace it. It ends the mark of the last winner.
 function showMoment(node, { kind, text }) {
   if (node.kind === "election" && kind !== "election") return;
+  if (kind === "election") for (const other of nodes.values()) if (other !== node && other.kind === kind) endMoment(other);
   if (node.kind !== kind && !calm.matches) node.body.animate({ strokeWidth: ["16px", "2px"] }, 700);
-  if (kind === "election") for (const other of nodes.values()) if (other.kind === kind) endMoment(other);
   node.kind = kind;
   node.moment.setAttribute("class", `moment ${kind}`);
   put(node.moment, fitted(`${MOMENTS[kind]} ${text}`, 18, 146));

@@ -128,13 +128,12 @@ function placeOf({ message, left, due }, now, taken) {
 }
 
 /** @param {Flight} flight Time is paused first, or the message would be gone before it is read. */
-function openMenu({ id, message, due }) {
+function openMenu({ id, message, due, isOnLink }) {
   const time = scenario()?.time;
   if (time?.slow && !document.body.classList.contains("watching")) steer("pause");
   const menu = /** @type {HTMLDialogElement} */ (part("node-menu"));
   /** @type {(text: string, command: string) => unknown} */
   const item = (text, command) => button(text, () => { menu.close(); steer(command, { message: id }); }, { class: "acts" });
-  const isOnLink = nodeOf(message.key.from) !== nodeOf(message.to);
   const fate = message.lostTo ? `It is lost: ${message.lostTo}.` : `It arrives in ${millis(due - (time?.now ?? 0))}.`;
   put(menu, make("h3", {}, message.name, make("span", { class: "hint" }, ` from ${message.key.from} to ${message.to}`)),
     make("code", {}, message.text), make("p", { class: "hint" }, message.isLie && make("b", { class: "bad" }, "It is a lie. "), fate),
