@@ -64,7 +64,8 @@ internal static class PbftLive
             (PrePrepare offer, Prepare) => $"accepts batch {Brief(offer.Digest)} as number {offer.Number}, and no other in this view (4.2)",
             (Vote vote, _) when after.AcceptedAt(vote.Number) is { } accepted && !Proofs.Match(vote, accepted) =>
                 $"does not count it: it does not match batch {Brief(accepted.Digest)} of view {accepted.View}",
-            (Vote vote, _) => ReferenceEquals(before, after) ? "does not need it" : $"logs it for number {vote.Number}, and waits for a quorum",
+            (Vote vote, _) =>
+                ReferenceEquals(before, after) ? "does not need it" : $"logs it for number {vote.Number}, and waits for a quorum",
             (Request, _) when !after.IsPrimary => "a backup waits for the primary to order it",
             _ => null,
         };
@@ -87,7 +88,8 @@ internal static class PbftLive
         var first = replica.Recent is [var oldest, ..] ? oldest.Number : replica.Executed + 1;
         var row = StateRow.Tail("log", first, Math.Max(replica.Executed, replica.Disk.Log.Keys.LastOrDefault()), number =>
             replica.Recent.FirstOrDefault(one => one.Number == number) is { } done
-                ? new StateCell(Brief(done.Digest), done.View, Detail: $"{Counted.Of(done.Requests, "request")}, committed in view {done.View}")
+                ? new StateCell(
+                    Brief(done.Digest), done.View, Detail: $"{Counted.Of(done.Requests, "request")}, committed in view {done.View}")
             : replica.SlotAt(number).Accepted is { } open
                 ? new StateCell(Brief(open.Digest), open.View, IsPending: true, replica.IsPrepared(number) ? "prepared" : "pre-prepared")
             : new StateCell("", IsPending: true));

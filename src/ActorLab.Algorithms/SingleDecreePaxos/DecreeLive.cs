@@ -4,7 +4,9 @@ using static ActorLab.Algorithms.Paxos.PaxosMessage;
 
 namespace ActorLab.Algorithms.Paxos;
 
-/// <summary>Single-decree Paxos on the live page: what each acceptor has promised and accepted, and why, by the phases of section 2.2.</summary>
+/// <summary>
+/// Single-decree Paxos on the live page: what each acceptor has promised and accepted, and why, by the phases of section 2.2.
+/// </summary>
 internal static class DecreeLive
 {
     public static LiveForm Form { get; } = new()
@@ -16,9 +18,12 @@ internal static class DecreeLive
             AcceptorState { Disk: var disk } =>
             [
                 new("promised", disk.Promised is { } promised ? [CellOf($"{promised}", promised)] : []),
-                new("accepted", disk.Accepted is { } accepted ? [CellOf($"{Short(accepted.Value)} in {accepted.Number}", accepted.Number)] : []),
+                new("accepted", disk.Accepted is { } accepted
+                    ? [CellOf($"{Short(accepted.Value)} in {accepted.Number}", accepted.Number)]
+                    : []),
             ],
-            LearnerState learner => [new("learned", learner.Learned is { } value ? [new StateCell(Short(value))] : []) { ShouldAgree = true }],
+            LearnerState learner =>
+                [new("learned", learner.Learned is { } value ? [new StateCell(Short(value))] : []) { ShouldAgree = true }],
             _ => [],
         },
         Caption = state => (state as ProposerState)?.Phase switch
@@ -30,7 +35,8 @@ internal static class DecreeLive
         },
         Collects = (state, lab) => state switch
         {
-            ProposerState { Phase: ProposerPhase.Preparing } proposer => new("promises", proposer.Promised.Count, Quorums.Majority(lab.Nodes.Count)),
+            ProposerState { Phase: ProposerPhase.Preparing } proposer =>
+                new("promises", proposer.Promised.Count, Quorums.Majority(lab.Nodes.Count)),
             LearnerState { Acceptances.IsEmpty: false } learner =>
                 new("acceptances", learner.Acceptances.Values.Max(heard => heard.Count), Quorums.Majority(lab.Nodes.Count)),
             _ => null,
@@ -50,7 +56,8 @@ internal static class DecreeLive
         (_, ProposerState, Prepare(var number)) => $"selects the proposal number {number} and asks for promises (phase 1a)",
         (Prepare, _, Promise(var number, var highest)) => $"promises to accept nothing below {number}"
             + (highest is { } one ? $", and reports {Short(one.Value)} in {one.Number} (phase 1b)" : " (phase 1b)"),
-        (Prepare(var number), AcceptorState acceptor, _) => $"does not answer {number}: it has promised {acceptor.Disk.Promised} (phase 1b)",
+        (Prepare(var number), AcceptorState acceptor, _) =>
+            $"does not answer {number}: it has promised {acceptor.Disk.Promised} (phase 1b)",
         (Promise promise, _, Accept(var proposal)) => $"a majority has promised, so it proposes {Short(proposal.Value)}"
             + ((promise.Highest ?? ((ProposerState)turn.Before!).Highest) is null
                 ? ": none reported a proposal, so it is free to choose (phase 2a)"
@@ -58,7 +65,8 @@ internal static class DecreeLive
         (Promise, ProposerState proposer, _) => ReferenceEquals(turn.Before, turn.After)
             ? "that promise comes too late to count"
             : $"has {Counted.Of(proposer.Promised.Count, "promise")}: no majority yet",
-        (Accept(var proposal), _, Accepted) => $"accepts {Short(proposal.Value)} in {proposal.Number}: it has promised nothing higher (phase 2b)",
+        (Accept(var proposal), _, Accepted) =>
+            $"accepts {Short(proposal.Value)} in {proposal.Number}: it has promised nothing higher (phase 2b)",
         (Accept(var proposal), AcceptorState acceptor, _) =>
             $"does not accept {proposal.Number}: it has promised {acceptor.Disk.Promised} (phase 2b)",
         (Accepted(var proposal), LearnerState { Learned: { } value }, _) => turn.Before is LearnerState { Learned: null }

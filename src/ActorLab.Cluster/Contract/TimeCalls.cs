@@ -27,7 +27,11 @@ internal enum MoveKind
 internal sealed record TimeMove(MoveKind Kind, string Role, MessageKey? Message = null, string? Timer = null);
 
 /// <summary>A message, by its sender and the number of its envelope. Its copies have the same key.</summary>
-internal sealed record MessageKey(string From, long Number);
+internal sealed record MessageKey(string From, long Number)
+{
+    /// <summary>Reads a sender or a receiver, which may also be outside all nodes.</summary>
+    public static Address AddressOf(string text) => text == Address.Outside.ToString() ? Address.Outside : Address.Parse(text);
+}
 
 /// <summary>A node's answer to a <see cref="TimeCall"/>.</summary>
 /// <param name="Shows">Its clock.</param>

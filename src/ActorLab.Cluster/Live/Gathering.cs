@@ -48,6 +48,7 @@ internal sealed class Gathering
     private static PropertyInfo[] StoredIn(Type type) =>
     [
         .. type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(property => property.CanRead && property.CanWrite && property.GetIndexParameters().Length == 0).DistinctBy(one => one.Name),
+            .Where(property => property.CanRead && property.CanWrite && property.GetIndexParameters().Length == 0)
+            .DistinctBy(one => one.Name),
     ];
 }

@@ -43,9 +43,9 @@ internal sealed class TimeApi(LabNode node, ScenarioCatalogue catalogue)
     {
         { Kind: MoveKind.Expire, Timer: { } timer } => new GateCommand.Expire(timer),
         { Message: not { From: not null } } => throw new FormatException("A move needs a message or a timer."),
-        { Kind: MoveKind.Drop } => new GateCommand.Drop(Address.Parse(move.Message.From), move.Message.Number),
-        { Kind: MoveKind.Duplicate } => new GateCommand.Duplicate(Address.Parse(move.Message.From), move.Message.Number),
-        _ => new GateCommand.Deliver(Address.Parse(move.Message.From), move.Message.Number),
+        { Kind: MoveKind.Drop } => new GateCommand.Drop(MessageKey.AddressOf(move.Message.From), move.Message.Number),
+        { Kind: MoveKind.Duplicate } => new GateCommand.Duplicate(MessageKey.AddressOf(move.Message.From), move.Message.Number),
+        _ => new GateCommand.Deliver(MessageKey.AddressOf(move.Message.From), move.Message.Number),
     };
 
     private static MessageKey KeyOf(RoleEnvelope envelope) => new(envelope.Sender.ToString(), envelope.Number);
@@ -56,7 +56,8 @@ internal sealed class TimeApi(LabNode node, ScenarioCatalogue catalogue)
         {
             var looks = running.Roles.Select(role => new GateCommand.Watch(role.Address, Admits: call.Now > 0)).ToArray();
             await Task.WhenAll(looks.Select(look => RoleGate.Tell(node, running, look.Role, look))).ConfigureAwait(false);
-            if (Stopwatch.GetElapsedTime(began) > ArrivalLimit || !(call.Awaited ?? []).Except(looks.SelectMany(look => look.Held.Select(KeyOf))).Any())
+            if (Stopwatch.GetElapsedTime(began) > ArrivalLimit
+                || !(call.Awaited ?? []).Except(looks.SelectMany(look => look.Held.Select(KeyOf))).Any())
             {
                 return looks;
             }
@@ -92,5 +93,6 @@ internal sealed class TimeApi(LabNode node, ScenarioCatalogue catalogue)
     }
 
     private SlowMessage Of(MessageKey key, Address to, object message) => new(
-        key, to.ToString(), MessageNames.Of(message), _texts.GetValue(message, one => SafeText.Shorten(Canonical.Text(one), MaxText)));
+        key, (to.Node == Address.Outside.Node ? Address.Outside : to).ToString(),
+        MessageNames.Of(message), _texts.GetValue(message, one => SafeText.Shorten(Canonical.Text(one), MaxText)));
 }

@@ -30,7 +30,9 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
 
     private static Happening Unwrapped(Happening turn) => turn with
     {
-        Input = turn.Input is Input.Deliver { Message: ICarrier { Carried: { } carried } } frame ? frame with { Message = carried } : turn.Input,
+        Input = turn.Input is Input.Deliver { Message: ICarrier { Carried: { } carried } } frame
+            ? frame with { Message = carried }
+            : turn.Input,
         Before = turn.Before is null ? null : TurncoatState.Unmask(ReliableLinks.RoleState(turn.Before)),
         After = TurncoatState.Unmask(ReliableLinks.RoleState(turn.After)),
     };

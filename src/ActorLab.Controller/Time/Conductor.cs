@@ -92,7 +92,8 @@ internal sealed class Conductor(
             Table.Remove(flight);
         }
 
-        return Exchange(new() { [flight.To] = new TimeCall(Now, new TimeMove(isCut ? MoveKind.Drop : kind, message.To, message.Key)) }, stopped);
+        return Exchange(
+            new() { [flight.To] = new TimeCall(Now, new TimeMove(isCut ? MoveKind.Drop : kind, message.To, message.Key)) }, stopped);
     }
 
     public NodeLife LifeOf(NodeId node) => nodes().FirstOrDefault(one => one.Name == node.Name)?.Life ?? NodeLife.Stopped;
@@ -157,7 +158,7 @@ internal sealed class Conductor(
         ? message
         : message with { LostTo = message.LostTo ?? $"{to} is down" };
 
-    private static NodeId NodeOf(string role) => Address.Parse(role).Node;
+    private static NodeId NodeOf(string role) => MessageKey.AddressOf(role).Node;
 
     /// <summary>Null if the node does not answer. A node that is paused or killed meanwhile is not waited for.</summary>
     private async Task<TimeView?> Ask(NodeId node, TimeCall call, CancellationToken stopped)

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
-using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -86,7 +85,8 @@ internal sealed class HeldTime : IDisposable
             Set(null, null);
             await LookIf(_conductor.Next is null, CancellationToken.None).ConfigureAwait(false);
             var next = _conductor.Next
-                ?? throw new CommandFailed("Nothing waits: no running node has a message in flight or a timer armed. Send a command first.");
+                ?? throw new CommandFailed(
+                    "Nothing waits: no running node has a message in flight or a timer armed. Send a command first.");
             await _conductor.Take(next, CancellationToken.None).ConfigureAwait(false);
         },
         stopped);

@@ -11,7 +11,7 @@ namespace ActorLab.Lab;
 internal sealed record Flight(long Id, SlowMessage Message, long Left, long Due)
 {
     /// <summary>The receiver's own node for what no role sent, such as an answer of the entities' journal.</summary>
-    public NodeId From { get; } = Address.Parse(Message.Key.From).Node is var node && node != Address.Outside.Node
+    public NodeId From { get; } = MessageKey.AddressOf(Message.Key.From).Node is var node && node != Address.Outside.Node
         ? node
         : Address.Parse(Message.To).Node;
 
@@ -31,7 +31,9 @@ internal sealed record NextEvent(long Due, Flight? Flight, ArmedTimer? Timer);
 /// </summary>
 internal sealed class Timetable(Random random)
 {
-    /// <summary>Real links take a fraction of a millisecond, which nobody could follow. These are long enough, and short beside timers.</summary>
+    /// <summary>
+    /// Real links take a fraction of a millisecond, which nobody could follow. These are long enough, and short beside timers.
+    /// </summary>
     public const int MinLatency = 10_000, MaxLatency = 20_000, LocalLatency = 3_000;
 
     private const int MaxAnnounced = 10_000;
@@ -90,7 +92,8 @@ internal sealed class Timetable(Random random)
     /// <summary>The earliest event at a node that can act; a message comes before a timer. Null if nothing waits.</summary>
     public NextEvent? Next(Func<NodeId, bool> canAct) =>
         _flights.Where(flight => !flight.IsLost && canAct(flight.To)).Select(flight => new NextEvent(flight.Due, flight, null))
-            .Concat(_timers.Where(node => canAct(node.Key)).SelectMany(node => node.Value).Select(timer => new NextEvent(timer.Due, null, timer)))
+            .Concat(
+            _timers.Where(node => canAct(node.Key)).SelectMany(node => node.Value).Select(timer => new NextEvent(timer.Due, null, timer)))
             .MinBy(next => next.Due);
 
     /// <summary>Links keep their order, unless a rule lets a message overtake.</summary>

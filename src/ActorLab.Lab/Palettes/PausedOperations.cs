@@ -51,7 +51,8 @@ internal sealed class PausedOperations(LabContext lab)
 
     private async Task Run(string scenario, Command command, CommandContext c, CancellationToken stopped)
     {
-        if (lab.Board.Current.Scenarios.FirstOrDefault(plan => plan.Name == scenario) is not { } plan || lab.Parts.Time.Of(plan) is not { } time)
+        if (lab.Board.Current.Scenarios.FirstOrDefault(plan => plan.Name == scenario) is not { } plan
+            || lab.Parts.Time.Of(plan) is not { } time)
         {
             await command.Handler!(c, stopped).ConfigureAwait(false);
             return;

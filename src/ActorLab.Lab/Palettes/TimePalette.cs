@@ -102,7 +102,8 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
     private async Task Do(MoveKind kind, CommandContext c, CancellationToken stopped)
     {
         var plan = PlanOf(c);
-        var time = lab.Parts.Time.Of(plan) ?? throw new CommandFailed($"{plan.Name} runs at full speed, so no message waits: time pause first.");
+        var time = lab.Parts.Time.Of(plan)
+            ?? throw new CommandFailed($"{plan.Name} runs at full speed, so no message waits: time pause first.");
         await Tell(c, await time.Do(kind, c.Integer("message"), stopped).ConfigureAwait(false)).ConfigureAwait(false);
     }
 

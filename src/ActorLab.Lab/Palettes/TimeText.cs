@@ -11,7 +11,8 @@ internal static class TimeText
     public static string SpeedOf(int slow) => slow == 1 ? "step by step, as fast as real time" : $"{slow} times slower";
 
     public static string WaitingIn(TimeState time) =>
-        $"with {Counted.Of(time.Flights.Count(flight => !flight.IsLost), "message")} in flight and {Counted.Of(time.Timers.Count, "timer")} armed";
+        $"with {Counted.Of(time.Flights.Count(flight => !flight.IsLost), "message")} in flight and "
+            + $"{Counted.Of(time.Timers.Count, "timer")} armed";
 
     public static void Show(OutputWriter output, IEnumerable<SlowStep> steps)
     {
@@ -26,7 +27,8 @@ internal static class TimeText
 
     public static void Show(OutputWriter output, string scenario, TimeState time)
     {
-        output.Line($"{scenario} {(time.Slow is { } slow ? $"runs {SpeedOf(slow)}" : "is paused")} at {Millis(time.Now)}, {WaitingIn(time)}");
+        output.Line(
+            $"{scenario} {(time.Slow is { } slow ? $"runs {SpeedOf(slow)}" : "is paused")} at {Millis(time.Now)}, {WaitingIn(time)}");
         if (time.Flights.Count > 0)
         {
             output.Table(

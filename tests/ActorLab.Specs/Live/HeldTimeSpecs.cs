@@ -40,14 +40,16 @@ public sealed partial class HeldTimeSpecs
         await watcher.Shows("#steps li", "selects the proposal number 1.n3");
         await watcher.Shows("#watching");
         Assert.Equal(403, await watcher.EvaluateAsync<int>(
-            "async () => (await import('/live/lab.js')).ask('api/pbm/execute', { palette: 'time', command: 'step' }).catch(e => e.status)"));
+            "async () => (await import('/live/lab.js')).ask('api/pbm/execute', { palette: 'time', command: 'step' })"
+                + ".catch(e => e.status)"));
 
         await StepUntil(page, "so red is chosen");
         await Says(lab, "time resume");
         await page.Shows("#operations li:has-text('answered')", "propose blue → red is chosen");
         await Says(lab, "live verdict decree");
 
-        await lab.Until(async () => (await lab.Pbm("time step")).Output.Contains("Nothing waits", StringComparison.Ordinal), Limit, "all rest");
+        await lab.Until(
+            async () => (await lab.Pbm("time step")).Output.Contains("Nothing waits", StringComparison.Ordinal), Limit, "all rest");
         await Says(lab, "scenario stop decree");
     }
 
@@ -106,7 +108,8 @@ public sealed partial class HeldTimeSpecs
     {
         await Says(lab, "scenario stop raft", "scenario start commit-wait");
         Assert.Contains("has not ended yet", await Says(lab, "time pause", "commit-wait commit --node n1"), StringComparison.Ordinal);
-        await lab.Until(async () => (await Says(lab, "time step")).Contains("answers its user", StringComparison.Ordinal), Limit, "it commits");
+        await lab.Until(
+            async () => (await Says(lab, "time step")).Contains("answers its user", StringComparison.Ordinal), Limit, "it commits");
         await Says(lab, "time resume", "commit-wait commit --node n2", "live verdict commit-wait");
     }
 

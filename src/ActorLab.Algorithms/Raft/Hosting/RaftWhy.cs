@@ -49,7 +49,8 @@ internal static class RaftWhy
         {
             _ when append.Term < after.CurrentTerm => $"rejects it: term {append.Term} is older than its own, {after.CurrentTerm} (5.1)",
             { Success: false } => $"rejects it: its log has no entry {append.PrevLogIndex} of term {append.PrevLogTerm} (5.3)",
-            _ when !append.Entries.IsEmpty => $"its log matches up to there, so it appends the entries through {append.PrevLogIndex + append.Entries.Count} (5.3)",
+            _ when !append.Entries.IsEmpty =>
+                $"its log matches up to there, so it appends the entries through {append.PrevLogIndex + append.Entries.Count} (5.3)",
             _ when after.CommitIndex > before.CommitIndex => $"learns that entry {after.CommitIndex} is committed, and applies it (5.3)",
             _ => "a heartbeat: it restarts its election timeout (5.2)",
         },
@@ -63,7 +64,9 @@ internal static class RaftWhy
 
     private static string Counting(bool granted, RaftState after) =>
         after.Candidacy is not { } votes ? "it cannot win, so it is a follower again"
-        : $"{(granted ? "counts the vote" : "is refused")}, and has {votes.Granted.Count} of the {Quorums.Majority(after.Voters.Count)} that it needs";
+        : $"{(granted ? "counts the vote" : "is refused")}, and has {votes.Granted.Count} of the {Quorums.Majority(after.Voters.Count)} "
+            + $"that it needs";
 
-    private static T? ReplyIn<T>(Happening turn) => turn.Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<T>().FirstOrDefault();
+    private static T? ReplyIn<T>(Happening turn) =>
+        turn.Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<T>().FirstOrDefault();
 }
