@@ -89,6 +89,10 @@ internal sealed record AppBuild(string Library, bool IsDescription)
             : throw new BadInput($"{shown} cannot be read as a description. {SafeText.Shorten(answer ?? FirstError(lines), 500)}");
     }
 
+    /// <summary>Runs a built program, and returns what it printed. If it is stopped, it is killed with all that it started.</summary>
+    public static Task<(int Exit, string[] Lines)> RunToEnd(string library, string[] arguments, CancellationToken stopped) =>
+        Run(Dotnet([library, .. arguments]), TimeSpan.MaxValue, _ => { }, stopped);
+
     /// <summary>A start of a user's program with the agent in it, on the .NET that runs the lab or a later one.</summary>
     public static ProcessStartInfo WithAgent(string library, params IEnumerable<string> arguments)
     {

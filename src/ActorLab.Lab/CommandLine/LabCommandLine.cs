@@ -27,6 +27,7 @@ public static class LabCommandLine
         ["mutants"] = known => MutantsCommand.Build(known, SpreadLab.ForMutants),
         ["diagram"] = _ => DiagramCommand.Build(),
         ["judge"] = _ => JudgeCommand.Build(),
+        ["grade"] = GradeCommand.Build,
         ["bench"] = known => SeedBench.AddTo(BenchCommand.Build(known, TemporaryPage.Start)),
         ["experiment"] = known => Experiment.ExperimentCommand.Build(known, TemporaryPage.Start, PbmIo.OfProcess),
         ["node"] = _ => NodeCommand.Build(),

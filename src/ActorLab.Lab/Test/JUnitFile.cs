@@ -12,35 +12,45 @@ internal static class JUnitFile
     /// <exception cref="Console.CommandFailed">It cannot be written.</exception>
     public static void Write(string path, IReadOnlyList<TestRecord> runs) => WholeFile.Write(path, What, stream => Of(runs).Save(stream));
 
-    public static XDocument Of(IReadOnlyList<TestRecord> runs) => new(new XElement(
+    public static XDocument Of(IReadOnlyList<TestRecord> runs) => Of(
+        $"lab {(runs[0].Command.StartsWith("lab simulate", StringComparison.Ordinal) ? "simulate" : "test")} {runs[0].Name}",
+        [.. runs.Select(run => new JUnitCase(
+            run.Name, $"seed {run.Seed}", run.Seconds, run.Verdict, run.Failure, run.Sentence,
+            run.Folder is null ? [run.Command] : [run.Command, Path.Combine(run.Folder, TestFolder.Page)]))]);
+
+    public static XDocument Of(string suite, IReadOnlyList<JUnitCase> cases) => new(new XElement(
         "testsuites",
         new XElement(
             "testsuite",
-            new XAttribute("name", Text($"lab {(runs[0].Command.StartsWith("lab simulate", StringComparison.Ordinal) ? "simulate" : "test")} {runs[0].Name}")),
-            new XAttribute("tests", runs.Count),
-            new XAttribute("failures", runs.Count(run => run.Verdict == RunVerdict.Broken)),
-            new XAttribute("errors", runs.Count(run => run.Verdict == RunVerdict.Undecided)),
-            new XAttribute("time", Math.Round(runs.Sum(run => run.Seconds), 3)),
-            runs.Select(CaseOf))));
+            new XAttribute("name", Text(suite)),
+            new XAttribute("tests", cases.Count),
+            new XAttribute("failures", cases.Count(one => one.Verdict == RunVerdict.Broken)),
+            new XAttribute("errors", cases.Count(one => one.Verdict is not (RunVerdict.Holds or RunVerdict.Broken))),
+            new XAttribute("time", Math.Round(cases.Sum(one => one.Seconds), 3)),
+            cases.Select(CaseOf))));
 
-    private static XElement CaseOf(TestRecord run)
+    private static XElement CaseOf(JUnitCase one)
     {
-        var where = Text(run.Command) + (run.Folder is null ? "" : $"\n{Text(Path.Combine(run.Folder, TestFolder.Page))}");
+        var details = string.Join('\n', one.Details.Select(Text));
         return new XElement(
             "testcase",
-            new XAttribute("classname", Text(run.Name)),
-            new XAttribute("name", $"seed {run.Seed}"),
-            new XAttribute("time", run.Seconds),
-            run.Verdict == RunVerdict.Holds
-                ? new XElement("system-out", $"{Text(run.Sentence)}\n{where}")
+            new XAttribute("classname", Text(one.Class)),
+            new XAttribute("name", one.Name),
+            new XAttribute("time", one.Seconds),
+            one.Verdict == RunVerdict.Holds
+                ? new XElement("system-out", $"{Text(one.Sentence)}\n{details}")
                 : new XElement(
-                    run.Verdict == RunVerdict.Broken ? "failure" : "error",
-                    new XAttribute("type", Text(run.Failure ?? "undecided")),
-                    new XAttribute("message", Text(run.Sentence)),
-                    where));
+                    one.Verdict == RunVerdict.Broken ? "failure" : "error",
+                    new XAttribute("type", Text(one.Failure ?? "undecided")),
+                    new XAttribute("message", Text(one.Sentence)),
+                    details));
     }
 
     /// <summary>XML has no way to write some characters.</summary>
     private static string Text(string text) =>
         string.Concat(SafeText.Escape(text).EnumerateRunes().Select(rune => !rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value) ? rune.ToString() : "\uFFFD"));
 }
+
+/// <summary>One test case. Its failure is the name of what broke, and its details are lines.</summary>
+internal sealed record JUnitCase(
+    string Class, string Name, double Seconds, RunVerdict Verdict, string? Failure, string Sentence, IReadOnlyList<string> Details);

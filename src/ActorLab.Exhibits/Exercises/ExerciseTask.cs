@@ -1,0 +1,92 @@
+using ActorLab.Core;
+
+namespace ActorLab.Exercises;
+
+/// <summary>
+/// What a student has to build, and how it is judged. A task knows nothing of the student's messages: it sees what users ask for, what
+/// they are answered, and at most a small interface of the state.
+/// </summary>
+/// <param name="name">As <c>dotnet new actorlab-exercise --task</c> takes it.</param>
+/// <param name="summary">One sentence.</param>
+/// <param name="roles">The name of the role on n1, n2 and so on.</param>
+internal abstract class ExerciseTask(string name, string summary, Seq<string> roles)
+{
+    /// <summary>The name of the role in tasks whose nodes are all alike.</summary>
+    protected const string Role = "node";
+
+    /// <summary>The faults of the tasks whose nodes have disks.</summary>
+    protected const string Storm = "drop=0.1,duplicate=0.1,reorder,delay=100ms,partition=1s,crash=1s";
+
+    public string Name => name;
+
+    public string Summary => summary;
+
+    public Seq<Address> Nodes { get; } = [.. roles.Select((role, i) => new Address(new NodeId($"n{i + 1}"), role))];
+
+    /// <summary>The numbers of the nodes that users ask.</summary>
+    public virtual Seq<int> Users => [.. Enumerable.Range(1, Nodes.Count)];
+
+    /// <summary>What the hosts test, in order. The first has no faults, and the last runs on processes.</summary>
+    public abstract Seq<Part> Parts { get; }
+
+    /// <summary>The safety properties, which <see cref="Judge"/> breaks by name.</summary>
+    public abstract Seq<(string Name, string Claim)> Rules { get; }
+
+    /// <summary>The commands of the console.</summary>
+    public abstract Seq<OperationKind> Operations { get; }
+
+    /// <summary>What the judge knows before the first turn.</summary>
+    public abstract object Start { get; }
+
+    /// <summary>Whether the roles may rely on every message arriving once. On processes, they then get reliable links.</summary>
+    public virtual bool HasReliableLinks => false;
+
+    public virtual bool IsFifo => false;
+
+    public virtual HistoryGuarantee? Guarantee => null;
+
+    /// <summary>What must come true in a simulation once the faults have ended, besides that operations are answered.</summary>
+    public virtual Seq<Property> Promises => [];
+
+    public Address At(int node) => Nodes[node - 1];
+
+    /// <summary>The interface that the state at an address must have; null for none.</summary>
+    public virtual Type? StateAt(Address address) => null;
+
+    /// <summary>What the user of a node asks for next.</summary>
+    public abstract object Next(IChoices dice, Address node, long number);
+
+    /// <summary>Whether a node may refuse a command while these others are open there.</summary>
+    public virtual bool MayRefuse(object command, IEnumerable<object> open) => open.Any();
+
+    /// <summary>Returns what the judge knows after a turn, and tells the move what it broke or reached.</summary>
+    public abstract object Judge(object facts, Move move);
+
+    /// <summary>Properties for the checker alone, given a way to read what the judge knows.</summary>
+    public virtual Seq<Property> InTheChecker(Func<IWorld, object> facts) => [];
+
+    /// <summary>The first part of every task. A solution that fails it earns nothing for being safe.</summary>
+    protected static Part.Simulated Calm(params Seq<int> users) =>
+        new("calm", users.Count == 1 ? "one user, no faults" : "no faults", 20, "none") { Users = users, Runs = 3 };
+
+    /// <summary>A command of the console that takes a whole number.</summary>
+    protected OperationKind WithNumber(string name, string summary, string parameter, long max, Func<int, object> build) => new(
+        name, summary, [new(parameter, $"from 1 to {max}", 10) { Range = (1, max) }], At(Users[0]).Role,
+        given => build(int.Parse(given[parameter], System.Globalization.CultureInfo.InvariantCulture)));
+
+    protected Address OtherThan(Address node, IChoices dice) => Nodes.Where(other => other != node).ElementAt(dice.Next(Nodes.Count - 1));
+}
+
+/// <inheritdoc />
+/// <typeparam name="TFacts">What the judge remembers: an immutable record.</typeparam>
+internal abstract class ExerciseTask<TFacts>(string name, string summary, Seq<string> roles, TFacts start)
+    : ExerciseTask(name, summary, roles)
+    where TFacts : notnull
+{
+    public sealed override object Start { get; } = start;
+
+    public sealed override object Judge(object facts, Move move) => Judge((TFacts)facts, move);
+
+    /// <inheritdoc cref="Judge(object, Move)" />
+    protected abstract TFacts Judge(TFacts facts, Move move);
+}

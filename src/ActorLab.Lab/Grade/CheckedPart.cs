@@ -1,0 +1,54 @@
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Exercises;
+
+namespace ActorLab.Lab;
+
+/// <summary>Grades a part with the model checker.</summary>
+internal static class CheckedPart
+{
+    /// <summary>A number rather than a time, so that a grade does not depend on the machine.</summary>
+    public const int MaxWorlds = 1_000_000;
+
+    public static PartGrade Grade(AlgorithmSet algorithms, Submission submission, Part part, PartGrade blank, CancellationToken late)
+    {
+        var name = submission.NameOf(part);
+        var target = CheckFamily.Of(algorithms.Family(name)).With(new Dictionary<string, int>(), new CheckWorld());
+        var result = target.Check(new CheckOptions { MaxStates = MaxWorlds, Cancellation = late });
+        var words = new StoryWords(name, target, []);
+        blank = blank with { Again = $"check {name} --max-states {MaxWorlds}" };
+        if (result.Failure is { } failure)
+        {
+            return Told(blank.As(RunVerdict.Broken, failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}"),
+                failure.Story, null);
+        }
+
+        if (result.Verdicts.Where(one => one is { Kind: VerdictKind.Violated, Story: not null }).MinBy(one => one.Story!.Steps.Count)
+            is { Story: { } story } violated)
+        {
+            var isStuck = violated.Property is Property.Temporal || violated.Property == ModelChecker.DeadlockFreedom;
+            var property = isStuck ? Referee.Termination : violated.Property.Name;
+            var clause = violated.Error ?? target.Replay(story.Ordinals, story.LoopsTo)
+                .InTheEnd(isStuck ? submission.Referee.Unanswered : ((Property.Always)violated.Property).Explain!);
+            return Told(
+                blank.As(RunVerdict.Broken, $"{property} is violated: {clause}.") with { Property = property }, story, violated.Property);
+        }
+
+        var worlds = Counted.Of(result.Distinct, "world");
+        return !result.Complete && late.IsCancellationRequested ? blank.As(RunVerdict.Undecided, Grader.OutOfTime)
+            : result.Verdicts.FirstOrDefault(one => one is { Property: Property.Sometimes, Kind: not VerdictKind.Reached }) is { } goal
+                ? result.Complete
+                    ? blank.As(RunVerdict.Broken, $"There is no run in which {goal.Property.Name}{BoundsOf((Part.Checked)part)}.")
+                    : blank.As(RunVerdict.Undecided, $"The first {worlds} have no run in which {goal.Property.Name}: keep less in states.")
+            : blank.As(RunVerdict.Holds, result.Complete
+                ? $"No violation in any of the {worlds}."
+                : $"No violation in the first {worlds}, which cover all runs of fewer than {result.Depth} steps.");
+
+        PartGrade Told(PartGrade grade, Story? told, Property? property) => told is null ? grade
+            : grade with { Steps = told.Steps.Count, Story = [.. words.Steps(told, property)] };
+    }
+
+    private static string BoundsOf(Part.Checked part) => string.Concat(
+        part.Timeouts is { } timeouts ? $", with at most {Counted.Of(timeouts, "timeout")}" : "",
+        part.IsBridged ? ", while n1 and n3 cannot reach each other" : "");
+}

@@ -1,0 +1,59 @@
+using System.Text.Json;
+using ActorLab.Cluster;
+using ActorLab.Exercises;
+
+namespace ActorLab.Lab;
+
+/// <summary>What <c>lab grade</c> found: what <c>--json</c> prints.</summary>
+internal sealed record Grade(string Task, IReadOnlyList<PartGrade> Parts)
+{
+    public int Points => Parts.Sum(part => part.Points);
+
+    public int MaxPoints => Parts.Sum(part => part.MaxPoints);
+
+    public RunVerdict Verdict => Parts.Any(part => part.Verdict == RunVerdict.Broken) ? RunVerdict.Broken
+        : Parts.All(part => part.Verdict == RunVerdict.Holds) ? RunVerdict.Holds
+        : RunVerdict.Undecided;
+
+    public double Seconds => Math.Round(Parts.Sum(part => part.Seconds), 3);
+
+    public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
+
+    /// <summary>Before any part has run.</summary>
+    public static Grade Blank(ExerciseTask task) => new(task.Name, [.. task.Parts.Select(part => new PartGrade(
+        part.Name, part switch { Part.Checked => "check", Part.Simulated => "simulate", _ => "test" }, part.Summary, part.Points))]);
+
+    public Grade With(PartGrade graded) => this with { Parts = [.. Parts.Select(part => part.Name == graded.Name ? graded : part)] };
+
+    public string ToJson() => JsonSerializer.Serialize(this, NodeJson.RequestOptions);
+}
+
+/// <param name="Name">Of the part.</param>
+/// <param name="Host">The command that runs such a part: <c>check</c>, <c>simulate</c> or <c>test</c>.</param>
+/// <param name="Summary">What happens in it.</param>
+/// <param name="MaxPoints">What it earns if it holds.</param>
+internal sealed record PartGrade(string Name, string Host, string Summary, int MaxPoints)
+{
+    public RunVerdict Verdict { get; init; } = RunVerdict.NotReached;
+
+    public int Points => Verdict == RunVerdict.Holds ? MaxPoints : 0;
+
+    /// <summary>What is wrong, or how much was judged.</summary>
+    public string Sentence { get; init; } = "It was not run, because an earlier part did not hold.";
+
+    /// <summary>The property that is violated; null if none is.</summary>
+    public string? Property { get; init; }
+
+    /// <summary>The length of the run that shows the failure; null without one.</summary>
+    public int? Steps { get; init; }
+
+    /// <summary>That run, as lines.</summary>
+    public IReadOnlyList<string> Story { get; init; } = [];
+
+    /// <summary>The arguments with which the student's program runs the part again.</summary>
+    public string? Again { get; init; }
+
+    public double Seconds { get; init; }
+
+    public PartGrade As(RunVerdict verdict, string sentence) => this with { Verdict = verdict, Sentence = sentence };
+}

@@ -1,0 +1,84 @@
+using System.Text.Json;
+using ActorLab.Applications;
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Exercises;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Grading takes place in a process of the student's program, which keeps the grade so far in a file. So there is a grade even if the
+/// solution ends that process, as endless recursion does.
+/// </summary>
+internal static class GradeWorker
+{
+    public const string Name = "grade-worker";
+
+    /// <summary>Of the time limit, what is left for ending the nodes.</summary>
+    private static readonly TimeSpan Reserve = TimeSpan.FromSeconds(5);
+
+    /// <summary>The side of the student's program.</summary>
+    public static async Task<int> Run(Submission submission, string file, string time)
+    {
+        System.Console.SetOut(TextWriter.Null); // The checker would repeat what a role prints a million times.
+        await foreach (var grade in new Grader(submission, TestCommand.TimeOf("--time", time)).Grades().ConfigureAwait(false))
+        {
+            WholeFile.Write(file, "The grade", stream => JsonSerializer.Serialize(stream, grade, NodeJson.RequestOptions));
+        }
+
+        await File.WriteAllTextAsync(DoneMark(file), "").ConfigureAwait(false);
+        return ExitCode.Success;
+    }
+
+    /// <summary>The side of <c>lab grade</c>.</summary>
+    /// <exception cref="BadInput">The program is not an exercise.</exception>
+    public static async Task<Grade> Ask(string library, TimeSpan limit, CancellationToken stopped)
+    {
+        var folder = Directory.CreateTempSubdirectory("actorlab-grade-");
+        var file = Path.Combine(folder.FullName, "grade.json");
+        using var late = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        var time = limit > 2 * Reserve ? limit - Reserve : limit / 2;
+        try
+        {
+            late.CancelAfter(limit);
+            var (exit, lines) = await AppBuild.RunToEnd(library, [Name, file, $"{(long)Math.Max(1, time.TotalMilliseconds)}ms"], late.Token)
+                .ConfigureAwait(false);
+            var grade = Read(file) ?? throw new BadInput(
+                $"{Path.GetFileName(library)} is not an exercise, such as dotnet new actorlab-exercise creates."
+                + (lines is [var first, ..] && !first.Contains(Name, StringComparison.Ordinal)
+                    ? $" It says: {SafeText.Shorten(first, 300)}"
+                    : ""));
+            return File.Exists(DoneMark(file)) ? grade : CutShort(grade, RunVerdict.Broken, WhyEnded(exit, lines));
+        }
+        catch (OperationCanceledException)
+        {
+            var why = stopped.IsCancellationRequested ? "Grading was interrupted." : Grader.OutOfTime;
+            return CutShort(Read(file) ?? throw new OperationCanceledException(why), RunVerdict.Undecided, why);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    internal static string WhyEnded(int exit, IReadOnlyList<string> lines) =>
+        lines.Any(line => line.StartsWith("Stack overflow", StringComparison.Ordinal))
+            ? $"The stack overflowed in {MethodIn(lines) ?? "the solution"}: look for a method that calls itself without end."
+            : $"The solution ended its own process, with exit code {exit}.";
+
+    private static string? MethodIn(IEnumerable<string> trace) => trace.Select(line => line.Trim())
+        .Where(line => line.StartsWith("at ", StringComparison.Ordinal)).Select(line => line[3..].Split('(')[0])
+        .FirstOrDefault(method => !method.StartsWith("System.", StringComparison.Ordinal)
+            && !method.StartsWith("ActorLab.", StringComparison.Ordinal));
+
+    private static Grade CutShort(Grade grade, RunVerdict verdict, string sentence) =>
+        grade.Parts.FirstOrDefault(part => part.Verdict == RunVerdict.NotReached) is { } open
+            ? grade.With(open.As(verdict, sentence))
+            : grade;
+
+    private static string DoneMark(string file) => $"{file}.done";
+
+    private static Grade? Read(string file) =>
+        File.Exists(file) ? JsonSerializer.Deserialize<Grade>(File.ReadAllText(file), NodeJson.RequestOptions) : null;
+}

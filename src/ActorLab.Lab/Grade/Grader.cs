@@ -1,0 +1,102 @@
+using System.Diagnostics;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Exercises;
+
+namespace ActorLab.Lab;
+
+/// <summary>Takes a solution through the parts of its task.</summary>
+/// <param name="submission">The task and the roles.</param>
+/// <param name="limit">For all parts together. What does not end in time is undecided.</param>
+internal sealed class Grader(Submission submission, TimeSpan limit)
+{
+    public const string OutOfTime = "The time was up before this part could be decided: give lab grade a longer --time.";
+
+    private static readonly TimeSpan TimeOnProcesses = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan RecoveryOnProcesses = TimeSpan.FromSeconds(15);
+
+    public TurnWatch Watch { get; init; } = new();
+
+    /// <summary>The grade before the first part and after each. A caller who has seen enough stops asking.</summary>
+    public async IAsyncEnumerable<Grade> Grades()
+    {
+        using var late = new CancellationTokenSource(limit);
+        var grade = Grade.Blank(submission.Task);
+        yield return grade;
+        foreach (var (index, part) in submission.Task.Parts.Index())
+        {
+            // A solution that does nothing is safe, and one that is known to be wrong is not worth starting processes for.
+            if (index > 0 && (part is Part.OnProcesses ? grade.Parts.Take(index) : grade.Parts.Take(1))
+                .Any(earlier => earlier.Verdict != RunVerdict.Holds))
+            {
+                yield break;
+            }
+
+            var (blank, clock) = (grade.Parts[index], Stopwatch.StartNew());
+            var work = late.IsCancellationRequested ? Task.FromResult(blank.As(RunVerdict.Undecided, OutOfTime))
+                : part is Part.OnProcesses ? OnProcesses(blank, late.Token)
+                : Task.Factory.StartNew(
+                    () => InProcess(part, blank, late.Token),
+                    CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            var stuck = await Watch.Await(work).ConfigureAwait(false);
+            var graded = stuck is null ? await work.ConfigureAwait(false) : blank.As(RunVerdict.Broken, stuck);
+            yield return grade = grade.With(graded with { Seconds = Math.Round(clock.Elapsed.TotalSeconds, 3) });
+            if (stuck is not null)
+            {
+                yield break;
+            }
+        }
+    }
+
+    private PartGrade InProcess(Part part, PartGrade blank, CancellationToken late)
+    {
+        try
+        {
+            var watched = submission with { RoleAt = (self, nodes) => Watch.Around(submission.RoleAt(self, nodes)) };
+            var algorithms = new AlgorithmSet(() => [watched.ToAlgorithm()]);
+            return submission.Misfit() is { } misfit ? blank.As(RunVerdict.Broken, misfit)
+                : part is Part.Simulated simulated ? SimulatedPart.Grade(algorithms, watched, simulated, blank, late)
+                : CheckedPart.Grade(algorithms, watched, part, blank, late);
+        }
+        catch (Exception error)
+        {
+            // Outside a turn: in a constructor, a property of the state, or a value that has no canonical form.
+            var cause = error.GetBaseException();
+            return blank.As(RunVerdict.Broken, cause is BadInput or NotSupportedException
+                ? cause.Message
+                : $"The solution threw {cause.GetType().Name}: {cause.Message}");
+        }
+    }
+
+    private async Task<PartGrade> OnProcesses(PartGrade blank, CancellationToken late)
+    {
+        var request = new TestRequest(submission.Task.Name, new Dictionary<string, string>(), 1, TimeOnProcesses)
+        {
+            Faults = Part.OnProcesses.Faults,
+            Clients = submission.Task.Users.Count,
+            Recovery = RecoveryOnProcesses,
+        };
+        blank = blank with { Again = request.Command()["lab ".Length..] };
+        var folder = Directory.CreateTempSubdirectory("actorlab-grade-");
+        try
+        {
+            await using var host = new OwnTestLab();
+            var record = await host.Test(request, TestFolder.For(folder.FullName, request), _ => { }, late).ConfigureAwait(false);
+            var sentence = record.Verdict switch
+            {
+                RunVerdict.Holds => $"No violation in {Counted.Of(record.Operations.Succeeded, "operation")} on {record.Nodes} processes.",
+                RunVerdict.Undecided when late.IsCancellationRequested => OutOfTime,
+                _ => record.Sentence,
+            };
+            return blank.As(record.Verdict, sentence) with { Property = record.Failure };
+        }
+        catch (Exception error) when (error is OperationCanceledException or CommandFailed or BadInput or IOException)
+        {
+            return blank.As(RunVerdict.Undecided, late.IsCancellationRequested ? OutOfTime : error.Message);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+}

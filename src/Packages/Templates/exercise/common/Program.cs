@@ -1,0 +1,1 @@
+return await Exercise.Run(args, "TASK_NAME", Solution.RoleAt);

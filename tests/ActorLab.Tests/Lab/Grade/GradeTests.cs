@@ -1,0 +1,161 @@
+using System.Text.Json;
+using System.Xml.Linq;
+using ActorLab.Exercises;
+using ActorLab.Lab;
+using Xunit.Abstractions;
+
+namespace ActorLab.Tests.Lab;
+
+/// <summary>The proof that <c>lab grade</c> grades. The part on processes needs a student's program: see <c>.ci/packages</c>.</summary>
+public sealed class GradeTests(ITestOutputHelper output)
+{
+    private static readonly TimeSpan NoHurry = TimeSpan.FromMinutes(10);
+
+    public static TheoryData<string> Tasks => [.. Submission.Tasks.Select(task => task.Name)];
+
+    public static TheoryData<string> Mistakes => [.. Mistake.Plausible.Select(one => one.Name)];
+
+    public static TheoryData<string> Accidents => [.. Mistake.Accidents.Select(one => one.Name)];
+
+    public static TheoryData<string> Variants => [.. Mistake.Harmless.Select(one => one.Name)];
+
+    [Fact]
+    public void There_are_eight_tasks_of_100_points_with_three_mistakes_each()
+    {
+        Assert.Equal(8, Submission.Tasks.Count);
+        Assert.All(Submission.Tasks, task => Assert.Equal(
+            (100, 3), (task.Parts.Sum(part => part.Points), Mistake.Plausible.Count(one => one.Task == task.Name))));
+    }
+
+    [Theory]
+    [MemberData(nameof(Tasks))]
+    public async Task The_reference_solution_passes(string task) => AssertPasses(await GradeOf(task, Solutions.Reference));
+
+    [Theory]
+    [MemberData(nameof(Variants))]
+    public async Task Another_right_solution_passes(string name) =>
+        AssertPasses(await GradeOf(Mistake.Harmless.Single(one => one.Name == name).Task, name));
+
+    [Theory]
+    [MemberData(nameof(Tasks))]
+    public async Task The_skeleton_does_nothing_and_gets_no_points(string task)
+    {
+        Grade? last = null;
+        await foreach (var grade in new Grader(Solutions.Of(task, Solutions.Skeleton), NoHurry).Grades())
+        {
+            last = grade;
+        }
+
+        Assert.Equal((0, 1), (last!.Points, last.Exit));
+        Assert.NotNull(last.Parts[0].Property);
+    }
+
+    [Theory]
+    [MemberData(nameof(Tasks))]
+    public void The_template_offers_the_task_and_states_its_properties(string task)
+    {
+        var (folder, rules) = (Solutions.TemplateOf(task), Submission.Tasks.Single(known => known.Name == task).Rules);
+        var text = File.ReadAllText(Path.Combine(folder, "README.md"));
+        Assert.All(rules, rule => Assert.Contains($"| {rule.Name} |", text, StringComparison.Ordinal));
+        Assert.Contains(
+            $"tasks/{task}/", File.ReadAllText(Path.Combine(folder, "../../../exercise.template.json")), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(Mistakes))]
+    public async Task A_mistake_passes_without_faults_and_is_caught_in_25_steps(string name)
+    {
+        var mistake = Mistake.Plausible.Single(one => one.Name == name);
+        var grade = await GradeOf(mistake.Task, name);
+        Assert.Equal(RunVerdict.Holds, grade.Parts[0].Verdict);
+        var caught = Assert.Single(grade.Parts, part => part.Verdict == RunVerdict.Broken);
+        output.WriteLine($"| {mistake.Task} | {name} | {caught.Property} | {caught.Steps} |");
+        Assert.Equal(mistake.Breaks, caught.Property);
+        Assert.InRange(caught.Steps!.Value, 1, 25);
+        Assert.Contains(caught.Story, line => line.StartsWith($"{caught.Steps,3} ", StringComparison.Ordinal));
+
+        // The page has the same table.
+        Assert.Contains(
+            $"| {mistake.Task} | {name} | {caught.Property} | {caught.Steps} |",
+            await File.ReadAllLinesAsync(Path.Combine(Architecture.Repository.Root, "docs", "tools", "exercises.md")));
+    }
+
+    [Theory]
+    [MemberData(nameof(Accidents))]
+    public async Task A_solution_that_loops_or_throws_gets_one_sentence(string words)
+    {
+        var accident = Mistake.Accidents.Single(one => one.Name == words);
+        var loops = accident.Wrong.Contains(Mistake.Released, StringComparison.Ordinal);
+        var grade = await GradeOf(accident.Task, words, loops ? new TurnWatch(patience: 10) : null);
+        if (loops)
+        {
+            AppContext.SetData(Mistake.Released, true);
+        }
+
+        var broken = Assert.Single(grade.Parts, part => part.Verdict == RunVerdict.Broken);
+        Assert.Contains(words, broken.Sentence, StringComparison.Ordinal);
+        Assert.DoesNotContain('\n', broken.Sentence);
+        Assert.Equal(accident.Breaks, broken.Property);
+    }
+
+    [Fact]
+    public void Endless_recursion_is_named() => Assert.StartsWith(
+        "The stack overflowed in Node.Receive:",
+        GradeWorker.WhyEnded(134, ["Stack overflow.", "Repeated 9 times:", "   at System.Math.Max(Int64)", "   at Node.Receive(State)"]),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public async Task Without_time_the_grade_is_undecided_and_never_green()
+    {
+        Grade? last = null;
+        await foreach (var grade in new Grader(Solutions.Of("mutex", Solutions.Reference), TimeSpan.Zero).Grades())
+        {
+            last = grade;
+        }
+
+        Assert.Equal((0, 3), (last!.Points, last.Exit));
+        Assert.Equal("5", GradeCommand.JUnitOf(last).Descendants("testsuite").Single().Attribute("errors")!.Value);
+    }
+
+    [Fact]
+    public async Task Programs_get_the_points_and_the_story_in_the_students_types()
+    {
+        var grade = await GradeOf("mutex", "does not break ties");
+        var json = JsonDocument.Parse(grade.ToJson()).RootElement;
+        Assert.Equal((20, 100, "broken"), (json.GetProperty("points").GetInt32(), json.GetProperty("maxPoints").GetInt32(),
+            json.GetProperty("verdict").GetString()));
+        var failure = XDocument.Parse(GradeCommand.JUnitOf(grade).ToString()).Descendants("failure").Single();
+        Assert.Equal("Mutual Exclusion", failure.Attribute("type")!.Value);
+        Assert.Contains("receives Request { Number = 1 }", failure.Value, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("grade /no/such/folder", "There is no exercise in /no/such/folder")]
+    [InlineData("grade --time 0s", "--time needs a time above 0")]
+    [InlineData("grade --junit /no/such/grade.xml", "there is no folder /no/such")]
+    public async Task Bad_input_is_a_sentence_and_exit_code_2(string line, string sentence)
+    {
+        var error = new StringWriter();
+        Assert.Equal(2, await LabCommandLine.Run(line.Split(' '), error));
+        Assert.Contains(sentence, error.ToString(), StringComparison.Ordinal);
+    }
+
+    private static void AssertPasses(Grade grade) =>
+        Assert.All(grade.Parts.SkipLast(1), part => Assert.True(part.Verdict == RunVerdict.Holds, $"{part.Name}: {part.Sentence}"));
+
+    /// <summary>Up to the first part that is broken, and without the one on processes.</summary>
+    private static async Task<Grade> GradeOf(string task, string name, TurnWatch? watch = null)
+    {
+        Grade? last = null;
+        await foreach (var grade in new Grader(Solutions.Of(task, name), NoHurry) { Watch = watch ?? new(patience: 600) }.Grades())
+        {
+            last = grade;
+            if (grade.Verdict == RunVerdict.Broken || grade.Parts[^2].Verdict != RunVerdict.NotReached)
+            {
+                break;
+            }
+        }
+
+        return last!;
+    }
+}
