@@ -53,8 +53,7 @@ internal static class PbftLive
             return null;
         }
 
-        var sent = turn.Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<Vote>().LastOrDefault();
-        return ((turn.Input as Input.Deliver)?.Message, sent) switch
+        return (turn.Received, turn.Sent<Vote>()) switch
         {
             _ when after.Executed > before.Executed => $"number {after.Executed} has a quorum of commits, so it executes the batch (4.2)",
             _ when after.View > before.View && !after.IsActive => $"gives up on the primary, and asks for view {after.View} (4.4)",

@@ -34,6 +34,13 @@ internal static class QuorumOnCluster
             Rows = state => state is ReplicaState replica ? [new StateRow("copies", [.. replica.Disk.Rows.Take(MaxListed).Select(CellOf)])] : [],
             Caption = state => state is ReplicaState { Hinted.Count: > 0 and var hints } ? Counted.Of(hints, "hint") : state is ReplicaState ? "replica" : null,
             Setting = SettingOf,
+            Why = turn => (turn.Received, turn.Sent<QuorumMessage>()) switch
+            {
+                (_, QuorumMessage.Holds(_, var copy)) => copy.Value is null ? "has no copy" : $"reports its copy, version {copy.Version}",
+                (QuorumMessage.Holds, QuorumMessage.Store store) => $"a quorum has replied, so it stores version {store.Copy.Version}",
+                (QuorumMessage.Store store, _) => $"keeps version {store.Copy.Version}, unless it has a newer one",
+                _ => null,
+            },
             Collects = (state, _) => (state as CoordinatorState)?.Open.Values.FirstOrDefault(one => one.Phase <= RequestPhase.Store) is { } open
                 ? new(open.Phase == RequestPhase.Query ? "replies" : "stored", open.Replied.Count, open.Needed)
                 : null,

@@ -51,7 +51,7 @@ internal static class DecreeLive
         Rate = 1,
     };
 
-    private static string? Why(Happening turn) => ((turn.Input as Input.Deliver)?.Message, turn.After, SentIn(turn)) switch
+    private static string? Why(Happening turn) => (turn.Received, turn.After, turn.Sent<PaxosMessage>()) switch
     {
         (_, ProposerState, Prepare(var number)) => $"selects the proposal number {number} and asks for promises (phase 1a)",
         (Prepare, _, Promise(var number, var highest)) => $"promises to accept nothing below {number}"
@@ -77,8 +77,6 @@ internal static class DecreeLive
         (null, LearnerState, Ask) => "it knows of no chosen value and may have missed one, so it asks (2.3)",
         _ => null,
     };
-
-    private static object? SentIn(Happening turn) => turn.Effects.OfType<Effect.Send>().FirstOrDefault()?.Message;
 
     private static StateCell CellOf(string text, Ballot ballot) => new(text, ballot.Proposer.Name[^1]);
 

@@ -31,6 +31,12 @@ internal static class TicketsOnCluster
         Reads = command => command is TicketCommand { Takes: false },
         Answer = reply => OperationAnswer.Ok(new JsonObject { ["reply"] = reply is Owner ? $"now on {reply}" : $"ticket {reply}" }),
         Status = new StatusForm("Which dispensers each node believes it owns.", Dispenser.Kind.RegionRole, Status),
+        Live = new LiveForm
+        {
+            Legend = "Each dispenser has a colour. The journal decides who owns it; a node that was cut off may still believe that it does.",
+            Rows = RowsOf,
+            Caption = state => state is JournalState<DispenserDisk> ? "journal" : null,
+        },
     };
 
     private static OperationKind Operation(string name, string summary, string role, Func<string, object> command) =>
@@ -38,6 +44,21 @@ internal static class TicketsOnCluster
         {
             WhenLate = _ => "A dispenser answers only while it can reach the journal, which is on the first node.",
         };
+
+    private static Seq<StateRow> RowsOf(object state) => state switch
+    {
+        RegionState<DispenserState, DispenserDisk, TicketMessage> region =>
+        [
+            new("believes that it owns", [.. region.Slots.Values.Where(slot => slot.Resident is not null).Take(MaxListed)
+                .Select(slot => CellOf(slot.Key, slot.Resident!.State.Disk, $"epoch {slot.Owner.Epoch}"))]),
+        ],
+        JournalState<DispenserDisk> journal =>
+            [new("journal", [.. journal.Disk.Rows.Take(MaxListed).Select(row => CellOf(row.Key, row.Value.Disk, $"{row.Value.Owner}"))])],
+        _ => [],
+    };
+
+    private static StateCell CellOf(string key, DispenserDisk? disk, string owner) =>
+        new($"{SafeText.Shorten(key, 20)}: ticket {disk?.Last ?? 0}, {owner}", key.Sum(letter => letter));
 
     private static Seq<Fact> Inspect(object state)
     {

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using static ActorLab.Algorithms.AtomicCommit.CommitMessage;
 
 namespace ActorLab.Algorithms.AtomicCommit;
 
@@ -18,6 +19,7 @@ internal static class CommitLive
         Collects = (state, _) => (state as CoordinatorState)?.Open.Values.FirstOrDefault() is { } voting
             ? new("Yes votes", voting.Yes.Count, voting.Participants.Count)
             : null,
+        Why = Why,
         Describe = value => value switch
         {
             CommitCommand.Transfer transfer => $"transfer {transfer.From} {string.Join(",", transfer.To)} {transfer.Amount}",
@@ -36,7 +38,17 @@ internal static class CommitLive
         ],
     };
 
-    private static string AccountAt(long n, Seq<NodeId> nodes) => $"{Participant.NameOf((int)(n / nodes.Count % 3))}@{nodes[(int)(n % nodes.Count)]}";
+    private static string? Why(Happening turn) => (turn.Received, turn.Sent<CommitMessage>()) switch
+    {
+        (_, Vote { Yes: true }) => "votes Yes: that is on its disk, and it is in doubt until it hears the decision",
+        (_, Vote no) => $"votes No, and so can abort at once: {no.Why}",
+        (Vote, Decide(_, Decision.Commit)) => "all have voted Yes, so it decides Commit and writes that down first",
+        (Vote, Decide(_, Decision.Abort)) => "decides Abort: one No is enough",
+        (Vote { Yes: true } vote, null) when (turn.After as CoordinatorState)?.Open.Find(vote.Transaction) is { } voting =>
+            $"has {voting.Yes.Count} of {voting.Participants.Count} Yes votes, and needs all",
+        (null, DecisionRequest) => "it voted Yes and has heard no decision, so it can only ask and wait",
+        _ => null,
+    };
 
     private static StateRow AccountsOf(ParticipantDisk disk) => new(
         "accounts",

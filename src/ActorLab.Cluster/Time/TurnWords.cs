@@ -1,3 +1,5 @@
+using ActorLab.Core.Entities;
+
 namespace ActorLab.Cluster;
 
 /// <summary>
@@ -15,13 +17,16 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
     {
         var turn = Unwrapped(happening);
         var highlight = scenario.HighlightOf(happening);
-        var (reason, sends) = (ReasonOf(turn) ?? highlight?.Text, SendsOf(turn));
+        var (reason, sends) = (
+            StayedInLink(happening, turn) ? "nothing changes: it is a repeat, waits for an earlier one, or is of no use"
+                : ReasonOf(turn) ?? highlight?.Text,
+            SendsOf(turn));
         return turn.Input is Input.Deliver deliver && deliver.Sender == turn.Where && deliver.Message is not IWork
             && highlight is null && sends == "" && !turn.Effects.OfType<Effect.Report>().Any()
             ? null
             : new ToldTurn(turn.Where.ToString(), Short(WhatOf(turn)), Short(reason ?? ChangesOf(turn)), Short(sends), highlight)
             {
-                IsAsked = turn.Input is Input.Deliver asked && asked.Sender == Address.Outside,
+                IsAsked = IsAsked(turn),
                 Answers = turn.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }),
                 Kinds = [.. turn.Effects.OfType<Effect.Send>().Where(send => send.To != turn.Where)
                     .Select(send => MessageNames.Of(send.Message)).Distinct()],
@@ -30,18 +35,28 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
 
     private static Happening Unwrapped(Happening turn) => turn with
     {
-        Input = turn.Input is Input.Deliver { Message: ICarrier { Carried: { } carried } } frame
-            ? frame with { Message = carried }
-            : turn.Input,
+        Input = turn.Input is Input.Deliver deliver ? deliver with { Message = Unwrapped(deliver.Message) } : turn.Input,
         Before = turn.Before is null ? null : TurncoatState.Unmask(ReliableLinks.RoleState(turn.Before)),
         After = TurncoatState.Unmask(ReliableLinks.RoleState(turn.After)),
+        Effects = [.. turn.Effects.Select(effect => effect is Effect.Send send ? send with { Message = Unwrapped(send.Message) } : effect)],
     };
 
-    private static string ChangesOf(Happening turn) => turn.Before is null || IsOfClient(turn.After.GetType()) ? "" : string.Join(
-        ", ",
-        Canonical.ChangesWithoutBefore(turn.Before, turn.After)
+    private static object Unwrapped(object message) => (message as ICarrier)?.Carried ?? message;
+
+    /// <summary>A reliable link took the frame, and the role behind it saw nothing.</summary>
+    private static bool StayedInLink(Happening happening, Happening turn) =>
+        happening is { After: IWrapped, Input: Input.Deliver { Message: ICarrier { Carried: not null } } } && !IsAsked(turn)
+        && ReferenceEquals(turn.Before, turn.After) && turn.Effects.OfType<Effect.Send>().All(send => send.Message is ICarrier);
+
+    private static string ChangesOf(Happening turn) => turn.Before is null || IsAsked(turn) || IsOfClient(turn.After.GetType())
+        ? ""
+        : string.Join(", ", Canonical.ChangesWithoutBefore(turn.Before, turn.After)
             .Where(change => change.After.Length <= MaxValue && change.After != Difference.Absent).Take(MaxChanges)
             .Select(change => $"{change.Path} = {change.After}"));
+
+    /// <summary>The journal of sharded entities answers from outside too.</summary>
+    private static bool IsAsked(Happening turn) => turn.Input is Input.Deliver deliver && deliver.Sender == Address.Outside
+        && deliver.Message.GetType().BaseType?.Name != typeof(RegionMessage<>).Name;
 
     /// <summary>The bookkeeping of the lab's own client is not part of anybody's algorithm.</summary>
     private static bool IsOfClient(Type state) => state.IsGenericType && state.GetGenericTypeDefinition() == typeof(ClientState<>);
@@ -62,7 +77,7 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
     private string WhatOf(Happening turn) => turn.Input switch
     {
         Input.Expire expire => $"{turn.Where}'s {expire.Timer.Name} timer expires",
-        Input.Deliver { Sender: var sender, Message: var message } when sender == Address.Outside =>
+        Input.Deliver { Message: var message } when IsAsked(turn) =>
             $"{turn.Where} is asked: {Described((message as Invoke)?.Command ?? message)}",
         Input.Deliver { Message: IWork work } => $"{turn.Where} finishes {work.Name}",
         Input.Deliver own when own.Sender == turn.Where => $"{turn.Where} gets its own {MessageNames.Of(own.Message)}",

@@ -36,6 +36,8 @@ internal sealed class HeldTime : IDisposable
     /// <summary>A machine that cannot keep the speed makes time slower still. It does not catch up in a burst.</summary>
     private static readonly TimeSpan MaxBacklog = TimeSpan.FromMilliseconds(400);
 
+    private static readonly TimeSpan MaxStepWait = TimeSpan.FromSeconds(3);
+
     private readonly SemaphoreSlim _turn = new(1), _wake = new(0);
     private readonly Queue<SlowStep> _steps = [];
     private readonly Conductor _conductor;
@@ -78,7 +80,7 @@ internal sealed class HeldTime : IDisposable
     public Task<IReadOnlyList<SlowStep>> Look(CancellationToken stopped) => InTurn(() => _conductor.Look(CancellationToken.None), stopped);
 
     /// <summary>Pauses, and lets the next event happen.</summary>
-    /// <exception cref="CommandFailed">Nothing waits.</exception>
+    /// <exception cref="CommandFailed">Nothing waits, or not for a long time.</exception>
     public Task<IReadOnlyList<SlowStep>> Step(CancellationToken stopped) => InTurn(
         async () =>
         {
@@ -87,6 +89,7 @@ internal sealed class HeldTime : IDisposable
             var next = _conductor.Next
                 ?? throw new CommandFailed(
                     "Nothing waits: no running node has a message in flight or a timer armed. Send a command first.");
+            await AwaitRealTime(next, stopped).ConfigureAwait(false);
             await _conductor.Take(next, CancellationToken.None).ConfigureAwait(false);
         },
         stopped);
@@ -168,6 +171,14 @@ internal sealed class HeldTime : IDisposable
         await _conductor.Take(next!, stopped).ConfigureAwait(false);
         return TimeSpan.Zero;
     }
+
+    /// <summary>Held time never overtakes real time: a scenario that is restarted reads the real clock, and would see it go back.</summary>
+    private static Task AwaitRealTime(NextEvent next, CancellationToken stopped) =>
+        TimeSpan.FromMicroseconds(Math.Max(0, next.Due - TraceRing.Now)) is var wait && wait <= MaxStepWait
+            ? Task.Delay(wait, stopped)
+            : throw new CommandFailed(
+                $"Nothing happens for the next {wait.TotalSeconds:0} s, and a step does not outrun real time. "
+                + "Send a command first, or let time run.");
 
     private async Task LookIf(bool isNeeded, CancellationToken stopped)
     {

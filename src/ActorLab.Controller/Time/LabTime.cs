@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 
 /// <summary>
 /// Takes the time of scenarios in hand, and gives it back. A scenario's clocks stay behind real time afterwards, by as much as it was
-/// slowed down, so that no role sees them jump. A step over a long timer puts them ahead.
+/// slowed down, so that no role sees them jump.
 /// </summary>
 internal sealed class LabTime(ScenarioBoard board, Supervisor supervisor, FaultPlans faults, MoveTime move, ILogger log) : IAsyncDisposable
 {

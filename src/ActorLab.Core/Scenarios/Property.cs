@@ -159,7 +159,15 @@ public sealed record HistoryFault(string Reason, long At);
 /// <param name="Before">The state before the turn; null at a boot.</param>
 /// <param name="After">The state after the turn.</param>
 /// <param name="Effects">The effects that the role requested.</param>
-public sealed record Happening(Address Where, Input Input, object? Before, object After, IReadOnlyList<Effect> Effects);
+public sealed record Happening(Address Where, Input Input, object? Before, object After, IReadOnlyList<Effect> Effects)
+{
+    /// <summary>The message that started the turn; null for a timer or a boot.</summary>
+    public object? Received => (Input as Input.Deliver)?.Message;
+
+    /// <summary>The last message of this type that the turn sent; null if it sent none.</summary>
+    public T? Sent<T>()
+        where T : class => Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<T>().LastOrDefault();
+}
 
 /// <summary>
 /// A pure fold over all turns, which lets properties refer to the past. Its value is part of the world, so the checker tells apart worlds

@@ -54,5 +54,5 @@ internal static class TimeText
         }
     }
 
-    private static string Millis(long micros) => $"{Math.Max(0, micros) / 1000.0:0.0} ms";
+    private static string Millis(long micros) => micros < 10_000_000 ? $"{Math.Max(0, micros) / 1000.0:0.0} ms" : $"{micros / 1e6:0.000} s";
 }

@@ -24,6 +24,15 @@ public static class RaceOnCluster
 
     internal static ClusterForm Form { get; } = new(RaceScenario.Name, "Proof of work: n1 races the honest miners n2 and n3.", _ => RaceScenario.BuildForCluster())
     {
+        Live = new LiveForm
+        {
+            Describe = value => value switch
+            {
+                DoubleSpend race => $"{race.Share} % against {Counted.Of(race.Confirmations, "confirmation")}",
+                SelfishMine race => $"{race.Share} % mine selfishly",
+                _ => null,
+            },
+        },
         FirstCommand = "race double-spend 30",
         Test = new TestForm
         {

@@ -31,7 +31,7 @@ internal static class RaftWhy
 
     private static string? OfMessage(object message, NodeId sender, RaftState before, RaftState after, Happening turn) => message switch
     {
-        RequestVote request => ReplyIn<RequestVoteReply>(turn) switch
+        RequestVote request => turn.Sent<RequestVoteReply>() switch
         {
             null => "ignores it, because it has heard from a leader lately (thesis 4.2.3)",
             { VoteGranted: true } => $"grants its vote in term {request.Term}: no other has it, and this log is up to date (5.2, 5.4)",
@@ -39,13 +39,13 @@ internal static class RaftWhy
             _ when after.Disk.VotedFor is { } other && other != sender => $"refuses: it has voted for {other} in this term (5.2)",
             _ => "refuses: its own log is more up to date (5.4.1)",
         },
-        RequestPreVote => ReplyIn<RequestPreVoteReply>(turn) is { VoteGranted: true }
+        RequestPreVote => turn.Sent<RequestPreVoteReply>() is { VoteGranted: true }
             ? "would vote for it; no term changes yet (thesis 9.6)"
             : "would not vote for it: it has a leader, a later term or a better log (thesis 9.6)",
         RequestVoteReply(_, var granted) when before.Role == ServerRole.Candidate => Counting(granted, after),
         RequestPreVoteReply reply when before.Role == ServerRole.PreCandidate => Counting(reply.VoteGranted, after),
         RequestVoteReply or RequestPreVoteReply => "that election is over",
-        AppendEntries append => ReplyIn<AppendEntriesReply>(turn) switch
+        AppendEntries append => turn.Sent<AppendEntriesReply>() switch
         {
             _ when append.Term < after.CurrentTerm => $"rejects it: term {append.Term} is older than its own, {after.CurrentTerm} (5.1)",
             { Success: false } => $"rejects it: its log has no entry {append.PrevLogIndex} of term {append.PrevLogTerm} (5.3)",
@@ -66,7 +66,4 @@ internal static class RaftWhy
         after.Candidacy is not { } votes ? "it cannot win, so it is a follower again"
         : $"{(granted ? "counts the vote" : "is refused")}, and has {votes.Granted.Count} of the {Quorums.Majority(after.Voters.Count)} "
             + $"that it needs";
-
-    private static T? ReplyIn<T>(Happening turn) =>
-        turn.Effects.OfType<Effect.Send>().Select(send => send.Message).OfType<T>().FirstOrDefault();
 }

@@ -19,7 +19,7 @@ export const scenario = () => /** @type {Scenario | undefined} */ (/** @type {un
 export const nodeOf = role => role.split("/")[0];
 
 /** @param {number} micros */
-export const millis = micros => `${(Math.max(0, micros) / 1000).toFixed(1)} ms`;
+export const millis = micros => micros < 1e7 ? `${(Math.max(0, micros) / 1000).toFixed(1)} ms` : `${(micros / 1e6).toFixed(3)} s`;
 
 /** @param {string} id Of an element that the page has. */
 export const part = id => /** @type {HTMLElement} */ (document.getElementById(id));

@@ -53,8 +53,7 @@ function withForkPoint(items) {
     const first = past.find(one => one.parent === fork.id);
     if (first) shown.set(first.id, items.get(first.id) ?? { ...first });
   }
-  const deepestOf = item => Math.max(item.depth, ...[...items.values()].filter(one => one.parent === item.id && one.depth > item.depth).map(deepestOf));
-  const recent = [...items.values()].filter(item => deepestOf(item) - item.depth < 6);
+  const recent = [...items.values()].filter(item => item.heads.length).flatMap(head => pastOf(head).slice(0, 6)).map(one => items.get(one.id)).filter(Boolean);
   for (const item of recent) shown.set(item.id, item);
   for (const item of recent) item.parent = pastOf(item).slice(1).find(one => shown.has(one.id))?.id;
   return shown;
