@@ -31,7 +31,7 @@ internal static class MutexLive
             _ when after.Disk.Phase == Phase.Inside && before.Disk.Phase != Phase.Inside =>
                 "it waits for nobody now, so it enters the critical section",
             (MutexMessage.Request(var number), SharedDatabase own) => turn.Sent<MutexMessage.Reply>() is null
-                ? $"defers its reply: its own request, number {own.OurSequenceNumber}, comes before this one, number {number}"
+                ? $"defers its reply: its own request has {(own.OurSequenceNumber == number ? "the same number and wins the tie" : "a lower number")}"
                 : "replies at once: it has no earlier request of its own",
             (MutexMessage.Request(var time), LamportDatabase own) =>
                 $"queues the request stamped {time}, and moves its clock past that, to {own.Clock} (rule 2)",

@@ -128,7 +128,7 @@ public sealed class ScenarioBoard
         {
             _plan.Current = Current with
             {
-                Version = Current.Version + (Current.TimeOf(plan).IsHeld == time.IsHeld ? 0 : 1),
+                Version = Current.Version + (Current.TimeOf(plan).IsHeld != time.IsHeld && Current.Scenarios.Contains(plan) ? 1 : 0),
                 Times = Current.Scenarios.ToDictionary(one => one.Label, one => one.Label == plan.Label ? time : Current.TimeOf(one)),
             };
         }

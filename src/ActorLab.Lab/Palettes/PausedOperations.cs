@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -33,6 +34,7 @@ internal sealed class PausedOperations(LabContext lab)
     /// <param name="awaitsOne">An answer is likely on its way.</param>
     public async Task Report(CommandContext c, bool awaitsOne)
     {
+        Forget();
         if (awaitsOne && _pending.Keys.Select(one => one.Running).ToList() is { Count: > 0 } running)
         {
             await ((Task)Task.WhenAny(running)).WaitAsync(Patience / 6).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -40,7 +42,7 @@ internal sealed class PausedOperations(LabContext lab)
 
         foreach (var ended in _pending.Keys.Where(one => one.Running.IsCompleted && _pending.TryRemove(one, out _)))
         {
-            c.Line($"{ended.Name} has ended:", Tone.Dim);
+            c.Line($"{ended.Plan.Name} {ended.Name} has ended:", Tone.Dim);
             ended.Outputs.Where(output => output is not Output.Progress).ToList().ForEach(c.Repeat);
             if (ended.Running.Exception?.InnerException is { } failure)
             {
@@ -58,6 +60,7 @@ internal sealed class PausedOperations(LabContext lab)
             return;
         }
 
+        Forget();
         if (_pending.Count >= MaxPending)
         {
             throw new CommandFailed($"{MaxPending} operations wait for time to pass, or to be shown: time resume lets them end.");
@@ -79,9 +82,18 @@ internal sealed class PausedOperations(LabContext lab)
             return;
         }
 
-        _pending[new Pending($"{scenario} {command.Name}", running, outputs)] = true;
+        _pending[new Pending(plan, command.Name, running, outputs)] = true;
         TimeText.Show(c, asked);
         c.Line("Time is paused, so this has not ended yet. time step takes it further, and prints its answer.", Tone.Warn);
+    }
+
+    /// <summary>Whoever stops a scenario has given up on its operations.</summary>
+    private void Forget()
+    {
+        foreach (var stopped in _pending.Keys.Where(one => !lab.Board.Current.Scenarios.Contains(one.Plan)))
+        {
+            _pending.TryRemove(stopped, out _);
+        }
     }
 
     /// <summary>The operation's first turn; none if it ended before it, or did not get there in time.</summary>
@@ -100,5 +112,5 @@ internal sealed class PausedOperations(LabContext lab)
         return asked;
     }
 
-    private sealed record Pending(string Name, Task Running, ConcurrentQueue<Output> Outputs);
+    private sealed record Pending(ScenarioPlan Plan, string Name, Task Running, ConcurrentQueue<Output> Outputs);
 }
