@@ -30,7 +30,7 @@ internal static class TxLive
     {
         if (state is not RegionState<RangeState, RangeDisk, TxMessage>)
         {
-            return state is TxState node ? [new("sessions", [.. node.Sessions.Values.Select(CellOf)])] : [];
+            return state is TxState node ? [new("sessions", [.. node.Sessions.Values.Select(CellOf)]), new("waits", WaitsOf(node))] : [];
         }
 
         var ranges = TxOnCluster.Residents(state).ToList();
@@ -41,12 +41,14 @@ internal static class TxLive
                 Note = string.Join(", ", ranges.Select(range => $"{range.Name} in epoch {range.Epoch}")),
             },
             new("locks", [.. from range in ranges from held in range.State.Disk.Locks select CellOf(held.Key, held.Value, range.State.Disk)]),
-            new("waits", [.. ranges.SelectMany(range => range.State.Waiting).Select(CellOf)]),
         ];
     }
 
     private static StateCell CellOf(Session session) =>
-        new($"{session.Name} {session.Id}: {TxOnCluster.Doing(session)}".TrimStart(), IsPending: true, Detail: session.Level.Name());
+        new(
+            $"{(session.Name is { } name ? $"{name} ({session.Id})" : session.Id)}: {TxOnCluster.Doing(session)}",
+            IsPending: true,
+            Detail: session.Level.Name());
 
     private static StateCell CellOf(string key, Seq<KeyVersion> versions, string range) => new(
         $"{key}: {(versions.Count > MaxVersionsShown ? "… " : "")}{string.Join(" → ", versions.TakeLast(MaxVersionsShown).Select(version => Short(version.Value)))}",
@@ -56,7 +58,15 @@ internal static class TxLive
     private static StateCell CellOf(string key, WriteLock held, RangeDisk disk) =>
         new($"{key} = {Short(held.Value)} by {held.Holder}{(disk.Prepared.ContainsKey(held.Holder) ? ", prepared" : "")}", IsPending: true);
 
-    private static StateCell CellOf(Waiter waiter) => new($"{waiter.Request.Transaction} waits for {waiter.For}", IsPending: true, Detail: $"{waiter.Request.Statement}");
+    /// <summary>Waits are shown at the coordinator, because ranges do not know what users call their sessions.</summary>
+    private static Seq<StateCell> WaitsOf(TxState node) =>
+    [
+        .. from session in node.Sessions.Values
+           let other = session.Call?.BlockedBy
+           where other is not null
+           let clause = $"{session.Name ?? $"{session.Id}"} waits for {node.Sessions.Find(other.Value)?.Name ?? $"{other}"}"
+           select new StateCell(clause, IsPending: true, Detail: TxOnCluster.Doing(session)),
+    ];
 
     private static string Short(string? value) => SafeText.Shorten(value ?? "nil", MaxValueShown);
 }

@@ -70,6 +70,11 @@ internal static class TxOnCluster
     {
         var ranges = Show(KeyRange.Kind.RegionRole, "ranges", "No range is running: each starts with its first request.");
         Show(CommitPlaces.CoordinatorRole, "sessions", "No transaction is open.");
+        foreach (var wait in TxWaits.In(nodes))
+        {
+            output.Line($"{wait.Clause}: {wait.Statement}", Tone.Warn);
+        }
+
         var fenced = from node in nodes from range in node.Facts?["fenced"]?.AsArray() ?? [] select (node.Node, Range: $"{range}");
         var homes = ranges.Select(one => (one.Node, Range: $"{one.Row["range"]}")).Concat(fenced);
         foreach (var copies in homes.GroupBy(one => one.Range, one => one.Node).Where(copies => copies.Count() > 1))

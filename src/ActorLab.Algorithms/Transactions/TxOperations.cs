@@ -80,7 +80,12 @@ internal static class TxOperations
 
     /// <summary>The limit is long enough to outlast the move of a range from a dead node.</summary>
     private static OperationKind Of(string name, string summary, Seq<OperationParameter> parameters, Func<Map<string, string>, object> build) =>
-        new(name, summary, parameters, CommitPlaces.CoordinatorRole, build) { Limit = TimeSpan.FromSeconds(30) };
+        new(name, summary, parameters, CommitPlaces.CoordinatorRole, build) { Limit = TimeSpan.FromSeconds(30), WaitsFor = WaitsFor };
+
+    /// <summary>A whole transaction has no name, so it is recognised by the statement that waits.</summary>
+    private static string? WaitsFor(Map<string, string> given, Seq<RoleReport> nodes) => TxWaits.In(nodes)
+        .FirstOrDefault(wait => wait.Session == given.Find(Session.Name)
+            && (wait.Session is not null || given.FindOr(Script.Name, "").Contains(wait.Statement, StringComparison.Ordinal)))?.Clause;
 
     private static string SessionOf(Map<string, string> given) => TxScript.Name("session", given.FindOr(Session.Name, ""));
 

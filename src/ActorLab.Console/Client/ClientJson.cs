@@ -65,6 +65,7 @@ public static class ClientJson
         Example = Text(json, "example"),
         TimeLimit = TimeSpan.ParseExact(Text(json, "timeLimit"), "c", null),
         RunsAtPrompt = Flag(json, "runsAtPrompt"),
+        MayWaitForOthers = Flag(json, "mayWaitForOthers"),
         GoesOn = json.TryGetProperty("goesOn", out var goesOn) ? goesOn.GetString() : null,
     };
 

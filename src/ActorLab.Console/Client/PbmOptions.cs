@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Console;
 
 /// <summary>What the command line of <c>pbm</c> says before its palette and command are looked at.</summary>
@@ -18,6 +20,12 @@ public sealed record PbmOptions
 
     /// <summary>Palette, command and arguments, without the switches of <c>pbm</c> itself.</summary>
     public IReadOnlyList<string> Command { get; init; } = [];
+
+    /// <summary>Turns what is typed at the prompt, even an empty line, into the command that it is short for.</summary>
+    internal Func<string, string>? Expand { get; init; }
+
+    /// <summary>Takes over the remaining output of a command that waits for another one; null where the command has to be awaited.</summary>
+    internal Action<IReadOnlyList<string>, IAsyncEnumerator<Output>>? FinishLater { get; init; }
 
     private static readonly string[] Switches = ["--json", "--help", "--token-file", "--allow-remote", "--keep-going"];
 

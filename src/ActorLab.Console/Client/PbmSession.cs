@@ -31,14 +31,25 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
     public async Task<int> Run(PbmOptions options, CancellationToken stopped)
     {
         var renderer = Renderers.For(io, options.Json);
-        string? goesOn = null;
+        Command? command = null;
+        IAsyncEnumerator<Output>? events = null;
         try
         {
-            (var exit, var outputs, goesOn) = await Start(options, stopped).ConfigureAwait(false);
-            await foreach (var output in outputs.WithCancellation(stopped).ConfigureAwait(false))
+            (var exit, var outputs, command) = await Start(options, stopped).ConfigureAwait(false);
+            for (events = outputs.GetAsyncEnumerator(stopped); await events.MoveNextAsync().ConfigureAwait(false);)
             {
-                renderer.Show(output);
-                exit = output is Output.Exit end ? end.Code : exit;
+                if (events.Current is not Output.Progress waiting || command is not { MayWaitForOthers: true })
+                {
+                    renderer.Show(events.Current);
+                    exit = events.Current is Output.Exit end ? end.Code : exit;
+                }
+                else if (options is { FinishLater: { } finish, Json: false })
+                {
+                    renderer.Show(new Output.Line([Cell.Warn($"{waiting.Text}. Type on: the prompt reports when this command ends.")]));
+                    finish(options.Command, events);
+                    events = null;
+                    return ExitCode.Success;
+                }
             }
             return exit;
         }
@@ -52,7 +63,11 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
-            return End(renderer, goesOn is null ? "Stopped." : $"Stopped waiting. {goesOn}", ExitCode.Failed);
+            return End(renderer, command?.GoesOn is { } goesOn ? $"Stopped waiting. {goesOn}" : "Stopped.", ExitCode.Failed);
+        }
+        finally
+        {
+            await (events?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
         }
     }
 
@@ -64,7 +79,7 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         return exit;
     }
 
-    private async Task<(int Exit, IAsyncEnumerable<Output> Outputs, string? GoesOn)> Start(PbmOptions options, CancellationToken stopped)
+    private async Task<(int Exit, IAsyncEnumerable<Output> Outputs, Command? Command)> Start(PbmOptions options, CancellationToken stopped)
     {
         if (options.Help && options.Command.Count == 0)
         {
@@ -76,7 +91,7 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         if (!asksForHelp)
         {
             var call = FileArguments.Read(CommandLine.Parse(options.Command, palettes), palettes);
-            return (ExitCode.Failed, client.Execute(call, stopped), palettes.Find(call.Palette, call.Command).Command.GoesOn);
+            return (ExitCode.Failed, client.Execute(call, stopped), palettes.Find(call.Palette, call.Command).Command);
         }
         if (words is [] && io.OutIsTerminal && !options.Json && await client.FetchInUse(stopped).ConfigureAwait(false) is { } inUse)
         {
@@ -106,6 +121,6 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         return _palettes;
     }
 
-    private static (int Exit, IAsyncEnumerable<Output> Outputs, string? GoesOn) Help(IEnumerable<Output> help) =>
+    private static (int Exit, IAsyncEnumerable<Output> Outputs, Command? Command) Help(IEnumerable<Output> help) =>
         (ExitCode.Success, help.Append(new Output.Exit(ExitCode.Success)).ToAsyncEnumerable(), null);
 }

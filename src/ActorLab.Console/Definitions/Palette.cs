@@ -41,6 +41,13 @@ public sealed record Command(string Name, string Description)
     /// <summary>An interactive prompt keeps this command running, and prints its lines between the user's commands.</summary>
     public bool RunsAtPrompt { get; init; }
 
+    /// <summary>
+    /// The command reports progress only when it waits for another one. An interactive prompt then takes the next command and reports the
+    /// end of this one later; scripts wait for it in silence.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MayWaitForOthers { get; init; }
+
     /// <summary>A sentence on what goes on in the lab when a user interrupts the command; null if that stops all of its work.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? GoesOn { get; init; }

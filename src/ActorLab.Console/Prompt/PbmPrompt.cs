@@ -44,7 +44,8 @@ public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal 
         var collecting = notices.Collect(palettes, left.Token);
         try
         {
-            await Loop(new LineEditor(terminal, history, Complete) { Notices = notices.Lines }, stopped).ConfigureAwait(false);
+            var editor = new LineEditor(terminal, history, Complete) { Notices = notices.Lines };
+            await Loop(editor, options with { FinishLater = notices.ReportEnd }, stopped).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
@@ -58,7 +59,7 @@ public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal 
         return ExitCode.Success;
     }
 
-    private async Task Loop(LineEditor editor, CancellationToken stopped)
+    private async Task Loop(LineEditor editor, PbmOptions defaults, CancellationToken stopped)
     {
         var interruptedBefore = false;
         while (true)
@@ -78,6 +79,7 @@ public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal 
                 continue;
             }
             history.Add(text);
+            text = options.Expand?.Invoke(text.Trim()) ?? text;
             switch (text.Trim())
             {
                 case "":
@@ -91,7 +93,7 @@ public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal 
                     PbmSession.End(Renderers.For(session.Io, options.Json), sentence, ExitCode.BadInput);
                     break;
                 default:
-                    await RunWatchingKeys(editor, text, stopped).ConfigureAwait(false);
+                    await RunWatchingKeys(editor, defaults, text, stopped).ConfigureAwait(false);
                     break;
             }
         }
@@ -106,11 +108,11 @@ public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal 
     }
 
     /// <summary>While a command runs, Ctrl-C stops it, and other keys wait for the next line.</summary>
-    private async Task RunWatchingKeys(LineEditor editor, string text, CancellationToken stopped)
+    private async Task RunWatchingKeys(LineEditor editor, PbmOptions defaults, string text, CancellationToken stopped)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        var running = PbmScript.RunLine(session, options, text, stop.Token);
+        var running = PbmScript.RunLine(session, defaults, text, stop.Token);
         var watching = WatchKeys(editor, stop, ended.Token);
         await running.ConfigureAwait(false);
         await ended.CancelAsync().ConfigureAwait(false);

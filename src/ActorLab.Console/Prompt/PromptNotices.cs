@@ -3,7 +3,10 @@ using ActorLab.Core;
 
 namespace ActorLab.Console;
 
-/// <summary>Collects the lines of the commands marked <see cref="Command.RunsAtPrompt"/> while a prompt is open.</summary>
+/// <summary>
+/// Collects lines while a prompt is open: those of the commands marked <see cref="Command.RunsAtPrompt"/>, and the ends of commands that
+/// the prompt stopped waiting for.
+/// </summary>
 internal sealed class PromptNotices(PbmClient client)
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(2);
@@ -19,6 +22,31 @@ internal sealed class PromptNotices(PbmClient client)
         from command in palette.Commands
         where command.RunsAtPrompt
         select Follow(CommandLine.Parse([palette.Name, command.Name], palettes), stopped));
+
+    /// <summary>Reads the rest of a command's output in the background, and reports it in one line.</summary>
+    public void ReportEnd(IReadOnlyList<string> command, IAsyncEnumerator<Output> events) => _ = Finish(command, events);
+
+    private async Task Finish(IReadOnlyList<string> command, IAsyncEnumerator<Output> events)
+    {
+        var said = new List<string>();
+        try
+        {
+            await using var rest = events;
+            while (await rest.MoveNextAsync().ConfigureAwait(false))
+            {
+                if (((rest.Current as Output.Line)?.Text ?? (rest.Current as Output.Error)?.Sentence) is { } text)
+                {
+                    said.Add(text);
+                }
+            }
+        }
+        catch (Exception e) when (e is CommandFailed or OperationCanceledException or ObjectDisposedException)
+        {
+            said.Add(e is CommandFailed ? e.Message : "Its outcome is unknown.");
+        }
+
+        _lines.Writer.TryWrite($"{SafeText.Shorten(string.Join(' ', command), 80)}: {SafeText.Shorten(string.Join("; ", said), 2000)}");
+    }
 
     private async Task Follow(Call call, CancellationToken stopped)
     {

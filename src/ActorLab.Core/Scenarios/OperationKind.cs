@@ -41,6 +41,12 @@ public sealed record OperationKind(
     public Func<string, string>? WhenLate { get; init; }
 
     /// <summary>
+    /// For an operation that can wait for another user's. Given its arguments and the reports that <see cref="ClusterForm.Status"/> gets,
+    /// returns a clause such as <c>b waits for a</c>, or null if it does not wait. The prompt then takes the next command meanwhile.
+    /// </summary>
+    public Func<Map<string, string>, Seq<RoleReport>, string?>? WaitsFor { get; init; }
+
+    /// <summary>
     /// Set this to send the operation to all running nodes at once. Given the arguments, it returns the text to show when they have
     /// accepted it. Null for an operation that goes to one node.
     /// </summary>

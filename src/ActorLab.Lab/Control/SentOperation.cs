@@ -71,6 +71,28 @@ internal sealed class SentOperation(LabContext lab, LabScenario scenario, Operat
             : await AskAndNote(node, limit - Stopwatch.GetElapsedTime(began), stopped).ConfigureAwait(false);
     }
 
+    /// <summary>Ends with the answer, or once <see cref="Waiting"/> has been told which other operation this one waits for.</summary>
+    public async Task ExplainWait(Task answer, CancellationToken stopped)
+    {
+        while (kind.WaitsFor is { } waitsFor && scenario.Status is { } status)
+        {
+            await answer.WaitAsync(ExplainAfter, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (answer.IsCompleted || stopped.IsCancellationRequested)
+            {
+                return;
+            }
+
+            var reports = lab.Reports(scenario.Name, status.Roles, stopped);
+            await Task.WhenAny(answer, reports).ConfigureAwait(false); // A silent node must not delay the answer.
+            if (!answer.IsCompleted && reports.IsCompletedSuccessfully
+                && waitsFor(arguments.ToMap(pair => pair.Key, pair => pair.Value), await reports.ConfigureAwait(false)) is { } clause)
+            {
+                Waiting?.Invoke(clause);
+                return;
+            }
+        }
+    }
+
     private IEnumerable<string> Hosts => lab.Board.HostsOf(scenario.Name, kind.Role).Intersect(lab.Running);
 
     private async Task ExplainDelay(string node, Task answer, CancellationToken stopped)

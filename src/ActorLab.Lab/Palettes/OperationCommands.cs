@@ -32,6 +32,7 @@ internal static class OperationCommands
             ],
             Example = ExampleOf(scenario, kind),
             GoesOn = GoesOn,
+            MayWaitForOthers = kind.WaitsFor is not null,
             Handler = kind.IsDrawn
                 ? (c, stopped) => OperationDiagram.After(() => Operate(lab, scenario, kind, c, stopped), lab, scenario, kind, c, stopped)
                 : (c, stopped) => Operate(lab, scenario, kind, c, stopped),
@@ -113,9 +114,11 @@ internal static class OperationCommands
         var arguments = Arguments(kind, c);
         var limit = c.Duration("timeout");
         var operation = new SentOperation(lab, scenario, kind, arguments) { Waiting = c.Progress };
-        var (node, status, body) = kind.IsBalanced ? await lab.Front.Ask(scenario, kind, arguments, c.NodeOrNull("node"), limit, stopped).ConfigureAwait(false)
-            : c.NodeOrNull("node") is { } named ? await operation.Ask(lab.Asked(named), limit, stopped).ConfigureAwait(false)
-            : await operation.AskLeader(limit, stopped).ConfigureAwait(false);
+        var answering = kind.IsBalanced ? lab.Front.Ask(scenario, kind, arguments, c.NodeOrNull("node"), limit, stopped)
+            : c.NodeOrNull("node") is { } named ? operation.Ask(lab.Asked(named), limit, stopped)
+            : operation.AskLeader(limit, stopped);
+        await operation.ExplainWait(answering, stopped).ConfigureAwait(false);
+        var (node, status, body) = await answering.ConfigureAwait(false);
         var sentence = NodeClient.SentenceOf(body);
         switch (status)
         {
