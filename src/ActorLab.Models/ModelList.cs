@@ -25,4 +25,7 @@ public static class ModelList
         Voting.Family,
         .. LockModel.All.Select(known => known.Family),
     ];
+
+    /// <summary>The lessons on these models, which belong to no algorithm.</summary>
+    public static Seq<Lesson> Lessons => Lesson.Embedded(typeof(ModelList), "locks", "dijkstra");
 }

@@ -9,6 +9,7 @@ public static class GeneralsAlgorithm
     {
         Aliases = ["byzantine-generals", "byzantine"],
         Families = [GeneralsScenario.Family, GeneralsScenario.AgreementFamily, SignedScenario.Family, CampScenario.Family],
+        Lessons = Lesson.Embedded(typeof(GeneralsAlgorithm), "byzantine-generals"),
         Mutants = [.. GeneralsMutants.All, .. SignedMutants.All, .. CampMutants.All],
         OnCluster = [GeneralsOnCluster.Form],
     };

@@ -9,6 +9,7 @@ public static class SnapshotAlgorithm
     {
         Aliases = ["chandy-lamport"],
         Families = [SnapshotScenario.Family],
+        Lessons = Lesson.Embedded(typeof(SnapshotAlgorithm), "chandy-lamport"),
         Mutants = SnapshotMutants.All,
         OnCluster = [SnapshotOnCluster.Form],
     };

@@ -11,6 +11,7 @@ public static class CommitWaitAlgorithm
     public static Algorithm Value { get; } = new(CommitWaitScenario.Name, CommitWaitScenario.Family.Summary)
     {
         Families = [CommitWaitScenario.Family],
+        Lessons = Lesson.Embedded(typeof(CommitWaitAlgorithm), "truetime"),
         Mutants = CommitWaitMutants.All,
         OnCluster = [Form],
     };

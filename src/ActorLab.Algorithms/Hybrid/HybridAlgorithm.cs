@@ -9,6 +9,7 @@ public static class HybridAlgorithm
     public static Algorithm Value { get; } = new(HybridScenario.Name, HybridScenario.Family.Summary)
     {
         Families = [HybridScenario.Family],
+        Lessons = Lesson.Embedded(typeof(HybridAlgorithm), "hybrid-clocks"),
         Mutants = HybridMutants.All,
         OnCluster = [Form],
     };

@@ -9,6 +9,7 @@ public static class MultiPaxosAlgorithm
     {
         Aliases = ["multi-paxos"], // nodes know it as paxos
         Families = [MultiPaxosScenario.Family],
+        Lessons = Lesson.Embedded(typeof(MultiPaxosAlgorithm), "multi-paxos"),
         Mutants = MultiPaxosMutants.All,
         OnCluster = [MultiPaxosOnCluster.Form],
     };

@@ -9,6 +9,7 @@ public static class StakeAlgorithm
     {
         Aliases = ["proof-of-stake"],
         Families = [StakeScenario.Family],
+        Lessons = Lesson.Embedded(typeof(StakeAlgorithm), "proof-of-stake"),
         Mutants = StakeMutants.All,
         OnCluster = [StakeOnCluster.Form],
     };

@@ -9,6 +9,7 @@ public static class ChainAlgorithm
     {
         Aliases = ["proof-of-work"],
         Families = [ChainScenario.Family, RaceScenario.DoubleSpending, RaceScenario.Selfish],
+        Lessons = Lesson.Embedded(typeof(ChainAlgorithm), "proof-of-work", "attacks"),
         Mutants = ChainMutants.All,
         OnCluster = [ChainOnCluster.Form, RaceOnCluster.Form],
     };

@@ -11,6 +11,7 @@ public static class QuorumAlgorithm
     {
         Aliases = ["dynamo"],
         Families = [QuorumScenario.Family, QuorumScenario.Handoff],
+        Lessons = Lesson.Embedded(typeof(QuorumAlgorithm), "cap", "pacelc"),
         Mutants = QuorumMutants.All,
         OnCluster = [QuorumOnCluster.Form],
     };

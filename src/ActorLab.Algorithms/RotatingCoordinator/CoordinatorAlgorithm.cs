@@ -8,6 +8,7 @@ public static class CoordinatorAlgorithm
     public static Algorithm Value { get; } = new("rotating-coordinator", "Consensus with coordinators that take turns, and suspicions.")
     {
         Families = [CoordinatorScenario.Family],
+        Lessons = Lesson.Embedded(typeof(CoordinatorAlgorithm), "flp"),
         Mutants = CoordinatorMutants.All,
     };
 }

@@ -9,6 +9,7 @@ public static class PaxosAlgorithm
     {
         Aliases = ["single-decree-paxos", "synod", "single-decree"],
         Families = [PaxosScenario.Family, PaxosDuel.Family],
+        Lessons = Lesson.Embedded(typeof(PaxosAlgorithm), "paxos"),
         Mutants = [.. PaxosMutants.All, .. PaxosDuel.Mutants],
         OnCluster = [DecreeOnCluster.Form],
     };

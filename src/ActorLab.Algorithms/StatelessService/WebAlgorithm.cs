@@ -10,6 +10,7 @@ public static class WebAlgorithm
     {
         Aliases = ["stateless-service"],
         Families = [WebScenario.Family],
+        Lessons = Lesson.Embedded(typeof(WebAlgorithm), "stateless-service"),
         Mutants = WebMutants.All,
         OnCluster = [Form],
     };

@@ -9,6 +9,7 @@ public static class TxAlgorithm
     {
         Aliases = ["transactions"],
         Families = [TxScenario.Family],
+        Lessons = Lesson.Embedded(typeof(TxAlgorithm), "acid", "atomicity", "mvcc"),
         Mutants = TxMutants.All,
         OnCluster = [TxOnCluster.Form],
     };

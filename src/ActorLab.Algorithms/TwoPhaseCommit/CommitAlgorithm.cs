@@ -9,6 +9,7 @@ public static class CommitAlgorithm
     {
         Aliases = ["two-phase-commit", "2pc", "two-phase"],
         Families = [CommitScenario.Family],
+        Lessons = Lesson.Embedded(typeof(CommitAlgorithm), "two-phase-commit"),
         Mutants = CommitMutants.All,
         OnCluster = [CommitOnCluster.Form],
     };

@@ -17,7 +17,7 @@ public sealed partial class PaletteSet
     internal static IReadOnlyList<string> PromptWords { get; } = ["help", "exit", "quit", "clear"];
 
     /// <summary>Commands of the program <c>lab</c> that users also try here.</summary>
-    private static readonly string[] LabWords = ["up", "down", "check", "simulate", "replay", "judge", "mutants", "diagram", "bench", "experiment"];
+    private static readonly string[] LabWords = ["up", "down", "check", "simulate", "replay", "judge", "mutants", "diagram", "bench", "experiment", "learn"];
 
     public PaletteSet(IReadOnlyList<Palette> palettes)
     {

@@ -43,6 +43,9 @@ public sealed class ConsoleHost(
     /// <summary>The palettes that are of use now, most important first; null for all.</summary>
     internal Func<IEnumerable<string>>? InUse { get; init; }
 
+    /// <summary>Asked before each command; may return a listener, which gets each of its events before the client does.</summary>
+    internal Func<Call, Action<Output>?>? Overhear { get; init; }
+
     /// <summary>
     /// Runs one command, and gives each event to <paramref name="send"/> in order; the last one is always
     /// <see cref="Output.Exit"/>, unless <paramref name="gone"/> was cancelled because nobody listens any more.
@@ -62,6 +65,7 @@ public sealed class ConsoleHost(
         var events = Channel.CreateUnbounded<Output>();
         var ended = new TaskCompletionSource();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(gone, closing);
+        var listener = Overhear?.Invoke(call);
         var sending = SendAll();
         var exit = await RunToExit(call, events, stop, closing).ConfigureAwait(false);
         ended.SetResult();
@@ -75,6 +79,7 @@ public sealed class ConsoleHost(
                 await ended.Task.WaitAsync(StreamAfter, gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 await foreach (var output in events.Reader.ReadAllAsync(gone).ConfigureAwait(false))
                 {
+                    listener?.Invoke(output);
                     await send(output, gone).ConfigureAwait(false);
                     if (flush is not null && output is not Output.Exit && events.Reader.Count == 0)
                     {

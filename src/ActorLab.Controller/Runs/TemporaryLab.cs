@@ -46,11 +46,7 @@ internal sealed class TemporaryLab : IAsyncDisposable
         var lab = await Assemble(catalogue, options, prepare).ConfigureAwait(false);
         try
         {
-            var watch = Stopwatch.StartNew();
-            await new ClusterStart(lab.Parts).Run(_ => { }, stopped).ConfigureAwait(false);
-            lab.StartTook = watch.Elapsed;
-            lab._log.Information("Ready after {Seconds:0.0} s", lab.StartTook.TotalSeconds);
-            lab._upkeep = lab.Parts.KeepUp(lab._ended.Token);
+            await lab.StartNodes(stopped).ConfigureAwait(false);
             return lab;
         }
         catch
@@ -95,6 +91,17 @@ internal sealed class TemporaryLab : IAsyncDisposable
 
             throw;
         }
+    }
+
+    /// <summary>Starts the nodes of a lab that was only assembled, and waits until they are one cluster with leaders.</summary>
+    /// <exception cref="CommandFailed">A node did not start.</exception>
+    public async Task StartNodes(CancellationToken stopped)
+    {
+        var watch = Stopwatch.StartNew();
+        await new ClusterStart(Parts).Run(_ => { }, stopped).ConfigureAwait(false);
+        StartTook = watch.Elapsed;
+        _log.Information("Ready after {Seconds:0.0} s", StartTook.TotalSeconds);
+        _upkeep = Parts.KeepUp(_ended.Token);
     }
 
     /// <summary>The leader now.</summary>

@@ -36,6 +36,9 @@ public sealed record Algorithm(string Name, string Summary)
     /// <summary>The measurements that <c>lab experiment</c> offers for this algorithm.</summary>
     public Seq<Experiment> Experiments { get; init; }
 
+    /// <summary>The lessons that <c>lab learn</c> and the live page offer for this algorithm.</summary>
+    public Seq<Lesson> Lessons { get; init; }
+
     /// <summary>The forms of <see cref="OnCluster"/>, each with its <see cref="TestForm.Family"/>.</summary>
     internal IEnumerable<ClusterForm> Forms => OnCluster.Select(form => form with
     {

@@ -13,6 +13,7 @@ public static class AlgorithmNames
             .Concat(algorithms.SelectMany(one => one.Models).Select(model => (model.Name, TypeOf(model.Build))))
             .Concat(models.Select(model => (model.Name, TypeOf(model.Build)))))
         ?? Twice("scenarios of the cluster", algorithms.SelectMany(one => one.OnCluster).Select(form => (form.Name, TypeOf(form.Build))))
+        ?? Twice("lessons", algorithms.SelectMany(one => one.Lessons.Select(lesson => (lesson.Name, TypeOf(one)))))
         ?? Twice("mutants", algorithms.SelectMany(one => one.Mutants).Select(mutant => (mutant.Family.Name, mutant.Role ?? TypeOf(mutant.Family.Build))));
 
     private static string? Twice(string what, IEnumerable<(string Name, Type? Type)> all) =>

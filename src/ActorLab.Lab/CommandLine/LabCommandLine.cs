@@ -19,6 +19,7 @@ public static class LabCommandLine
         ["down"] = _ => DownCommand.Build(),
         ["status"] = _ => StatusCommand.Build(),
         ["pbm"] = _ => PbmCommand.Build(),
+        ["learn"] = _ => LearnCommand.Build(),
         ["check"] = known => CheckCommand.Build(known),
         ["simulate"] = known => SimulateApp.AddTo(SimulateCommand.Build(known, SpreadLab.ForSeeds)),
         ["test"] = _ => TestCommand.Build(),
@@ -125,6 +126,7 @@ public static class LabCommandLine
         var root = new RootCommand(
             "ActorLab: run classic distributed algorithms on a real cluster of processes on this machine, break them, and see whether their guarantees held.\n\n"
             + "  lab up                      five nodes run Raft; a prompt opens\n"
+            + "  lab learn raft              a guided lesson; lab learn lists them\n"
             + "  lab up --detach; pbm raft status; lab down\n"
             + "  lab check single-decree-paxos --lossy\n"
             + "  lab simulate raft --faults all --runs 100\n"

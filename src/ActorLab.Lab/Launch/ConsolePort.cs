@@ -24,6 +24,9 @@ public sealed class ConsolePort : IAsyncDisposable
 
     public int Port => ((IPEndPoint)_socket.LocalEndPoint!).Port;
 
+    /// <summary>Null until the port is open, and in a lab of an application.</summary>
+    internal LessonDesk? Lessons { get; private set; }
+
     /// <exception cref="BadInput">Another program listens there.</exception>
     public static ConsolePort Take(int port)
     {
@@ -63,11 +66,16 @@ public sealed class ConsolePort : IAsyncDisposable
         var application = builder.Build();
         application.UseLabSecurity(token, allowedHosts: null, lab.Live.Access);
         var palettes = LabPalettes.For(lab);
-        var console = new ConsoleHost(
-            new PaletteSet(palettes),
-            () => lab.Supervisor.Names,
-            (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command))
+        Action<Console.Call, Exception> broke = (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command);
+        if (lab.App is null && palettes.All(palette => palette.Name != LessonPalette.Name)) // A user's algorithm keeps its name.
         {
+            Lessons = new LessonDesk(lab.Parts, new ConsoleHost(new PaletteSet(palettes), () => lab.Supervisor.Names, broke));
+            palettes = [.. palettes, LessonPalette.For(Lessons)];
+        }
+
+        var console = new ConsoleHost(new PaletteSet(palettes), () => lab.Supervisor.Names, broke)
+        {
+            Overhear = call => Lessons?.Overhear(call),
             InUse = () => lab.Board.Current.Scenarios.Select(plan => plan.Name).Intersect(AlgorithmIndex.FormNames)
                 .Concat(palettes.Select(palette => palette.Name).Except(lab.App is null ? AlgorithmIndex.FormNames : [])),
         };

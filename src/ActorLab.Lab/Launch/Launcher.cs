@@ -188,7 +188,16 @@ public static class Launcher
 
         if (view is TerminalView terminal)
         {
-            view.Line($"Try: {string.Join(", ", Suggestions.For(lab.Options, lab.HasResolver))}, help. exit ends the lab.", Tone.Dim);
+            view.Line("Try:", Tone.Dim);
+            foreach (var command in Suggestions.For(lab.Options, lab.HasResolver))
+            {
+                view.Line($"  {command}");
+            }
+
+            var guide = Suggestions.LessonOf(lab.Options) is not { } lesson ? ""
+                : LessonSetUp.WhyNot(lesson, lab.Parts, hasNodes: true) is null ? $"lesson start {lesson.Name} begins the whole lesson. "
+                : $"lab learn {lesson.Name} has the whole lesson. ";
+            view.Line($"{guide}help lists all commands, and exit ends the lab.", Tone.Dim);
             var address = new PbmAddress("127.0.0.1", port);
             terminal.Prompt = PbmPrompt.TextFor(address);
             await PbmPrompt.Run(address, token, signals.Token).ConfigureAwait(false);

@@ -3,16 +3,41 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>The commands that <c>lab up</c> suggests. They can be typed in order, name only nodes that run, and leave the lab serving.</summary>
+/// <summary>
+/// The commands that <c>lab up</c> suggests: the first of the scenario's lesson, if it has one that fits. They can be typed in order, name
+/// only nodes that run, and leave the lab serving.
+/// </summary>
 internal static partial class Suggestions
 {
+    private const int MaxFromLesson = 5;
+
     public static IEnumerable<string> For(UpOptions options, bool hasResolver)
     {
         var nodes = NodeId.Range(options.Shape.Nodes).Select(node => node.Name).Except(options.Without).ToList();
+        if (LessonOf(options) is { } lesson && nodes.Count >= 3 && Opening(lesson, nodes) is { Count: > 1 } opening)
+        {
+            return opening;
+        }
+
         var first = FirstOf(options)?.FirstCommand;
         var fits = !string.IsNullOrEmpty(first) && NodeName().Matches(first).All(name => nodes.Contains(name.Value));
         return [.. fits ? [first!] : Seq<string>.Empty, Status(options), .. Faults(nodes, hasResolver, mayRestart: options.Shape.Store != "memory")];
     }
+
+    /// <summary>The lesson that begins with the lab's first scenario; null if there is none.</summary>
+    public static LessonPlan? LessonOf(UpOptions options) => FirstOf(options) is { } first ? Course.Of(first.Name) : null;
+
+    /// <summary>
+    /// A lesson's first console commands, up to one that needs another node or the output of an earlier one. Those that hold time are left
+    /// out, because the list may end before the one that lets it run again.
+    /// </summary>
+    private static List<string> Opening(LessonPlan lesson, List<string> nodes) =>
+    [
+        .. lesson.Commands.Select(command => command.Line)
+            .Where(line => !LabCommands.IsOne(line) && !line.StartsWith($"{TimePalette.Name} ", StringComparison.Ordinal))
+            .TakeWhile(line => !LinePattern.NamesIn(line).Any() && NodeName().Matches(line).All(name => nodes.Contains(name.Value)))
+            .Take(MaxFromLesson),
+    ];
 
     public static string Status(UpOptions options) => FirstOf(options) is { } first ? $"{first.Name} status"
         : options.Programs is null && options.AppWords.Count == 0 ? "scenario list" : "cluster show";

@@ -9,6 +9,9 @@ internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
 
     private LabContext Lab { get; } = LabContext.Over(temporary.Parts);
 
+    /// <summary>Null until the page is served.</summary>
+    public ConsolePort? Port => _console;
+
     public Action<OutputWriter>? Figures
     {
         get => Lab.Live.Experiment;

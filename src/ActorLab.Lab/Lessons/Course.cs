@@ -1,0 +1,65 @@
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Models;
+
+namespace ActorLab.Lab;
+
+/// <summary>The lessons of this program: those of its algorithms, and those on the textbook's models.</summary>
+internal static class Course
+{
+    /// <summary>In the order of their numbers. A lesson with a mistake is missing here; <see cref="Find"/> names the mistake.</summary>
+    public static IReadOnlyList<LessonPlan> All => field ??=
+        [.. Lessons.Select(TryRead).OfType<LessonPlan>().OrderBy(plan => plan.Number ?? int.MaxValue)];
+
+    private static IEnumerable<Lesson> Lessons => AlgorithmIndex.Known.All.SelectMany(one => one.Lessons).Concat(ModelList.Lessons);
+
+    /// <summary>A lesson by its name, or the first one of an algorithm by any of that algorithm's names.</summary>
+    /// <exception cref="BadInput">There is none, or its text has a mistake.</exception>
+    public static LessonPlan Find(string name) => Read(
+        Lessons.FirstOrDefault(lesson => lesson.Name == name)
+        ?? AlgorithmIndex.Known.All.Where(one => one.Name == name || one.Aliases.Contains(name, StringComparer.OrdinalIgnoreCase))
+            .SelectMany(one => one.Lessons).FirstOrDefault()
+        ?? throw new BadInput(Suggest.Unknown("lesson", name, All.Select(plan => plan.Name))));
+
+    /// <summary>The first lesson that begins with this scenario of the nodes; null if none does.</summary>
+    public static LessonPlan? Of(string scenario) => All.FirstOrDefault(plan => plan.Scenario == scenario);
+
+    /// <summary>Null for the last lesson, and for one that is not part of the course.</summary>
+    public static LessonPlan? After(LessonPlan plan) =>
+        All.Any(one => one.Name == plan.Name && one.Title == plan.Title) ? All.FirstOrDefault(one => one.Number > plan.Number) : null;
+
+    public static void List(OutputWriter output)
+    {
+        output.Table(
+            ["lesson", "title", Column.Right("steps"), Column.Right("nodes")],
+            All.Select(plan => new Cell[] { Cell.Strong(plan.Name), plan.Title, plan.Steps.Count, plan.NeedsNodes ? plan.Nodes : 0 }));
+        foreach (var name in Lessons.Select(lesson => lesson.Name).Except(All.Select(plan => plan.Name)))
+        {
+            output.Line($"The lesson {name} cannot be read: lab learn {name} says why.", Tone.Warn);
+        }
+    }
+
+    private static LessonPlan Read(Lesson lesson)
+    {
+        try
+        {
+            return LessonFile.Parse(lesson.Name, lesson.Text(), $"The lesson {lesson.Name}");
+        }
+        catch (FormatException e)
+        {
+            throw new BadInput(e.Message);
+        }
+    }
+
+    private static LessonPlan? TryRead(Lesson lesson)
+    {
+        try
+        {
+            return Read(lesson);
+        }
+        catch (BadInput)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+// A student may type a step's commands, or do them with the mouse. They count, because running them once more would change the outcome.
+internal sealed partial class LessonDesk
+{
+    /// <summary>Returns a listener if the call is the command that the lesson would run next.</summary>
+    public Action<Output>? Overhear(Console.Call call)
+    {
+        if (Awaited() is not ({ IsForLab: false } command, var line) || !IsSame(call, line))
+        {
+            return null;
+        }
+
+        var outputs = new List<Output>();
+        return output =>
+        {
+            outputs.Add(output);
+            if (output is Output.Exit)
+            {
+                Heard(command, outputs);
+            }
+        };
+    }
+
+    /// <summary>Runs a command of the program <c>lab</c> that a student typed.</summary>
+    /// <exception cref="BadInput">A lesson may not run it.</exception>
+    public async Task<IReadOnlyList<Output>> RunLab(string line, CancellationToken stopped)
+    {
+        var outputs = await LabCommands.Run(line, stopped).ConfigureAwait(false);
+        if (Awaited() is ({ } command, var awaited) && CommandLine.Split(awaited).SequenceEqual(CommandLine.Split(line)))
+        {
+            Heard(command, outputs);
+        }
+
+        return outputs;
+    }
+
+    private (LessonCommand? Command, string Line) Awaited() =>
+        Current.State is { Phase: not LessonPhase.Running, Command: { } command } state ? (command, state.Fill(command.Line)) : (null, "");
+
+    private bool IsSame(Console.Call call, string line)
+    {
+        var awaited = CommandLine.Parse(CommandLine.Split(line), console.Palettes);
+        return (call.Palette, call.Command) == (awaited.Palette, awaited.Command) && Given(call).SetEquals(Given(awaited));
+
+        // How long a user is willing to wait does not change what is asked.
+        static HashSet<(string, string)> Given(Console.Call one) =>
+            [.. one.Arguments.Where(pair => pair.Key != "timeout").Select(pair => (pair.Key, string.Join('\n', pair.Value)))];
+    }
+
+    private void Heard(LessonCommand command, IReadOnlyList<Output> outputs)
+    {
+        lock (_gate)
+        {
+            if (_running is null && _state is { } state && ReferenceEquals(state.Command, command)
+                && new Observation(command, outputs, state.Values) is { Miss: null } seen)
+            {
+                var transcript = state.Transcript.AddRange([StepRun.Echo(state.Fill(command.Line)), .. seen.Shown()]);
+                _state = (state with { Phase = LessonPhase.Ready, Transcript = transcript }).With(seen);
+                _version++;
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The one lesson that a lab has open. The prompt and any number of pages drive it, one step at a time.</summary>
+/// <param name="lab">Where it takes place.</param>
+/// <param name="console">Runs its commands. It has all palettes but that of lessons.</param>
+internal sealed partial class LessonDesk(LabParts lab, ConsoleHost console)
+{
+    private readonly Lock _gate = new();
+    private LessonState? _state;
+    private long _version;
+    private CancellationTokenSource? _running;
+
+    /// <summary>Whether the prompt takes Enter and single letters, as that of <c>lab learn</c> does.</summary>
+    public bool HasShortcuts { get; set; }
+
+    /// <summary>False in a lab whose nodes never start, because its lesson uses only the checker.</summary>
+    public bool HasNodes { get; set; } = true;
+
+    /// <summary>The state is null without a lesson. The version grows with every change.</summary>
+    public (LessonState? State, long Version) Current
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return (_state, _version);
+            }
+        }
+    }
+
+    public static CommandFailed NoLesson() => new("No lesson is open: lesson list shows them, and lesson start opens one.");
+
+    /// <inheritdoc cref="LessonSetUp.RequireKnown"/>
+    public void RequireKnown(LessonPlan plan) => LessonSetUp.RequireKnown(plan, console.Palettes);
+
+    /// <inheritdoc cref="LessonSetUp.WhyNot"/>
+    public string? WhyNot(LessonPlan plan) => LessonSetUp.WhyNot(plan, lab, HasNodes);
+
+    /// <summary>Opens a lesson in the place of the current one. Nothing happens in the lab yet.</summary>
+    /// <exception cref="BadInput">It has an unknown command.</exception>
+    /// <exception cref="CommandFailed">It does not fit this lab.</exception>
+    public LessonState Start(LessonPlan plan)
+    {
+        RequireKnown(plan);
+        var state = WhyNot(plan) is { } why ? throw new CommandFailed(why) : LessonState.Begin(plan, LessonSetUp.StepFor(plan, lab));
+        Replace(state);
+        return state;
+    }
+
+    /// <summary>Closes the lesson, and interrupts a step that is running.</summary>
+    public void Stop() => Replace(null);
+
+    public LessonState Answer(string letter) => Change(state =>
+    {
+        if (state is not { Phase: LessonPhase.Predict, Step.Prediction: { } prediction })
+        {
+            throw new CommandFailed("No question is open: lesson show says where you are.");
+        }
+
+        var letters = prediction.Choices.Select((_, choice) => Prediction.Letter(choice)).ToList();
+        return letters.IndexOf(letter.ToLowerInvariant()) is >= 0 and var answer
+            ? state with { Answer = answer, Phase = LessonPhase.Ready }
+            : throw new BadInput($"\"{SafeText.Shorten(letter, 20)}\" is not an answer: choose from {string.Join(", ", letters)}.");
+    });
+
+    public LessonState Skip() => Change(state => state.Phase switch
+    {
+        LessonPhase.Finished => state,
+        LessonPhase.Seen => state.Next(),
+        _ => (state with { Skipped = state.Skipped + (state.Number == 0 ? 0 : 1) }).Next(),
+    });
+
+    /// <summary>Moves on by one phase: past the question, through the commands, or to the next step.</summary>
+    /// <param name="write">Gets the commands and their output.</param>
+    /// <param name="stopped">Interrupts the step, which can then be taken up again.</param>
+    public async Task<LessonState> Next(Action<Output> write, CancellationToken stopped)
+    {
+        using var running = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        var state = Change(state =>
+        {
+            _running = state.Phase is LessonPhase.Ready or LessonPhase.Missed ? running : null;
+            return state.Phase switch
+            {
+                LessonPhase.Predict => state with { Phase = LessonPhase.Ready },
+                LessonPhase.Seen => state.Next(),
+                LessonPhase.Finished => state,
+                _ => state with { Phase = LessonPhase.Running, Note = null },
+            };
+        });
+        if (state.Phase != LessonPhase.Running)
+        {
+            return state;
+        }
+
+        try
+        {
+            await new StepRun(console, write, change => state = Update(running, change)).Run(state, running.Token).ConfigureAwait(false);
+            return state is { Number: 0, Phase: LessonPhase.Seen } ? Update(running, done => done.Next()) : state;
+        }
+        catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
+        {
+            throw new CommandFailed("The lesson was closed while this step was running.");
+        }
+        finally
+        {
+            Release(running);
+        }
+    }
+
+    private void Replace(LessonState? state)
+    {
+        lock (_gate)
+        {
+            _ = _running?.CancelAsync();
+            (_state, _running) = (state, null);
+            _version++;
+        }
+    }
+
+    /// <exception cref="CommandFailed">There is no lesson, or a step is running.</exception>
+    private LessonState Change(Func<LessonState, LessonState> change)
+    {
+        lock (_gate)
+        {
+            _state = _state is null ? throw NoLesson()
+                : _running is not null ? throw new CommandFailed("This step is already running: wait for its end, or close the lesson.")
+                : change(_state);
+            _version++;
+            return _state;
+        }
+    }
+
+    /// <exception cref="OperationCanceledException">The lesson that this run belongs to was closed.</exception>
+    private LessonState Update(CancellationTokenSource run, Func<LessonState, LessonState> change)
+    {
+        lock (_gate)
+        {
+            _state = _running == run ? change(_state!) : throw new OperationCanceledException();
+            _version++;
+            return _state;
+        }
+    }
+
+    private void Release(CancellationTokenSource run)
+    {
+        lock (_gate)
+        {
+            if (_running == run)
+            {
+                Update(run, state => state.Phase == LessonPhase.Running ? state with { Phase = LessonPhase.Ready, Note = null } : state);
+                _running = null;
+            }
+        }
+    }
+}

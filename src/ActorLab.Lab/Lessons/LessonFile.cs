@@ -1,0 +1,222 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Reads the text of a lesson: lines of <c>key: value</c>, first those of the whole lesson and then its steps.</summary>
+internal sealed partial class LessonFile
+{
+    public const int MaxBytes = 64 * 1024;
+    private const int MaxSteps = 20;
+    private const int MaxCommands = 16;
+    private const int MaxChoices = 6;
+    private const int MaxValueLength = 2000;
+
+    private static readonly TimeSpan MaxWithin = TimeSpan.FromMinutes(10);
+    private static readonly string[] HeadKeys = ["title", "intro", "number", "nodes", "run"];
+    private static readonly string[] StepKeys = ["say", "predict", "right", "wrong", "do", "until", "see", "not", "show", "within", "why"];
+
+    private readonly string _source;
+    private readonly HashSet<string> _names = [];
+
+    private LessonFile(string source) => _source = SafeText.Shorten(source, 200);
+
+    /// <param name="name">What the lesson will be called.</param>
+    /// <param name="text">The whole file.</param>
+    /// <param name="source">What refusals call the file.</param>
+    /// <exception cref="BadInput">The sentence names the line.</exception>
+    public static LessonPlan Parse(string name, string text, string source) => new LessonFile(source).Read(name, text);
+
+    private LessonPlan Read(string name, string text)
+    {
+        var parts = new List<List<Entry>> { new() };
+        foreach (var entry in Entries(text))
+        {
+            if (entry.Key == "step")
+            {
+                Require(parts.Count <= MaxSteps, entry, $"A lesson has at most {MaxSteps} steps.");
+                parts.Add([]);
+            }
+
+            Require(parts.Count > 1 || HeadKeys.Contains(entry.Key), entry, $"{entry.Key}: belongs to a step, so write step: before it.");
+            Require(parts.Count == 1 || !HeadKeys.Contains(entry.Key), entry, $"{entry.Key}: belongs before the first step.");
+            parts[^1].Add(entry);
+        }
+
+        var head = parts[0];
+        if (Single(head, "title") is not { } title || parts.Count == 1)
+        {
+            throw new BadInput($"{_source} is not a lesson: it needs a line that begins with title: and one that begins with step:.");
+        }
+
+        return new LessonPlan(name, title.Value, Single(head, "intro")?.Value ?? "", [.. parts.Skip(1).Select(StepOf)])
+        {
+            Number = NumberOf(Single(head, "number"), 999),
+            Nodes = NumberOf(Single(head, "nodes"), 9) ?? LessonPlan.UsualNodes,
+            Run = Single(head, "run") is { } run ? [.. Words(run)] : [],
+        };
+    }
+
+    /// <summary>An indented line continues the one before.</summary>
+    private List<Entry> Entries(string text)
+    {
+        var entries = new List<Entry>();
+        foreach (var (index, line) in text.TrimStart('\uFEFF').ReplaceLineEndings("\n").Split('\n').Index())
+        {
+            if (string.IsNullOrWhiteSpace(line) || line.StartsWith('#'))
+            {
+                continue;
+            }
+
+            var here = new Entry("", line.Trim(), index + 1);
+            if (char.IsWhiteSpace(line[0]) && entries.Count > 0)
+            {
+                Require(!Known(KeyAndValue().Match(here.Value).Groups[1].Value), here, "A key starts its line: remove the blanks.");
+                entries[^1] = entries[^1] with { Value = $"{entries[^1].Value} {here.Value}".TrimStart() };
+                continue;
+            }
+
+            var match = KeyAndValue().Match(here.Value);
+            var key = match.Groups[1].Value;
+            Require(match.Success, here, $"\"{SafeText.Shorten(here.Value, 40)}\" is not key: value. Indent it to continue a line.");
+            if (!Known(key))
+            {
+                throw Refusal(here, Suggest.Unknown("key", key, [.. HeadKeys, "step", .. StepKeys]));
+            }
+
+            entries.Add(here with { Key = key, Value = match.Groups[2].Value.Trim() });
+        }
+
+        entries.ForEach(entry => Require(
+            entry.Value.Length is > 0 and <= MaxValueLength, entry, $"{entry.Key}: needs a text of 1 to {MaxValueLength} characters."));
+        return entries;
+
+        static bool Known(string key) => key == "step" || HeadKeys.Contains(key) || StepKeys.Contains(key);
+    }
+
+    private LessonStep StepOf(List<Entry> entries)
+    {
+        var (step, say, why) = (entries[0], Single(entries, "say"), Single(entries, "why"));
+        foreach (var entry in entries.Where(entry => entry.Key is "say" or "predict" or "right" or "wrong"))
+        {
+            RequireKnownNames(entry);
+        }
+
+        var commands = new List<LessonCommand>();
+        foreach (var entry in entries.Where(entry => entry.Key is "do" or "until" or "see" or "not" or "show" or "within"))
+        {
+            if (entry.Key is "do" or "until")
+            {
+                Require(commands.Count < MaxCommands, entry, $"A step has at most {MaxCommands} commands.");
+                commands.Add(CommandOf(entry));
+                continue;
+            }
+
+            Require(commands.Count > 0, entry, $"{entry.Key}: is about a command, so write do: or until: before it.");
+            commands[^1] = With(commands[^1], entry);
+        }
+
+        Require(commands.Count > 0, step, "This step has no command: add do: or until:.");
+        RequireKnownNames(why ?? throw Refusal(step, "This step explains nothing: add why:."));
+        return new LessonStep(step.Value, [.. commands], why.Value) { Say = say?.Value ?? "", Prediction = PredictionOf(entries) };
+    }
+
+    private Prediction? PredictionOf(List<Entry> entries)
+    {
+        var choices = entries.Where(entry => entry.Key is "right" or "wrong").ToList();
+        if (Single(entries, "predict") is not { } question)
+        {
+            return choices is [var stray, ..] ? throw Refusal(stray, $"{stray.Key}: answers a question, so add predict:.") : null;
+        }
+
+        Require(
+            choices.Count is >= 2 and <= MaxChoices && choices.Count(choice => choice.Key == "right") == 1, question,
+            $"A prediction needs one right: and 1 to {MaxChoices - 1} lines of wrong:.");
+        return new Prediction(question.Value, [.. choices.Select(one => one.Value)], choices.FindIndex(one => one.Key == "right"));
+    }
+
+    private LessonCommand CommandOf(Entry entry)
+    {
+        RequireKnownNames(entry);
+        var words = Words(entry);
+        if (LabCommands.IsOne(entry.Value) && LabCommands.WhyNot(words) is { } why)
+        {
+            throw Refusal(entry, why);
+        }
+
+        Require(words[0] != "pbm", entry, "Write the command without pbm.");
+        Require(words[0] != LessonPalette.Name, entry, "A lesson cannot run the commands of lessons.");
+        return new LessonCommand(entry.Value, entry.Line) { Repeats = entry.Key == "until" };
+    }
+
+    private LessonCommand With(LessonCommand command, Entry entry)
+    {
+        if (entry.Key == "within")
+        {
+            var fits = Durations.TryParse(entry.Value, out var limit) && limit > TimeSpan.Zero && limit <= MaxWithin;
+            Require(fits, entry, $"within: needs a time such as 30s, up to {Durations.Format(MaxWithin)}.");
+            return command with { Within = limit };
+        }
+
+        Require(entry.Value.Any(one => one is not ('*' or ' ')), entry, "This pattern matches every line, so it checks nothing.");
+        if (entry.Key == "see")
+        {
+            _names.UnionWith(LinePattern.NamesIn(entry.Value));
+            return command with { See = command.See.Add(entry.Value) };
+        }
+
+        RequireKnownNames(entry);
+        return entry.Key == "not"
+            ? command with { Not = command.Not.Add(entry.Value) }
+            : command with { Show = command.Show.Add(entry.Value) };
+    }
+
+    private void RequireKnownNames(Entry entry)
+    {
+        if (LinePattern.NamesIn(entry.Value).FirstOrDefault(name => !_names.Contains(name)) is { } unknown)
+        {
+            throw Refusal(entry, $"{{{unknown}}} has no value yet: a see: line has to find it first.");
+        }
+    }
+
+    private List<string> Words(Entry entry)
+    {
+        try
+        {
+            return CommandLine.Split(entry.Value);
+        }
+        catch (BadInput e)
+        {
+            throw Refusal(entry, e.Message);
+        }
+    }
+
+    private int? NumberOf(Entry? entry, int max) => entry is null ? null
+        : int.TryParse(entry.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= max
+            ? number
+            : throw Refusal(entry, $"{entry.Key}: needs a whole number from 1 to {max}.");
+
+    private Entry? Single(List<Entry> entries, string key) => entries.Where(entry => entry.Key == key).ToList() switch
+    {
+        [] => null,
+        [var only] => only,
+        [var first, var second, ..] => throw Refusal(second, $"{key}: was already given in line {first.Line}."),
+    };
+
+    private void Require(bool condition, Entry entry, string sentence)
+    {
+        if (!condition)
+        {
+            throw Refusal(entry, sentence);
+        }
+    }
+
+    private BadInput Refusal(Entry entry, string sentence) => new($"{_source}, line {entry.Line}: {sentence}");
+
+    [GeneratedRegex("^([A-Za-z]{1,20}):(.*)$")]
+    private static partial Regex KeyAndValue();
+
+    private sealed record Entry(string Key, string Value, int Line);
+}

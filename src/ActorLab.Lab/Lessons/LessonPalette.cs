@@ -1,0 +1,151 @@
+using System.Text.Json.Nodes;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>lesson</c>: what the prompt of <c>lab learn</c> and the live page's panel call.</summary>
+internal static class LessonPalette
+{
+    public const string Name = "lesson";
+
+    private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
+
+    public static Palette For(LessonDesk desk) => new(Name, "Guided lessons in this lab: predict, do, see, why.",
+    [
+        Of("list", "Lists the lessons.", Course.List),
+        Of("start", "Opens a lesson. It changes nothing before lesson next.", c => Start(desk, Course.Find(c.Text("name")), c)) with
+        {
+            Parameters = [Parameter.Text("name", "one from lesson list", 100)],
+            Example = "lesson start locks",
+        },
+        Of("load", "Opens a lesson from a file.", c => Start(desk, LessonFile.Parse("file", c.Text("file"), "The file"), c)) with
+        {
+            Parameters = [Parameter.File("file", "the lesson's text", LessonFile.MaxBytes)],
+            Example = "lesson load docs/examples/majority.lesson",
+        },
+        Of("answer", "Answers the step's question.", c => ViewOf(desk, c).Show(desk.Current.State, desk.Answer(c.Text("letter")))) with
+        {
+            Parameters = [Parameter.Text("letter", "the letter of your prediction", 20)],
+            Example = "lesson answer a",
+        },
+        new Command("next", "Runs the step and waits until it comes true, or goes on to the next one.")
+        {
+            Example = "lesson next",
+            TimeLimit = Limit,
+            Handler = (c, stopped) => Next(desk, ViewOf(desk, c), Forward(c), stopped),
+        },
+        Of("skip", "Goes on to the next step without this one.", c => ViewOf(desk, c).Show(null, desk.Skip())),
+        Of("show", "Shows the current step again.", c => ViewOf(desk, c).Show(null, Open(desk))),
+        new Command("play", "Plays the rest of the lesson without waiting for you. Fails at a step that does not come true.")
+        {
+            Example = "lesson play",
+            TimeLimit = Limit,
+            Handler = (c, stopped) => Play(desk, Forward(c), stopped),
+        },
+        new Command("lab", "Runs lab check, simulate, mutants or experiment, as a lesson does.")
+        {
+            Parameters = [Parameter.Text("command", "what follows lab, in quotes")],
+            Example = "lesson lab \"check increment --set lock=1\"",
+            TimeLimit = Limit,
+            Handler = (c, stopped) => RunLab(desk, c, stopped),
+        },
+        Of("stop", "Closes the lesson, and leaves the lab as it is.", c =>
+        {
+            desk.Stop();
+            c.Line("no lesson is open");
+        }),
+        Of("state", "Prints the open lesson and the list of all, as JSON for the live page.", c => State(desk, c)) with
+        {
+            Parameters = [Parameter.Integer("known", "a version; nothing is printed while it is the current one").AsSwitch()],
+        },
+    ]);
+
+    /// <summary>The command that a line at the prompt of <c>lab learn</c> stands for.</summary>
+    public static string Expand(string line) => line switch
+    {
+        "" => "lesson next",
+        [var letter] when char.IsAsciiLetter(letter) => $"lesson answer {letter}",
+        "next" or "skip" or "show" or "play" => $"lesson {line}",
+        _ when LabCommands.IsOne(line) => $"lesson lab \"{line[3..].Replace("\\", "\\\\").Replace("\"", "\\\"").Trim()}\"",
+        _ => line,
+    };
+
+    /// <exception cref="CommandFailed">The step did not come true.</exception>
+    public static async Task Next(LessonDesk desk, LessonView view, Action<Output> write, CancellationToken stopped)
+    {
+        var before = desk.Current.State;
+        view.Show(before, await desk.Next(write, stopped).ConfigureAwait(false));
+    }
+
+    /// <exception cref="CommandFailed">A step did not come true.</exception>
+    public static async Task Play(LessonDesk desk, Action<Output> write, CancellationToken stopped)
+    {
+        var view = new LessonView(new OutputWriter(write), hasShortcuts: null);
+        while (Open(desk).Phase != LessonPhase.Finished)
+        {
+            await Next(desk, view, write, stopped).ConfigureAwait(false);
+        }
+    }
+
+    private static LessonState Open(LessonDesk desk) => desk.Current.State ?? throw LessonDesk.NoLesson();
+
+    private static LessonView ViewOf(LessonDesk desk, OutputWriter output) => new(output, desk.HasShortcuts);
+
+    private static void Start(LessonDesk desk, LessonPlan plan, OutputWriter output)
+    {
+        var (state, view) = (desk.Start(plan), ViewOf(desk, output));
+        view.Introduce(plan);
+        view.Show(null, state);
+    }
+
+    private static async Task RunLab(LessonDesk desk, CommandContext c, CancellationToken stopped)
+    {
+        var outputs = await desk.RunLab($"lab {c.Text("command")}", stopped).ConfigureAwait(false);
+        outputs.ToList().ForEach(Forward(c));
+        if (outputs[^1] is Output.Exit { Code: not ExitCode.Success and var code })
+        {
+            throw new CommandFailed($"It ended with exit code {code}.");
+        }
+    }
+
+    private static void State(LessonDesk desk, CommandContext c)
+    {
+        var (state, version) = desk.Current;
+        if (c.IntegerOrNull("known") == version)
+        {
+            return;
+        }
+
+        c.Data(new JsonObject
+        {
+            ["version"] = version,
+            ["lesson"] = state is null ? null : LessonView.JsonOf(state),
+            ["lessons"] = new JsonArray([.. Course.All.Select(plan => new JsonObject
+            {
+                ["name"] = plan.Name,
+                ["title"] = plan.Title,
+                ["whyNot"] = desk.WhyNot(plan),
+            })]),
+        });
+    }
+
+    private static Command Of(string name, string description, Action<CommandContext> work) => new(name, description)
+    {
+        Example = $"lesson {name}",
+        Handler = (c, _) =>
+        {
+            work(c);
+            return Task.CompletedTask;
+        },
+    };
+
+    /// <summary>Passes on the output of another command. Its errors and its end are not those of this one.</summary>
+    private static Action<Output> Forward(CommandContext c) => output =>
+    {
+        if (output is not Output.Exit)
+        {
+            c.Repeat(output is Output.Error error ? new Output.Line([Cell.Bad(error.Sentence)]) : output);
+        }
+    };
+}

@@ -1,0 +1,88 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Brings a lab into the state that a lesson begins with. That is a step of its own, so the user sees what it will undo.</summary>
+internal static class LessonSetUp
+{
+    /// <summary>The lab that <c>lab learn</c> starts for it. Its first step starts the scenario.</summary>
+    public static UpOptions OptionsFor(LessonPlan plan) => new()
+    {
+        Run = [],
+        Shape = new LabShape(plan.Nodes, "sqlite"),
+        Settings = IsSharded(plan) ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
+    };
+
+    /// <exception cref="BadInput">It has a command or a scenario that no lab knows.</exception>
+    public static void RequireKnown(LessonPlan plan, PaletteSet palettes)
+    {
+        if (plan.Scenario is { } scenario && !AlgorithmIndex.RunsOnNodes(scenario))
+        {
+            throw new BadInput($"The lesson {plan.Name}, run: {Suggest.Unknown("scenario", scenario, AlgorithmIndex.FormNames)}");
+        }
+
+        foreach (var command in plan.Commands.Where(command => !command.IsForLab))
+        {
+            try
+            {
+                CommandLine.Parse(CommandLine.Split(command.Line), palettes);
+            }
+            catch (BadInput e)
+            {
+                throw new BadInput($"The lesson {plan.Name}, line {command.LineNumber}: {e.Message}");
+            }
+        }
+    }
+
+    /// <returns>A sentence if what the lesson says would not be true in this lab; otherwise null.</returns>
+    public static string? WhyNot(LessonPlan plan, LabParts lab, bool hasNodes)
+    {
+        var nodes = hasNodes ? lab.Options.Shape.Nodes : 0;
+        var why = !plan.NeedsNodes ? null
+            : nodes != plan.Nodes ? $"is written for {Counted.Of(plan.Nodes, "node")}, and this lab has {nodes}"
+            : lab.Options.Shape.Store == "memory" ? "needs nodes with disks, and this lab's store is memory"
+            : IsSharded(plan) && !lab.HasResolver ? "needs cluster sharding, and this lab started without it"
+            : !IsSharded(plan) && lab.HasResolver ? "does not expect this lab's split-brain resolver, which ends nodes that are cut off"
+            : null;
+        return why is null ? null : $"The lesson {plan.Name} {why}. lab learn starts a lab that fits.";
+    }
+
+    /// <summary>Null if there is nothing to do.</summary>
+    public static LessonStep? StepFor(LessonPlan plan, LabParts lab)
+    {
+        if (!plan.NeedsNodes)
+        {
+            return null;
+        }
+
+        var faults = lab.Faults.Current;
+        var running = lab.Board.Current.Scenarios;
+        string?[] lines =
+        [
+            faults.Cuts.IsEmpty ? null : "partition heal",
+            faults.Links.IsEmpty ? null : "link clear",
+            faults.Clocks == ClockPlan.None ? null : "clocks reset",
+            ForNodes("node resume", NodeLife.Paused),
+            .. running.Where(one => lab.Time.Of(one) is not null).Select(one => $"time resume --scenario {one.Name}"),
+            .. running.Select(one => $"scenario stop {one.Name}"),
+            ForNodes("node start", NodeLife.Stopped, NodeLife.Failed),
+            plan.Run.IsEmpty ? null : $"scenario start {string.Join(' ', plan.Run.Select(ShellWord.Of))} --fresh",
+        ];
+        Seq<LessonCommand> commands = [.. lines.OfType<string>().Select(line => new LessonCommand(line, 0))];
+        var erases = lab.Folder.Run.Disks.Any(disk => disk.Name == plan.Scenario) ? $" What {plan.Scenario} has stored is erased." : "";
+        return commands.IsEmpty ? null : new LessonStep("Set-up", commands, "")
+        {
+            Say = $"The lesson begins without faults, and with nothing else running.{erases}",
+        };
+
+        string? ForNodes(string command, params NodeLife[] lives) =>
+            lab.Supervisor.Nodes.Where(node => lives.Contains(node.Life)).Select(node => node.Name).ToList() is { Count: > 0 } names
+                ? $"{command} {string.Join(',', names)}"
+                : null;
+    }
+
+    private static bool IsSharded(LessonPlan plan) =>
+        plan.Scenario is { } scenario && AlgorithmIndex.Catalogue.FindOrNull(scenario)?.IsSharded == true;
+}

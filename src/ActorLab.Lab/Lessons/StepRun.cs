@@ -1,0 +1,93 @@
+using System.Diagnostics;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Runs what is left of a step's commands, and waits for each to come true.</summary>
+/// <param name="console">Runs those of the console.</param>
+/// <param name="write">Gets the commands and their output.</param>
+/// <param name="update">Changes the lesson's state, and returns the new one.</param>
+internal sealed class StepRun(ConsoleHost console, Action<Output> write, Func<Func<LessonState, LessonState>, LessonState> update)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan ExplainAfter = TimeSpan.FromSeconds(1);
+
+    public static Output Echo(string line) => new Output.Line([Cell.Strong($"{(LabCommands.IsOne(line) ? "$" : "pbm>")} {line}")]);
+
+    /// <summary>Ends with the step seen or missed.</summary>
+    public async Task Run(LessonState state, CancellationToken stopped)
+    {
+        while (state.Command is { } command)
+        {
+            var line = state.Fill(command.Line);
+            if (LinePattern.NamesIn(line).FirstOrDefault() is { } name)
+            {
+                Miss($"This step needs {{{name}}}, which a skipped step would have found.");
+                return;
+            }
+
+            Show([Echo(line)]);
+            var seen = await Observe(command, line, state.Values, stopped).ConfigureAwait(false);
+            Show(seen?.Shown() ?? []);
+            if (seen is not { Miss: null })
+            {
+                var within = seen is null || command.Repeats ? $" within {Durations.Format(command.Limit)}" : "";
+                Miss($"This step did not come true{within}: {line} {seen?.Miss ?? "did not end"}.");
+                return;
+            }
+
+            state = update(before => before.With(seen));
+        }
+
+        update(before => before.Concluded());
+    }
+
+    /// <returns>The last complete run of the command; null if its first one outlasted the limit.</returns>
+    private async Task<Observation?> Observe(LessonCommand command, string line, Map<string, string> values, CancellationToken stopped)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        limit.CancelAfter(command.Limit);
+        var (began, hasExplained) = (Stopwatch.GetTimestamp(), false);
+        Observation? seen = null;
+        try
+        {
+            while (true)
+            {
+                var outputs = command.IsForLab
+                    ? await LabCommands.Run(line, limit.Token).ConfigureAwait(false)
+                    : (await console.Run(line, limit.Token).ConfigureAwait(false)).Outputs;
+                limit.Token.ThrowIfCancellationRequested();
+                seen = new Observation(command, outputs, values);
+                if (seen.Miss is null || !command.Repeats)
+                {
+                    return seen;
+                }
+
+                if (!hasExplained && Stopwatch.GetElapsedTime(began) > ExplainAfter)
+                {
+                    var note = $"waiting, and asking again: so far it {seen.Miss}";
+                    update(state => state with { Note = note });
+                    write(new Output.Progress(note));
+                    hasExplained = true;
+                }
+
+                await Task.Delay(Pause, limit.Token).ConfigureAwait(false);
+            }
+        }
+        catch (OperationCanceledException) when (limit.IsCancellationRequested && !stopped.IsCancellationRequested)
+        {
+            return seen;
+        }
+    }
+
+    private void Miss(string sentence) => update(state => state with { Phase = LessonPhase.Missed, Note = sentence });
+
+    private void Show(IEnumerable<Output> outputs)
+    {
+        const int maxKept = 500; // A step can be tried again any number of times.
+        var all = outputs.ToList();
+        update(state => state with { Transcript = [.. state.Transcript.Concat(all).TakeLast(maxKept)] });
+        all.ForEach(write);
+    }
+}

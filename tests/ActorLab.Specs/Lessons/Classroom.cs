@@ -1,0 +1,48 @@
+using ActorLab.Lab;
+using ActorLab.Models;
+using ActorLab.Specs.Processes;
+
+namespace ActorLab.Specs.Lessons;
+
+/// <summary>One lab for the lessons of a test class, as a student keeps one. Each lesson's set-up undoes the one before.</summary>
+public sealed class Classroom : IAsyncLifetime
+{
+    private Task<LabProcess>? _lab;
+
+    /// <summary>Lessons on the sharded store need a lab with a split-brain resolver, and the others one without.</summary>
+    public static TheoryData<string> Lessons(bool sharded) =>
+    [
+        .. Classics.All.SelectMany(algorithm => algorithm.Lessons.Select(lesson => (Lesson: lesson, Sharded: IsSharded(algorithm))))
+            .Concat(ModelList.Lessons.Select(lesson => (Lesson: lesson, Sharded: false)))
+            .Where(one => one.Sharded == sharded).Select(one => one.Lesson.Name),
+    ];
+
+    /// <summary>The first call starts it.</summary>
+    public Task<LabProcess> Lab(string run) => _lab ??= LabProcess.Start($"--run={run}");
+
+    public static async Task Play(LabProcess lab, string lesson)
+    {
+        await Says(lab, $"lesson start {lesson}", "");
+        var (exit, output) = await lab.Pbm("lesson play");
+        Assert.True(exit == 0, $"{output}\nTo repeat it: lab learn {lesson} --play");
+        Assert.Matches(@"End of the lesson: (\d) of \1 steps came true\.", output);
+    }
+
+    public static async Task Says(LabProcess lab, string line, string text, int exit = 0)
+    {
+        var (code, output) = await lab.Pbm(line);
+        Assert.True(code == exit && output.Contains(text, StringComparison.Ordinal), $"{line} ended with {code}:\n{output}");
+    }
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        if (_lab is { IsCompletedSuccessfully: true })
+        {
+            await (await _lab).DisposeAsync();
+        }
+    }
+
+    private static bool IsSharded(Algorithm algorithm) => algorithm.OnCluster.Any(form => form.IsSharded);
+}

@@ -1,0 +1,101 @@
+using ActorLab.Specs.Live;
+using ActorLab.Specs.Processes;
+using static ActorLab.Specs.Lessons.Classroom;
+
+namespace ActorLab.Specs.Lessons;
+
+/// <summary>Claim: what a lesson says will happen does happen, on real processes and in the checker.</summary>
+public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
+{
+    private const string Own = """
+        title: <b>Mine</b>
+        run: quorum
+        step: Cut
+        predict: Is n2 cut off?
+        right: Yes.
+        wrong: No.
+        do: partition isolate n2
+        until: partition show
+        see: n2 cut
+        why: You cut it.
+        step: Never
+        until: node list
+        within: 1s
+        see: n7 running
+        why: There is no n7.
+        step: Forever
+        until: node list
+        within: 10m
+        see: n8 running
+        why: There is no n8.
+        """;
+
+    public static TheoryData<string> Names => Classroom.Lessons(sharded: false);
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("none"), lesson);
+
+    [Fact]
+    public async Task A_student_may_act_by_hand_and_a_step_that_never_comes_true_stops_nothing()
+    {
+        var lab = await room.Lab("none");
+        await Says(lab, $"lesson load {await Save(lab, Own)}", "scenario start quorum --fresh");
+        await Says(lab, "lesson next", "Predict: Is n2 cut off?");
+        await Says(lab, "lesson answer z", "choose from a, b", exit: 2);
+        await Says(lab, "lesson answer b", "partition isolate n2");
+        await Says(lab, "partition isolate n2", "cut");
+        var (_, output) = await lab.Pbm("lesson next");
+        Assert.DoesNotContain("pbm> partition isolate", output, StringComparison.Ordinal);
+        Assert.Contains("You chose b, but it was a) Yes.", output, StringComparison.Ordinal);
+
+        await Says(lab, "lesson next", "Step 2 of 3: Never");
+        await Says(lab, "lesson next", "This step did not come true within 1s: node list did not", exit: 1);
+        await Says(lab, "lesson skip", "Step 3 of 3: Forever");
+
+        var waiting = lab.Pbm("lesson next");
+        await lab.Until(async () => (await lab.Pbm("lesson show")).Output.Contains("is running"), LabProcess.EndLimit, "the step runs");
+        await Says(lab, "lesson next", "already running", exit: 1);
+        await Says(lab, "lesson stop", "no lesson is open");
+        Assert.Contains("closed while this step was running", (await waiting).Output, StringComparison.Ordinal);
+
+        await Says(lab, "lesson start acid", "needs cluster sharding", exit: 1);
+        await Says(lab, $"lesson load {await Save(lab, Own.Replace("partition show", "rm -r ."))}", "line 8: Unknown palette", exit: 2);
+        await Says(lab, "lesson lab \"diagram run.json\"", "a lesson runs only", exit: 2);
+        await Says(lab, "lesson next", "No lesson is open", exit: 1);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task The_panel_shows_the_same_lesson_beside_the_ring()
+    {
+        var lab = await room.Lab("none");
+        await Says(lab, "lesson stop", "");
+        await using var browser = await LiveBrowser.Start();
+        var page = await browser.Open(await lab.NewLink());
+        await page.Press("Lessons");
+        await page.Press("Start cap");
+        await page.Press("Run this");
+        await page.Press("b) No, not until n3 has it too.");
+        await page.Press("Run this");
+        await page.Shows("#lesson", "You chose b, but it was a) Yes.");
+        await page.Shows("#lesson .transcript", "is on n1, n2");
+        await page.Shows("[data-link='n1>n3'].cut");
+        var (ring, panel) = (await page.Locator("#ring").BoundingBoxAsync(), await page.Locator("#lesson").BoundingBoxAsync());
+        Assert.True(ring!.X + ring.Width <= panel!.X && panel.Y + panel.Height <= 720);
+
+        await Says(lab, "lesson next", "Step 2 of 4");
+        await page.Shows("#lesson", "Choose availability");
+        await Says(lab, $"lesson load {await Save(lab, Own)}", "");
+        await page.Shows("#lesson h2", "<b>Mine</b>");
+        await page.Press("Close the lesson");
+        await page.Locator("#lesson").WaitForAsync(new() { State = Microsoft.Playwright.WaitForSelectorState.Hidden });
+        Assert.Empty(browser.Errors);
+    }
+
+    private static async Task<string> Save(LabProcess lab, string text)
+    {
+        var file = Path.Combine(lab.Folder, "own.lesson");
+        await File.WriteAllTextAsync(file, text);
+        return file;
+    }
+}
