@@ -44,6 +44,7 @@ internal static class GradeWorker
             late.CancelAfter(limit);
             var (exit, lines) = await AppBuild.RunToEnd(library, [Name, file, $"{(long)Math.Max(1, time.TotalMilliseconds)}ms"], late.Token)
                 .ConfigureAwait(false);
+            stopped.ThrowIfCancellationRequested(); // Ctrl-C reaches the worker too, which is not the solution's fault.
             var grade = Read(file) ?? throw new BadInput(
                 $"{Path.GetFileName(library)} is not an exercise, such as dotnet new actorlab-exercise creates."
                 + (lines is [var first, ..] && !first.Contains(Name, StringComparison.Ordinal)
