@@ -90,8 +90,13 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     }
 
     /// <summary>Runs a built program, and returns what it printed. If it is stopped, it is killed with all that it started.</summary>
-    public static Task<(int Exit, string[] Lines)> RunToEnd(string library, string[] arguments, CancellationToken stopped) =>
-        Run(Dotnet([library, .. arguments]), TimeSpan.MaxValue, _ => { }, stopped);
+    /// <remarks>Its temporary files go into the given folder, so that the caller can remove what a killed program leaves.</remarks>
+    public static Task<(int Exit, string[] Lines)> RunToEnd(string library, string[] arguments, string temp, CancellationToken stopped)
+    {
+        var start = Dotnet([library, .. arguments]);
+        start.Environment[OperatingSystem.IsWindows() ? "TMP" : "TMPDIR"] = temp;
+        return Run(start, TimeSpan.MaxValue, _ => { }, stopped);
+    }
 
     /// <summary>A start of a user's program with the agent in it, on the .NET that runs the lab or a later one.</summary>
     public static ProcessStartInfo WithAgent(string library, params IEnumerable<string> arguments)

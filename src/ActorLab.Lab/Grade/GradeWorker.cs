@@ -42,8 +42,8 @@ internal static class GradeWorker
         try
         {
             late.CancelAfter(limit);
-            var (exit, lines) = await AppBuild.RunToEnd(library, [Name, file, $"{(long)Math.Max(1, time.TotalMilliseconds)}ms"], late.Token)
-                .ConfigureAwait(false);
+            string[] arguments = [Name, file, $"{(long)Math.Max(1, time.TotalMilliseconds)}ms"];
+            var (exit, lines) = await AppBuild.RunToEnd(library, arguments, folder.FullName, late.Token).ConfigureAwait(false);
             stopped.ThrowIfCancellationRequested(); // Ctrl-C reaches the worker too, which is not the solution's fault.
             var grade = Read(file) ?? throw new BadInput(
                 $"{Path.GetFileName(library)} is not an exercise, such as dotnet new actorlab-exercise creates."
@@ -59,7 +59,14 @@ internal static class GradeWorker
         }
         finally
         {
-            folder.Delete(recursive: true);
+            try
+            {
+                folder.Delete(recursive: true);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                // A node that was just killed may still hold a file. That is no reason to withhold the grade.
+            }
         }
     }
 
