@@ -55,7 +55,7 @@ public static class Operation
 
     private static object MessageFor(HostedScenario running, ScenarioEntry entry, OperationRequest request) =>
         entry.Invoke is { } wrap ? wrap(request)
-        : running.Scenario.Placements.FirstOrDefault(placement => placement.Address.Role == request.Role)?.Role.MessageFor(request)
+        : running.Scenario.Placements.FirstOrDefault(placement => placement.Address == running.Role(request.Role)?.Address)?.Role.MessageFor(request)
             ?? request.Command;
 
     /// <summary>Looks at the role until its state tells how the operation ended.</summary>
