@@ -45,7 +45,7 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
                 }
                 else if (options is { FinishLater: { } finish, Json: false })
                 {
-                    renderer.Show(new Output.Line([Cell.Warn($"{waiting.Text}. Type on: the prompt reports when this command ends.")]));
+                    renderer.Show(new Output.Line([Cell.Warn($"{waiting.Text}. You can go on; the prompt will say how this ends.")]));
                     finish(options.Command, events);
                     events = null;
                     return ExitCode.Success;
