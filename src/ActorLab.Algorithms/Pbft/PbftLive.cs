@@ -11,7 +11,7 @@ internal static class PbftLive
     {
         Legend = "Each box of a log is a sequence number and shows how its batch's digest begins; ∅ is the null request. "
             + "Colours are views. Dashed means not yet. Use betray to make a traitor.",
-        Rows = state => state is ReplicaState replica ? [LogOf(replica), PhasesOf(replica)] : [],
+        Rows = state => state is ReplicaState replica ? [PhasesOf(replica), LogOf(replica)] : [],
         Caption = state => state is ReplicaState replica ? PbftOnCluster.RoleOf(replica) : null,
         Setting = lab => SettingOf(PbftOnCluster.GroupOf(lab)),
         Collects = (state, lab) => state is ReplicaState replica ? TallyOf(replica, PbftOnCluster.GroupOf(lab)) : null,

@@ -46,6 +46,7 @@ internal static class CommitLive
         (Vote, Decide(_, Decision.Abort)) => "decides Abort: one No is enough",
         (Vote { Yes: true } vote, null) when (turn.After as CoordinatorState)?.Open.Find(vote.Transaction) is { } voting =>
             $"has {voting.Yes.Count} of {voting.Participants.Count} Yes votes, and needs all",
+        (null, Decide(_, Decision.Abort)) => "not all votes came in time, so it decides Abort",
         (null, DecisionRequest) => "it voted Yes and has heard no decision, so it can only ask and wait",
         _ => null,
     };

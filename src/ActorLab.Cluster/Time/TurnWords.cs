@@ -91,7 +91,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         var answers = from report in turn.Effects.OfType<Effect.Report>()
                       let done = report.Event as HistoryEvent.Completed
                       where done is not null
-                      select done.Reply is { } reply ? $"answers its user: {Described(reply)}" : $"tells its user: {done.Reason}";
+                      select done.Reply is { } reply ? $"answers its user: {Described(reply)}"
+                          : $"tells its user: {done.Reason.TrimEnd('.')}";
         var said = Guarded(() => form.Why(turn)) is { } why ? notes.Where(Turncoats.IsOfBetrayal).Prepend(why) : notes;
         return string.Join("; ", said.Concat(answers).Distinct()) is { Length: > 0 } text ? text : null;
     }

@@ -54,6 +54,9 @@ internal sealed class HeldTime : IDisposable
 
     public TimeState State { get; private set; } = new(0, null, null, [], [], []);
 
+    /// <summary>The number of the step at which time last reached a goal; 0 before that.</summary>
+    public long LastGoal { get; set; }
+
     /// <summary>Ends when time is paused.</summary>
     public Task Paused => _paused.Task;
 
@@ -88,7 +91,8 @@ internal sealed class HeldTime : IDisposable
             await LookIf(_conductor.Next is null, CancellationToken.None).ConfigureAwait(false);
             var next = _conductor.Next
                 ?? throw new CommandFailed(
-                    "Nothing waits: no running node has a message in flight or a timer armed. Send a command first.");
+                    "Nothing waits: no running node has a message in flight or a timer armed. Time is paused: send a command, and step "
+                        + "again.");
             await AwaitRealTime(next, stopped).ConfigureAwait(false);
             await _conductor.Take(next, CancellationToken.None).ConfigureAwait(false);
         },
@@ -215,6 +219,7 @@ internal sealed class HeldTime : IDisposable
 
         if (_goal is { } goal && goal.IsIt(step))
         {
+            LastGoal = step.Number;
             goal.Reached.TrySetResult(step);
             Set(null, null);
         }

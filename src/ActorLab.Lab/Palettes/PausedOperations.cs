@@ -82,7 +82,8 @@ internal sealed class PausedOperations(LabContext lab)
             return;
         }
 
-        _pending[new Pending(plan, command.Name, running, outputs)] = true;
+        _pending[new Pending(
+            plan, asked is [var first, ..] ? $"{command.Name} at {first.Turn.Role}" : command.Name, running, outputs)] = true;
         TimeText.Show(c, asked);
         c.Line("Time is paused, so this has not ended yet. time step takes it further, and prints its answer.", Tone.Warn);
     }

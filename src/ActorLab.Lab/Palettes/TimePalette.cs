@@ -28,6 +28,7 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
         Of("until", "Lets time run to the next highlight, or until a kind of message is sent, and pauses there.", "election", Until,
             Parameter.Text("moment", $"election, decision, cut, {AnyHighlight} for any of them, or the name of a message", 100),
             Parameter.Integer("slow", "how many times slower time runs until then").AsSwitch().Between(1, MaxSlow),
+            Parameter.Flag("or-past", "if you have stepped over such a moment since the last time until, show that one instead"),
             Parameter.Duration("timeout", "how long to wait, in real time").AsSwitch()
                 .Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)).Or(TimeSpan.FromSeconds(60))) with
         {
@@ -63,7 +64,16 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
         var time = await Hold(PlanOf(c), stopped).ConfigureAwait(false);
         for (var i = 0; i < c.Integer("count"); i++)
         {
-            await Tell(c, await time.Step(stopped).ConfigureAwait(false)).ConfigureAwait(false);
+            try
+            {
+                await Tell(c, await time.Step(stopped).ConfigureAwait(false)).ConfigureAwait(false);
+            }
+            catch (CommandFailed end) when (i > 0)
+            {
+                c.Line(end.Message, Tone.Dim);
+                return;
+            }
+
             await c.Room(stopped).ConfigureAwait(false);
         }
     }
@@ -73,6 +83,14 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
         var plan = PlanOf(c);
         var goal = GoalOf(plan, c.Text("moment"));
         var time = await Hold(plan, stopped).ConfigureAwait(false);
+        if (c.Flag("or-past") && time.State.Steps.FirstOrDefault(step => step.Number > time.LastGoal && goal.IsIt(step)) is { } past)
+        {
+            time.LastGoal = past.Number;
+            c.Line("You have already stepped over it:", Tone.Dim);
+            TimeText.Show(c, [past]);
+            return;
+        }
+
         var last = time.State.LastStep;
         await time.Play((int?)c.IntegerOrNull("slow") ?? time.State.Slow ?? 1, goal, stopped).ConfigureAwait(false);
         await ((Task)goal.Reached.Task).WaitAsync(c.Duration("timeout"), stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

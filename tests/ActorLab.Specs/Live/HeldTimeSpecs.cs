@@ -44,6 +44,7 @@ public sealed partial class HeldTimeSpecs
                 + ".catch(e => e.status)"));
 
         await StepUntil(page, "so red is chosen");
+        Assert.Contains("so red is chosen", await Says(lab, "time until decision --or-past"), StringComparison.Ordinal);
         await Says(lab, "time resume");
         await page.Shows("#operations li:has-text('answered')", "propose blue → red is chosen");
         await Says(lab, "live verdict decree");

@@ -23,7 +23,7 @@ internal static class RaftWhy
     private static string? OfTimer(string timer, RaftState after) => timer switch
     {
         "heartbeat" => "a leader sends heartbeats to prevent election timeouts (5.2)",
-        "lease" => "it has not heard from its leader for the minimum election timeout",
+        "lease" => "no leader was heard for the fixed part of the election timeout; the random part begins (5.2)",
         "election" when after.Role == ServerRole.PreCandidate => "no leader was heard, so it asks whether it could win (thesis 9.6)",
         "quorum" when after.Role == ServerRole.Leader => "it still hears a majority, so it stays leader (thesis 6.2)",
         _ => null,
@@ -42,9 +42,13 @@ internal static class RaftWhy
         RequestPreVote => turn.Sent<RequestPreVoteReply>() is { VoteGranted: true }
             ? "would vote for it; no term changes yet (thesis 9.6)"
             : "would not vote for it: it has a leader, a later term or a better log (thesis 9.6)",
-        RequestVoteReply(_, var granted) when before.Role == ServerRole.Candidate => Counting(granted, after),
-        RequestPreVoteReply reply when before.Role == ServerRole.PreCandidate => Counting(reply.VoteGranted, after),
-        RequestVoteReply or RequestPreVoteReply => "that election is over",
+        RequestVoteReply or RequestPreVoteReply or AppendEntriesReply when after.CurrentTerm > before.CurrentTerm =>
+            $"sees the higher term {after.CurrentTerm}, adopts it, and is a follower (5.1)",
+        RequestVoteReply reply when reply.Term < before.CurrentTerm => $"ignores it: it is from the earlier term {reply.Term} (5.1)",
+        RequestVoteReply => before.Role == ServerRole.Candidate ? Counting(before, after) : "ignores it: it is not a candidate any more",
+        RequestPreVoteReply reply => before.Role == ServerRole.PreCandidate && reply.NextTerm == before.CurrentTerm + 1
+            ? Counting(before, after)
+            : "ignores it: that pre-vote is over",
         AppendEntries append => turn.Sent<AppendEntriesReply>() switch
         {
             _ when append.Term < after.CurrentTerm => $"rejects it: term {append.Term} is older than its own, {after.CurrentTerm} (5.1)",
@@ -52,18 +56,23 @@ internal static class RaftWhy
             _ when !append.Entries.IsEmpty =>
                 $"its log matches up to there, so it appends the entries through {append.PrevLogIndex + append.Entries.Count} (5.3)",
             _ when after.CommitIndex > before.CommitIndex => $"learns that entry {after.CommitIndex} is committed, and applies it (5.3)",
-            _ => "a heartbeat: it restarts its election timeout (5.2)",
+            _ => "a heartbeat: its election timeout begins again, with the lease timer (5.2)",
         },
-        AppendEntriesReply reply when after.Role == ServerRole.Leader => reply.Success
-            ? $"{sender}'s log matches its own through entry {reply.Index}"
-            : $"{sender}'s log differs, so it goes back and tries earlier entries (5.3)",
+        AppendEntriesReply reply when after.Leadership is { } leader && reply.Term == after.CurrentTerm =>
+            !reply.Success ? $"{sender}'s log did not match at entry {reply.Index}; it needs earlier entries first (5.3)"
+            : leader.Followers.Find(sender)?.MatchIndex > before.Leadership?.Followers.Find(sender)?.MatchIndex
+                ? $"{sender}'s log now matches its own through entry {reply.Index}"
+            : $"{sender} still follows it",
         _ when after.Role == ServerRole.Leader && after.Log.LastIndex > before.Log.LastIndex =>
             $"appends the command to its log as entry {after.Log.LastIndex} (5.3)",
         _ => null,
     };
 
-    private static string Counting(bool granted, RaftState after) =>
-        after.Candidacy is not { } votes ? "it cannot win, so it is a follower again"
-        : $"{(granted ? "counts the vote" : "is refused")}, and has {votes.Granted.Count} of the {Quorums.Majority(after.Voters.Count)} "
-            + $"that it needs";
+    private static string Counting(RaftState before, RaftState after) => after.Candidacy switch
+    {
+        null => "a majority has refused, so it is a follower again",
+        var votes when votes == before.Candidacy => "ignores it: each server counts once",
+        var votes => $"{(votes.Granted == before.Candidacy?.Granted ? "is refused" : "counts the vote")}, "
+            + $"and has {votes.Granted.Count} of the {Quorums.Majority(after.Voters.Count)} that it needs",
+    };
 }

@@ -37,7 +37,7 @@ export function showSlow() {
   const timers = [...new Set([...arcs.values()].map(arc => kindOf(arc.timer)))].sort();
   update(part("in-view"), [name, timers, messages.map(message => [message.name, message.isLie])], () => [
     legendOf(messages.map(message => message.name), messages.some(message => message.isLie)),
-    timers.map(timer => make("span", {}, make("b", { class: colourOf(timer) }, "◠"), `${timer} timer`))]);
+    timers.map(timer => make("span", {}, make("b", { class: colourOf(timer) }, "◠"), `timer “${timer}”`))]);
   if (!isAnimating) move();
 }
 
@@ -47,7 +47,7 @@ const kindOf = timer => timer.name.replace(/[ \-/]?\S*\d\S*$/, "") || timer.name
 /** @param {string} kind */
 function colourOf(kind) {
   if (!timerNames.includes(kind)) timerNames.push(kind);
-  return `g${(3 + 2 * timerNames.indexOf(kind) + Math.floor(timerNames.indexOf(kind) / 3)) % 6}`;
+  return `g${"302415"[timerNames.indexOf(kind) % 6]}`;
 }
 
 /** @param {import("./held.js").Timer[]} timers The soonest first. */

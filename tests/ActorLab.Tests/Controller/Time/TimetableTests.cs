@@ -2,7 +2,7 @@ using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Lab;
 
-namespace ActorLab.Tests.Controller.Time;
+namespace ActorLab.Tests.Time;
 
 public sealed class TimetableTests
 {
