@@ -5,3 +5,4 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Controller")]
 [assembly: InternalsVisibleTo("ActorLab.Exhibits")]
 [assembly: InternalsVisibleTo("lab")]
+[assembly: InternalsVisibleTo("ActorLab.Programs")]

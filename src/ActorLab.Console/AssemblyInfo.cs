@@ -5,4 +5,5 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Controller")]
 [assembly: InternalsVisibleTo("ActorLab.Exhibits")]
 [assembly: InternalsVisibleTo("ActorLab.Applications")]
+[assembly: InternalsVisibleTo("ActorLab.Programs")]
 [assembly: InternalsVisibleTo("lab")]

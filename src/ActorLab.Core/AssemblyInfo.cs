@@ -8,4 +8,5 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Controller")]
 [assembly: InternalsVisibleTo("ActorLab.Exhibits")]
 [assembly: InternalsVisibleTo("ActorLab.Applications")]
+[assembly: InternalsVisibleTo("ActorLab.Programs")]
 [assembly: InternalsVisibleTo("lab")]

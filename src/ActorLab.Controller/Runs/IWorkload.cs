@@ -14,7 +14,11 @@ internal sealed record Call(Address Client, object Command, NodeRequest Request,
 }
 
 /// <summary>How an operation ended: see <see cref="HistoryOperation"/>.</summary>
-internal sealed record CallEnd(Outcome Outcome, object? Reply, string Reason = "");
+internal sealed record CallEnd(Outcome Outcome, object? Reply, string Reason = "")
+{
+    /// <summary>Another request of the same operation, which then decides how it ends; null if this was the last.</summary>
+    public Call? Then { get; init; }
+}
 
 /// <summary>What the clients of a run ask for.</summary>
 internal interface IWorkload
@@ -27,6 +31,9 @@ internal interface IWorkload
 
     /// <summary>False for operations that were meant to be sent once: a healthy node may then refuse them for good.</summary>
     bool CanAlwaysSucceed => true;
+
+    /// <summary>How long a client rests after an operation that did not succeed, so that a node that is down does not fill the history.</summary>
+    TimeSpan Backoff => TimeSpan.FromMilliseconds(100);
 
     /// <summary>Sent once each, without waiting for each other.</summary>
     Seq<Call> First => [];

@@ -28,7 +28,7 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
     public static async Task<Recovery> Await(Run run, RunClients clients, Action<string> progress, CancellationToken stopped)
     {
         var (healedAt, served, up) = (clients.Now, new ConcurrentDictionary<NodeId, long>(), new HashSet<NodeId>());
-        var (asked, allUp) = (run.Workload.Clients.Select(client => client.Node).ToSet(), default(long?));
+        var (asked, allUp) = (run.Quiet is null ? run.Workload.Clients.Select(client => client.Node).ToSet() : [], default(long?));
         clients.Ended = operation =>
         {
             if (operation.Outcome == Outcome.Ok && operation.InvokedAt >= healedAt && asked.Contains(operation.Client.Node))

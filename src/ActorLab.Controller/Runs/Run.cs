@@ -18,7 +18,17 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
 
     /// <summary>Strikes more faults, at moments that no plan can know, until it is stopped. Null for none.</summary>
     public Func<IFaultTarget, CancellationToken, Task>? Aimed { get; init; }
+
+    /// <summary>Null if the clients go on until the nodes have recovered.</summary>
+    public QuietEnd? Quiet { get; init; }
 }
+
+/// <summary>An end of a run in which the clients stop with the faults, and the nodes get a fixed time to settle by themselves.</summary>
+/// <param name="Drain">How long operations that are under way may still take.</param>
+/// <param name="Settle">The time between the recovery and the last reads.</param>
+/// <param name="ReadLast">Sends the last reads, with the function that it is given; null if there are none.</param>
+internal sealed record QuietEnd(
+    TimeSpan Drain, TimeSpan Settle, Func<Func<Call, Task<HistoryOperation>>, CancellationToken, Task>? ReadLast);
 
 /// <summary>What came of a run. Times are microseconds since <paramref name="Began"/>.</summary>
 /// <param name="Began">In microseconds since the Unix epoch.</param>

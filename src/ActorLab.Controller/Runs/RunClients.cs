@@ -15,9 +15,6 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
 
     public const string Abandoned = "The run ended before the answer came.";
 
-    /// <summary>After a refusal, so that a node that is down does not fill the history.</summary>
-    private static readonly TimeSpan Backoff = TimeSpan.FromMilliseconds(100);
-
     private readonly Lock _gate = new();
     private readonly List<HistoryOperation> _operations = [];
     private readonly Dictionary<Address, long> _sent = [];
@@ -69,7 +66,7 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
             var place = (int)((users < clients.Count ? Interlocked.Increment(ref turn) : user) % clients.Count);
             if (Rests(clients[place].Node) || (await Send(Next(place), stopped).ConfigureAwait(false)).Outcome != Outcome.Ok)
             {
-                await Task.Delay(Backoff, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Delay(workload.Backoff, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
 
             return true;
@@ -127,7 +124,8 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
         try
         {
             var answer = await ask(call.Client.Node, call.Request, stopped).ConfigureAwait(false);
-            return answer.Outcome == Outcome.Ok ? call.Read(answer) : new CallEnd(answer.Outcome, null, answer.Sentence);
+            var end = answer.Outcome == Outcome.Ok ? call.Read(answer) : new CallEnd(answer.Outcome, null, answer.Sentence);
+            return end.Then is { } next ? await EndOf(next, stopped).ConfigureAwait(false) : end;
         }
         catch (NodeSilent e)
         {

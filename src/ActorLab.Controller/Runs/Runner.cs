@@ -54,9 +54,11 @@ internal sealed class Runner
         {
             var isBroken = await Disturb(player, load, stopped).ConfigureAwait(false);
             healedAt = _clients.Now;
+            await (_run.Quiet is { } quiet && !isBroken ? EndLoad(quiet.Drain) : Task.CompletedTask).ConfigureAwait(false);
             recovery = isBroken ? null : await Recovery.Await(_run, _clients, _progress, stopped).ConfigureAwait(false);
-            await EndLoad().ConfigureAwait(false);
-            await (isBroken ? Task.CompletedTask : ReadLast(stopped)).ConfigureAwait(false);
+            await EndLoad(Drain).ConfigureAwait(false);
+            await (isBroken ? Task.CompletedTask : _run.Quiet is null ? ReadLast(stopped) : Settle(_run.Quiet, stopped))
+                .ConfigureAwait(false);
             isWhole = true;
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
@@ -65,7 +67,7 @@ internal sealed class Runner
         }
         finally
         {
-            await EndLoad().ConfigureAwait(false);
+            await EndLoad(Drain).ConfigureAwait(false);
         }
 
         _progress($"judging {Counted.Of(_clients.Count, "operation")}");
@@ -76,10 +78,10 @@ internal sealed class Runner
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
         };
 
-        async Task EndLoad()
+        async Task EndLoad(TimeSpan drain)
         {
             await over.CancelAsync().ConfigureAwait(false);
-            abandoned.CancelAfter(Drain);
+            abandoned.CancelAfter(drain);
             await load.ConfigureAwait(false);
         }
     }
@@ -122,6 +124,18 @@ internal sealed class Runner
         while (!(await _run.Nodes.Judge(stopped).ConfigureAwait(false)).Any(finding => finding.Verdict == RunVerdict.Broken));
     }
 
+    private async Task Settle(QuietEnd quiet, CancellationToken stopped)
+    {
+        if (quiet.ReadLast is { } read)
+        {
+            _progress($"healed; the nodes have {quiet.Settle.TotalSeconds:0.#} s to settle before the final reads");
+            await Task.Delay(quiet.Settle, stopped).ConfigureAwait(false);
+            await read(call => _clients.Send(call, stopped), stopped).ConfigureAwait(false);
+        }
+
+        stopped.ThrowIfCancellationRequested();
+    }
+
     private async Task ReadLast(CancellationToken stopped)
     {
         var deadline = _clients.Now + (long)_run.RecoversWithin.TotalMicroseconds;
@@ -157,7 +171,7 @@ internal sealed class Runner
         var own = _run.Nodes.Judge(CancellationToken.None);
 
         // Without its last reads, a stale answer would pass for a lost write.
-        Seq<RunFinding> byClients = isWhole || _run.Workload.Last(isFinal: true).IsEmpty
+        Seq<RunFinding> byClients = isWhole || (_run.Workload.Last(isFinal: true).IsEmpty && _run.Quiet?.ReadLast is null)
             ? [.. _run.Judges.Select(judge => judge(history, givenUp.Token))]
             : [];
         return

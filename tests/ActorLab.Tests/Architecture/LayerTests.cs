@@ -27,6 +27,11 @@ public sealed class LayerTests
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench",
             "ActorLab.Controller", "ActorLab.Agent", "ActorLab.Seeded",
         ],
+        ["ActorLab.Programs"] =
+        [
+            "ActorLab.Core", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench",
+            "ActorLab.Controller",
+        ],
         ["ActorLab.Exhibits"] =
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster",
@@ -36,7 +41,7 @@ public sealed class LayerTests
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
             "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
-            "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Seeded",
+            "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded",
         ],
         ["pbm"] = ["ActorLab.Console", "ActorLab.Core"],
     };

@@ -1,0 +1,18 @@
+using ActorLab.Console;
+
+namespace ActorLab.Programs;
+
+/// <summary>The workloads by their names.</summary>
+internal static class ProgramWorkloads
+{
+    public const string Usual = "lin-kv";
+
+    private static readonly OrderedDictionary<string, Func<WorkloadOptions, ProgramWorkload>> Known = [];
+
+    public static IEnumerable<string> Names => Known.Keys;
+
+    /// <exception cref="BadInput">There is no such workload, or an option does not fit it.</exception>
+    public static ProgramWorkload Of(WorkloadOptions options) => Known.TryGetValue(options.Name, out var make)
+        ? make(options)
+        : throw new BadInput(Suggest.Unknown("workload", options.Name, Names));
+}

@@ -1,0 +1,32 @@
+using ActorLab.Core;
+
+namespace ActorLab.Programs;
+
+/// <summary>The flags that decide what clients ask, and how the answers are judged.</summary>
+/// <param name="Name">As after <c>-w</c>.</param>
+/// <param name="Nodes">In the order in which they were named: <c>n2</c> comes before <c>n10</c>.</param>
+/// <param name="Concurrency">How many clients.</param>
+internal sealed record WorkloadOptions(string Name, Seq<NodeId> Nodes, int Concurrency)
+{
+    public long Seed { get; init; } = 1;
+
+    /// <summary>The mean of <c>--latency</c>.</summary>
+    public TimeSpan Latency { get; init; }
+
+    public string Topology { get; init; } = "grid";
+
+    /// <summary>Elle's names, as they were written.</summary>
+    public Seq<string> ConsistencyModels { get; init; } = ["strict-serializable"];
+
+    public int? KeyCount { get; init; }
+
+    public int MaxTxnLength { get; init; } = 4;
+
+    public int MaxWritesPerKey { get; init; } = 16;
+
+    /// <summary>The least share of operations that must succeed: 1 for <c>total</c>, null for any.</summary>
+    public double? Availability { get; init; }
+
+    /// <summary>Whether to judge what Maelstrom lets pass.</summary>
+    public bool IsStrict { get; init; } = true;
+}
