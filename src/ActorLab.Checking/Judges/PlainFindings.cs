@@ -7,6 +7,7 @@ namespace ActorLab.Checking;
 internal sealed class PlainFindings(PlainOptions options)
 {
     private readonly Dictionary<string, double> _figures = [];
+    private readonly List<PlainCase> _cases = [];
     private (long At, string Sentence, Seq<int> Proof)? _first;
     private string? _doubt;
     private string? _key;
@@ -27,6 +28,18 @@ internal sealed class PlainFindings(PlainOptions options)
     public void Begin(string? key) => (_key, _keys, _isKeyJudged) = (key, _keys + 1, false);
 
     public void Count(string figure, double amount = 1) => CollectionsMarshal.GetValueRefOrAddDefault(_figures, figure, out _) += amount;
+
+    public void Count(string figure, Edn value, long amount = 0)
+    {
+        Count(figure);
+        if (options.KeepsCases)
+        {
+            _cases.Add(new PlainCase(figure, value, amount));
+        }
+    }
+
+    /// <summary>Whether this kind of violation breaks the history.</summary>
+    public bool Minds(string kind, bool usually = true) => options.Only?.Contains(kind) ?? usually;
 
     /// <summary>Makes figures appear in this order, even if they stay 0.</summary>
     public void Declare(params ReadOnlySpan<string> figures)
@@ -86,6 +99,7 @@ internal sealed class PlainFindings(PlainOptions options)
             Proof = _first?.Proof ?? [],
             Figures = _figures,
             Remarks = [.. Remarks],
+            Cases = [.. _cases],
         };
     }
 

@@ -21,17 +21,22 @@ internal sealed class SetJudge() : PlainJudge(
         // Latest first: an element's unbroken run of reads then ends at the last read that lacks it.
         var reads = operations.FindAll(one => one is { F: "read", IsOk: true });
         reads.Reverse();
-        var hasFinal = operations.Exists(one => one is { F: "read", Call.IsFinal: true });
-        var deciding = new List<PlainOperation>();
+        var hasFinal = !findings.Options.LastReadDecides && operations.Exists(one => one is { F: "read", Call.IsFinal: true });
+        var deciding = hasFinal ? reads.FindAll(read => read.Call.IsFinal) : [.. reads.Take(1)];
+        var arePacked = reads.TrueForAll(read => read.Operation.Reply is PackedSet);
+        var decided = 0;
         foreach (var (number, read) in reads.Index())
         {
-            var decides = hasFinal ? read.Call.IsFinal : number == 0;
-            foreach (var item in read.Elements)
+            var place = decided < deciding.Count && deciding[decided].Place == read.Place ? decided++ : -1;
+            foreach (var item in arePacked ? PackOf(read).Others : read.Elements)
             {
-                See(elements, item, read, findings)?.ShownBy(read, number, decides ? deciding.Count : -1);
+                See(elements, item, read, findings)?.ShownBy(read, number, place);
             }
+        }
 
-            deciding.AddRange(decides ? [read] : []);
+        if (arePacked)
+        {
+            SeePacked(elements, reads, deciding, findings);
         }
 
         var stable = findings["stable"];
@@ -66,16 +71,16 @@ internal sealed class SetJudge() : PlainJudge(
             "No read shows an element or follows an acknowledged one");
     }
 
-    private static Dictionary<PlainId, Element> Added(List<PlainOperation> operations, PlainFindings findings)
+    private static Dictionary<PlainId, SetElement> Added(List<PlainOperation> operations, PlainFindings findings)
     {
-        var elements = new Dictionary<PlainId, Element>();
+        var elements = new Dictionary<PlainId, SetElement>();
         foreach (var add in operations.Where(one => one.F != "read"))
         {
             var value = add.F == "remove"
                 ? throw add.Malformed("this judge is for sets that only grow; convergence compares the replicas of any set")
                 : add.Value is Edn.Nil ? throw add.Malformed("it has no value")
                 : add.Value;
-            var element = elements.GetValueOrDefault(value.Id()) ?? (elements[value.Id()] = new Element(value));
+            var element = elements.GetValueOrDefault(value.Id()) ?? (elements[value.Id()] = new SetElement(value));
             element.Add = element.Add is { HasFailed: false } earlier ? earlier : add;
             element.KnownBy = add.End < element.KnownAt ? add : element.KnownBy;
             findings.Count("attempted");
@@ -85,11 +90,44 @@ internal sealed class SetJudge() : PlainJudge(
         return elements;
     }
 
+    private static PackedSet PackOf(PlainOperation read) => (PackedSet)read.Operation.Reply!;
+
+    /// <summary>Of all reads, only four say anything about an element. They are found for 64 elements at a time.</summary>
+    private static void SeePacked(
+        Dictionary<PlainId, SetElement> elements, List<PlainOperation> reads, List<PlainOperation> deciding, PlainFindings findings)
+    {
+        var (byEnd, size) = (reads.OrderBy(read => read.End).ToList(), reads.Select(read => PackOf(read).Size).Append(0).Max());
+        var (earliest, latest) = (First(byEnd, shows: true), First(reads, shows: true));
+        var (run, decidingRun) = (First(reads, shows: false), First(deciding, shows: false));
+        for (var i = 0; i < size; i++)
+        {
+            if (earliest[i] < reads.Count && See(elements, new Edn.Whole(i), byEnd[earliest[i]], findings) is { } element)
+            {
+                element.ShownBy(byEnd[earliest[i]], reads[latest[i]], run[i], decidingRun[i]);
+            }
+        }
+
+        foreach (var read in byEnd)
+        {
+            if (PackOf(read).Doubled is { } twice && elements.GetValueOrDefault(new PlainId(twice, null)) is { } element)
+            {
+                element.DoubledBy ??= read;
+            }
+        }
+
+        int[] First(List<PlainOperation> among, bool shows) => PackedSet.FirstThat(shows, among.ConvertAll(PackOf), size);
+    }
+
     /// <summary>The element that a read shows; null if it cannot be there.</summary>
-    private static Element? See(Dictionary<PlainId, Element> elements, Edn item, PlainOperation read, PlainFindings findings)
+    private static SetElement? See(Dictionary<PlainId, SetElement> elements, Edn item, PlainOperation read, PlainFindings findings)
     {
         var id = item.Id();
-        var element = elements.GetValueOrDefault(id) ?? (elements[id] = new Element(item));
+        if (!findings.Minds("never-added"))
+        {
+            return elements.GetValueOrDefault(id);
+        }
+
+        var element = elements.GetValueOrDefault(id) ?? (elements[id] = new SetElement(item));
         if (element.Add is { HasFailed: false } add && add.Start <= read.End)
         {
             return element;
@@ -111,13 +149,23 @@ internal sealed class SetJudge() : PlainJudge(
         return null;
     }
 
-    private static void Classify(Element element, List<PlainOperation> reads, List<PlainOperation> deciding, PlainFindings findings)
+    private static void Classify(SetElement element, List<PlainOperation> reads, List<PlainOperation> deciding, PlainFindings findings)
     {
-        findings.Count("doubled", element.IsDoubled ? 1 : 0);
+        findings.Count("doubled", element.DoubledBy is null ? 0 : 1);
+        if (element.DoubledBy is { } twice && findings.Minds("doubled", usually: false) && findings.IsFirst(twice))
+        {
+            element.IsWrong = true;
+            findings.Fault(twice, $"A read by {twice.Who} shows {element.Value.Brief()} more than once.", element.Add);
+        }
+
         if (element.DecidingRun < deciding.Count && deciding[element.DecidingRun].Start > element.KnownAt)
         {
-            findings.Count("lost");
-            Lacks(deciding[element.DecidingRun], deciding[0].Call.IsFinal ? "The final read" : "The last read", "is lost");
+            findings.Count("lost", element.Value);
+            if (findings.Minds("lost"))
+            {
+                Lacks(deciding[element.DecidingRun], deciding[0].Call.IsFinal ? "The final read" : "The last read", "is lost");
+            }
+
             return;
         }
 
@@ -132,12 +180,12 @@ internal sealed class SetJudge() : PlainJudge(
 
         if (element.Run > 0)
         {
-            findings.Count("stable");
+            findings.Count("stable", element.Value, lateBy);
             findings.Latencies.Add(lateBy);
         }
         else if (!element.IsWrong)
         {
-            findings.Count("never-read");
+            findings.Count("never-read", element.Value);
         }
 
         void Lacks(PlainOperation read, string which, string fate)
@@ -151,45 +199,6 @@ internal sealed class SetJudge() : PlainJudge(
                         + $"and began after {before}.",
                     element.Add, known, element.LastShownBy);
             }
-        }
-    }
-
-    private sealed class Element(Edn value)
-    {
-        private int _lastSeenIn = -1;
-
-        public Edn Value => value;
-
-        /// <summary>Its first add that did not fail, or else one that did.</summary>
-        public PlainOperation? Add { get; set; }
-
-        public PlainOperation? KnownBy { get; set; }
-
-        public long KnownAt => KnownBy?.End ?? long.MaxValue;
-
-        public PlainOperation? LastShownBy { get; private set; }
-
-        /// <summary>How many of the latest reads show it without a gap.</summary>
-        public int Run { get; private set; }
-
-        /// <summary>The same among the reads that decide whether it is lost.</summary>
-        public int DecidingRun { get; private set; }
-
-        public bool IsDoubled { get; private set; }
-
-        public bool IsWrong { get; set; }
-
-        /// <param name="read">The read.</param>
-        /// <param name="number">Its place among the reads, latest first.</param>
-        /// <param name="deciding">Its place among those that decide; -1 if it does not.</param>
-        public void ShownBy(PlainOperation read, int number, int deciding)
-        {
-            IsDoubled |= _lastSeenIn == number;
-            _lastSeenIn = number;
-            Run += Run == number ? 1 : 0;
-            DecidingRun += DecidingRun == deciding ? 1 : 0;
-            LastShownBy ??= read;
-            KnownBy = read.End < KnownAt ? read : KnownBy;
         }
     }
 }

@@ -7,7 +7,12 @@ internal static class ProgramWorkloads
 {
     public const string Usual = "lin-kv";
 
-    private static readonly OrderedDictionary<string, Func<WorkloadOptions, ProgramWorkload>> Known = [];
+    private static readonly OrderedDictionary<string, Func<WorkloadOptions, ProgramWorkload>> Known = new()
+    {
+        ["echo"] = options => new EchoWorkload(options),
+        ["broadcast"] = options => new BroadcastWorkload(options),
+        ["g-set"] = options => new SetWorkload(options),
+    };
 
     public static IEnumerable<string> Names => Known.Keys;
 

@@ -1,0 +1,21 @@
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Programs;
+
+internal sealed class EchoWorkload(WorkloadOptions options) : ProgramWorkload(options)
+{
+    private static readonly AnswerField Echo = new("echo", "\"the same as in the request\"");
+
+    public override string Promise => "Every request is answered with its own payload.";
+
+    public override Claim Claim => Claim.Plain("Echo", "echo", new());
+
+    protected override Call Draw(Address client, Random dice)
+    {
+        var text = $"Please echo {dice.Next(128)}";
+        return Ask(client, new PlainCall("echo", Value: text), new() { ["type"] = "echo", ["echo"] = text }, Echo, echo =>
+            new(Outcome.Ok, echo.Value() is var heard and not Edn.Map ? heard : new Edn.Map([("echo", echo.Value())])));
+    }
+}

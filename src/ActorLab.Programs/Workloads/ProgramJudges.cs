@@ -1,0 +1,104 @@
+using System.Runtime.CompilerServices;
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Programs;
+
+/// <summary>
+/// The judges of a workload. Maelstrom's come first. The stricter ones speak only if none of those has found something, so that a failure
+/// is reported once, and is said to go beyond Maelstrom only if Maelstrom would have let the run pass.
+/// </summary>
+internal static class ProgramJudges
+{
+    public const string Stats = "Every Kind Succeeds";
+    public const string Availability = "Availability";
+    public const string WellFormed = "Well-Formed Answers";
+
+    public static Seq<JudgeOfRun> Of(ProgramWorkload workload)
+    {
+        var judged = new ConditionalWeakTable<History, RunFinding[]>();
+        var count = workload.Options.Availability is null ? 2 : 3;
+        Seq<Claim> stricter = workload.Options.IsStrict ? [.. workload.Stricter, new(WellFormed, JudgeForm)] : [];
+        return
+        [
+            .. Enumerable.Range(0, count).Select<int, JudgeOfRun>(i => (history, stopped) => AsMaelstrom(history, stopped)[i]),
+            .. stricter.Select<Claim, JudgeOfRun>(claim => (history, stopped) =>
+                GoBeyond(claim, AsMaelstrom(history, stopped), history, stopped)),
+        ];
+
+        RunFinding[] AsMaelstrom(History history, CancellationToken stopped) => judged.GetValue(
+            history, _ => [Judge(workload.Claim, history, stopped), JudgeStats(workload, history), JudgeShare(workload, history)]);
+    }
+
+    /// <summary>As Maelstrom computes it, in single precision.</summary>
+    public static float OkFraction(History history) => history.Operations.IsEmpty
+        ? 1
+        : (float)((double)history.Operations.Count(one => one.Outcome == Outcome.Ok) / history.Operations.Count);
+
+    private static RunFinding Judge(Claim claim, History history, CancellationToken stopped)
+    {
+        try
+        {
+            return claim.Examine(history, stopped) is { } examined
+                ? RunFinding.Of(claim.Name, examined)
+                : new(claim.Name, Basis.Clients, RunVerdict.NotReached, "Nothing that it is about happened.");
+        }
+        catch (UnjudgeableHistory e)
+        {
+            return new(claim.Name, Basis.Clients, RunVerdict.Undecided, e.Message);
+        }
+    }
+
+    private static RunFinding GoBeyond(Claim claim, RunFinding[] usual, History history, CancellationToken stopped)
+    {
+        var name = ProgramWorkload.Beyond(claim.Name);
+        if (Array.Find(usual, one => one.Verdict == RunVerdict.Broken) is { } broken)
+        {
+            return new(name, Basis.Clients, RunVerdict.NotReached, $"Not judged, because {broken.Name} is broken.");
+        }
+
+        var finding = Judge(claim with { Name = name }, history, stopped);
+        return finding.Verdict == RunVerdict.Undecided ? finding with { Verdict = RunVerdict.NotReached } : finding;
+    }
+
+    private static RunFinding JudgeStats(ProgramWorkload workload, History history)
+    {
+        var kinds = history.Operations.ToLookup(one => workload.FunctionOf(one.Command));
+        return kinds.FirstOrDefault(kind => kind.All(one => one.Outcome != Outcome.Ok)) is { } never
+            ? new(Stats, Basis.Clients, RunVerdict.Broken, $"No {never.Key} succeeded, of {never.Count():N0}. {CommonestReason(never)}")
+            : kinds.Count == 0 ? new(Stats, Basis.Clients, RunVerdict.NotReached, "There was no operation.")
+            : new(Stats, Basis.Clients, RunVerdict.Holds, $"Each succeeded at least once: {string.Join(", ", kinds.Select(one => one.Key))}.");
+    }
+
+    private static RunFinding JudgeShare(ProgramWorkload workload, History history)
+    {
+        var (all, others) = (history.Operations.Count, history.Operations.Where(one => one.Outcome != Outcome.Ok).ToList());
+        if (all == 0 || workload.Options.Availability is not { } least)
+        {
+            return new(Availability, Basis.Clients, RunVerdict.NotReached, "There was no operation.");
+        }
+
+        var counts = $"{all - others.Count:N0} of {Counted.Of(all, "operation")} succeeded";
+        return (double)(all - others.Count) / all >= least
+            ? new(Availability, Basis.Clients, RunVerdict.Holds, $"{counts}.")
+            : new(Availability, Basis.Clients, RunVerdict.Broken,
+                $"{counts}, but {(least >= 1 ? "all" : $"{least * 100:0.###} %")} must. {CommonestReason(others)}")
+            {
+                At = least >= 1 ? others.Min(one => one.CompletedAt) : null,
+            };
+    }
+
+    private static Examined? JudgeForm(History history, CancellationToken stopped)
+    {
+        var (all, answered) = (history.Operations, history.Operations.Count(one => one.Outcome == Outcome.Ok));
+        var wrong = Enumerable.Range(0, all.Count).Where(i => all[i].Reply is MalformedAnswer).OrderBy(i => all[i].CompletedAt).ToList();
+        var verdict = wrong is [var first, ..]
+            ? new HistoryVerdict(WellFormed, HistoryStanding.Broken, all[first].Reason, answered) { At = all[first].CompletedAt, Proof = [first] }
+            : new HistoryVerdict(WellFormed, HistoryStanding.Holds, $"All {answered:N0} answers had the right fields.", answered);
+        return answered + wrong.Count == 0 ? null : new Examined(verdict, history, null, ReportPart.Empty);
+    }
+
+    private static string CommonestReason(IEnumerable<HistoryOperation> operations) =>
+        operations.CountBy(one => one.Reason).MaxBy(pair => pair.Value).Key;
+}
