@@ -9,6 +9,8 @@ namespace ActorLab.Lab;
 /// </summary>
 internal static class RealTimeNemesis
 {
+    public static readonly Seq<string> KindsByTurns = ["partition", "kill", "pause"];
+
     /// <param name="nodes">Whom the faults strike.</param>
     /// <param name="faults">Which, and how often. Those of disks are ignored.</param>
     /// <param name="seed">Decides them.</param>
@@ -38,6 +40,49 @@ internal static class RealTimeNemesis
                     .Select(fault => new ScriptedFault(TimeSpan.FromMilliseconds((long)fault.At.TotalMilliseconds), ForProcesses(fault.Action))),
             ],
         };
+    }
+
+    /// <summary>One kind of fault and its repair by turns, as Jepsen schedules them. The first strikes in the first half of the time.</summary>
+    /// <param name="nodes">Whom the faults strike.</param>
+    /// <param name="kind">One of <see cref="KindsByTurns"/>.</param>
+    /// <param name="seed">Decides them.</param>
+    /// <param name="time">None strikes after this.</param>
+    /// <param name="interval">The mean time from a fault to its repair, and from that to the next fault.</param>
+    public static IEnumerable<ScriptedFault> ByTurns(Set<NodeId> nodes, string kind, long seed, TimeSpan time, TimeSpan interval)
+    {
+        var dice = new Random((int)(uint)Canonical.Fingerprint($"{seed} {kind}"));
+        for (var at = Gap(time / 4 < interval ? time / 4 : interval); at < time && (nodes.Count > 1 || kind != "partition");)
+        {
+            var (order, healedAt) = (nodes.ToArray(), at + Gap(interval));
+            dice.Shuffle(order);
+            var struck = order[..((int[])[1, Math.Max(1, (order.Length - 1) / 2), (order.Length / 2) + 1, order.Length])[dice.Next(4)]];
+            IEnumerable<(FaultAction Fault, FaultAction Repair)> pairs = kind switch
+            {
+                "partition" => [(new FaultAction.Cut(CutOf(order, dice.Next(4))), new FaultAction.Heal())],
+                "kill" => [.. struck.Select(node => ((FaultAction)new FaultAction.Crash(node), (FaultAction)new FaultAction.Restart(node)))],
+                _ => [.. struck.Select(node => ((FaultAction)new FaultAction.Pause(node), (FaultAction)new FaultAction.Resume(node)))],
+            };
+            foreach (var fault in pairs.Select(pair => new ScriptedFault(at, pair.Fault))
+                .Concat(pairs.Select(pair => new ScriptedFault(healedAt, pair.Repair))).Where(fault => fault.At < time))
+            {
+                yield return fault;
+            }
+
+            at = healedAt + Gap(interval);
+        }
+
+        TimeSpan Gap(TimeSpan mean) => TimeSpan.FromMilliseconds(1 + (long)(2 * mean.TotalMilliseconds * dice.NextDouble()));
+    }
+
+    /// <summary>One node, less than a third, two halves, or a ring. Few nodes have no ring that cuts anything.</summary>
+    private static Set<Link> CutOf(NodeId[] order, int shape)
+    {
+        var nodes = order.ToSet();
+        var side = order[..(shape switch { 0 => 1, 1 => Math.Max(1, (order.Length - 1) / 3), _ => order.Length / 2 })].ToSet();
+        var placeOf = nodes.Zip(order).ToDictionary();
+        return shape == 3 && Partition.MajorityRing(nodes) is { IsEmpty: false } ring
+            ? ring.Select(link => new Link(placeOf[link.From], placeOf[link.To])).ToSet()
+            : Partition.Split(nodes, [side, nodes.Except(side)]);
     }
 
     /// <summary>What a crash leaves of a write is up to the real disk.</summary>

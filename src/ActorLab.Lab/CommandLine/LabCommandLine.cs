@@ -57,7 +57,7 @@ public static class LabCommandLine
             var root = arguments is [] or ["--help" or "-h"]
                 ? Build("", new AlgorithmSet(() => []))
                 : Build(arguments[0], AlgorithmIndex.Known);
-            parsed = root.Parse(arguments.Count == 0 ? ["--help"] : arguments);
+            parsed = root.Parse(arguments.Count == 0 ? ["--help"] : ProgramSwitches.Fold(arguments));
             if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
             {
                 return Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), ExitCode.BadInput);

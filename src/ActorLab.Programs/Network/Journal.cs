@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Unicode;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
@@ -10,7 +11,7 @@ namespace ActorLab.Programs;
 /// <param name="From">The sender or the writer.</param>
 /// <param name="To">The receiver; null for a line of a log.</param>
 /// <param name="Message">Its id.</param>
-/// <param name="Bytes">The start of a body that is sent, of a line, or of the reason for a drop.</param>
+/// <param name="Bytes">The start of the type and the body that are sent, of a line, or of the reason for a drop.</param>
 internal readonly record struct JournalEntry(long At, TraceKind Kind, Party From, Party? To, long Message, ReadOnlyMemory<byte> Bytes)
 {
     public string Text => Encoding.UTF8.GetString(Bytes.Span) + (Bytes.Length == Journal.MaxTextBytes ? "…" : "");
@@ -33,9 +34,18 @@ internal sealed class Journal
     /// <summary>The time that was forgotten; null if none was.</summary>
     public (long From, long To)? Gap { get; private set; }
 
-    public void Add(TraceKind kind, Party from, Party? to, long message, ReadOnlySpan<byte> text)
+    public void Add(TraceKind kind, Party from, Party? to, long message, ReadOnlySpan<byte> bytes, string? head = null)
     {
-        text = text[..Math.Min(text.Length, MaxTextBytes)];
+        Span<byte> text = stackalloc byte[MaxTextBytes];
+        _ = Utf8.FromUtf16(head, text[..^1], out _, out var used);
+        if (head is not null)
+        {
+            text[used++] = (byte)' ';
+        }
+
+        bytes = bytes[..Math.Min(bytes.Length, MaxTextBytes - used)];
+        bytes.CopyTo(text[used..]);
+        text = text[..(used + bytes.Length)];
         lock (_chunks)
         {
             if (_chunks[^1].Count == EntriesInChunk || _chunks[^1].Used + text.Length > BytesInChunk)

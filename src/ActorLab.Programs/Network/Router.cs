@@ -268,7 +268,7 @@ internal sealed class Router(Latency latency, long seed)
 
     private void Tell(TraceKind kind, Message message, ReadOnlySpan<byte> text, string why = "")
     {
-        Journal.Add(kind, message.From, message.To, message.Id, text);
+        Journal.Add(kind, message.From, message.To, message.Id, text, kind == TraceKind.Send ? message.Type : null);
         Seen?.Invoke(kind, message, why);
     }
 

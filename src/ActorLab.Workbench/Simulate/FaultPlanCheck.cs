@@ -15,6 +15,9 @@ internal sealed class FaultPlanCheck(
     /// <summary>Whether the nodes run an application, whose journal can be struck.</summary>
     public bool IsOfApplication { get; init; }
 
+    /// <summary>Whether the nodes run a program in any language, whose types of messages nobody knows beforehand.</summary>
+    public bool IsOfProgram { get; init; }
+
     /// <exception cref="BadInput">The plan names a node, a scenario or a type of messages that there is not: says where.</exception>
     public void Require(FaultPlan plan)
     {
@@ -45,6 +48,16 @@ internal sealed class FaultPlanCheck(
     /// <exception cref="BadInput">The rule names a scenario or a type of messages that there is not.</exception>
     public void Require(LinkRule rule, Func<string, BadInput> say)
     {
+        if (IsOfProgram)
+        {
+            if (rule.Scenario is not null)
+            {
+                throw say("a program has no scenarios: leave the scenario out.");
+            }
+
+            return;
+        }
+
         Scenario? only = null;
         if (rule.Scenario is { } name)
         {

@@ -1,0 +1,110 @@
+using System.Diagnostics;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Programs;
+
+/// <summary>A program, and what is done to it.</summary>
+internal sealed record ProgramTest(UserProgram Program, ProgramWorkload Workload)
+{
+    public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>Operations a second, of all clients together; 0 for none.</summary>
+    public double Rate { get; init; } = 5;
+
+    public Latency Latency { get; init; } = Latency.None;
+
+    public FaultPlan Faults { get; init; } = FaultPlan.None;
+
+    /// <summary>The time between the healing and the final reads; null for the workload's own.</summary>
+    public TimeSpan? Settle { get; init; }
+
+    /// <inheritdoc cref="ProgramCluster.InitLimit"/>
+    public TimeSpan InitLimit { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Told at once of what is wrong and does not end the run, on any thread.</summary>
+    public Action<string> Warn { get; init; } = _ => { };
+
+    /// <summary>Called before any node starts.</summary>
+    public Action<ProgramCluster>? Watch { get; init; }
+}
+
+/// <summary>What came of a <see cref="ProgramTest"/>.</summary>
+internal sealed record ProgramResult(RunResult Result, NetCounts Net, Router Router)
+{
+    /// <inheritdoc cref="ProgramRunNodes.Struck"/>
+    public required IReadOnlyList<(long At, FaultAction Action)> Struck { get; init; }
+
+    /// <summary>The node that broke the protocol or exited; null if none did.</summary>
+    public string? Culprit { get; init; }
+
+    /// <summary>The end of its log, under a heading.</summary>
+    public IReadOnlyList<string> LastLines { get; init; } = [];
+
+    /// <summary>How many cores the lab's own process kept busy, from the first operation to the verdict.</summary>
+    public double Cores { get; init; }
+}
+
+/// <summary>Starts a program's nodes, has the runner take them through a run, and ends them.</summary>
+internal static class ProgramRun
+{
+    public const string Logs = "node-logs";
+    public const string Disks = "node-data";
+
+    private const int MaxComplaints = 3;
+
+    /// <param name="test">What to do.</param>
+    /// <param name="folder">Gets the nodes' logs and folders.</param>
+    /// <param name="progress">Told what is going on.</param>
+    /// <param name="stopped">Ends it early: what has happened is judged.</param>
+    /// <exception cref="CommandFailed">The nodes did not start.</exception>
+    /// <exception cref="OperationCanceledException">It was stopped before they had.</exception>
+    public static async Task<ProgramResult> Do(ProgramTest test, string folder, Action<string> progress, CancellationToken stopped)
+    {
+        var (workload, complaints) = (test.Workload, 0);
+        Directory.CreateDirectory(Path.Combine(folder, Logs));
+        var cluster = new ProgramCluster(test.Program, workload, test.Latency)
+        {
+            FolderOf = node => Path.Combine(folder, Disks, node),
+            LogOf = node => Path.Combine(folder, Logs, $"{node}.log"),
+            InitLimit = test.InitLimit,
+        };
+        await using var nodes = new ProgramRunNodes(cluster, test.Warn);
+        workload.Malformed += Complain;
+        test.Watch?.Invoke(cluster);
+        progress($"starting {Counted.Of(nodes.Ids.Count, "node")}");
+        await nodes.Start(stopped).ConfigureAwait(false);
+        var run = new Run(nodes, workload, test.Faults, workload.Judges)
+        {
+            Seed = workload.Options.Seed,
+            Time = test.Time,
+            Pace = test.Rate > 0 ? new Pace(workload.Clients.Count, test.Rate) { GapSeed = (int)workload.Options.Seed } : new Pace(0),
+            RecoversWithin = test.InitLimit,
+            Quiet = workload.End with { Settle = test.Settle ?? workload.End.Settle },
+        };
+        var (cpu, watch) = (Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
+        var result = await Runner.Do(run, progress, stopped).ConfigureAwait(false);
+        return new ProgramResult(WithoutConsequences(result), cluster.Router.Counts, cluster.Router)
+        {
+            Struck = [.. nodes.Struck],
+            Culprit = nodes.Failure?.Node,
+            LastLines = nodes.Failure is { } failure ? [.. nodes.LastLines(failure.Node)] : [],
+            Cores = (Environment.CpuUsage.TotalTime - cpu) / watch.Elapsed,
+        };
+
+        void Complain(string sentence)
+        {
+            if (Interlocked.Increment(ref complaints) <= MaxComplaints)
+            {
+                test.Warn(sentence);
+            }
+        }
+    }
+
+    /// <summary>What the clients missed after a node had exited or garbled its output would only hide that cause.</summary>
+    private static RunResult WithoutConsequences(RunResult result) =>
+        result.Findings.FirstOrDefault(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken, At: not null }) is { } cause
+            ? result with { Findings = [.. result.Findings.Where(one => one == cause || (one.Verdict == RunVerdict.Broken && one.At < cause.At))] }
+            : result;
+}
