@@ -29,8 +29,10 @@ internal sealed record TimeMove(MoveKind Kind, string Role, MessageKey? Message 
 /// <summary>A message, by its sender and the number of its envelope. Its copies have the same key.</summary>
 internal sealed record MessageKey(string From, long Number)
 {
-    /// <summary>Reads a sender or a receiver, which may also be outside all nodes.</summary>
-    public static Address AddressOf(string text) => text == Address.Outside.ToString() ? Address.Outside : Address.Parse(text);
+    /// <summary>Reads a sender or a receiver, which may also be outside all nodes, or a node that has no roles.</summary>
+    public static Address AddressOf(string text) => text == Address.Outside.ToString() ? Address.Outside
+        : text.Contains('/', StringComparison.Ordinal) ? Address.Parse(text)
+        : new Address(new NodeId(text), "");
 }
 
 /// <summary>A node's answer to a <see cref="TimeCall"/>.</summary>

@@ -41,13 +41,10 @@ public sealed class ActivitySampler
         }
     }
 
-    internal void Sent(SentMessage sent)
-    {
-        lock (_lock)
-        {
-            Sample(_period.Messages, MaxMessages, ++_period.Sent, (sent, Environment.TickCount64));
-        }
-    }
+    internal void Sent(SentMessage sent) => Count(sent);
+
+    /// <summary>For a message that is not a role's. Its age is set at the look.</summary>
+    internal void Sent(SeenMessage seen) => Count(seen);
 
     internal void Achieved(Highlight highlight)
     {
@@ -69,16 +66,25 @@ public sealed class ActivitySampler
 
         return new RecentActivity(
             past.Sent,
-            [.. past.Messages.Select(one => new SeenMessage(one.Sent.Send.To.Node.Name, MessageNames.Of(one.Sent.Send.Message), one.Sent.LostTo is not null, now - one.At)
-            {
-                IsLie = one.Sent.IsLie,
-            })],
+            [.. past.Messages.Select(one => Seen(one.Sent) with { Age = now - one.At })],
             [.. past.Highlights.Values.Select(one => one with { Text = Text(form.Moment(one)) })],
             past.Counts,
             [.. past.Operations.Select(one => new SeenOperation(
                 Text(one.Command), one.Result.Outcome, Text(one.Result.Reply ?? one.Result.Reason), one.Millis, now - one.At))]);
 
         string Text(object value) => SafeText.Shorten(value as string ?? form.Describe(value) ?? Canonical.Text(value), MaxText);
+    }
+
+    private static SeenMessage Seen(object message) => message is SentMessage sent
+        ? new(sent.Send.To.Node.Name, MessageNames.Of(sent.Send.Message), sent.LostTo is not null, 0) { IsLie = sent.IsLie }
+        : (SeenMessage)message;
+
+    private void Count(object message)
+    {
+        lock (_lock)
+        {
+            Sample(_period.Messages, MaxMessages, ++_period.Sent, (message, Environment.TickCount64));
+        }
     }
 
     /// <summary>Reservoir sampling: each of the items seen so far is equally likely to be kept.</summary>
@@ -100,7 +106,7 @@ public sealed class ActivitySampler
 
         public OperationCounts Counts { get; set; }
 
-        public List<(SentMessage Sent, long At)> Messages { get; } = [];
+        public List<(object Sent, long At)> Messages { get; } = [];
 
         public List<(object Command, OperationResult Result, double Millis, long At)> Operations { get; } = [];
 

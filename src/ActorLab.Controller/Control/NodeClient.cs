@@ -49,14 +49,18 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     /// <summary>Whether a scenario's time was held at some moment of the last so long. Operations are then waited for beyond their limit.</summary>
     internal Func<TimeSpan, bool> WasTimeHeld { get; set; } = _ => false;
 
+    /// <summary>Answers for nodes that have no control port; null where they have one. To all other questions such nodes are silent.</summary>
+    internal IPipedNodes? Piped { get; init; }
+
     public void Dispose() => _http.Dispose();
 
     public Task<NodeStatus> Status(string node, CancellationToken stopped) => Get<NodeStatus>(node, "status", stopped);
 
     public async Task<IReadOnlyList<LinkStatus>> Links(string node, CancellationToken stopped) =>
-        await Get<List<LinkStatus>>(node, "links", stopped).ConfigureAwait(false);
+        Piped?.Links(node) ?? await Get<List<LinkStatus>>(node, "links", stopped).ConfigureAwait(false);
 
-    public Task<LinkFaultStatus> LinkFaults(string node, CancellationToken stopped) => Get<LinkFaultStatus>(node, "faults", stopped);
+    public Task<LinkFaultStatus> LinkFaults(string node, CancellationToken stopped) =>
+        Piped is not null ? Task.FromResult(Piped.LinkFaults(node)) : Get<LinkFaultStatus>(node, "faults", stopped);
 
     /// <summary>What the scenario's inspector says of a role.</summary>
     /// <param name="node">Where it is.</param>
@@ -69,18 +73,22 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
 
     /// <summary>What the live page shows of a node. A node tells its activity only once, so a late answer is waited for.</summary>
     public Task<List<Glimpse>> Glimpses(string node, bool onlyChanges, CancellationToken stopped) =>
-        Get<List<Glimpse>>(node, onlyChanges ? "live?changes" : "live", stopped, TimeSpan.FromMinutes(1));
+        Piped?.IsReady(node) == true
+            ? Task.FromResult<List<Glimpse>>([])
+            : Get<List<Glimpse>>(node, onlyChanges ? "live?changes" : "live", stopped, TimeSpan.FromMinutes(1));
 
     /// <summary>Any question whose answer is an object.</summary>
     public Task<T> Read<T>(string node, string path, CancellationToken stopped) => Get<T>(node, path, stopped);
 
     /// <summary>Gives the node a fault plan; one that is older than the node's own changes nothing.</summary>
     /// <returns>The version that the node has then.</returns>
-    public Task<long> Apply(string node, FaultPlan plan, CancellationToken stopped) => Put(node, "faults", FaultPlanJson.Of(plan), stopped);
+    public Task<long> Apply(string node, FaultPlan plan, CancellationToken stopped) =>
+        Piped is not null ? Task.FromResult(Piped.Obey(plan)) : Put(node, "faults", FaultPlanJson.Of(plan), stopped);
 
     /// <summary>Tells the node what to run; a plan that is older than the node's own changes nothing.</summary>
     /// <returns>The version that the node has then.</returns>
-    public Task<long> Run(string node, ScenarioPlans plans, CancellationToken stopped) => Put(node, "scenarios", plans, stopped);
+    public Task<long> Run(string node, ScenarioPlans plans, CancellationToken stopped) =>
+        Piped is not null ? Task.FromResult(Piped.Obey(plans)) : Put(node, "scenarios", plans, stopped);
 
     /// <summary>Lets the node's process end at a point of a role's turn.</summary>
     public Task CrashAt(string node, string scenario, CrashPoint point, CancellationToken stopped) =>
@@ -121,7 +129,7 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
 
     /// <summary>Moves the held time of a scenario on one node.</summary>
     internal Task<TimeView> MoveTime(string node, string scenario, TimeCall call, CancellationToken stopped) =>
-        Limited(node, TraceLimit, stopped, async token =>
+        Piped?.MoveTime(node, call, stopped) ?? Limited(node, TraceLimit, stopped, async token =>
         {
             using var request = Request(node, HttpMethod.Post, $"scenarios/{scenario}/time", call);
             using var response = await _http.SendAsync(request, token).ConfigureAwait(false);
@@ -205,7 +213,8 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
 
     private HttpRequestMessage Request(string node, HttpMethod method, string path, object? body)
     {
-        var request = new HttpRequestMessage(method, $"http://127.0.0.1:{controlPort(node)}/{path}");
+        var port = Piped is null ? controlPort(node) : throw new NodeSilent($"{node} has no control port.") { NeverAsked = true };
+        var request = new HttpRequestMessage(method, $"http://127.0.0.1:{port}/{path}");
         if (body is not null)
         {
             request.Content = JsonBody.Of(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), NodeJson.RequestOptions));

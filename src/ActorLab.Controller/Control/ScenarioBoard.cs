@@ -105,6 +105,17 @@ public sealed class ScenarioBoard
         }
     }
 
+    /// <summary>Lists what nodes without roles run anyway, so that it can be loaded and its time can be held. It cannot be built.</summary>
+    internal ScenarioPlan Announce(string name)
+    {
+        lock (_plan.Gate)
+        {
+            var plan = new ScenarioPlan(name, new Dictionary<string, int>());
+            _plan.Current = Current with { Version = Current.Version + 1, Scenarios = [.. Current.Scenarios, plan] };
+            return plan;
+        }
+    }
+
     /// <summary>Plans that a scenario ends; its disks stay.</summary>
     /// <exception cref="CommandFailed">It does not run.</exception>
     public void Stop(string name)

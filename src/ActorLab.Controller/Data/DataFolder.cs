@@ -218,7 +218,7 @@ public sealed partial class DataFolder : IDisposable
         }
 
         string SwitchesFor(LabShape one) => $"--nodes {one.Nodes}"
-            + (one.Store == "sqlite" ? "" : $" --store {one.Store}")
+            + (one.IsOfProgram ? " --bin PROGRAM -w WORKLOAD" : one.Store == "sqlite" ? "" : $" --store {one.Store}")
             + (root == Path.GetFullPath(DefaultPath) ? "" : $" --data {ShellWord.Of(root)}");
     }
 

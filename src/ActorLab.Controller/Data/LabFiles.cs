@@ -13,7 +13,7 @@ internal static partial class LabFiles
     public const string Output = "output";
     public const string Feeds = "turns";
 
-    /// <summary>The databases and local files of a user's application, under names that are not the lab's to know.</summary>
+    /// <summary>The databases and local files of a user's application or program, under names that are not the lab's to know.</summary>
     public const string Application = "application-data";
 
     /// <summary>The folders in it that are a lab's.</summary>

@@ -24,11 +24,17 @@ public sealed record NodePorts(string Name, int RemotingPort, int ControlPort, i
 
 /// <summary>What the data of a folder was made for: nodes with other peers or another store must not go on with it.</summary>
 /// <param name="Nodes">How many nodes.</param>
-/// <param name="Store">Where they keep their disk: <c>sqlite</c> or <c>memory</c>.</param>
+/// <param name="Store">Where they keep their disk: <c>sqlite</c>, <c>postgres</c>, <c>memory</c>, or <c>files</c> for a program.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LabShape(int Nodes, string Store)
 {
-    public override string ToString() => $"{Nodes} {(Nodes == 1 ? "node" : "nodes")} with store {Store}";
+    /// <summary>The store of a user's program, which writes what it likes into a folder for each node.</summary>
+    internal const string Files = "files";
+
+    internal bool IsOfProgram => Store == Files;
+
+    public override string ToString() =>
+        $"{Nodes} {(Nodes == 1 ? "node" : "nodes")} {(IsOfProgram ? "of a program" : $"with store {Store}")}";
 }
 
 /// <summary>

@@ -7,8 +7,8 @@ using Serilog;
 namespace ActorLab.Lab;
 
 /// <summary>
-/// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. None of these parts gets
-/// this object; each has the few others that it needs.
+/// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. Of these parts only
+/// piped nodes get this object; each of the others has the few that it needs.
 /// </summary>
 internal sealed class LabParts : IAsyncDisposable
 {
@@ -30,7 +30,7 @@ internal sealed class LabParts : IAsyncDisposable
         (var hocon, Limits) = HoconOf(Options);
         HasResolver = options.Programs is not null || ShardingSetup.HasResolver(hocon);
         Setup = new NodePreparation(folder, Options, token.File);
-        Nodes = new NodeClient(node => Setup.Ports[node].ControlPort, token.Text);
+        Nodes = new NodeClient(node => Setup.Ports[node].ControlPort, token.Text) { Piped = options.Piped };
         Supervisor = new Supervisor(
             (names ?? NodeId.Range(options.Shape.Nodes)).Select(id => id.Name),
             (node, all) => Setup.Prepare(node, all, Board!.Current, Faults!.Current),
@@ -62,9 +62,18 @@ internal sealed class LabParts : IAsyncDisposable
             Supervisor.Hears = programs.Hear;
             Supervisor.Ended += (node, _) => FaultStriker.Disarm(Faults, new NodeId(node), CancellationToken.None);
         }
+
+        if (options.Piped is { } piped)
+        {
+            piped.Join(this);
+            Supervisor.Elsewhere = (node, _, ended) => piped.Start(node, ended);
+        }
     }
 
     public UpOptions Options { get; }
+
+    /// <summary>Whether the nodes run the lab's own program, with scenarios of roles, and not a user's application or program.</summary>
+    public bool HasRoles => Options is { Programs: null, Piped: null };
 
     public DataFolder Folder { get; }
 
@@ -110,7 +119,7 @@ internal sealed class LabParts : IAsyncDisposable
     /// </summary>
     public Task KeepUp(CancellationToken stopped) =>
         Task.WhenAll(Faults.Reconcile(stopped), Board.Reconcile(stopped),
-        Options.Programs is { KeepsSeeds: true } ? Task.CompletedTask : new ClusterKeeper(this).Run(stopped));
+        Options is { Programs.KeepsSeeds: true } or { Piped: not null } ? Task.CompletedTask : new ClusterKeeper(this).Run(stopped));
 
     /// <summary>Ends the nodes. What they wrote stays, but for their feeds.</summary>
     public async ValueTask DisposeAsync()
@@ -125,6 +134,7 @@ internal sealed class LabParts : IAsyncDisposable
         FeedFiles.Delete(Folder.Feeds);
         Nodes.Dispose();
         Options.Programs?.Dispose();
+        await (Options.Piped?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
     }
 
     private Task<long> ApplyToProgram(string node, FaultPlan plan, CancellationToken stopped) =>

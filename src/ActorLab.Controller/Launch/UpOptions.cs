@@ -60,7 +60,10 @@ public sealed record UpOptions
     /// <summary>Null where the nodes run the lab's own program.</summary>
     internal INodePrograms? Programs { get; init; }
 
-    /// <summary>The switches that name an application and its nodes, until it is built; none for other labs.</summary>
+    /// <summary>Null unless the nodes run a user's program that speaks through its standard input and output.</summary>
+    internal IPipedNodes? Piped { get; init; }
+
+    /// <summary>The switches that name an application or a program and its nodes, until it is built; none for other labs.</summary>
     internal IReadOnlyList<string> AppWords { get; init; } = [];
 
     /// <summary>The same as arguments, for the process in the background; the connection string goes another way.</summary>
@@ -73,7 +76,11 @@ public sealed record UpOptions
             yield return argument;
         }
 
-        yield return $"--store={Shape.Store}";
+        if (!Shape.IsOfProgram)
+        {
+            yield return $"--store={Shape.Store}";
+        }
+
         yield return $"--data={Data}";
         yield return $"--port={Port}";
         if (TokenFile is not null)

@@ -13,9 +13,9 @@ internal sealed record Flight(long Id, SlowMessage Message, long Left, long Due)
     /// <summary>The receiver's own node for what no role sent, such as an answer of the entities' journal.</summary>
     public NodeId From { get; } = MessageKey.AddressOf(Message.Key.From).Node is var node && node != Address.Outside.Node
         ? node
-        : Address.Parse(Message.To).Node;
+        : MessageKey.AddressOf(Message.To).Node;
 
-    public NodeId To { get; } = Address.Parse(Message.To).Node;
+    public NodeId To { get; } = MessageKey.AddressOf(Message.To).Node;
 
     public bool IsOnLink => From != To;
 

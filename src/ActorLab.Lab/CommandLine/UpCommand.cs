@@ -60,15 +60,17 @@ internal static class UpCommand
             "Start the nodes as processes on loopback, supervise them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
         foreach (var option in (Option[])[Nodes, run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
-            Settings, Hocon, .. AppSwitches.All, .. MachineSwitches.All, Background])
+            Settings, Hocon, .. AppSwitches.All, .. ProgramSwitches.OfNodes, .. MachineSwitches.All, Background])
         {
             command.Options.Add(option);
         }
 
+        Option[] ofRoles = [run, Etcd, Record, Tls, Hocon, .. MachineSwitches.All];
         command.SetAction(parsed =>
-            AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), [run, Etcd, Record, Tls, Hocon, .. MachineSwitches.All]) is { } app
-                ? Up(parsed, app)
-                : Up(Read(parsed, parsed.GetRequiredValue(run), parsed.GetRequiredValue(Nodes))));
+            ProgramSwitches.Read(parsed, [.. NodeId.Range(parsed.GetRequiredValue(Nodes))], [.. ofRoles, Store, Settings, .. AppSwitches.All])
+                is { } program ? UserUp.Run(Read(parsed, UpOptions.Nothing, parsed.GetRequiredValue(Nodes)), program)
+            : AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), ofRoles) is { } app ? Up(parsed, app)
+            : Up(Read(parsed, parsed.GetRequiredValue(run), parsed.GetRequiredValue(Nodes))));
         return command;
     }
 
@@ -90,19 +92,7 @@ internal static class UpCommand
             return await Up(options with { AppWords = [.. request.Words(), .. count] }).ConfigureAwait(false);
         }
 
-        Application application;
-        using (var signals = new StopSignals())
-        {
-            try
-            {
-                application = await Application.Of(request, nodes, System.Console.WriteLine, signals.Token).ConfigureAwait(false);
-            }
-            catch (OperationCanceledException)
-            {
-                throw new CommandFailed("The lab was stopped before it was ready.");
-            }
-        }
-
+        var application = await UserUp.Built((say, stopped) => Application.Of(request, nodes, say, stopped)).ConfigureAwait(false);
         return await Up(options with
         {
             Shape = options.Shape with { Nodes = application.Nodes.Count },

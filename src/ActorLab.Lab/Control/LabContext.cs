@@ -2,6 +2,7 @@ using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Programs;
 using Serilog;
 
 namespace ActorLab.Lab;
@@ -50,6 +51,12 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>Null unless the nodes run a user's application.</summary>
     internal AppNodes? App => Options.Programs as AppNodes;
 
+    /// <summary>Null unless the nodes run a user's program, from <c>--bin</c>.</summary>
+    internal LivePrograms? Bin => Options.Piped as LivePrograms;
+
+    /// <inheritdoc cref="LabParts.HasRoles" />
+    internal bool HasRoles => Parts.HasRoles;
+
     internal CentralLog Logs => Parts.Logs;
 
     /// <inheritdoc cref="LabParts.Limits" />
@@ -73,6 +80,7 @@ public sealed class LabContext : IAsyncDisposable
     ])
     {
         IsOfApplication = App is not null,
+        IsOfProgram = Bin is not null,
     };
 
     /// <inheritdoc cref="NodeSurvey.Ids" />

@@ -32,9 +32,12 @@ public sealed record LabReport(
             ScenariosOf(lab, await leaders.ConfigureAwait(false)),
             [.. lab.Faults.Current.Cuts.Select(cut => cut.ToString())],
             [.. statuses.Select(status => new NodeReport(
-                status.Node.Name, status.Node.Life, status.Node.Pid, status.Answer?.ClusterStatus, status.Answer?.UptimeSeconds)
+                status.Node.Name, status.Node.Life, status.Node.Pid, status.Answer?.ClusterStatus,
+                lab.Bin is null ? status.Answer?.UptimeSeconds : (DateTimeOffset.Now - status.Node.Started)?.TotalSeconds)
             {
-                Trouble = status.Node.EndedBecause is { } because ? $"{because}." : status.Answer?.Roles.Select(role => role.Trouble).FirstOrDefault(why => why is not null),
+                Trouble = status.Node.EndedBecause is { } because ? $"{because}."
+                    : lab.Bin is { } bin ? bin.TroubleOf(status.Node.Name)
+                    : status.Answer?.Roles.Select(role => role.Trouble).FirstOrDefault(why => why is not null),
             })])
         {
             StopSeconds = lab.Supervisor.StopLimit.TotalSeconds,

@@ -24,7 +24,7 @@ public sealed class ConsolePort : IAsyncDisposable
 
     public int Port => ((IPEndPoint)_socket.LocalEndPoint!).Port;
 
-    /// <summary>Null until the port is open, and in a lab of an application.</summary>
+    /// <summary>Null until the port is open, and in a lab without roles.</summary>
     internal LessonDesk? Lessons { get; private set; }
 
     /// <exception cref="BadInput">Another program listens there.</exception>
@@ -67,7 +67,7 @@ public sealed class ConsolePort : IAsyncDisposable
         application.UseLabSecurity(token, allowedHosts: null, lab.Live.Access);
         var palettes = LabPalettes.For(lab);
         Action<Console.Call, Exception> broke = (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command);
-        if (lab.App is null && palettes.All(palette => palette.Name != LessonPalette.Name)) // A user's algorithm keeps its name.
+        if (lab.HasRoles && palettes.All(palette => palette.Name != LessonPalette.Name)) // A user's algorithm keeps its name.
         {
             Lessons = new LessonDesk(lab.Parts, new ConsoleHost(new PaletteSet(palettes), () => lab.Supervisor.Names, broke));
             palettes = [.. palettes, LessonPalette.For(Lessons)];
@@ -77,7 +77,7 @@ public sealed class ConsolePort : IAsyncDisposable
         {
             Overhear = call => Lessons?.Overhear(call),
             InUse = () => lab.Board.Current.Scenarios.Select(plan => plan.Name).Intersect(AlgorithmIndex.FormNames)
-                .Concat(palettes.Select(palette => palette.Name).Except(lab.App is null ? AlgorithmIndex.FormNames : [])),
+                .Concat(palettes.Select(palette => palette.Name).Except(lab.HasRoles ? AlgorithmIndex.FormNames : [])),
         };
         application.MapConsole(console);
         lab.Front.Map(application);

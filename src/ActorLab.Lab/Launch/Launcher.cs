@@ -127,7 +127,10 @@ public static class Launcher
         }
 
         var watch = Stopwatch.StartNew();
-        await view.Launching(show => new LaunchSequence(lab) { MajorityIsEnough = interactive }.Run(show, signals.Token)).ConfigureAwait(false);
+        await (lab.Bin is { } bin
+            ? bin.Launch(mishap => Tell(view, log, mishap.Sentence, Tone.Warn), signals.Token)
+            : view.Launching(show => new LaunchSequence(lab) { MajorityIsEnough = interactive }.Run(show, signals.Token)))
+            .ConfigureAwait(false);
         folder.Update(run => run with { State = LabState.Ready });
         log.Information("Ready after {Seconds:0.0} s", watch.Elapsed.TotalSeconds);
         lab.Supervisor.RestartFailed = options.Restart;
@@ -165,7 +168,7 @@ public static class Launcher
     {
         var what = lab.App is { } app
             ? $"{Counted.Of(lab.Options.Shape.Nodes, "node")}, running {app.Application.Name}"
-            : $"{lab.Options.Shape}, running {string.Join(", ", lab.Options.Run.DefaultIfEmpty("nothing"))}";
+            : $"{lab.Options.Shape}, running {string.Join(", ", lab.Options.Run.DefaultIfEmpty(lab.Bin?.Name ?? "nothing"))}";
         view.Line($"{what}, ready after {took.TotalSeconds:0.0} s: console on 127.0.0.1:{port}, data in {lab.Folder.Root}", Tone.Good);
         view.Line($"Live page: {lab.Live.NewLink()}", Tone.Strong);
         if (lab.Options.Without is { Count: > 0 } down)

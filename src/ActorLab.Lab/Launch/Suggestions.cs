@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ActorLab.Core;
+using ActorLab.Programs;
 
 namespace ActorLab.Lab;
 
@@ -14,6 +15,11 @@ internal static partial class Suggestions
     public static IEnumerable<string> For(UpOptions options, bool hasResolver)
     {
         var nodes = NodeId.Range(options.Shape.Nodes).Select(node => node.Name).Except(options.Without).ToList();
+        if (options.Piped is LivePrograms bin)
+        {
+            return [WorkloadPalette.FirstCommand(bin, nodes[0]), $"{bin.Name} load 10", .. Faults(nodes, false, true), "live verdict"];
+        }
+
         if (LessonOf(options) is { } lesson && nodes.Count >= 3 && Opening(lesson, nodes) is { Count: > 1 } opening)
         {
             return opening;
@@ -40,6 +46,7 @@ internal static partial class Suggestions
     ];
 
     public static string Status(UpOptions options) => FirstOf(options) is { } first ? $"{first.Name} status"
+        : options.Shape.IsOfProgram ? "node list"
         : options.Programs is null && options.AppWords.Count == 0 ? "scenario list" : "cluster show";
 
     /// <summary>The resolver ends every node that is not in a majority, so it gets one fault at a time, and none among two nodes.</summary>

@@ -3,6 +3,7 @@ using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Programs;
 
 namespace ActorLab.Lab;
 
@@ -16,6 +17,7 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
 
     private readonly List<NodeWatch> _nodes = [.. lab.Supervisor.Names.Select(node => new NodeWatch(lab, node))];
     private readonly AppFrame? _app = lab.Options.Programs is AppNodes app ? new AppFrame(lab, app) : null;
+    private readonly ProgramFrame? _program = lab.Options.Piped is LivePrograms bin ? new ProgramFrame(lab, live, bin) : null;
     private readonly ConditionalWeakTable<ScenarioPlan, ScenarioTraits> _traits = [];
     private Task _judging = Task.CompletedTask;
     private long _last;
@@ -33,12 +35,15 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
             [.. _nodes.Select(node => node.Frame)], [.. faults.Cuts.Select(cut => cut.ToString())], flaps,
             [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))],
             [.. FaultDiary.Bands(FaultDiary.Of(lab), now - OperationLog.WindowMicros).TakeLast(MaxBands)],
-            [.. lab.Board.Current.Scenarios.Select(plan => Of(plan, now))]);
+            [.. lab.Board.Current.Scenarios.Select(plan => (_program?.Next(now) ?? Of(plan, now)) with { Time = TimeOf(plan) })])
+        {
+            IsProgram = _program is not null,
+        };
         var figures = new OutputWriter(output => frame.Experiment.Add(OutputJson.Write(output)));
         live.Experiment?.Invoke(figures);
         frame = _app is null ? frame : frame with { Scenarios = [_app.Next(now, figures)], IsApplication = true };
         _last = now;
-        return (frame, changed > 0 || flaps);
+        return (frame, changed > 0 || flaps || _program?.IsBusy == true);
     }
 
     private ScenarioFrame Of(ScenarioPlan plan, long now)
@@ -58,11 +63,7 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
                 Tallies = seen.Tallies,
                 IsTraitor = seen.IsTraitor,
             });
-            if (activity.Operations.Count > 0)
-            {
-                live.Operations.Add(plan.Name, activity.Counts, activity.Operations.Select(one =>
-                    new LoggedOperation(now - (one.Age * 1000), node.Node, SafeText.Escape(one.Command), one.Outcome, SafeText.Escape(one.Answer), one.Millis)));
-            }
+            live.Operations.Add(plan.Name, node.Node, activity, now);
         }
 
         var gap = _nodes.Select(node => node.Of(plan)?.Gap).FirstOrDefault(reason => reason is not null);
@@ -73,16 +74,17 @@ internal sealed class FrameMaker(LabParts lab, LiveLab live)
             parts, live.Verdicts(plan, now, gap), operations, periods)
         {
             Traits = _traits.GetValue(plan, _ => TraitsOf(plan, form.Live)),
-            Time = lab.Time.Of(plan)?.State is { } time
-                ? time with
-                {
-                    Flights = [.. time.Flights.Take(MaxFlights)],
-                    Timers = [.. time.Timers.OrderBy(timer => timer.Due).Take(MaxFlights)],
-                    Steps = [.. time.Steps.TakeLast(MaxSteps)],
-                }
-                : null,
         };
     }
+
+    private TimeState? TimeOf(ScenarioPlan plan) => lab.Time.Of(plan)?.State is { } time
+        ? time with
+        {
+            Flights = [.. time.Flights.Take(MaxFlights)],
+            Timers = [.. time.Timers.OrderBy(timer => timer.Due).Take(MaxFlights)],
+            Steps = [.. time.Steps.TakeLast(MaxSteps)],
+        }
+        : null;
 
     private ScenarioTraits TraitsOf(ScenarioPlan plan, LiveForm form)
     {

@@ -25,6 +25,9 @@ internal sealed record LiveFrame(
 
     /// <summary>Whether the nodes run a user's application. Then <see cref="Experiment"/> has its news.</summary>
     public bool IsApplication { get; init; }
+
+    /// <summary>Whether the nodes run a user's program, from <c>--bin</c>.</summary>
+    public bool IsProgram { get; init; }
 }
 
 /// <summary>A process: <c>running</c>, <c>starting</c>, <c>silent</c>, <c>paused</c> or <c>down</c>.</summary>

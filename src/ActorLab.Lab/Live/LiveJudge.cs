@@ -62,7 +62,8 @@ internal sealed class LiveJudge(LabParts lab, CancellationToken ended) : IDispos
     private bool Advance(long goal, string? awaited)
     {
         var isDone = true;
-        foreach (var name in lab.Board.Current.Scenarios.Select(plan => plan.Name).Where(name => awaited is null || name == awaited))
+        foreach (var name in lab.Board.Current.Scenarios.Select(plan => plan.Name)
+            .Where(name => lab.HasRoles && (awaited is null || name == awaited)))
         {
             // A lock for each scenario, so that nobody waits for the slice of another.
             lock (_locks.GetOrAdd(name, _ => new Lock()))

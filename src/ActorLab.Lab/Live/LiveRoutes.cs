@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorLab.Console;
+using ActorLab.Programs;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -51,7 +52,9 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
 
     private Task Offers(HttpContext context) => context.Response.WriteAsJsonAsync(new
     {
-        scenarios = AlgorithmIndex.Forms.Select(scenario => new { scenario.Name, scenario.Summary, scenario.FirstCommand }),
+        scenarios = lab.Options.Piped is LivePrograms bin
+            ? [new { bin.Name, Summary = bin.Workload.Promise, FirstCommand = WorkloadPalette.FirstCommand(bin, "n1").Replace("'", "") }]
+            : AlgorithmIndex.Forms.Select(scenario => new { scenario.Name, scenario.Summary, scenario.FirstCommand }),
         mutants = LiveMutants.All.Select(one => new { one.Name, scenario = one.Scenario.Name, one.Recipe.Mutant.GivesUp }),
         maxRate = SteadyLoads.MaxRate,
         onlyWatches = live.Access.OnlyWatches(LabSecurity.BearerOf(context.Request)),
@@ -96,8 +99,10 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         try
         {
             var plan = lab.Board.PlanOf(context.Request.Query["scenario"].ToString());
-            data = DiagramData.Of(new Drawing(await LivePicture.Of(
-                lab, live.Judge, plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false)));
+            data = DiagramData.Of(new Drawing(lab.Options.Piped is LivePrograms bin
+                ? ProgramPicture.Recent(bin.Cluster.Router.Journal, $"The last messages of {plan.Name}")
+                : await LivePicture.Of(lab, live.Judge, plan, context.Request.Query["property"], context.RequestAborted)
+                    .ConfigureAwait(false)));
         }
         catch (Exception e) when (e is BadInput or CommandFailed)
         {

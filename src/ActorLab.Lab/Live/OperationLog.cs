@@ -29,6 +29,16 @@ internal sealed class OperationLog
         }
     }
 
+    /// <summary>Adds what a node has told at <paramref name="now"/>.</summary>
+    public void Add(string scenario, string node, RecentActivity activity, long now)
+    {
+        if (activity.Operations.Count > 0)
+        {
+            Add(scenario, activity.Counts, activity.Operations.Select(one => new LoggedOperation(
+                now - (one.Age * 1000), node, SafeText.Escape(one.Command), one.Outcome, SafeText.Escape(one.Answer), one.Millis)));
+        }
+    }
+
     /// <summary>A node died under an operation, so it cannot report that itself.</summary>
     public void Unanswered(string scenario, string node, string command, string reason) =>
         Add(scenario, OperationCounts.Of(Outcome.Unknown, 0), [new LoggedOperation(TraceRing.Now, node, command, Outcome.Unknown, reason, 0)]);

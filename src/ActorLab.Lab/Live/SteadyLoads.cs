@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Programs;
 
 namespace ActorLab.Lab;
 
@@ -24,7 +25,7 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
 
     public LoadStatus? Of(string scenario) => _loads.GetValueOrDefault(scenario)?.Status;
 
-    public bool CanLoad(ScenarioPlan plan) => UsersOf(plan) is { Clients: not null } or { Judged: not null } or { Form.Live.Load: not null };
+    public bool CanLoad(ScenarioPlan plan) => UsersOf(plan) is { Clients: not null } or { Operate: not null } or { Form.Live.Load: not null };
 
     /// <summary>What the history of a scenario's load says; null if its turns are judged instead.</summary>
     public IReadOnlyList<LiveVerdict>? Verdicts(ScenarioPlan plan, long now) =>
@@ -56,11 +57,16 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
 
     private Users Hire(ScenarioPlan plan)
     {
+        if (lab.Options.Piped is LivePrograms bin)
+        {
+            return new Users(plan, null, null) { Operate = bin.Load.Operate };
+        }
+
         var form = AlgorithmIndex.Catalogue.Find(plan.Name);
         if (Workloads.IsReplicator(form))
         {
             var judged = new JudgedLoad(lab.Supervisor, name => ClientsOf(new CrdtWorkload(lab.Survey.Ids, name) { IsEndless = true }, true), CrdtWorkload.JudgeCounter);
-            return new Users(plan, form, null) { Judged = judged };
+            return new Users(plan, form, null) { Judged = judged, Operate = () => judged.Operate(ended) };
         }
 
         var workload = form.Live.Load is null ? new RoleWorkload(plan.Name, new ScenarioLoad(form, lab.Board.Build(plan), plan.Parameters)) : null;
@@ -76,7 +82,7 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ended, load.Over.Token);
         try
         {
-            var operate = users.Judged is { } judged ? _ => judged.Operate(ended) : users.Clients?.Operator(users: 1, ended) ?? Typist(users, load, paletteOf);
+            var operate = users.Operate is { } own ? _ => own() : users.Clients?.Operator(users: 1, ended) ?? Typist(users, load, paletteOf);
             var between = TimeSpan.FromSeconds(1) / load.Status.Rate;
             await pace.Drive(
                 async _ => lab.Board.Current.Scenarios.Contains(plan)
@@ -115,14 +121,15 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
     /// <summary>Types the commands of <see cref="LiveForm.Load"/>. Only one that is not understood would go unseen on the page.</summary>
     private Func<int, Task<bool>> Typist(Users users, Load load, Func<LabScenario, Palette> paletteOf)
     {
-        var undrawn = (LabScenario)users.Form with { Operations = [.. users.Form.Operations.Select(kind => kind with { IsDrawn = false })] };
+        var form = (LabScenario)users.Form!;
+        var undrawn = form with { Operations = [.. form.Operations.Select(kind => kind with { IsDrawn = false })] };
         var console = new ConsoleHost(new PaletteSet([paletteOf(undrawn) with { Name = Palette }]));
         var nodes = Seq.ToSeq(lab.Survey.Ids);
         return async _ =>
         {
             var number = users.NextNumber();
             if (nodes[(int)(number % nodes.Count)] is var node && lab.Supervisor[node.Name].Life == NodeLife.Running
-                && await console.Run($"{Palette} {users.Form.Live.Load!(number, nodes)} --node {node}", ended).ConfigureAwait(false)
+                && await console.Run($"{Palette} {form.Live.Load!(number, nodes)} --node {node}", ended).ConfigureAwait(false)
                     is (ExitCode.BadInput, [.., Output.Error error, _]))
             {
                 load.Status = load.Status with { Remark = error.Sentence };
@@ -133,11 +140,14 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
     }
 
     /// <summary>They outlast a change of the rate, so that no value is written twice.</summary>
-    private sealed record Users(ScenarioPlan Plan, ScenarioEntry Form, RunClients? Clients)
+    private sealed record Users(ScenarioPlan Plan, ScenarioEntry? Form, RunClients? Clients)
     {
         private long _number = -1;
 
         public JudgedLoad? Judged { get; init; }
+
+        /// <summary>One operation, for users who keep their clients themselves.</summary>
+        public Func<Task<bool>>? Operate { get; init; }
 
         public long NextNumber() => Interlocked.Increment(ref _number);
     }

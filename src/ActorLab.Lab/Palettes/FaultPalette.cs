@@ -58,6 +58,11 @@ internal static class FaultPalette
             AppFaults.Require(plan, isSimulated: false);
         }
 
+        if (lab.Bin is not null && FaultPlayer.ScheduleOf(plan).Any(fault => fault.Action is FaultAction.Clock))
+        {
+            throw new BadInput("The fault plan sets a clock, but programs read this machine's own: leave that fault out.");
+        }
+
         lab.PlanCheck.Require(plan);
         var forgets = lab.Options.Shape.Store == "memory";
         if (FaultStriker.Obstacle(new FaultAction.Messages(plan.Messages), forgets) is { } wrong)

@@ -1,4 +1,5 @@
 using ActorLab.Console;
+using ActorLab.Programs;
 
 namespace ActorLab.Lab;
 
@@ -6,18 +7,30 @@ namespace ActorLab.Lab;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabPalettes
 {
-    public static IReadOnlyList<Palette> For(LabContext lab) =>
+    public static IReadOnlyList<Palette> For(LabContext lab) => lab.Bin is { } bin ? OfProgram(lab, bin, new PausedOperations(lab)) :
     [
         ClusterPalette.For(lab),
         NodePalette.For(lab),
         PartitionPalette.For(lab),
         LinkPalette.For(lab),
         FaultPalette.For(lab),
-        .. lab.App is null ? OfRoles(lab, new PausedOperations(lab)) : [JournalPalette.For(lab), LogPalette.For(lab), LivePalette.For(lab)],
+        .. lab.HasRoles ? OfRoles(lab, new PausedOperations(lab)) : [JournalPalette.For(lab), LogPalette.For(lab), LivePalette.For(lab)],
 
         // A user's algorithm keeps its name, even if it is one of these.
         .. new[] { ActorPalette.For(lab), ShardingPalette.For(lab), RemotePalette.For(lab) }
-            .Where(palette => lab.App is not null || AlgorithmIndex.FindForm(palette.Name) is null),
+            .Where(palette => !lab.HasRoles || AlgorithmIndex.FindForm(palette.Name) is null),
+    ];
+
+    private static IReadOnlyList<Palette> OfProgram(LabContext lab, LivePrograms bin, PausedOperations paused) =>
+    [
+        new WorkloadPalette(lab, bin, paused).Palette,
+        NodePalette.For(lab),
+        PartitionPalette.For(lab),
+        LinkPalette.For(lab),
+        FaultPalette.For(lab),
+        new TimePalette(lab, paused).Palette,
+        LogPalette.For(lab),
+        LivePalette.For(lab),
     ];
 
     private static IEnumerable<Palette> OfRoles(LabContext lab, PausedOperations paused) =>

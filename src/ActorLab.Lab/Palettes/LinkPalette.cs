@@ -26,8 +26,8 @@ internal static class LinkPalette
 
     public static Palette For(LabContext lab) => new(
         "link",
-        lab.App is null
-            ? "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected."
+        lab.HasRoles ? "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected."
+            : lab.Bin is not null ? "Faults for messages between nodes. Those of clients and services are never affected."
             : "Delay or drop the packets between nodes, Akka's heartbeats included.",
     [
         Rule(lab, "drop", "Messages vanish.", "drop --from=n1 --to=n2 --probability=0.1", [], _ => new LinkRule.Drop()),
@@ -148,7 +148,11 @@ internal static class LinkPalette
         }
 
         var refused = answers.Where(answer => answer.Answer is { Refused: > 0 }).Select(answer => $"{answer.Node.Name} {answer.Answer!.Refused}").ToList();
-        c.Line($"damaged frames that nodes refused since they started: {(refused.Count == 0 ? "none" : string.Join(", ", refused))}");
+        if (lab.Bin is null)
+        {
+            c.Line($"damaged frames that nodes refused since they started: {(refused.Count == 0 ? "none" : string.Join(", ", refused))}");
+        }
+
         Tell(c, [.. answers.Where(answer => answer.Answer is { } at && at.Version < plan.Version).Select(answer => answer.Node.Name)]);
     }
 

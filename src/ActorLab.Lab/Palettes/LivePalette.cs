@@ -1,7 +1,9 @@
 using System.Text.Json;
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Programs;
 
 namespace ActorLab.Lab;
 
@@ -10,7 +12,24 @@ internal static class LivePalette
 {
     private static readonly Parameter Scenario = Parameter.Text("scenario", "a running scenario", 100);
 
-    public static Palette For(LabContext lab) => lab.App is not { } app ? OfRoles(lab) : new(
+    public static Palette For(LabContext lab) =>
+        lab.Bin is { } bin ? OfProgram(lab, bin) : lab.App is { } app ? OfApplication(lab, app) : OfRoles(lab);
+
+    private static Palette OfProgram(LabContext lab, LivePrograms bin) => new(
+        "live", "The live page: its link, its verdict, and a steady load.",
+        [
+            .. OfRoles(lab).Commands.Where(command => command.Name is "link" or "close" or "plan" or "load")
+                .Select(command => command with { Example = command.Example?.Replace("raft", bin.Name, StringComparison.Ordinal) }),
+            new Command("verdict", "Judges the load so far; after its end, waits for the final reads. Fails unless all holds.")
+            {
+                Parameters = [Scenario.Optional()],
+                Example = "live verdict",
+                TimeLimit = TimeSpan.FromMinutes(2),
+                Handler = (c, stopped) => Verdict(lab, bin, c, stopped),
+            },
+        ]);
+
+    private static Palette OfApplication(LabContext lab, AppNodes app) => new(
         "live", "The live page: its link and its verdict.",
         [
             .. OfRoles(lab).Commands.Where(command => command.Name is "link" or "close" or "plan"),
@@ -75,8 +94,9 @@ internal static class LivePalette
     public static void SetLoad(LabContext lab, ScenarioPlan plan, int rate) =>
         lab.Live.Loads.Set(plan, rate, form => ScenarioPalette.Of(lab, form));
 
-    private static ScenarioPlan PlanOf(LabContext lab, CommandContext c) =>
-        lab.Board.PlanOf(c.Text("scenario") is var name && lab.Board.Runs(name) ? name : Aliases.Scenario(name));
+    private static ScenarioPlan PlanOf(LabContext lab, CommandContext c) => lab.Bin is { } bin
+        ? c.Text("scenario") == bin.Name ? bin.Plan : throw new BadInput(Suggest.Unknown("scenario", c.Text("scenario"), [bin.Name]))
+        : lab.Board.PlanOf(c.Text("scenario") is var name && lab.Board.Runs(name) ? name : Aliases.Scenario(name));
 
     private static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
     {
@@ -97,6 +117,24 @@ internal static class LivePalette
         }
 
         Show(c, verdicts);
+    }
+
+    private static async Task Verdict(LabContext lab, LivePrograms bin, CommandContext c, CancellationToken stopped)
+    {
+        _ = c.Has("scenario") ? PlanOf(lab, c) : null;
+        await bin.Load.CatchUp(stopped).ConfigureAwait(false);
+        for (var isTold = false; lab.Live.Loads.Of(bin.Name) is null && bin.Load.IsSettling; isTold = true)
+        {
+            if (!isTold)
+            {
+                c.Progress("The nodes settle, and then the final reads are made");
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(100), stopped).ConfigureAwait(false);
+        }
+
+        await bin.Load.CatchUp(stopped).ConfigureAwait(false);
+        Show(c, ProgramFrame.VerdictsOf(bin));
     }
 
     private static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts)

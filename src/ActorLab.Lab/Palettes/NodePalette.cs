@@ -34,6 +34,18 @@ internal static class NodePalette
             await lab.Supervisor.Resume(node).ConfigureAwait(false);
             c.Line(Cell.Strong(node), " is running again");
         }),
+        .. lab.Bin is null ? Graceful(lab) : Outright(lab),
+    ]);
+
+    /// <summary>As in Maelstrom, a program is never asked to end.</summary>
+    private static IEnumerable<Command> Outright(LabContext lab) =>
+    [
+        OnNodes(lab, "start", "Starts nodes that are down, and sends them init.", (c, node) => Start(lab, c, node, lab.Supervisor.Start)),
+        OnNodes(lab, "restart", "Kills nodes and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart)),
+    ];
+
+    private static IEnumerable<Command> Graceful(LabContext lab) =>
+    [
         OnNodes(lab, "stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {Durations.Format(lab.Supervisor.StopLimit)}.", async (c, node) =>
         {
             if (lab.App is not null)
@@ -51,7 +63,7 @@ internal static class NodePalette
             lab,
             OnNodes(lab, "restart", "Stops nodes gracefully and starts them again.", (c, node) => Start(lab, c, node, lab.Supervisor.Restart))),
         .. MachineCommands.For(lab),
-    ]);
+    ];
 
     /// <summary>An application's node can come back with another program. That is built first, so a mistake stops no node.</summary>
     private static Command Upgrading(LabContext lab, Command restart) => lab.App is not { } app ? restart : restart with
@@ -141,20 +153,22 @@ internal static class NodePalette
     private static Task List(LabContext lab, CommandContext c)
     {
         var ports = lab.Folder.Run.Nodes.ToDictionary(p => p.Name);
+        Column[] portColumns = lab.Bin is null ? [Column.Right("remoting"), Column.Right("control"), lab.HasRoles ? "etcd" : "http"] : [];
+        Cell[] PortsOf(string node) => lab.Bin is null && ports[node] is var its
+            ? [its.RemotingPort, its.ControlPort, its.ClientPort > 0 ? its.ClientPort : ""]
+            : [];
         c.Table(
-            ["node", "process", Column.Right("pid"), Column.Right("for"), Column.Right("starts"), Column.Right("remoting"), Column.Right("control"), lab.App is null ? "etcd" : "http", "last end"],
-            lab.Supervisor.Nodes.Where(node => ports.ContainsKey(node.Name)).Select(node => new Cell[]
-            {
+            ["node", "process", Column.Right("pid"), Column.Right("for"), Column.Right("starts"), .. portColumns, "last end"],
+            lab.Supervisor.Nodes.Where(node => lab.Bin is not null || ports.ContainsKey(node.Name)).Select(node => (Cell[])
+            [
                 Cell.Strong(node.Name),
                 NodeSurvey.LifeOf(node),
                 node.Pid is { } pid ? pid : "",
                 node.Started is { } started ? LabPalettes.Since(DateTimeOffset.Now - started) : "",
                 node.Starts,
-                ports[node.Name].RemotingPort,
-                ports[node.Name].ControlPort,
-                ports[node.Name].ClientPort is > 0 and var client ? client : "",
+                .. PortsOf(node.Name),
                 node.LastEnd,
-            }));
+            ]));
         foreach (var because in lab.Supervisor.Nodes.Select(node => node.EndedBecause).OfType<string>())
         {
             c.Line($"{because}.", Tone.Warn);
@@ -181,6 +195,13 @@ internal static class NodePalette
 
         await start(node).ConfigureAwait(false);
         c.Progress($"{node} starts");
+        if (lab.Bin is { } bin)
+        {
+            var why = await bin.WhyNotReady(node).ConfigureAwait(false);
+            c.Line(Cell.Strong(node), why is null ? $" runs as process {lab.Supervisor[node].Pid}" : throw new CommandFailed(why));
+            return;
+        }
+
         var deadline = DateTimeOffset.Now + StartLimit;
         NodeStatus? status = null;
         while (DateTimeOffset.Now < deadline)

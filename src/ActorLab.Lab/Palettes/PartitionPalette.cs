@@ -125,7 +125,7 @@ internal static class PartitionPalette
             .ToList()));
         c.Line(Cell.Good("ok"), ": heard, ", Cell.Bad("cut"), ": silent as asked, ", Cell.Warn("unheard"), ": silent though not cut, ",
             Cell.Warn("leaks"), ": heard though cut, ", Cell.Dim("?"), ": no answer");
-        c.Line("Probes take up to two seconds to see a change.", Tone.Dim);
+        c.Line(lab.Bin is null ? "Probes take up to two seconds to see a change." : "Clients and services are never cut off.", Tone.Dim);
         if (flapping is not null)
         {
             var which = flapping.Drawn is null ? $"{flapping.Links.Count}" : "random";

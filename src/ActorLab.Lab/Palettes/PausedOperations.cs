@@ -25,9 +25,12 @@ internal sealed class PausedOperations(LabContext lab)
         [
             .. palette.Commands.Select(command => scenario.Operations.All(kind => kind.Name != command.Name)
                 ? command
-                : command with { Handler = (c, stopped) => Run(scenario.Name, command, c, stopped) }),
+                : In(command, scenario.Name)),
         ],
     };
+
+    /// <summary>One operation of a scenario, behaving so.</summary>
+    public Command In(Command command, string scenario) => command with { Handler = (c, stopped) => Run(scenario, command, c, stopped) };
 
     /// <summary>Prints the operations that have ended since.</summary>
     /// <param name="c">Where.</param>

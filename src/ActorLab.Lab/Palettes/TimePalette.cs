@@ -1,6 +1,7 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Programs;
 
 namespace ActorLab.Lab;
 
@@ -18,7 +19,23 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
 
     private static readonly Parameter Message = Parameter.Integer("message", "its number in time show").Between(1, int.MaxValue);
 
-    public Palette Palette => new(Name, "A scenario's time: slow motion, pause and single steps, on the real processes.",
+    /// <summary>What the commands do to a program. It has no highlights, and sends when it likes, so there is no <c>until</c>.</summary>
+    private static readonly Dictionary<string, string> ForPrograms = new()
+    {
+        ["slow"] = "Lets messages between nodes take so many times longer than about 15 ms.",
+        ["pause"] = "Keeps all messages between nodes in flight. The programs' timers go on.",
+        ["step"] = "Pauses, and then delivers the next message.",
+        ["show"] = "Lists the messages in flight.",
+    };
+
+    public Palette Palette => lab.Bin is null ? OfRoles : new(
+        Name, $"Slow motion, pause and single steps. {LivePrograms.RealTimers}",
+        [
+            .. OfRoles.Commands.Where(command => command.Name != "until")
+                .Select(command => command with { Description = ForPrograms.GetValueOrDefault(command.Name) ?? command.Description }),
+        ]);
+
+    private Palette OfRoles => new(Name, "A scenario's time: slow motion, pause and single steps, on the real processes.",
     [
         Of("slow", "Lets timers, clocks, messages and time limits run so many times slower.", "20", Slow,
             Parameter.Integer("factor", "how many times slower").Between(1, MaxSlow)),
@@ -49,6 +66,7 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
         var (plan, factor) = (PlanOf(c), (int)c.Integer("factor"));
         await (await Hold(plan, stopped).ConfigureAwait(false)).Play(factor, null, stopped).ConfigureAwait(false);
         c.Line($"{plan.Name} runs {TimeText.SpeedOf(factor)}");
+        TellOfTimers(c);
     }
 
     private async Task Pause(CommandContext c, CancellationToken stopped)
@@ -56,7 +74,16 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
         var plan = PlanOf(c);
         var time = await Hold(plan, stopped).ConfigureAwait(false);
         await time.Play(null, null, stopped).ConfigureAwait(false);
-        c.Line($"{plan.Name} is paused, {TimeText.WaitingIn(time.State)}");
+        c.Line($"{plan.Name} is paused, {TimeText.WaitingIn(time.State, lab.HasRoles)}");
+        TellOfTimers(c);
+    }
+
+    private void TellOfTimers(CommandContext c)
+    {
+        if (!lab.HasRoles)
+        {
+            c.Line(LivePrograms.RealTimers, Tone.Warn);
+        }
     }
 
     private async Task Step(CommandContext c, CancellationToken stopped)
@@ -114,7 +141,7 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
         }
 
         await Tell(c, steps).ConfigureAwait(false);
-        c.Line($"{plan.Name} is paused, {TimeText.WaitingIn(time.State)}");
+        c.Line($"{plan.Name} is paused, {TimeText.WaitingIn(time.State, lab.HasRoles)}");
     }
 
     private async Task Do(MoveKind kind, CommandContext c, CancellationToken stopped)
@@ -135,7 +162,8 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
         else
         {
             await time.Look(stopped).ConfigureAwait(false);
-            TimeText.Show(c, plan.Name, time.State);
+            TimeText.Show(c, plan.Name, time.State, lab.HasRoles);
+            TellOfTimers(c);
         }
 
         await operations.Report(c, awaitsOne: false).ConfigureAwait(false);
@@ -158,7 +186,7 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
     private Task<HeldTime> Hold(ScenarioPlan plan, CancellationToken stopped) =>
         lab.Parts.Time.Of(plan) is { } time ? Task.FromResult(time)
         : lab.Limits.Gates ? throw new CommandFailed("This lab's nodes have actorlab.gates = on, so their gates decide what happens when.")
-        : LabTime.WhyNot(lab.Board.Build(plan)) is { } reason ? throw new CommandFailed(reason)
+        : lab.HasRoles && LabTime.WhyNot(lab.Board.Build(plan)) is { } reason ? throw new CommandFailed(reason)
         : lab.Parts.Time.Hold(plan, stopped);
 
     private ScenarioPlan PlanOf(CommandContext c)

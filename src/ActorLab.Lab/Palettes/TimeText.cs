@@ -10,9 +10,9 @@ internal static class TimeText
 
     public static string SpeedOf(int slow) => slow == 1 ? "step by step, as fast as real time" : $"{slow} times slower";
 
-    public static string WaitingIn(TimeState time) =>
-        $"with {Counted.Of(time.Flights.Count(flight => !flight.IsLost), "message")} in flight and "
-            + $"{Counted.Of(time.Timers.Count, "timer")} armed";
+    public static string WaitingIn(TimeState time, bool hasTimers) =>
+        $"with {Counted.Of(time.Flights.Count(flight => !flight.IsLost), "message")} in flight"
+            + (hasTimers ? $" and {Counted.Of(time.Timers.Count, "timer")} armed" : "");
 
     public static void Show(OutputWriter output, IEnumerable<SlowStep> steps)
     {
@@ -25,10 +25,11 @@ internal static class TimeText
         }
     }
 
-    public static void Show(OutputWriter output, string scenario, TimeState time)
+    public static void Show(OutputWriter output, string scenario, TimeState time, bool hasTimers)
     {
         output.Line(
-            $"{scenario} {(time.Slow is { } slow ? $"runs {SpeedOf(slow)}" : "is paused")} at {Millis(time.Now)}, {WaitingIn(time)}");
+            $"{scenario} {(time.Slow is { } slow ? $"runs {SpeedOf(slow)}" : "is paused")} at {Millis(time.Now)}, "
+            + WaitingIn(time, hasTimers));
         if (time.Flights.Count > 0)
         {
             output.Table(

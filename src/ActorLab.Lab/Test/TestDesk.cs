@@ -34,6 +34,11 @@ internal sealed class TestDesk(LabContext lab)
             throw new BadInput($"The lab runs ActorLab {LabVersion.WithBuild(AlgorithmIndex.Known)} and this program is {SafeText.Shorten(order.Version, 100)}: restart the lab with this build.");
         }
 
+        if (lab.Bin is not null)
+        {
+            throw new BadInput("That lab runs a program from --bin, and has no scenarios to test: leave --against out.");
+        }
+
         var stop = new CancellationTokenSource();
         if (Interlocked.CompareExchange(ref _running, stop, null) is not null)
         {

@@ -7,7 +7,7 @@ namespace ActorLab.Programs;
 /// <summary>The bodies of the messages that the lab itself reads and writes, as a client or a service.</summary>
 internal static class Bodies
 {
-    private static readonly JsonSerializerOptions Options = new()
+    public static readonly JsonSerializerOptions Options = new()
     {
         MaxDepth = Envelope.MaxDepth,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,

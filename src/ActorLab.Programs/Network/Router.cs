@@ -172,8 +172,8 @@ internal sealed class Router(Latency latency, long seed)
         }
     }
 
-    /// <summary>Delivers a message that was held. Twice delivers it twice.</summary>
-    public void Release(Message message) => Put(new Parcel(message, TraceRing.Now, WasHeld: true));
+    /// <summary>Delivers a message that was held, before all that came after it. Twice delivers it twice.</summary>
+    public void Release(Message message) => Put(new Parcel(message, Due: 0, WasHeld: true));
 
     public void Drop(Message message, string why) => Tell(TraceKind.Drop, message, Encoding.UTF8.GetBytes(why), why);
 

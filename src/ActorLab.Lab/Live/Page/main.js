@@ -20,7 +20,9 @@ function showFrame(frame) {
   document.querySelector("main").hidden = false;
   document.body.classList.toggle("application", frame.isApplication);
   document.body.classList.toggle("watching", lab.offers.onlyWatches);
-  for (const id of ["open-scenarios", "open-mutants", "open-diagram"]) $(id).hidden = frame.isApplication;
+  document.body.classList.toggle("program", frame.isProgram);
+  for (const id of ["open-scenarios", "open-mutants"]) $(id).hidden = frame.isApplication || frame.isProgram;
+  $("open-diagram").hidden = frame.isApplication;
   update($("tabs"), names, () => names.map(name => button(name, () => { sessionStorage.setItem("scenario", lab.wanted = name); showFrame(lab.frame); })));
   [...$("tabs").children].forEach((tab, i) => tab.setAttribute("aria-current", names[i] === lab.scenario.name));
   $("open-diagram").disabled = !lab.scenario;

@@ -13,7 +13,8 @@ export function showState() {
   say($("legend"), lab.scenario?.legend ?? "");
   update($("rows"), parts, () => [
     [...new Set(parts.flatMap(part => part.rows.map(row => row.name)))].map(name => group(name, parts)),
-    parts.filter(part => part.trouble).map(part => make("p", { class: "bad" }, `⚠ A role on ${part.node} failed: ${part.trouble}`))]);
+    parts.filter(part => part.trouble).map(part => make("p", { class: "bad" },
+      lab.frame.isProgram ? `⚠ ${part.trouble}` : `⚠ A role on ${part.node} failed: ${part.trouble}`))]);
 }
 
 function group(name, parts) {

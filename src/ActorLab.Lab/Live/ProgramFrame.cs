@@ -1,0 +1,67 @@
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Programs;
+
+namespace ActorLab.Lab;
+
+/// <summary>What the live page shows of a program, whose state nobody can see: its messages, its log, and its mishaps.</summary>
+internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin)
+{
+    private const int SuggestedRate = 10;
+    private const int MaxLineLetters = 300;
+
+    /// <summary>Of all nodes together: as many as fit on a small screen.</summary>
+    private const int MaxLines = 10;
+
+    /// <summary>Whether the last frame had operations.</summary>
+    public bool IsBusy { get; private set; }
+
+    public static IReadOnlyList<LiveVerdict> VerdictsOf(LivePrograms bin) =>
+    [
+        .. bin.Diaries.FirstBreach is { } breach
+            ? [new LiveVerdict("Protocol", "Nodes write only well-formed messages.", Standing.Broken, breach.At, Shown(breach.Sentence))]
+            : Array.Empty<LiveVerdict>(),
+        .. bin.Load.Findings.Select(finding => new LiveVerdict(
+            finding.Name, bin.Workload.Promise, StandingOf(finding.Verdict), finding.At ?? 0, Shown(finding.Sentence))),
+    ];
+
+    public ScenarioFrame Next(long now)
+    {
+        var activities = bin.Cluster.Router.Parties.Where(party => party.Kind != PartyKind.Client)
+            .ToDictionary(party => party.Name, party => bin.Traffic.Take(party.Name));
+        foreach (var (party, activity) in activities)
+        {
+            live.Operations.Add(bin.Name, party, activity, now);
+        }
+
+        IsBusy = activities.Values.Any(activity => activity.Operations.Count > 0);
+        var (operations, periods) = live.Operations.Read(bin.Name, now);
+        return new ScenarioFrame(
+            bin.Name, bin.Plan.Parameters, bin.Workload.Promise, "", HasLeaders: false, SuggestedRate, live.Loads.Of(bin.Name),
+            [.. lab.Supervisor.Names.Select(node => PartOf(node, activities[node]))], VerdictsOf(bin), operations, periods)
+        {
+            Traits = new ScenarioTraits(bin.Traffic.Kinds, null, null, HasHighlights: false, LoadDelay: 0),
+        };
+    }
+
+    private static string Shown(string text) => SafeText.Escape(SafeText.Shorten(text, 1_000));
+
+    private static Standing StandingOf(RunVerdict verdict) => verdict switch
+    {
+        RunVerdict.Holds => Standing.Holds,
+        RunVerdict.Broken => Standing.Broken,
+        RunVerdict.Undecided => Standing.NotJudged,
+        _ => Standing.Idle,
+    };
+
+    private PartFrame PartOf(string node, RecentActivity activity)
+    {
+        var (sent, received, lost) = bin.Traffic.CountsOf(node);
+        var lines = lab.Supervisor.LastLines(node).TakeLast(MaxLines / lab.Supervisor.Names.Count)
+            .Select(line => SafeText.Shorten(line, MaxLineLetters));
+        var log = new GlimpseRow(
+            "standard error, and messages so far", [.. lines.Select(line => new StateCell(line, Detail: line))], null,
+            $"{sent:N0} out, {received:N0} in{(lost > 0 ? $", {lost:N0} lost" : "")}", ShouldAgree: false);
+        return new PartFrame(node, "", null, bin.TroubleOf(node), [log], activity.Sent, activity.Messages, []);
+    }
+}

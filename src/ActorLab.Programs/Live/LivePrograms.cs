@@ -1,0 +1,188 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Programs;
+
+/// <summary>A user's program on the nodes of <c>lab up</c>. Its workload is the lab's one scenario.</summary>
+internal sealed class LivePrograms(UserProgram program, ProgramWorkload workload, Latency latency) : IPipedNodes
+{
+    public const string RealTimers =
+        "The programs' own timers keep real time and cannot be slowed: only messages between nodes wait.";
+
+    /// <summary>How soon a request notices that its node has ended.</summary>
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250);
+
+    private LabParts _lab = null!;
+
+    public UserProgram Program => program;
+
+    public ProgramWorkload Workload => workload;
+
+    public string Name => workload.Options.Name;
+
+    public ScenarioPlan Plan { get; private set; } = null!;
+
+    public ProgramCluster Cluster { get; private set; } = null!;
+
+    public NodeDiaries Diaries { get; private set; } = null!;
+
+    public Traffic Traffic { get; private set; } = null!;
+
+    public HeldMessages Held { get; private set; } = null!;
+
+    public ProgramLoad Load { get; private set; } = null!;
+
+    public void Join(LabParts lab)
+    {
+        var folders = Path.Combine(lab.Folder.Root, LabFiles.Application);
+        var keys = new FreshKeys(folders);
+        (_lab, Plan) = (lab, lab.Board.Announce(Name));
+        Diaries = new NodeDiaries(lab.Folder, lab.Supervisor);
+        Cluster = new ProgramCluster(program, workload, latency)
+        {
+            FolderOf = node => Path.Combine(folders, node),
+            LogOf = lab.Folder.NodeOutput,
+            Logged = Diaries.Log,
+        };
+        Cluster.Noted += Diaries.Note;
+        Traffic = new Traffic(Cluster.Router);
+        Held = new HeldMessages(Cluster.Router, Diaries.Note);
+        lab.Supervisor.Ended += (node, _) => Held.Lose(node);
+        Load = new ProgramLoad(lab, this, keys);
+    }
+
+    public Task<INodeProcess> Start(string node, Action<int, long> ended)
+    {
+        // Plans go only to nodes that run, and none may have run when these were made.
+        Obey(_lab.Faults.Current);
+        Obey(_lab.Board.Current);
+        Diaries.Begin(node);
+        return Cluster.Start(node, ended);
+    }
+
+    /// <summary>Starts the nodes, and waits until all have answered <c>init</c>.</summary>
+    /// <param name="tell">Gets each mishap once they have, those of the start included.</param>
+    /// <param name="stopped">Nobody waits any more.</param>
+    /// <exception cref="BadInput">One has not.</exception>
+    public async Task Launch(Action<Mishap> tell, CancellationToken stopped)
+    {
+        var wanted = _lab.Supervisor.Names.Except(_lab.Options.Without).ToList();
+        foreach (var node in wanted)
+        {
+            stopped.ThrowIfCancellationRequested();
+            await _lab.Supervisor.Start(node).ConfigureAwait(false);
+        }
+
+        await foreach (var one in Task.WhenEach(wanted.Select(WhyNotReady)).WithCancellation(stopped).ConfigureAwait(false))
+        {
+            if (await one.ConfigureAwait(false) is { } why)
+            {
+                throw new BadInput(why);
+            }
+        }
+
+        Diaries.Noted += tell;
+        wanted.SelectMany(Diaries.MishapsOf).ToList().ForEach(tell);
+    }
+
+    /// <summary>Waits for the start of a node's last process.</summary>
+    /// <returns>Null if it has answered <c>init</c>.</returns>
+    public async Task<string?> WhyNotReady(string node)
+    {
+        if (await Cluster.Ready(node).ConfigureAwait(false))
+        {
+            return null;
+        }
+
+        var (info, mishaps) = (_lab.Supervisor[node], Diaries.MishapsOf(node).Select(mishap => mishap.Sentence));
+        var exit = $"{node} exited before it was ready ({info.LastEnd}){NodeProcess.ReasonIn(_lab.Supervisor.LastLines(node))}";
+        var sentences = info.LastEnd is null ? mishaps.Reverse() : mishaps.Prepend(exit);
+        return $"{string.Concat(sentences.Select(one => $"{one.TrimEnd('.')}{(one.EndsWith('?') ? "" : ".")} "))}"
+            + $"Its standard error is in {_lab.Folder.NodeOutput(node)}.";
+    }
+
+    /// <summary>A node's last mishap, unless it was in an earlier process and long ago; null for none.</summary>
+    public string? TroubleOf(string node) =>
+        Diaries.LastMishapOf(node) is { } last && DateTimeOffset.UnixEpoch.AddMicroseconds(last.At) is var at
+        && !(at < _lab.Supervisor[node].Started && DateTimeOffset.Now - at > TimeSpan.FromMinutes(1))
+            ? $"{at.ToLocalTime():HH:mm:ss} {SafeText.Escape(last.Sentence)}"
+            : null;
+
+    public bool IsReady(string node) => Cluster.IsReady(node);
+
+    public IReadOnlyList<LinkStatus> Links(string node) =>
+    [
+        .. _lab.Supervisor.Nodes.Where(peer => peer.Name != node).Select(peer => new LinkStatus(
+            peer.Name, null, peer.Life == NodeLife.Running && !_lab.Faults.Current.IsCut(new NodeId(peer.Name), new NodeId(node)))),
+    ];
+
+    public LinkFaultStatus LinkFaults(string node) => new(
+        _lab.Faults.Current.Version,
+        [
+            .. Cluster.Router.RuleCounts.Where(one => one.Link.From.Name == node)
+                .Select(one => new RuleCount(one.Count.Rule, one.Link.To.Name, one.Count.Seen, one.Count.Hit)),
+        ],
+        [], 0);
+
+    public long Obey(FaultPlan plan)
+    {
+        Cluster.Router.Obey(plan);
+        return plan.Version;
+    }
+
+    public long Obey(ScenarioPlans plans)
+    {
+        Held.Set(plans.Version, plans.TimeOf(Plan).IsHeld);
+        return plans.Version;
+    }
+
+    public Task<TimeView> MoveTime(string node, TimeCall call, CancellationToken stopped) =>
+        Held.Move(node, call.Move, isPaused: _lab.Time.Of(Plan)?.State.Slow is null, stopped);
+
+    /// <summary>A client's request, which the page lists. While time is held, its answer is waited for beyond the limit.</summary>
+    /// <exception cref="NodeSilent">The node is down, or did not answer.</exception>
+    public async Task<JsonObject> Call(string client, Party to, JsonObject body, TimeSpan limit, CancellationToken stopped)
+    {
+        var isNode = to.Kind == PartyKind.Node;
+        var (began, starts) = (Stopwatch.GetTimestamp(), isNode ? _lab.Supervisor[to.Name].Starts : 0);
+        bool IsThere() => !isNode || (IsReady(to.Name) && _lab.Supervisor[to.Name].Starts == starts);
+        if (!IsThere())
+        {
+            throw new NodeSilent($"{to} is down, or has not answered init.") { NeverAsked = true };
+        }
+
+        using var givenUp = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        var call = Cluster.Clients.Call(client, to, body, Timeout.InfiniteTimeSpan, givenUp.Token);
+        for (var left = limit; !call.IsCompleted && left > TimeSpan.Zero && IsThere();)
+        {
+            await ((Task)call).WaitAsync(left < Tick ? left : Tick, stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            stopped.ThrowIfCancellationRequested();
+            left = _lab.Time.Of(Plan) is null ? left - Tick : limit;
+        }
+
+        if (!call.IsCompleted)
+        {
+            await givenUp.CancelAsync().ConfigureAwait(false);
+            var why = IsThere() ? $"{to} did not answer within {Durations.Format(limit)}." : $"{to} ended before it answered.";
+            Traffic.Ended(to, body, new OperationResult(Outcome.Unknown, null, why), began);
+            throw new NodeSilent(why);
+        }
+
+        var answer = await call.ConfigureAwait(false);
+        var outcome = ErrorAnswer.Of(answer) is not { } error ? Outcome.Ok : error.IsDefinite ? Outcome.Failed : Outcome.Unknown;
+        Traffic.Ended(to, body, new OperationResult(outcome, answer, ""), began);
+        return answer;
+    }
+
+    /// <summary>After the supervisor has ended the nodes.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await Load.DisposeAsync().ConfigureAwait(false);
+        Cluster.Dispose();
+        Diaries.Dispose();
+    }
+}
