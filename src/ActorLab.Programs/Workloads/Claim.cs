@@ -9,6 +9,9 @@ namespace ActorLab.Programs;
 /// <param name="Examine">Null if the history has nothing that it is about.</param>
 internal sealed record Claim(string Name, Func<History, CancellationToken, Examined?> Examine)
 {
+    /// <summary>Whether a history can be judged without its final reads, in a workload that has such.</summary>
+    public bool IsOfAnyMoment { get; init; }
+
     /// <param name="name">That of its finding.</param>
     /// <param name="judge">One of the <see cref="PlainJudges"/>.</param>
     /// <param name="options">What it minds.</param>

@@ -36,7 +36,14 @@ internal static class ProgramJudges
         ? 1
         : (float)((double)history.Operations.Count(one => one.Outcome == Outcome.Ok) / history.Operations.Count);
 
-    private static RunFinding Judge(Claim claim, History history, CancellationToken stopped)
+    /// <summary>The workload's own claims, under the names of their findings.</summary>
+    public static Seq<Claim> ClaimsOf(ProgramWorkload workload) =>
+    [
+        workload.Claim,
+        .. workload.Stricter.Where(_ => workload.Options.IsStrict).Select(one => one with { Name = ProgramWorkload.Beyond(one.Name) }),
+    ];
+
+    public static RunFinding Judge(Claim claim, History history, CancellationToken stopped)
     {
         try
         {

@@ -27,8 +27,10 @@ internal class SetWorkload(WorkloadOptions options, string add = "add", string e
     public override Seq<Claim> Stricter =>
     [
         Claim.Plain("Every Final Read", "set", new() { Only = ["lost"] }, "No node's final read lacks a known element."),
-        Claim.Plain("Nothing Invented", "set", new() { Only = ["never-added"] }, "No read shows an element that nobody added."),
-        Claim.Plain("Nothing Doubled", "set", new() { Only = ["doubled"] }, "No read shows an element twice."),
+        Claim.Plain("Nothing Invented", "set", new() { Only = ["never-added"] }, "No read shows an element that nobody added.")
+            with { IsOfAnyMoment = true },
+        Claim.Plain("Nothing Doubled", "set", new() { Only = ["doubled"] }, "No read shows an element twice.")
+            with { IsOfAnyMoment = true },
     ];
 
     public override QuietEnd End => FinalReads(client => Read(client, isFinal: true));
