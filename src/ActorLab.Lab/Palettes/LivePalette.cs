@@ -19,7 +19,7 @@ internal static class LivePalette
         "live", "The live page: its link, its verdict, and a steady load.",
         [
             .. OfRoles(lab).Commands.Where(command => command.Name is "link" or "close" or "plan" or "load")
-                .Select(command => command with { Example = command.Example?.Replace("raft", bin.Name, StringComparison.Ordinal) }),
+                .Select(command => command with { Example = command.Example.Replace("raft", bin.Name, StringComparison.Ordinal) }),
             new Command("verdict", "Judges the load so far; after its end, waits for the final reads. Fails unless all holds.")
             {
                 Parameters = [Scenario.Optional()],
