@@ -116,7 +116,7 @@ internal static class HistoryWriter
     }
 
     /// <summary>By time. At the same time invocations come first, so operations that share a moment still overlap.</summary>
-    private static List<(long At, bool IsEnd, int Place)> EventsOf(History history)
+    public static List<(long At, bool IsEnd, int Place)> EventsOf(History history)
     {
         var events = new List<(long At, bool IsEnd, int Place)>(2 * history.Operations.Count);
         foreach (var (place, operation) in history.Operations.Index())

@@ -64,7 +64,7 @@ public sealed class IsolationChecker
 
     private void Infer()
     {
-        _evidence.Anomalies.ForEach(Report);
+        _evidence.Anomalies.FindAll(anomaly => !_options.OnlyInfers || anomaly.Name != Anomaly.GarbageRead).ForEach(Report);
 
         // The strictest graph contains all others, so one pass clears a correct history.
         var strictest = new Condensation(new DependencyGraph(_evidence, IsolationLevel.StrictSerializable, TxnOrder.RealTime));
@@ -75,7 +75,8 @@ public sealed class IsolationChecker
                 foreach (var shapes in CycleShape.All.GroupBy(shape => shape.RulesOut))
                 {
                     // Session and real-time variants are reported only if they rule out more.
-                    if (order == TxnOrder.None || _holds[shapes.Key.With(order)] != false)
+                    if ((order == TxnOrder.None || _holds[shapes.Key.With(order)] != false)
+                        && (!_options.SkipsOtherLevels || _options.Level!.Implies(shapes.Key.With(order))))
                     {
                         FindCycles(shapes.Key, shapes, order, strictest);
                     }
@@ -83,7 +84,7 @@ public sealed class IsolationChecker
             }
         }
 
-        foreach (var level in Open().Where(level => !_evidence.NeedsSearch(level)))
+        foreach (var level in Open().Where(level => _options.OnlyInfers || !_evidence.NeedsSearch(level)))
         {
             Settle(level, holds: true);
         }
@@ -153,7 +154,8 @@ public sealed class IsolationChecker
         : IsolationLevel.All.Last(weaker => level.Implies(weaker) && weaker.Order < level.Order && HasOrder(weaker.Order));
 
     /// <summary>Real time leaves the fewest orders to try, so its levels come first.</summary>
-    private IEnumerable<IsolationLevel> Open() => IsolationLevel.All.Reverse().OrderByDescending(level => level.Order).Where(level => _holds[level] is null);
+    private IEnumerable<IsolationLevel> Open() => IsolationLevel.All.Reverse().OrderByDescending(level => level.Order)
+        .Where(level => _holds[level] is null && (!_options.SkipsOtherLevels || level == _options.Level));
 
     private void Report(Anomaly anomaly)
     {

@@ -16,10 +16,32 @@ public sealed record IsolationOptions
     /// <summary>False if the history does not say which client ran a transaction.</summary>
     internal bool HasSessions { get; init; } = true;
 
+    /// <summary>Whether no time is spent on other levels than <see cref="Level"/>, whose verdicts then mean nothing.</summary>
+    internal bool SkipsOtherLevels { get; init; }
+
+    /// <summary>
+    /// Whether to judge no more than Elle does: a level holds if inference finds nothing, and values that nobody wrote are ignored.
+    /// </summary>
+    internal bool OnlyInfers { get; init; }
+
+    internal Overwrites Overwrites { get; init; }
+
     /// <summary>Limits the search for a version order. Inference takes linear time and always finishes.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromMinutes(1);
 
     public CancellationToken Cancellation { get; init; }
+}
+
+/// <summary>Which steps of a transaction prove that one write to a register came after another, even at the weakest level.</summary>
+internal enum Overwrites
+{
+    None,
+
+    /// <summary>Its last write follows the version that it began with, as with Elle's <c>:wfr-keys?</c>.</summary>
+    OfFirstRead,
+
+    /// <summary>Each write follows what it had just read, and precedes another's write that it reads afterwards.</summary>
+    OfAllSteps,
 }
 
 /// <summary>What a history shows about isolation.</summary>

@@ -23,7 +23,7 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
             ({ } list, { } register) => throw new UnjudgeableHistory(
                 Math.Max(list.Txn, register.Txn), $"{list} and {register}, but a key must be either a list or a register."),
             (null, null) when accesses.Exists(access => access.Step.IsListRead) => new ListVersions(evidence, accesses),
-            (null, _) => new RegisterVersions(evidence, accesses, options.Initial(accesses[0].Step.Key)),
+            (null, _) => new RegisterVersions(evidence, accesses, options.Initial(accesses[0].Step.Key), options.Overwrites),
             _ => new ListVersions(evidence, accesses),
         };
 

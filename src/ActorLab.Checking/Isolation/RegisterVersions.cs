@@ -4,7 +4,8 @@ namespace ActorLab.Checking;
 /// A register forgets its past. All that is known of its version order is that the initial value comes first and that a write follows
 /// what its transaction read.
 /// </summary>
-internal sealed class RegisterVersions(Evidence evidence, List<KeyAccess> accesses, string? initial) : KeyVersions(evidence, accesses)
+internal sealed class RegisterVersions(Evidence evidence, List<KeyAccess> accesses, string? initial, Overwrites overwrites)
+    : KeyVersions(evidence, accesses)
 {
     public override void CheckReads()
     {
@@ -29,6 +30,7 @@ internal sealed class RegisterVersions(Evidence evidence, List<KeyAccess> access
     public override void AddDependencies()
     {
         AddReadDependencies();
+        AddOverwrites();
         var installed = Writes.FindAll(IsInstalled);
         CheckLostUpdate(InitialReaders);
         AddAntiDependencies(InitialReaders, installed);
@@ -42,6 +44,28 @@ internal sealed class RegisterVersions(Evidence evidence, List<KeyAccess> access
         }
 
         LeaveToSearch(installed.FindAll(write => write.First.Source is null).ConvertAll(RunFrom));
+    }
+
+    private void AddOverwrites()
+    {
+        foreach (var read in overwrites == Overwrites.None ? [] : Reads)
+        {
+            if (read.Source is not { } other || other.Txn == read.Txn || !Evidence.IsCommitted(other.Txn))
+            {
+                continue;
+            }
+
+            if (read.FinalWrite is { } last && last.Number > read.Number
+                && (overwrites == Overwrites.OfAllSteps || (read.Number == 0 && IsInstalled(other))))
+            {
+                Evidence.Edges.Add(other.Before(last, DependencyKind.WriteWrite) with { Witness = read.Cite() });
+            }
+
+            if (overwrites == Overwrites.OfAllSteps && read.PreviousWrite is { } own)
+            {
+                Evidence.Edges.Add(own.Before(other, DependencyKind.WriteWrite) with { Witness = read.Cite() });
+            }
+        }
     }
 
     /// <summary>From snapshot isolation up, nothing comes between the version that a transaction read and the one that it wrote.</summary>

@@ -31,6 +31,12 @@ internal sealed class CounterJudge() : PlainJudge(
             var isInGap = value >= low && value <= high && isFresh && sure.Count == acknowledged.Count
                 && !unknown.Value.Reach(value - sure.Up - sure.Down);
             var isWrong = value < low || value > high || isInGap;
+            isWrong &= isFresh || findings.Minds("impossible");
+            if (isWrong)
+            {
+                findings.Keep("wrong", read.Reply, read.Place);
+            }
+
             hasEvidence |= sure.Count > 0 || isWrong;
             findings.Count("fresh-reads", isFresh ? 1 : 0);
             findings.Count("wrong", isWrong ? 1 : 0);
@@ -42,6 +48,15 @@ internal sealed class CounterJudge() : PlainJudge(
                     : $"the adds that can have happened by then leave it between {low} and {high}";
                 findings.Fault(read, $"{(read.Call.IsFinal ? "The final read" : "A read")} by {read.Who} returned {value}, but {why}.",
                     sure.Last, possible.Last);
+            }
+        }
+
+        if (findings.Options.KeepsCases)
+        {
+            var (sure, possible) = (acknowledged.Before(long.MaxValue), begun.Before(long.MaxValue));
+            for (var sum = sure.Up + possible.Down; sum <= sure.Down + possible.Up; sum++)
+            {
+                findings.Keep(unknown.Value.Reach(sum - sure.Up - sure.Down) ? "acceptable" : "gap", Edn.None, (long)sum);
             }
         }
 

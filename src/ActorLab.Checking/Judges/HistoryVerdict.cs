@@ -33,12 +33,12 @@ public sealed record HistoryVerdict(string Judge, HistoryStanding Standing, stri
     /// <summary>Further remarks on the verdict, one sentence each.</summary>
     public Seq<string> Remarks { get; init; }
 
-    /// <summary>What some figures have counted, one by one. See <see cref="PlainOptions.KeepsCases"/>.</summary>
+    /// <summary>What the judge has found, one by one. See <see cref="PlainOptions.KeepsCases"/>.</summary>
     internal Seq<PlainCase> Cases { get; init; }
 }
 
-/// <summary>One thing that a figure counts.</summary>
-/// <param name="Figure">Such as <c>lost</c>.</param>
-/// <param name="Value">The element, the id or the answer.</param>
-/// <param name="Amount">For an element that is stable, its latency in microseconds; for a read, its index in the history.</param>
-internal readonly record struct PlainCase(string Figure, Edn Value, long Amount);
+/// <summary>One element, answer or violation.</summary>
+/// <param name="Kind">Such as <c>lost</c>.</param>
+/// <param name="Value">What it is about.</param>
+/// <param name="Amount">A stable element's latency in microseconds, a counter's sum, or an operation's index in the history.</param>
+internal readonly record struct PlainCase(string Kind, Edn Value, long Amount);

@@ -42,7 +42,8 @@ internal sealed class KeyLog(string key, PlainFindings findings)
                 { HasFailed: true } => "though its send failed",
                 _ => "before it was sent",
             };
-            Fault("never-sent", by, () => $"A {by.F} by {by.Who} returned {message} of {Name}, {why}.", message.Send);
+            Fault("never-sent", message.Send is { HasFailed: true } ? "G1a" : "never-sent", by,
+                () => $"A {by.F} by {by.Who} returned {message} of {Name}, {why}.", message.Send);
         }
 
         if (!_slots.TryGetValue(record.Offset, out var slot))
@@ -51,13 +52,15 @@ internal sealed class KeyLog(string key, PlainFindings findings)
             var first = message.First ??= slot;
             if (++message.Slots > Math.Max(message.Possible, 1))
             {
-                Fault("doubled", by, () => $"Message {message} of {Name} is doubled: {first.By.Who} saw it at offset {first.Offset}, "
+                Fault("doubled", "duplicate", by, () =>
+                    $"Message {message} of {Name} is doubled: {first.By.Who} saw it at offset {first.Offset}, "
                     + $"and {by.Who} at offset {record.Offset}.", message.Send, first.By);
             }
         }
         else if (slot.Message != message)
         {
-            Fault("overwritten", by, () => $"Offset {record.Offset} of {Name} has two messages: {slot.By.Who} saw {slot.Message} there, "
+            Fault("overwritten", "inconsistent-offsets", by, () =>
+                $"Offset {record.Offset} of {Name} has two messages: {slot.By.Who} saw {slot.Message} there, "
                 + $"and {by.Who} saw {message}.", slot.By);
         }
 
@@ -68,22 +71,25 @@ internal sealed class KeyLog(string key, PlainFindings findings)
     {
         if (now.Offset <= before.Offset)
         {
-            Fault("reordered", now.By, () => $"The sends by {now.By.Who} to {Name} are reordered: one got offset {before.Offset}, "
+            Fault("reordered", "nonmonotonic-send", now.By, () =>
+                $"The sends by {now.By.Who} to {Name} are reordered: one got offset {before.Offset}, "
                 + $"and the next {now.Offset}.", before.By);
         }
     }
 
     public void ComparePolls(Position before, Position now)
     {
+        var within = before.By.Place == now.By.Place ? "int-" : "";
         if (now.Offset <= before.Offset)
         {
-            Fault("reordered", now.By, () => $"The messages of {Name} are reordered: {now.By.Who} polled offset {before.Offset}, "
+            Fault("reordered", $"{within}nonmonotonic-poll", now.By, () =>
+                $"The messages of {Name} are reordered: {now.By.Who} polled offset {before.Offset}, "
                 + $"and then {now.Offset}.", before.By);
         }
         else if (now.Offset - 1 != before.Offset && _slots[Offsets[Array.BinarySearch(Offsets, before.Offset) + 1]] is var next
             && next.Offset < now.Offset)
         {
-            Fault("skipped", now.By, () =>
+            Fault("skipped", $"{within}poll-skip", now.By, () =>
                 $"Message {next.Message} of {Name} is {(next.PolledBy is null ? "lost" : "skipped")}: {next.By.Who} saw it at "
                 + $"offset {next.Offset}, but {now.By.Who} polled offset {before.Offset}, and then {now.Offset}.", next.By, before.By);
         }
@@ -104,12 +110,18 @@ internal sealed class KeyLog(string key, PlainFindings findings)
             }
             else if (later is { PolledBy: { } poll, Offset: var offset })
             {
-                Fault("lost", poll.End >= slot.By.End ? poll : slot.By,
+                Fault("lost", "lost-write", poll.End >= slot.By.End ? poll : slot.By,
                     () => $"{Lost(slot)}, but nobody polled it, and {poll.Who} polled offset {offset}.", slot.By, poll);
             }
             else if (atEnd is { } last && last.Start > slot.By.End)
             {
-                Fault("lost", last, () => $"{Lost(slot)}, but {last.Who} polled to the end without finding it.", slot.By);
+                Fault("lost", "unseen", last,
+                    () => $"{Lost(slot)}, but {last.Who} polled to the end without finding it.", slot.By);
+            }
+            else if (findings.Minds("unseen", usually: false))
+            {
+                Fault("unseen", "unseen", slot.By, () => $"Message {slot.Message} of {Name} was never polled, though its send by "
+                    + $"{slot.By.Who} was acknowledged at offset {slot.Offset}.");
             }
             else
             {
@@ -123,9 +135,16 @@ internal sealed class KeyLog(string key, PlainFindings findings)
 
     private Message MessageOf(Edn value) => _messages.GetValueOrDefault(value.Id()) ?? (_messages[value.Id()] = new Message(value));
 
-    private void Fault(string figure, PlainOperation culprit, Func<string> sentence, params PlainOperation?[] witnesses)
+    /// <summary>The kind is Jepsen's name for it.</summary>
+    private void Fault(string figure, string kind, PlainOperation culprit, Func<string> sentence, params PlainOperation?[] witnesses)
     {
+        if (!findings.Minds(kind))
+        {
+            return;
+        }
+
         findings.Count(figure);
+        findings.Keep(kind, new Edn.Atom(key), culprit.Place);
         if (findings.IsFirst(culprit))
         {
             findings.Fault(culprit, sentence(), witnesses);

@@ -32,9 +32,15 @@ internal sealed class PlainFindings(PlainOptions options)
     public void Count(string figure, Edn value, long amount = 0)
     {
         Count(figure);
+        Keep(figure, value, amount);
+    }
+
+    /// <summary>See <see cref="HistoryVerdict.Cases"/>.</summary>
+    public void Keep(string kind, Edn value, long amount = 0)
+    {
         if (options.KeepsCases)
         {
-            _cases.Add(new PlainCase(figure, value, amount));
+            _cases.Add(new PlainCase(kind, value, amount));
         }
     }
 

@@ -20,7 +20,7 @@ public sealed record PlainOptions
     /// <summary>False if the times give only the order of events, so that latencies mean nothing.</summary>
     internal bool HasTimes { get; init; } = true;
 
-    /// <summary>The only kinds of violation that count, named as the judge's figures are; null for the usual ones.</summary>
+    /// <summary>The only kinds of violation that count, by the judge's names for them; null for the usual ones.</summary>
     internal string[]? Only { get; init; }
 
     /// <summary>Whether the last read of a set decides what is lost even if there are final reads, as in Jepsen.</summary>

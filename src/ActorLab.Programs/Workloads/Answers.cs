@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
@@ -89,6 +90,16 @@ internal static class Answers
         json.ValueKind == JsonValueKind.Number && json.TryGetInt64(out var number) ? new Edn.Whole(number)
         : JsonMarshal.GetRawUtf8Value(json).Length <= MaxValueBytes ? PlainValue.Of(json)
         : throw json.IsNot($"a value of at most {MaxValueBytes:N0} bytes");
+
+    /// <summary>A value for the judges that compare texts. A string keeps its quotes, because "3" is not 3. Null for null.</summary>
+    public static string? Text(this JsonElement json) =>
+        json.ValueKind == JsonValueKind.Number && json.TryGetInt32(out var number) ? number.ToString(CultureInfo.InvariantCulture)
+        : json.Value() is Edn.Nil ? null
+        : json.GetRawText();
+
+    /// <summary>A list of exactly so many items.</summary>
+    public static JsonElement Tuple(this JsonElement json, int length, string form) =>
+        json.ValueKind == JsonValueKind.Array && json.GetArrayLength() == length ? json : throw json.IsNot(form);
 
     public static FormatException IsNot(this JsonElement json, string expected)
     {

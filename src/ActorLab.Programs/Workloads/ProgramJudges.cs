@@ -6,7 +6,7 @@ using ActorLab.Lab;
 namespace ActorLab.Programs;
 
 /// <summary>
-/// The judges of a workload. Maelstrom's come first. The stricter ones speak only if none of those has found something, so that a failure
+/// The judges of a workload. Maelstrom's come first. A stricter one speaks only if none before it has found anything, so that a failure
 /// is reported once, and is said to go beyond Maelstrom only if Maelstrom would have let the run pass.
 /// </summary>
 internal static class ProgramJudges
@@ -17,18 +17,25 @@ internal static class ProgramJudges
 
     public static Seq<JudgeOfRun> Of(ProgramWorkload workload)
     {
-        var judged = new ConditionalWeakTable<History, RunFinding[]>();
-        var count = workload.Options.Availability is null ? 2 : 3;
-        Seq<Claim> stricter = workload.Options.IsStrict ? [.. workload.Stricter, new(WellFormed, JudgeForm)] : [];
+        Seq<Claim> stricter = workload.Options.IsStrict ? [new(WellFormed, JudgeForm), .. workload.Stricter] : [];
+        var (judged, hasShare) = (new ConditionalWeakTable<History, List<RunFinding>>(), workload.Options.Availability is not null);
         return
         [
-            .. Enumerable.Range(0, count).Select<int, JudgeOfRun>(i => (history, stopped) => AsMaelstrom(history, stopped)[i]),
-            .. stricter.Select<Claim, JudgeOfRun>(claim => (history, stopped) =>
-                GoBeyond(claim, AsMaelstrom(history, stopped), history, stopped)),
+            .. Enumerable.Range(0, (hasShare ? 3 : 2) + stricter.Count)
+                .Select<int, JudgeOfRun>(i => (history, stopped) => judged.GetValue(history, _ => JudgeAll(history, stopped))[i]),
         ];
 
-        RunFinding[] AsMaelstrom(History history, CancellationToken stopped) => judged.GetValue(
-            history, _ => [Judge(workload.Claim, history, stopped), JudgeStats(workload, history), JudgeShare(workload, history)]);
+        List<RunFinding> JudgeAll(History history, CancellationToken stopped)
+        {
+            List<RunFinding> findings = [Judge(workload.Claim, history, stopped), JudgeStats(workload, history)];
+            findings.AddRange(workload.Options.Availability is { } least ? [JudgeShare(least, history)] : []);
+            foreach (var claim in stricter)
+            {
+                findings.Add(GoBeyond(claim, findings, history, stopped));
+            }
+
+            return findings;
+        }
     }
 
     /// <summary>As Maelstrom computes it, in single precision.</summary>
@@ -57,10 +64,10 @@ internal static class ProgramJudges
         }
     }
 
-    private static RunFinding GoBeyond(Claim claim, RunFinding[] usual, History history, CancellationToken stopped)
+    private static RunFinding GoBeyond(Claim claim, List<RunFinding> earlier, History history, CancellationToken stopped)
     {
         var name = ProgramWorkload.Beyond(claim.Name);
-        if (Array.Find(usual, one => one.Verdict == RunVerdict.Broken) is { } broken)
+        if (earlier.Find(one => one.Verdict == RunVerdict.Broken) is { } broken)
         {
             return new(name, Basis.Clients, RunVerdict.NotReached, $"Not judged, because {broken.Name} is broken.");
         }
@@ -78,10 +85,10 @@ internal static class ProgramJudges
             : new(Stats, Basis.Clients, RunVerdict.Holds, $"Each succeeded at least once: {string.Join(", ", kinds.Select(one => one.Key))}.");
     }
 
-    private static RunFinding JudgeShare(ProgramWorkload workload, History history)
+    private static RunFinding JudgeShare(double least, History history)
     {
         var (all, others) = (history.Operations.Count, history.Operations.Where(one => one.Outcome != Outcome.Ok).ToList());
-        if (all == 0 || workload.Options.Availability is not { } least)
+        if (all == 0)
         {
             return new(Availability, Basis.Clients, RunVerdict.NotReached, "There was no operation.");
         }

@@ -1,4 +1,5 @@
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Programs;
 
@@ -10,8 +11,15 @@ internal static class ProgramWorkloads
     private static readonly OrderedDictionary<string, Func<WorkloadOptions, ProgramWorkload>> Known = new()
     {
         ["echo"] = options => new EchoWorkload(options),
+        ["unique-ids"] = options => new UniqueIdsWorkload(options),
         ["broadcast"] = options => new BroadcastWorkload(options),
         ["g-set"] = options => new SetWorkload(options),
+        ["g-counter"] = options => new CounterWorkload(options, mayShrink: false),
+        ["pn-counter"] = options => new CounterWorkload(options, mayShrink: true),
+        ["kafka"] = options => new KafkaWorkload(options),
+        [Usual] = options => new LinKvWorkload(options),
+        ["txn-list-append"] = options => new TxnWorkload(options, TxnStepKind.Append),
+        ["txn-rw-register"] = options => new TxnWorkload(options, TxnStepKind.Write),
     };
 
     public static IEnumerable<string> Names => Known.Keys;

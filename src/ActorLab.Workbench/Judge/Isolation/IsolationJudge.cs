@@ -36,9 +36,15 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         Covers = operation => guarantee.TxnOf is not { } txnOf || txnOf(operation) is not null,
     };
 
-    public override Examined Examine(History history, CancellationToken stopped = default)
+    public override Examined Examine(History history, CancellationToken stopped = default) =>
+        Examine(history, usual => usual with { TimeLimit = TimePerReport, Cancellation = stopped }, TimeForFirst);
+
+    /// <param name="history">Of a run.</param>
+    /// <param name="adjust">Changes how the checker works.</param>
+    /// <param name="timeForFirst">For finding the first violation among several.</param>
+    public Examined Examine(History history, Func<IsolationOptions, IsolationOptions> adjust, TimeSpan timeForFirst)
     {
-        var (options, level) = (_options with { TimeLimit = TimePerReport, Cancellation = stopped }, guarantee.Level);
+        var (options, level) = (adjust(_options), guarantee.Level);
         var all = history.Operations.Select(one => (Txn: TxnOf(one), Given: one)).ToList();
         var places = Enumerable.Range(0, all.Count).Where(i => all[i].Txn is not null).ToList();
         var (transactions, judged) =
@@ -59,7 +65,8 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
             return new Examined(doubt is null && result!.Judged > 0 ? holds : verdict, judged, words, ReportPart.Empty);
         }
 
-        (result, _) = Earliest(transactions, result, options with { TimeLimit = TimeForFirst }, TimeForFirst);
+        var whole = result;
+        (result, _) = Earliest(transactions, result, options with { TimeLimit = timeForFirst }, timeForFirst);
         var anomaly = result.Anomalies.First(one => level.Implies(one.RulesOut));
         var proof = anomaly.Transactions.OrderBy(txn => transactions.Operations[txn].CompletedAt ?? long.MinValue)
             .TakeLast(IsolationReport.MaxShown).ToList();
@@ -71,6 +78,11 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
                 + $"{(anomaly.CommonName is { } name ? $" ({name})" : "")}, which {level} forbids.",
             At = last.CompletedAt ?? last.InvokedAt,
             Proof = [.. proof.Select(txn => places[txn])],
+            Cases =
+            [
+                .. whole.Anomalies.Where(one => level.Implies(one.RulesOut))
+                    .Select(one => new PlainCase(one.Name, new Edn.Atom(Explanation(one)), 0)),
+            ],
         };
         return new Examined(
             verdict, judged, words, IsolationPage.Cycles(new IsolationReport(new FileHistory(transactions, []), result, null), anomaly));
@@ -142,12 +154,14 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
     {
         var (result, at) = Earliest(history, whole, _options, TimeSpan.MaxValue);
         var anomaly = result.Anomalies.First(one => guarantee.Level.Implies(one.RulesOut));
-        var cycles = anomaly.Cycles.Select((cycle, i) => $"{IsolationReport.CaseOf(anomaly, i)} {string.Join("; ", IsolationReport.StepsOf(cycle))}.".TrimStart());
         var names = IsolationReport.Abridged(
             anomaly.Transactions, txn => $"{Anomaly.NameOf(txn)} is operation {history.Operations[txn].Number} of {history.Operations[txn].Client}");
-        return new HistoryFault(
-            string.Join(' ', [$"{IsolationReport.TitleOf(anomaly)}.", anomaly.Summary, .. cycles, $"{string.Join(", ", names)}."]), at);
+        return new HistoryFault($"{IsolationReport.TitleOf(anomaly)}. {Explanation(anomaly)} {string.Join(", ", names)}.", at);
     }
+
+    private static string Explanation(Anomaly anomaly) => string.Join(' ', anomaly.Cycles
+        .Select((cycle, i) => $"{IsolationReport.CaseOf(anomaly, i)} {string.Join("; ", IsolationReport.StepsOf(cycle))}.".TrimStart())
+        .Prepend(anomaly.Summary));
 
     /// <summary>Forgets the later completions. A transaction of unknown outcome matters only if its writes were read.</summary>
     private static History Until(History history, long time) =>

@@ -1,0 +1,18 @@
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Programs;
+
+internal sealed class UniqueIdsWorkload(WorkloadOptions options) : ProgramWorkload(options)
+{
+    private static readonly AnswerField Id = new("id", "\"any JSON\"");
+    private static readonly PlainCall Generate = new("generate");
+
+    public override string Promise => "No id is handed out twice, by any node.";
+
+    public override Claim Claim => Claim.Plain("Unique Ids", "unique-ids", new());
+
+    protected override Call Draw(Address client, Random dice) =>
+        Ask(client, Generate, new() { ["type"] = "generate" }, Id, id => new(Outcome.Ok, id.Value()));
+}
