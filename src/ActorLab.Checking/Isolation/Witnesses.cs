@@ -25,7 +25,7 @@ internal sealed class Witnesses(History history, IsolationOptions options)
         // A write follows the version that its own transaction read. Every write follows the initial one, which needs no proof.
         { Kind: DependencyKind.ReadWrite, Earlier: { } read, Later.Kind: TxnStepKind.Write } when read.Value != options.Initial(read.Key) =>
             ReadsOf(edge.To).Where(own => own.Key == read.Key && own.Value == read.Value).Select(own => new Citation(edge.To, own, [])).FirstOrDefault(),
-        _ => null,
+        _ => edge.Witness,
     };
 
     /// <summary>The first of the longest reads of a list is the one that gave the order of its versions.</summary>

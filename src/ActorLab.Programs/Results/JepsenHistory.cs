@@ -33,7 +33,8 @@ internal sealed class JepsenHistory
             {
                 var end = _events.IndexOf((at, true, before), i);
                 _events.RemoveAt(end);
-                _events.Insert(i, (at, isEnd, place) = (at, true, before));
+                (isEnd, place) = (true, before);
+                _events.Insert(i, (at, isEnd, place));
             }
 
             _completions[place] = i;
