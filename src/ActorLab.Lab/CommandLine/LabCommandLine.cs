@@ -23,6 +23,8 @@ public static class LabCommandLine
         ["check"] = known => CheckCommand.Build(known),
         ["simulate"] = known => SimulateApp.AddTo(SimulateCommand.Build(known, SpreadLab.ForSeeds)),
         ["test"] = _ => TestCommand.Build(),
+        [MaelstromCommand.Name] = _ => MaelstromCommand.Build(),
+        ["glomers"] = _ => GlomersCommand.Build(),
         ["replay"] = _ => ReplayApp.AddTo(ReplayCommand.Build(AlgorithmIndex.Recorded, new StagedRun(AlgorithmIndex.Recorded).Run)),
         ["replay-game"] = _ => ReplayGameCommand.Build(),
         ["mutants"] = known => MutantsCommand.Build(known, SpreadLab.ForMutants),
@@ -41,6 +43,7 @@ public static class LabCommandLine
     public static async Task<int> Run(IReadOnlyList<string> arguments, TextWriter error)
     {
         ParseResult? parsed = null;
+        var badInput = arguments is [MaelstromCommand.Name, ..] ? MaelstromCommand.BadArguments : ExitCode.BadInput;
         try
         {
             if (arguments is [PbmCommand.Name, ..])
@@ -60,7 +63,7 @@ public static class LabCommandLine
             parsed = root.Parse(arguments.Count == 0 ? ["--help"] : ProgramSwitches.Fold(arguments));
             if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
             {
-                return Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), ExitCode.BadInput);
+                return Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), badInput);
             }
 
             // Termination is the commands' own business: `up` has nodes to end first.
@@ -82,7 +85,7 @@ public static class LabCommandLine
         }
         catch (Exception e) when (e is BadInput or NoCodecException)
         {
-            return Fail(error, (parsed is null ? null : Refusals.WrongFile(parsed)) ?? e.Message, ExitCode.BadInput);
+            return Fail(error, (parsed is null ? null : Refusals.WrongFile(parsed)) ?? e.Message, badInput);
         }
         catch (CommandFailed e)
         {
@@ -98,7 +101,7 @@ public static class LabCommandLine
         }
         catch (UnauthorizedAccessException e)
         {
-            return Fail(error, $"Permission denied: {e.Message}", ExitCode.BadInput);
+            return Fail(error, $"Permission denied: {e.Message}", badInput);
         }
     }
 
@@ -130,7 +133,8 @@ public static class LabCommandLine
             + "  lab up --detach; pbm raft status; lab down\n"
             + "  lab check single-decree-paxos --lossy\n"
             + "  lab simulate raft --faults all --runs 100\n"
-            + "  lab test raft --time 20s    real processes under faults, judged\n\n"
+            + "  lab test raft --time 20s    real processes under faults, judged\n"
+            + "  lab maelstrom test -w echo --bin ./node    your program, in any language\n\n"
             + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, test, replay), a failing history (judge) or a "
             + "surviving mutant. 3 means undecided: a bound was hit (check), time or evidence was lacking (judge), the run was interrupted (simulate, "
             + "mutants), the violation did not recur (replay --on-cluster), or the memory ran out. Each command's --help says more.");

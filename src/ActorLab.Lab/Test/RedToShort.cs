@@ -23,7 +23,7 @@ internal sealed class RedToShort(ITestHost host, TestRequest request, TimeSpan l
         failed = failed with
         {
             Shorter = fewer is null ? null : new ShorterRun(fewer.Count, Path.Combine(failed.Folder!, ShortFolder)),
-            Replay = request.App is not null ? null : InSimulator(failed, [.. new[] { fewer, whole }.OfType<FewerFaults.Trial>()], stopped),
+            Replay = request is not { App: null, Program: null } ? null : InSimulator(failed, [.. new[] { fewer, whole }.OfType<FewerFaults.Trial>()], stopped),
         };
         TestFolder.WriteResult(failed);
         return failed;

@@ -45,13 +45,13 @@ internal static class TestCommand
     {
         var command = new Command(
             "test",
-            "Run an algorithm, or your application with --app, on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
+            "Run an algorithm, your application with --app, or your program in any language with --bin, on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
             + "The faults have the names that lab simulate --help lists, except those of disks. all means all that the algorithm promises to survive. "
             + "An application also has journal.slow, journal.fail, crash.write and stop.\n\n"
             + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, something could not be judged, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
-            .. AppSwitches.All, Store, Settings])
+            .. AppSwitches.All, Store, Settings, .. ProgramSwitches.OfNodes])
         {
             command.Options.Add(option);
         }
@@ -73,8 +73,10 @@ internal static class TestCommand
 
         var (request, junit) = (RequestOf(parsed), Given(parsed, JUnit));
         var shrinkTime = parsed.GetRequiredValue(ShrinkTime) is "0" or "0s" ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, parsed.GetRequiredValue(ShrinkTime));
-        var retries = request.App is null && TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => IsGiven(parsed, option));
-        await using var host = request.App is null ? HostOf(parsed) : new AppTestLab(StoreOf(parsed));
+        var retries = request is { App: null, Program: null } && TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => IsGiven(parsed, option));
+        await using var host = request.Program is not null ? new ProgramTestLab(view)
+            : request.App is not null ? new AppTestLab(StoreOf(parsed))
+            : HostOf(parsed);
         if (junit is not null)
         {
             WholeFile.Try(junit, JUnitFile.What);
@@ -144,6 +146,13 @@ internal static class TestCommand
 
     private static TestRequest RequestOf(ParseResult parsed)
     {
+        var nodes = Enumerable.Range(1, parsed.GetValue(Nodes) ?? new TestForm().Nodes).Select(number => new NodeId($"n{number}"));
+        var program = ProgramSwitches.Read(parsed, [.. nodes], [Set, Against, Data, Port, Store, Settings, Recovery, .. AppSwitches.All]);
+        if (program is not null && parsed.GetValue(Name) is { } word)
+        {
+            throw new BadInput($"lab test takes an algorithm or --bin, not both. If \"{SafeText.Shorten(word, 60)}\" is for the program, put -- before it.");
+        }
+
         var app = AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), [Set, Against, Data, Port]);
         if (app is null ? IsGiven(parsed, Store) || IsGiven(parsed, Settings) : parsed.GetValue(Name) is not null)
         {
@@ -152,13 +161,13 @@ internal static class TestCommand
                 : "lab test takes an algorithm or --app, not both.");
         }
 
-        var name = app is not null ? Path.GetFileNameWithoutExtension(Path.TrimEndingDirectorySeparator(app.Apps[0])) : parsed.GetValue(Name) ?? throw new BadInput($"lab test needs the name of an algorithm. Known: {string.Join(", ", AlgorithmIndex.FormNames)}.");
-        var seed = long.TryParse(parsed.GetRequiredValue(Seed), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
+        var name = program is not null ? program.Options.Name : app is not null ? Path.GetFileNameWithoutExtension(Path.TrimEndingDirectorySeparator(app.Apps[0])) : parsed.GetValue(Name) ?? throw new BadInput($"lab test needs the name of an algorithm. Known: {string.Join(", ", AlgorithmIndex.FormNames)}.");
+        var seed = SeedOf(parsed.GetRequiredValue(Seed));
         return new TestRequest(name, parsed.GetRequiredValue(Set), seed, TimeOf(Time.Name, parsed.GetRequiredValue(Time)))
         {
             App = app,
+            Program = program is null ? null
+                : program with { Options = program.Options with { Concurrency = parsed.GetValue(Clients) ?? program.Options.Concurrency } },
             Faults = Given(parsed, Faults),
             Plan = Given(parsed, Plan) is { } plan ? Path.GetFullPath(plan) : null,
             Against = !parsed.GetRequiredValue(Against) ? []
@@ -174,6 +183,10 @@ internal static class TestCommand
     private static bool IsGiven(ParseResult parsed, Option option) => parsed.GetResult(option) is { Implicit: false };
 
     private static string? Given(ParseResult parsed, Option<string> option) => IsGiven(parsed, option) ? parsed.GetRequiredValue(option) : null;
+
+    internal static long SeedOf(string text) => long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var seed)
+        ? seed
+        : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(text, 60)}\".");
 
     internal static TimeSpan TimeOf(string name, string text) => Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestTime
         ? time

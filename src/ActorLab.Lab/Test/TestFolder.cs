@@ -20,7 +20,7 @@ internal static class TestFolder
 
     /// <summary>Makes sure that runs can be written, before the work for them is done.</summary>
     /// <exception cref="BadInput">They cannot.</exception>
-    public static void Try(string root)
+    public static void Try(string root, string option = "--out")
     {
         var trial = Path.Combine(root, $".trial-{Environment.ProcessId}");
         try
@@ -37,7 +37,7 @@ internal static class TestFolder
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BadInput($"Runs cannot be kept in {SafeText.Shorten(root, 200)} ({e.Message.Replace(trial, root, StringComparison.Ordinal)}): name another folder with --out.");
+            throw new BadInput($"Runs cannot be kept in {SafeText.Shorten(root, 200)} ({e.Message.Replace(trial, root, StringComparison.Ordinal)}): name another folder with {option}.");
         }
     }
 

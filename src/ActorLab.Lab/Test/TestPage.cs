@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Programs;
 using static ActorLab.Lab.ReportPart;
 
 namespace ActorLab.Lab;
@@ -21,10 +22,15 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     /// <summary>Lines from the start of the nodes explain a failure at the start of the run.</summary>
     private const long LogLeadMicros = 2_000_000;
 
+    /// <summary>For a program: the messages and the lines of logs that led to the failure.</summary>
+    public IReadOnlyList<StoryLine> Story { get; init; } = [];
+
     public ReportPage ToPage() => new(
         $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
         Section("", Paragraph(Cell.Strong("Promise. "), Record.Promise), Paragraph(Cell.Strong("Operations. "), $"{TestView.OperationsOf(Record)}."),
-            Paragraph(Cell.Strong("Faults. "), $"{TestView.FaultsOf(Record)}."), Plots(TestPlots.Of(Result))),
+            Paragraph(Cell.Strong("Faults. "), $"{TestView.FaultsOf(Record)}."),
+            Record.Program is { } program ? Of(program) : Empty, Plots(TestPlots.Of(Result))),
+        Story.Count > 0 ? Section("The messages that led to it, and what the nodes logged", StoryOf(Story)) : Empty,
         Record.Simulation is { Story.Count: > 0 } simulation ? Section("What happened", StoryOf(simulation.Story)) : Empty,
         Result.Failure is { } failure ? Around(failure) : Empty,
         Picture is null ? Empty : Section(Record.Simulation is null ? "The space-time diagram at that moment" : "The space-time diagram", DiagramHtml.Embedded(Picture)),
@@ -54,6 +60,31 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     private static ReportPart StoryOf(IReadOnlyList<string> story) => Table(new Output.Table(
         [Column.Right("time"), "event"],
         [.. story.Select(line => line.Trim().Split("  ", 2)).Select(parts => new Cell[] { parts.Length > 1 ? parts[0] : "", parts[^1] })]));
+
+    private static ReportPart StoryOf(IReadOnlyList<StoryLine> story) => Table(new Output.Table(
+        [Column.Right("time (s)"), "who", "what"],
+        [
+            .. story.Select(line => new Cell[]
+            {
+                $"{line.At / 1e6:0.000}", line.Who.Replace(' ', '\u00a0'),
+                line.Mark switch
+                {
+                    StoryMark.Culprit => Cell.Bad(line.What),
+                    StoryMark.Lost or StoryMark.Fault => Cell.Warn(line.What),
+                    StoryMark.Log => Cell.Dim(line.What),
+                    _ => line.What,
+                },
+            }),
+        ]));
+
+    private static ReportPart Of(ProgramRecord program) => Join(
+    [
+        Paragraph(Cell.Strong("Messages. "), $"{program.Messages}."),
+        Paragraph(
+            Cell.Strong("Seed. "),
+            "It fixes the requests, the faults and the latencies. The programs' own timing is not fixed, so another run may end otherwise."),
+        .. program.Warnings.Select(warning => Paragraph(Cell.Warn(warning))),
+    ]);
 
     private static Cell[] RowOf(RunFinding finding) =>
     [
@@ -113,6 +144,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         var shown = node.Where(line => line.At <= until).TakeLast(MaxLogLines).ToList();
         return Log(
             $"{node.Key}: {(shown.Count < node.Count() ? $"{shown.Count} of " : "")}{Counted.Of(node.Count(), "line")}",
-            shown.Select(line => $"{(line.At - Result.Began) / 1e6,8:0.000}  {line.Level,-5}  {line.Source}  {SafeText.Shorten(line.Text, 5 * MaxLetters)}"));
+            shown.Select(line => $"{(line.At - Result.Began) / 1e6,8:0.000}  "
+                + (line.Level.Length > 0 ? $"{line.Level,-5}  {line.Source}  " : "") + SafeText.Shorten(line.Text, 5 * MaxLetters)));
     }
 }

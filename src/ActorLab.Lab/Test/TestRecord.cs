@@ -52,6 +52,10 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AppRecord? Application { get; init; }
 
+    /// <summary>Null unless a program in any language was tested.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ProgramRecord? Program { get; init; }
+
     /// <summary>Of a simulated run: equal for two runs only if they took the same steps.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? TraceHash { get; init; }
@@ -112,6 +116,22 @@ internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, st
 /// <summary>What the lab changed in an application, what it warned of, and what the application's resolver decided during the run.</summary>
 internal sealed record AppRecord(
     IReadOnlyDictionary<string, string> Overrides, IReadOnlyList<string> Warnings, IReadOnlyList<string> Decisions);
+
+/// <param name="Messages">How many there were, in words.</param>
+/// <param name="Router">What it cost, in words.</param>
+/// <param name="Warnings">What was wrong, and is no verdict.</param>
+/// <param name="Story">The last of what led to the failure, a line each.</param>
+internal sealed record ProgramRecord(string Messages, string Router, IReadOnlyList<string> Warnings, IReadOnlyList<string> Story)
+{
+    /// <summary>Between servers, as Maelstrom counts them; null without operations.</summary>
+    public double? MessagesPerOperation { get; init; }
+
+    /// <summary>Of a set; null for other workloads.</summary>
+    public long? StableMedianMillis { get; init; }
+
+    /// <inheritdoc cref="StableMedianMillis"/>
+    public long? StableMaxMillis { get; init; }
+}
 
 /// <param name="Steps">How many the run took.</param>
 /// <param name="VirtualSeconds">With the start of the nodes and the last reads.</param>

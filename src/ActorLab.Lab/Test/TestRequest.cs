@@ -34,6 +34,10 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
     /// <summary>Null for an algorithm.</summary>
     public AppRequest? App { get; init; }
 
+    /// <summary>Null unless a program in any language is tested.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public ProgramRequest? Program { get; init; }
+
     /// <summary>Whether the application's journal is in PostgreSQL. Its connection string may hold a password, and is not kept.</summary>
     public bool UsesPostgres { get; init; }
 
@@ -69,10 +73,8 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
             ("--store", UsesPostgres ? "postgres" : null), ("--nodes", Nodes), ("--faults", Faults), ("--plan", ShownPlan ?? Plan), ("--time", Durations.Format(Time)), ("--rate", Rate), ("--clients", Clients),
             ("--recovery", Recovery is { } limit ? Durations.Format(limit) : null), ("--seed", Seed),
         ];
-        return
-        [
-            "lab", "test", .. App?.Words() ?? [Name], .. Against,
-            .. switches.Where(one => one.Value is not null).SelectMany(one => new[] { one.Name, Convert.ToString(one.Value, CultureInfo.InvariantCulture)! }),
-        ];
+        var given = switches.Where(one => one.Value is not null)
+            .SelectMany(one => new[] { one.Name, Convert.ToString(one.Value, CultureInfo.InvariantCulture)! });
+        return ["lab", "test", .. Program?.Around(given) ?? [.. App?.Words() ?? [Name], .. Against, .. given]];
     }
 }

@@ -45,7 +45,19 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         if (text.Length > 0 && (!_since.IsRunning || _since.Elapsed >= _between))
         {
             _since.Restart();
-            renderer.Show(new Output.Progress(text));
+            lock (_output)
+            {
+                renderer.Show(new Output.Progress(text));
+            }
+        }
+    }
+
+    /// <summary>Safe for any thread.</summary>
+    public void Tell(string text, Tone tone = Tone.Warn)
+    {
+        lock (_output)
+        {
+            _output.Line(text, tone);
         }
     }
 
@@ -58,6 +70,11 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
     {
         _output.Line($"{record.Name} on {Counted.Of(record.Nodes, "node")}, seed {record.Seed}: ", WordOf(record.Verdict));
         _output.Line(SafeText.Shorten(record.Sentence, MaxLetters), Tone.Strong);
+        foreach (var line in record.Program?.Story ?? [])
+        {
+            _output.Line(line);
+        }
+
         Row("promise", record.Promise);
         Row("operations", OperationsOf(record));
         Row("faults", FaultsOf(record));
@@ -74,6 +91,13 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
             application.Warnings.ToList().ForEach(warning => Row("warning", warning));
         }
 
+        if (record.Program is { } program)
+        {
+            Row("messages", program.Messages);
+            Row("router", program.Router);
+            program.Warnings.ToList().ForEach(warning => Row("warning", warning));
+        }
+
         Row("report", record.Folder is null ? "not written" : Shown(Path.Combine(record.Folder, TestFolder.Page)));
         Row("again", record.Command);
     }
@@ -84,7 +108,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         Row("shorter", record.Shorter is { } run
             ? $"it fails with {Counted.Of(run.Faults, "fault")} too: {Shown(Path.Combine(run.Folder, TestFolder.Page))}"
             : wasInterrupted ? interrupted : "no run with fewer faults failed");
-        if (record.Application is not null)
+        if (record.Application is not null || record.Program is not null)
         {
             return; // the simulator runs only roles
         }

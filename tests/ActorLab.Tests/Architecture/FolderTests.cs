@@ -11,7 +11,7 @@ public sealed class FolderTests
     private const string Program = "ActorLab.Lab";
 
     private static readonly string[] Projects =
-        ["ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits", "ActorLab.Applications", Program];
+        ["ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits", "ActorLab.Applications", "ActorLab.Programs", Program];
 
     private static readonly Lazy<IReadOnlyList<SourceUse>> Uses = new(() => SourceUses.In(Sources(), [.. Projects, "lab"]));
 

@@ -1,0 +1,138 @@
+using System.CommandLine;
+using ActorLab.Console;
+using ActorLab.Core;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>lab glomers</c>.</summary>
+internal static class GlomersCommand
+{
+    private const int Undecided = 3;
+    private const int MaxRemarkLetters = 70;
+
+    private static readonly Argument<string> Name = new("challenge")
+    {
+        Arity = ArgumentArity.ZeroOrOne,
+        Description = "Such as 3d; without one, all are listed",
+    };
+
+    /// <summary>They are passed on to each run.</summary>
+    private static readonly Option<string>[] Valued = [ProgramSwitches.Bin, MaelstromSwitches.Seed, MaelstromSwitches.Store];
+
+    public static Command Build()
+    {
+        var command = new Command(
+            "glomers",
+            "Run one of the Gossip Glomers challenges on your program and check its limits, or show which are passed.\n\n"
+            + "Exit code: 0 passed; 1 not passed; 2 bad input; 3 undecided.") { Name };
+        foreach (var option in (Option[])[.. Valued, ProgramSwitches.Lenient, ProgramSwitches.Arguments])
+        {
+            command.Options.Add(option);
+        }
+
+        command.SetAction(Run);
+        return command;
+    }
+
+    private static async Task<int> Run(ParseResult parsed)
+    {
+        var io = PbmIo.OfProcess();
+        var renderer = Renderers.For(io, json: false);
+        var (output, book) = (new OutputWriter(renderer.Show), new ChallengeBook(parsed.GetRequiredValue(MaelstromSwitches.Store)));
+        var (name, bin) = (parsed.GetValue(Name), parsed.GetValue(ProgramSwitches.Bin));
+        if (name is null && bin is null)
+        {
+            List(output, book);
+            return ExitCode.Success;
+        }
+
+        var names = Challenge.All.Select(one => one.Name).ToList();
+        var challenge = Challenge.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) ?? throw new BadInput(
+            name is null ? $"lab glomers needs a challenge: {string.Join(", ", names)}." : Suggest.Unknown("challenge", name, names));
+        if (bin is null)
+        {
+            throw new BadInput($"lab glomers {challenge.Name} needs --bin, the program that each node runs.");
+        }
+
+        using var signals = new StopSignals();
+        var (verdict, remark) = await Try(challenge, parsed, new TestView(renderer, io.OutIsTerminal), signals.Token).ConfigureAwait(false);
+        output.Line($"Challenge {challenge.Name} is ", verdict switch
+        {
+            RunVerdict.Holds => Cell.Good("passed."),
+            RunVerdict.Broken => Cell.Bad("not passed."),
+            _ => Cell.Warn("undecided."),
+        });
+        if (verdict == RunVerdict.Undecided)
+        {
+            return Undecided;
+        }
+
+        book.Note(challenge, new Attempt(verdict == RunVerdict.Holds, DateTimeOffset.Now, bin, remark));
+        return verdict == RunVerdict.Holds ? ExitCode.Success : ExitCode.Failed;
+    }
+
+    /// <summary>It stops at the first run that is not valid, or misses a limit.</summary>
+    private static async Task<(RunVerdict, string Remark)> Try(Challenge challenge, ParseResult parsed, TestView view, CancellationToken stopped)
+    {
+        string[] given =
+        [
+            .. Valued.Where(option => parsed.GetResult(option) is { Implicit: false })
+                .SelectMany(option => new[] { option.Name, parsed.GetRequiredValue(option) }),
+            .. parsed.GetRequiredValue(ProgramSwitches.Lenient) ? [ProgramSwitches.Lenient.Name] : Seq<string>.Empty,
+            .. ProgramSwitches.ArgumentsIn(parsed).Select(ProgramSwitches.Folded),
+        ];
+        string? figures = null;
+        foreach (var flags in challenge.Runs)
+        {
+            var order = MaelstromSwitches.Read(MaelstromSwitches.AddTo(new Command("test")).Parse([.. flags.Split(' '), .. given]), view);
+            await order.Lab.Build(order.Request, view.Progress, stopped).ConfigureAwait(false);
+            view.Tell($"Challenge {challenge.Name}, {challenge.Title}: {flags}", Tone.Strong);
+            order.Lab.Warnings.ToList().ForEach(warning => view.Tell(warning));
+            TestRecord record;
+            try
+            {
+                record = await MaelstromCommand.Test(order, 0, view, stopped).ConfigureAwait(false);
+            }
+            catch (CommandFailed e)
+            {
+                Array.ForEach(e.Message.Split('\n'), line => view.Tell(line, Tone.Bad));
+                return (stopped.IsCancellationRequested ? RunVerdict.Undecided : RunVerdict.Broken, e.Message.Split('\n')[0]);
+            }
+
+            view.Show(record);
+            var limits = figures is null && record.Verdict == RunVerdict.Holds ? challenge.Check(record.Program!).ToList() : [];
+            limits.ForEach(limit => view.Tell($"{(limit.IsMet ? "met" : "missed"),-12}{limit.Text}", limit.IsMet ? Tone.Good : Tone.Bad));
+            view.Tell("");
+            if (record.Verdict != RunVerdict.Holds || limits.Exists(limit => !limit.IsMet))
+            {
+                return limits.Count > 0 ? (RunVerdict.Broken, limits.Find(limit => !limit.IsMet).Text) : (record.Verdict, record.Sentence);
+            }
+
+            figures ??= FiguresOf(record.Program!);
+        }
+
+        return (RunVerdict.Holds, figures + (parsed.GetRequiredValue(ProgramSwitches.Lenient) ? "; lenient" : ""));
+    }
+
+    private static string FiguresOf(ProgramRecord run) => $"{run.MessagesPerOperation:0.#} messages an operation"
+        + (run.StableMedianMillis is { } median ? $"; median {median} ms, maximum {run.StableMaxMillis} ms" : "");
+
+    private static void List(OutputWriter output, ChallengeBook book)
+    {
+        var attempts = Challenge.All.Select(challenge => (Challenge: challenge, Last: book.Of(challenge))).ToList();
+        output.Table(
+            ["challenge", "about", "last attempt", "program", "remark"],
+            attempts.Select(one => new Cell[]
+            {
+                Cell.Strong(one.Challenge.Name), one.Challenge.Title,
+                one.Last is not { } last ? Cell.Dim("none")
+                : last.IsPassed ? Cell.Good($"passed {last.At:yyyy-MM-dd}")
+                : Cell.Bad($"failed {last.At:yyyy-MM-dd}"),
+                SafeText.Shorten(one.Last?.Bin ?? "", MaxRemarkLetters), SafeText.Shorten(one.Last?.Remark ?? "", MaxRemarkLetters),
+            }));
+        var next = attempts.FirstOrDefault(one => one.Last?.IsPassed != true).Challenge;
+        output.Line($"{attempts.Count(one => one.Last?.IsPassed == true)} of {attempts.Count} are passed."
+            + (next is null ? "" : $" Next: lab glomers {next.Name} --bin ./node"));
+    }
+}
