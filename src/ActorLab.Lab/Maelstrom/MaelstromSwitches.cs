@@ -126,10 +126,10 @@ internal static partial class MaelstromSwitches
         : null;
 
     private static Seq<string> KindsOf(string? text) =>
-        (text ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Distinct().ToSeq() is var kinds
+        (text ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) is var kinds
         && kinds.Except(RealTimeNemesis.KindsByTurns).FirstOrDefault() is { } unknown
             ? throw new BadInput($"{Suggest.Unknown("nemesis", unknown, RealTimeNemesis.KindsByTurns)} --faults has the lab's other faults.")
-            : kinds;
+            : [.. kinds.Distinct()];
 
     private static Seq<NodeId> NodesOf(ParseResult parsed)
     {

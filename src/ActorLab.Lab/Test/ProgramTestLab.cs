@@ -143,7 +143,7 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
     private static List<LogLine> LogsOf(ProgramResult run) =>
         [.. run.Router.Journal.Read().Where(one => one.Kind == TraceKind.Note).Select(one => new LogLine(one.At, one.From.Name, "", "", one.Text))];
 
-    /// <summary>The terminal gets the end of a log after an exit. Otherwise it gets the story, with fewer lines of logs if it is long.</summary>
+    /// <summary>The terminal gets the end of a log after an exit. Otherwise it gets the most telling lines of the story.</summary>
     private static List<string> Told(ProgramResult run, FailureStory? story)
     {
         if (run.Result.Failure?.Name == ProgramRunNodes.KeepRunning)
@@ -152,13 +152,14 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         }
 
         var lines = story?.Lines ?? [];
-        var shown = (lines.Count > ToldLines ? lines.Where(line => line.Mark != StoryMark.Log) : lines).ToList();
-        shown = shown.Count > ToldLines ? [.. shown[..(ToldLines / 2)], .. shown[^(ToldLines / 2)..]] : shown;
+        var shown = lines.GroupBy(line => line.Mark).OrderBy(same => same.Key)
+            .SelectMany(same => same.Key == StoryMark.Operation ? same.TakeLast(ToldLines / 2) : same.Take(ToldLines / 3))
+            .Take(ToldLines).OrderBy(line => line.At).ToList();
         var width = shown.Select(line => line.Who.Length).DefaultIfEmpty().Max();
         return
         [
             .. shown.Select(line => $"{line.At / 1e6,8:0.000} s  {line.Who.PadRight(width)}  {SafeText.Shorten(line.What, ToldLetters - width)}"),
-            .. shown.Count < lines.Count ? [$"            The report has {lines.Count - shown.Count} more lines."] : Seq<string>.Empty,
+            .. shown.Count < lines.Count ? [$"            The report has {Counted.Of(lines.Count - shown.Count, "more line")}."] : Seq<string>.Empty,
         ];
     }
 }

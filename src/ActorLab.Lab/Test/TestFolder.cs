@@ -69,6 +69,7 @@ internal static class TestFolder
         WritePlan(folder, plan);
         // Each judge's part of the history is a file that lab judge takes as it is.
         var judged = page.Result.Findings.Where(one => one.Evidence is not null).ToList();
+        judged = record.Program is null ? judged : [.. judged.Take(1)]; // all its judges read the same operations
         foreach (var (i, finding) in judged.Index())
         {
             var judge = finding.Evidence!.Verdict.Judge;

@@ -8,15 +8,18 @@ namespace ActorLab.Programs;
 /// <summary>One line of a story. Its time is in microseconds of the run.</summary>
 internal sealed record StoryLine(long At, string Who, string What, StoryMark Mark);
 
+/// <summary>From the most telling to the least.</summary>
 internal enum StoryMark
 {
-    Message,
-    Lost,
-    Log,
-    Fault,
-
     /// <summary>The answer that is impossible.</summary>
     Culprit,
+
+    /// <summary>Another request or answer of a client.</summary>
+    Operation,
+    Fault,
+    Lost,
+    Message,
+    Log,
 }
 
 /// <summary>
@@ -57,6 +60,7 @@ internal sealed class FailureStory
         List<JournalEntry> picked =
             [.. _all.Where(one => one.Kind == TraceKind.Note ? _lines.Contains((one.At, one.From)) : _messages.Contains(one.Message))];
         var faults = picked.Count == 0 ? [] : FaultsDuring(run.Struck, picked[0].At, picked[^1].At);
+        var concerned = proof.Select(one => one.Client.Node.Name).Append(node).ToHashSet();
         var picture = ProgramPicture.Of(title, picked, faults, _began);
         var last = picture.Events.LastOrDefault(one => one.Trace is { Kind: TraceKind.Deliver } trace && trace.Message == _culprit + 1);
         Picture = picture with
@@ -70,7 +74,7 @@ internal sealed class FailureStory
                     : Seq<string>.Empty,
             ],
         };
-        Lines = [.. LinesOf(picked).Concat(faults.Select(LineOf)).OrderBy(line => line.At)];
+        Lines = [.. LinesOf(picked).Concat(faults.Where(one => Concerns(one.Action, concerned, picked)).Select(LineOf)).OrderBy(line => line.At)];
     }
 
     public Picture Picture { get; }
@@ -112,6 +116,17 @@ internal sealed class FailureStory
 
         return shown;
     }
+
+    /// <summary>Cuts matter where a message was lost, and the other faults on the nodes that were asked.</summary>
+    private static bool Concerns(FaultAction fault, HashSet<string?> nodes, List<JournalEntry> picked) => fault switch
+    {
+        FaultAction.Crash crash => nodes.Contains(crash.Node.Name),
+        FaultAction.Restart restart => nodes.Contains(restart.Node.Name),
+        FaultAction.Pause pause => nodes.Contains(pause.Node.Name),
+        FaultAction.Resume resume => nodes.Contains(resume.Node.Name),
+        FaultAction.Cut or FaultAction.Flap or FaultAction.Heal => picked.Exists(one => one.Kind == TraceKind.Drop),
+        _ => fault is FaultAction.PowerCut,
+    };
 
     private StoryLine LineOf((long At, FaultAction Action) fault) =>
         new(fault.At - _began, "", SafeText.Shorten(FaultWords.Of(fault.Action), 120), StoryMark.Fault);
@@ -156,6 +171,6 @@ internal sealed class FailureStory
                 ? new StoryLine(one.At - _began, $"{one.From} → {one.To}", $"lost ({why}): {ProgramPicture.TextOf(one)}", StoryMark.Lost)
             : new StoryLine(
                 one.At - _began, $"{one.From} → {one.To}", ProgramPicture.TextOf(one),
-                one.Message == _culprit ? StoryMark.Culprit : StoryMark.Message));
+                one.Message == _culprit ? StoryMark.Culprit : IsOfServers(one) ? StoryMark.Message : StoryMark.Operation));
     }
 }

@@ -31,7 +31,7 @@ internal sealed class KeyValues
             return (this, Service.Unsupported("read, write and cas"));
         }
 
-        // Go's library leaves out what is empty, such as a null "from".
+        // As in Maelstrom, a value that is left out is null.
         if (!request.ContainsKey("key"))
         {
             return (this, Service.Error(MalformedRequest, $"{type} needs {string.Join(", ", needed)}"));

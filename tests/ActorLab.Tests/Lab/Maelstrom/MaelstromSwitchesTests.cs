@@ -1,0 +1,87 @@
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Programs;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Tests.Lab;
+
+public sealed class MaelstromSwitchesTests
+{
+    [Fact]
+    public void The_defaults_are_those_of_Maelstrom()
+    {
+        var order = Read("--bin x");
+        var options = order.Request.Program!.Options;
+
+        Assert.Equal(("lin-kv", "n1 n2 n3 n4 n5", 5), (options.Name, string.Join(' ', options.Nodes), options.Concurrency));
+        Assert.Equal((60, 5, 1), (order.Request.Time.TotalSeconds, order.Lab.Rate, order.Count));
+        Assert.Empty(order.Lab.PlanFor(order.Request).Schedule);
+    }
+
+    [Fact]
+    public void Flags_take_either_form_and_the_last_counts()
+    {
+        var order = Read("-w echo --workload=broadcast --bin=x first --nodes a,b --node-count=11 --concurrency 2n --rate 0.5 --latency 7 "
+            + "--latency-dist exponential --no-ssh --username me --seed 3 --nemesis kill,pause -- --help  @file");
+        var program = order.Request.Program!;
+
+        Assert.Equal(("broadcast", "n10", 22), (program.Options.Name, program.Options.Nodes[^1].Name, program.Options.Concurrency));
+        Assert.Equal(new Latency(TimeSpan.FromMilliseconds(7), LatencyShape.Exponential), program.Latency);
+        Assert.Equal(["first", "--help", "", "@file"], program.Arguments);
+        Assert.Contains(order.Lab.PlanFor(order.Request).Schedule, fault => fault.Action is FaultAction.Pause);
+        Assert.EndsWith("--nemesis kill,pause --seed 4 -- first --help '' @file", order.Run(1).Command().Replace("'@file'", "@file"));
+    }
+
+    [Fact]
+    public void A_flag_with_an_en_dash_goes_to_the_nodes_with_a_warning()
+    {
+        var order = Read("-w echo --bin x \u2013-nemesis partition");
+
+        Assert.Equal(["\u2013-nemesis", "partition"], order.Request.Program!.Arguments);
+        Assert.Empty(order.Lab.PlanFor(order.Request).Schedule);
+        Assert.Contains("You probably mean --nemesis.", Assert.Single(order.Lab.Warnings));
+    }
+
+    [Theory]
+    [InlineData("-w echo", "needs --bin")]
+    [InlineData("--bin x --node-cuont 3", "--node-count")]
+    [InlineData("--bin x -w kafak", "kafka")]
+    [InlineData("--bin x --time-limit 1.5", "--time-limit needs a whole number")]
+    [InlineData("--bin x --rate NaN", "--rate needs a number")]
+    [InlineData("--bin x --concurrency n", "--concurrency needs")]
+    [InlineData("--bin x --nemesis clock", "Unknown nemesis")]
+    [InlineData("--bin x --faults clock", "the machine's own clock")]
+    [InlineData("--bin x --nodes a,../b", "cannot name a node")]
+    [InlineData("--bin x -n a -n a", "named twice")]
+    [InlineData("--bin x --latency", "--latency needs a value")]
+    public async Task Bad_arguments_end_with_254(string line, string words)
+    {
+        var error = new StringWriter();
+
+        Assert.Equal(254, await LabCommandLine.Run(["maelstrom", "test", .. line.Split(' ')], error));
+        Assert.Contains(words, error.ToString().ReplaceLineEndings(" "));
+    }
+
+    [Fact]
+    public void The_flags_of_each_challenge_are_accepted() =>
+        Assert.All(Challenge.All.SelectMany(challenge => challenge.Runs), flags => Assert.Empty(Read($"{flags} --bin x").Request.Program!.Arguments));
+
+    [Theory]
+    [InlineData(29.9, 399L, 599L, 3)]
+    [InlineData(30.0, 400L, 599L, 1)]
+    [InlineData(1.0, null, null, 1)]
+    public void A_figure_must_be_known_and_below_its_limit(double messages, long? median, long? max, int met)
+    {
+        var run = new ProgramRecord("", "", [], []) { MessagesPerOperation = messages, StableMedianMillis = median, StableMaxMillis = max };
+
+        Assert.Equal(met, Challenge.All.Single(one => one.Name == "3d").Check(run).Count(limit => limit.IsMet));
+    }
+
+    private static MaelstromOrder Read(string line)
+    {
+        var parsed = MaelstromSwitches.AddTo(new Command("test")).Parse(ProgramSwitches.Fold(line.Split(' ')));
+        Assert.Empty(parsed.Errors);
+        return MaelstromSwitches.Read(parsed, new TestView(Renderers.For(new PbmIo(TextReader.Null, TextWriter.Null, TextWriter.Null), false), false));
+    }
+}
