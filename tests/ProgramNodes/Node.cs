@@ -50,7 +50,8 @@ internal sealed class Node : SynchronizationContext
 
     public static JsonObject Error(int code, string text) => new() { ["type"] = "error", ["code"] = code, ["text"] = text };
 
-    public static Handler AtOnce(Func<string, JsonObject, JsonObject> answer) => (type, request, _) => Task.FromResult(answer(type, request));
+    public static Handler AtOnce(Func<string, JsonObject, JsonObject> answer) =>
+        (type, request, _) => Task.FromResult(answer(type, request));
 
     public override void Post(SendOrPostCallback d, object? state) => _work.Add(() => d(state));
 
@@ -99,5 +100,6 @@ internal sealed class Node : SynchronizationContext
         Write(from, answer);
     }
 
-    private void Write(string to, JsonObject body) => _output.Write($"{{\"src\":\"{Id}\",\"dest\":\"{to}\",\"body\":{body.ToJsonString()}}}\n");
+    private void Write(string to, JsonObject body) =>
+        _output.Write($"{{\"src\":\"{Id}\",\"dest\":\"{to}\",\"body\":{body.ToJsonString()}}}\n");
 }

@@ -38,9 +38,7 @@ internal static class EdnText
         null or Edn.Nil => text.Append("nil"),
         bool truth => text.Append(truth ? "true" : "false"),
         int or long => text.Append(CultureInfo.InvariantCulture, $"{value}"),
-        float or double => text.Append(Convert.ToString(value, CultureInfo.InvariantCulture) is { } digits && digits.AsSpan().ContainsAny(".E")
-            ? digits
-            : $"{value}.0"),
+        float or double => text.Append(((IFormattable)value).ToString("0.0#######", CultureInfo.InvariantCulture)),
         string words => Quote(text, words),
         Keyword keyword => text.Append(':').Append(keyword.Name),
         Edn.Whole whole => text.Append(whole.Value),

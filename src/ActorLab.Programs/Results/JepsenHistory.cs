@@ -61,7 +61,8 @@ internal sealed class JepsenHistory
         (ObjectCommand.CompareAndSet cas, _) => new[] { Scalar(cas.Key), new[] { Scalar(cas.Expected), Scalar(cas.Value) } },
         _ => ((Txn)(reply ?? command)).Steps.Select(step => new[]
         {
-            new Keyword(TxnWorkload.NameOf(step.Kind)), Scalar(step.Key), step.Elements.IsEmpty ? Scalar(step.Value) : step.Elements.Select(Scalar),
+            new Keyword(TxnWorkload.NameOf(step.Kind)), Scalar(step.Key),
+            step.Elements.IsEmpty ? Scalar(step.Value) : step.Elements.Select(Scalar),
         }),
     };
 

@@ -31,7 +31,8 @@ internal static class KafkaResults
             if (operation.Command is PlainCall { F: "assign", Value: Edn.Vector keys } assign)
             {
                 var before = assign.IsFinal ? null : positions.GetValueOrDefault(operation.Client);
-                positions[operation.Client] = keys.Items.ToDictionary(key => key.Text!, key => before?.GetValueOrDefault(key.Text!, -1) ?? -1);
+                positions[operation.Client] =
+                    keys.Items.ToDictionary(key => key.Text!, key => before?.GetValueOrDefault(key.Text!, -1) ?? -1);
             }
             else if (operation.Reply is Edn.Vector { Items: [Edn.Vector { Items: [_, Edn.Map logs] }] }
                 && positions.TryGetValue(operation.Client, out var polled))

@@ -104,7 +104,8 @@ internal static class Answers
     public static FormatException IsNot(this JsonElement json, string expected)
     {
         var text = JsonMarshal.GetRawUtf8Value(json);
-        return new FormatException($"{SafeText.Shorten(Encoding.UTF8.GetString(text[..Math.Min(text.Length, 400)]), 60)} is not {expected}");
+        var start = Encoding.UTF8.GetString(text[..Math.Min(text.Length, 400)]);
+        return new FormatException($"{SafeText.Shorten(start, 60)} is not {expected}");
     }
 
     private static string Quote(JsonNode? body)

@@ -55,7 +55,8 @@ internal sealed class LinKvWorkload(WorkloadOptions options) : ProgramWorkload(o
             ? Ask(client, new ObjectCommand.Write($"{to}") { Key = $"{key}" }, new() { ["type"] = "write", ["key"] = key, ["value"] = to },
                 () => new(Outcome.Ok, ObjectReply.Ok))
             : Ask(client, new ObjectCommand.CompareAndSet($"{from}", $"{to}") { Key = $"{key}" },
-                new() { ["type"] = "cas", ["key"] = key, ["from"] = from, ["to"] = to }, () => new(Outcome.Ok, new ObjectReply.Swapped(true)));
+                new() { ["type"] = "cas", ["key"] = key, ["from"] = from, ["to"] = to },
+                () => new(Outcome.Ok, new ObjectReply.Swapped(true)));
         _unanswered.Add(client);
         return call with { Read = answer => Settle(client, call.Read(answer)) };
     }

@@ -82,7 +82,7 @@ internal static class ProgramJudges
         return kinds.FirstOrDefault(kind => kind.All(one => one.Outcome != Outcome.Ok)) is { } never
             ? new(Stats, Basis.Clients, RunVerdict.Broken, $"No {never.Key} succeeded, of {never.Count():N0}. {CommonestReason(never)}")
             : kinds.Count == 0 ? new(Stats, Basis.Clients, RunVerdict.NotReached, "There was no operation.")
-            : new(Stats, Basis.Clients, RunVerdict.Holds, $"Each succeeded at least once: {string.Join(", ", kinds.Select(one => one.Key))}.");
+            : new(Stats, Basis.Clients, RunVerdict.Holds, $"Each succeeded: {string.Join(", ", kinds.Select(one => one.Key))}.");
     }
 
     private static RunFinding JudgeShare(double least, History history)
@@ -108,7 +108,11 @@ internal static class ProgramJudges
         var (all, answered) = (history.Operations, history.Operations.Count(one => one.Outcome == Outcome.Ok));
         var wrong = Enumerable.Range(0, all.Count).Where(i => all[i].Reply is MalformedAnswer).OrderBy(i => all[i].CompletedAt).ToList();
         var verdict = wrong is [var first, ..]
-            ? new HistoryVerdict(WellFormed, HistoryStanding.Broken, all[first].Reason, answered) { At = all[first].CompletedAt, Proof = [first] }
+            ? new HistoryVerdict(WellFormed, HistoryStanding.Broken, all[first].Reason, answered)
+            {
+                At = all[first].CompletedAt,
+                Proof = [first],
+            }
             : new HistoryVerdict(WellFormed, HistoryStanding.Holds, $"All {answered:N0} answers had the right fields.", answered);
         return answered + wrong.Count == 0 ? null : new Examined(verdict, history, null, ReportPart.Empty);
     }

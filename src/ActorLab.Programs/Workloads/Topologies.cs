@@ -27,7 +27,8 @@ internal static class Topologies
         var neighbours = Known.GetValueOrDefault(name) ?? throw new BadInput(Suggest.Unknown("topology", name, Names));
         return new(nodes.Select((node, i) => KeyValuePair.Create<string, JsonNode?>(
             node.Name,
-            new JsonArray([.. neighbours(i, nodes.Count).Where(at => at >= 0 && at < nodes.Count).Select(at => (JsonNode)nodes[at].Name)]))));
+            new JsonArray([.. neighbours(i, nodes.Count).Where(at => at >= 0 && at < nodes.Count)
+                .Select(at => (JsonNode)nodes[at].Name)]))));
     }
 
     private static IEnumerable<int> Grid(int i, int count)

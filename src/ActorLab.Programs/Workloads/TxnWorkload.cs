@@ -7,7 +7,7 @@ using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
-/// <summary><c>txn-list-append</c> and <c>txn-rw-register</c>: half of the steps read, and half write a value that is new to its key.</summary>
+/// <summary><c>txn-list-append</c> and <c>txn-rw-register</c>: half of the steps read, and half write a new value.</summary>
 internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) : ProgramWorkload(options)
 {
     /// <summary>Only the stricter judge searches, and the verdict does not wait long for that.</summary>

@@ -21,7 +21,8 @@ public sealed class MaelstromResultsTests : IDisposable
             .Add(0, 11, new PlainCall("broadcast", Value: 2), 2)
             .Read(1, 30, 0b001).Read(0, 40, 0b111).Read(1, 50, 0b011).Read(0, 90, 0b111, isFinal: true).Read(1, 91, 0b111, isFinal: true);
         var results = MaelstromResults.Of(played.Workload, played.Result, new NetCounts(16, 16, 20, 18));
-        Assert.Equal((2.5, 19, 38), (results.ServerMessagesPerOperation, results.StableLatencyMedianMillis, results.StableLatencyMaxMillis));
+        Assert.Equal(2.5, results.ServerMessagesPerOperation);
+        Assert.Equal((19, 38), (results.StableLatencyMedianMillis, results.StableLatencyMaxMillis));
         Assert.Equal(
             """
             {:perf {:latency-graph {:valid? true}, :rate-graph {:valid? true}, :valid? true},
@@ -108,7 +109,8 @@ public sealed class MaelstromResultsTests : IDisposable
     [MemberData(nameof(WorkloadTests.Names), MemberType = typeof(WorkloadTests))]
     public async Task The_judge_reads_the_history_and_agrees(string workload)
     {
-        var (played, file) = (await new Played(Options(workload)).Play(300, Correct(workload)), Path.Combine(_folder.FullName, "history.edn"));
+        var played = await new Played(Options(workload)).Play(300, Correct(workload));
+        var file = Path.Combine(_folder.FullName, "history.edn");
         Assert.Equal(RunVerdict.Holds, played.Result.Verdict);
         await using (var writer = File.CreateText(file))
         {
@@ -116,12 +118,12 @@ public sealed class MaelstromResultsTests : IDisposable
         }
 
         var said = new StringWriter();
-        var exit = await JudgeCommand.Build().Parse([file]).InvokeAsync(new() { Output = said, Error = said });
+        var exit = await LabCommandLine.Run(["judge", file], said);
         Assert.True(exit == 0, $"Exit code {exit}: {said}");
     }
 
     /// <summary>One copy of the data, for all nodes.</summary>
-    internal static Func<JsonObject, string?> Correct(string workload)
+    private static Func<JsonObject, string?> Correct(string workload)
     {
         var (lists, count) = (new Dictionary<string, List<long>>(), 0);
         return request => $"{{\"type\":\"{request["type"]}_ok\"" + (workload, $"{request["type"]}") switch
@@ -134,7 +136,8 @@ public sealed class MaelstromResultsTests : IDisposable
             (_, "read") => $",\"value\":{List(null).Sum()}",
             (_, "cas") when Last(request["key"]) != $"{request["from"]}" => ",\"type\":\"error\",\"code\":22",
             (_, "send") => $",\"offset\":{Add(request["key"], request["msg"])}{(1L << 53) - 1_000 + List(request["key"]).Count}",
-            (_, "poll") => $",\"msgs\":{{{string.Join(',', request["offsets"]!.AsObject().Select(one => Poll(one.Key, (long)one.Value!)))}}}",
+            (_, "poll") =>
+                $",\"msgs\":{{{string.Join(',', request["offsets"]!.AsObject().Select(one => Poll(one.Key, (long)one.Value!)))}}}",
             (_, "list_committed_offsets") => ",\"offsets\":{}",
             (_, "commit_offsets") => "",
             (_, "txn") => $",\"txn\":[{string.Join(',', request["txn"]!.AsArray().Select(step => Step(step!)))}]",

@@ -29,7 +29,8 @@ internal sealed class Played(WorkloadOptions options)
     public static JsonObject RequestOf(Call call) => (JsonObject)call.Request.Body!;
 
     /// <summary>Draws until there is a request of this type.</summary>
-    public Call Next(string type) => Enumerable.Range(0, 10_000).Select(i => Workload.Next(Workload.Clients[i % Workload.Clients.Count], i, 0, 1))
+    public Call Next(string type) => Enumerable.Range(0, 10_000)
+        .Select(i => Workload.Next(Workload.Clients[i % Workload.Clients.Count], i, 0, 1))
         .First(call => (string?)RequestOf(call)["type"] == type);
 
     /// <param name="count">How many operations, one after the other.</param>

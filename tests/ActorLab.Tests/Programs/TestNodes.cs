@@ -11,7 +11,8 @@ internal static class TestNodes
     {
         var output = Path.GetRelativePath(Path.Combine(Repository.Root, "tests", "ActorLab.Tests"), AppContext.BaseDirectory);
         var name = OperatingSystem.IsWindows() ? "ProgramNodes.exe" : "ProgramNodes";
-        return UserProgram.Of(Path.Combine(Repository.Root, "tests", "ProgramNodes", output, name), variant is "" ? [workload] : [workload, variant]);
+        var path = Path.Combine(Repository.Root, "tests", "ProgramNodes", output, name);
+        return UserProgram.Of(path, variant is "" ? [workload] : [workload, variant]);
     }
 
     public static WorkloadOptions Options(string workload, int nodes = 2, int? clients = null) =>

@@ -4,7 +4,7 @@ using ActorLab.Programs;
 
 namespace ActorLab.Tests.Programs;
 
-/// <summary>Each workload on real processes: the correct nodes hold, and each wrong one is caught by the finding that is there for it.</summary>
+/// <summary>Each workload on real processes: the correct nodes hold, and each wrong one is caught by the right finding.</summary>
 public sealed class WorkloadRunTests : IDisposable
 {
     private const string Beyond = " (beyond Maelstrom)";
@@ -69,7 +69,8 @@ public sealed class WorkloadRunTests : IDisposable
 
             // Without the stricter judges, exactly those runs pass that Maelstrom would let pass.
             var lenient = ProgramWorkloads.Of(options with { IsStrict = false }).Judges.Select(judge => judge(result.History, default));
-            Assert.Equal(finding is "" || finding.EndsWith(Beyond, StringComparison.Ordinal), lenient.All(one => one.Verdict == RunVerdict.Holds));
+            Assert.Equal(
+                finding is "" || finding.EndsWith(Beyond, StringComparison.Ordinal), lenient.All(one => one.Verdict == RunVerdict.Holds));
             return;
         }
     }

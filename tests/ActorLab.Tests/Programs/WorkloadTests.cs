@@ -64,12 +64,17 @@ public sealed class WorkloadTests
     {
         var (played, complaints) = (new Played(Options(workload, nodes: 1) with { MaxTxnLength = 1 }), new List<string>());
         played.Workload.Malformed += complaints.Add;
-        Played.Answer(played.Next(workload == "kafka" ? "list_committed_offsets" : type), workload != "kafka" ? "{\"type\":\"error\"}"
-            : """{"type":"list_committed_offsets_ok","offsets":{}}""");
+        if (workload == "kafka")
+        {
+            // A client polls only once it has a key.
+            Played.Answer(played.Next("list_committed_offsets"), """{"type":"list_committed_offsets_ok","offsets":{}}""");
+        }
+
         var end = Played.Answer(played.Next(type), body);
         Assert.Equal(what is null ? Outcome.Ok : Outcome.Unknown, end.Outcome);
         Assert.Equal(what is null ? [] : [end.Reason], complaints);
-        Assert.StartsWith(what is null ? "" : $"n0 answered {type} with {body}, but {what}. Expected: {{\"type\":\"{type}_ok\"", end.Reason);
+        Assert.StartsWith(
+            what is null ? "" : $"n0 answered {type} with {body}, but {what}. Expected: {{\"type\":\"{type}_ok\"", end.Reason);
     }
 
     [Theory]
@@ -82,7 +87,8 @@ public sealed class WorkloadTests
             "\"\\ud800\"", "\"\\u001b\"", "\"r\"", "[]", "{}", "{\"a\":1,\"a\":2}", $"\"{new string('x', 5_000)}\"",
             new string('[', 200) + new string(']', 200),
         ];
-        string[] forms = ["#", "[#]", "[#,#]", "{\"9\":#}", "{\"9\":[[#,#]]}", "{\"9\":[[1,#],[#,1]]}", "[[#,#,#]]", "[[\"r\",9,#]]", "[[\"r\",9,[#]]]"];
+        string[] forms =
+            ["#", "[#]", "[#,#]", "{\"9\":#}", "{\"9\":[[#,#]]}", "{\"9\":[[1,#],[#,1]]}", "[[#,#,#]]", "[[\"r\",9,#]]", "[[\"r\",9,[#]]]"];
         var dice = new Random(1);
         var played = await new Played(Options(workload) with { MaxTxnLength = 1, MaxWritesPerKey = 10_000 }).Play(3_000, request =>
         {
@@ -168,7 +174,8 @@ public sealed class WorkloadTests
             played.Add(client, 0, txn, txn);
         }
 
-        Assert.Equal((finding, finding is null ? RunVerdict.Holds : RunVerdict.Broken), (played.Result.Failure?.Name, played.Result.Verdict));
+        Assert.Equal(finding, played.Result.Failure?.Name);
+        Assert.Equal(finding is null ? RunVerdict.Holds : RunVerdict.Broken, played.Result.Verdict);
     }
 
     [Fact]
