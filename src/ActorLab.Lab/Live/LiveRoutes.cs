@@ -92,6 +92,9 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         }
     }
 
+    private IEnumerable<(long At, Core.FaultAction Action)> FaultsFrom(long began) =>
+        FaultDiary.InForceFrom(FaultDiary.Of(lab), began).Select(fault => (fault.At, fault.Action));
+
     private async Task Diagram(HttpContext context)
     {
         await _drawing.WaitAsync(context.RequestAborted).ConfigureAwait(false);
@@ -100,7 +103,7 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         {
             var plan = lab.Board.PlanOf(context.Request.Query["scenario"].ToString());
             data = DiagramData.Of(new Drawing(lab.Options.Piped is LivePrograms bin
-                ? ProgramPicture.Recent(bin.Cluster.Router.Journal, $"The last messages of {plan.Name}")
+                ? ProgramPicture.Recent(bin.Cluster.Router.Journal, $"The last messages of {plan.Name}", FaultsFrom)
                 : await LivePicture.Of(lab, live.Judge, plan, context.Request.Query["property"], context.RequestAborted)
                     .ConfigureAwait(false)));
         }

@@ -9,8 +9,11 @@ internal static partial class ProgramPicture
 {
     private const int RecentEntries = 1_200;
 
-    /// <summary>The last messages and lines of logs.</summary>
-    public static Picture Recent(Journal journal, string title) => Of(title, [.. journal.Read().TakeLast(RecentEntries)], []);
+    /// <summary>The last messages and lines of logs, with the faults that <paramref name="faultsFrom"/> gives for their time.</summary>
+    public static Picture Recent(Journal journal, string title, Func<long, IEnumerable<(long At, FaultAction Action)>> faultsFrom) =>
+        journal.Read().TakeLast(RecentEntries).ToList() is [var first, ..] entries
+            ? Of(title, entries, faultsFrom(first.At))
+            : Of(title, [], []);
 
     /// <param name="title">A phrase.</param>
     /// <param name="entries">Oldest first. What happened to a message whose sending is not among them is left out.</param>
@@ -32,7 +35,7 @@ internal static partial class ProgramPicture
             var (at, from, number) = (Math.Max(0, entry.At - began.Value), LaneOf(entry.From), entry.Message + 1);
             if (entry.Kind == TraceKind.Note)
             {
-                events.Add(at, TraceKind.Note, from, entry.Text, cause: turns.GetValueOrDefault(entry.From, -1));
+                events.Add(at, TraceKind.Note, from, SafeText.Escape(entry.Text), cause: turns.GetValueOrDefault(entry.From, -1));
             }
             else if (entry.Kind == TraceKind.Send && TextOf(entry) is var text)
             {
@@ -61,7 +64,9 @@ internal static partial class ProgramPicture
 
     /// <summary>A sending, as its type and the rest of its body.</summary>
     public static string TextOf(JournalEntry sending) =>
-        sending.Text is var text && text.StartsWith(' ') ? $"message{text}" : TypeField().Replace(text, "", 1).Replace(" {}", "");
+        SafeText.Escape(sending.Text) is var text && text.StartsWith(' ')
+            ? $"message{text}"
+            : TypeField().Replace(text, "", 1).Replace(" {}", "");
 
     /// <summary>A client is drawn beside the node that it talks to.</summary>
     private static Dictionary<Party, string> HomesOf(IEnumerable<JournalEntry> entries) => entries
