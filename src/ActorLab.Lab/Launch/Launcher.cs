@@ -118,7 +118,8 @@ public static class Launcher
             TokenFile = token.File,
             Started = DateTimeOffset.Now,
         });
-        log.Information("Lab of {Shape} that runs {Run} in process {Pid}, console on port {Port}", options.Shape, string.Join(", ", options.Run), Environment.ProcessId, console.Port);
+        log.Information("Lab of {Shape} that runs {Run} in process {Pid}, console on port {Port}", options.Shape,
+            lab.Bin?.Name ?? string.Join(", ", options.Run), Environment.ProcessId, console.Port);
         await console.Open(lab, token.Text, signals.Stop).ConfigureAwait(false);
         if (options.Machines is not null)
         {

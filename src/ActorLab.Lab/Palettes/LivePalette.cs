@@ -94,9 +94,8 @@ internal static class LivePalette
     public static void SetLoad(LabContext lab, ScenarioPlan plan, int rate) =>
         lab.Live.Loads.Set(plan, rate, form => ScenarioPalette.Of(lab, form));
 
-    private static ScenarioPlan PlanOf(LabContext lab, CommandContext c) => lab.Bin is { } bin
-        ? c.Text("scenario") == bin.Name ? bin.Plan : throw new BadInput(Suggest.Unknown("scenario", c.Text("scenario"), [bin.Name]))
-        : lab.Board.PlanOf(c.Text("scenario") is var name && lab.Board.Runs(name) ? name : Aliases.Scenario(name));
+    private static ScenarioPlan PlanOf(LabContext lab, CommandContext c) => lab.Bin?.PlanOf(c.Text("scenario"))
+        ?? lab.Board.PlanOf(c.Text("scenario") is var name && lab.Board.Runs(name) ? name : Aliases.Scenario(name));
 
     private static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
     {
@@ -121,9 +120,9 @@ internal static class LivePalette
 
     private static async Task Verdict(LabContext lab, LivePrograms bin, CommandContext c, CancellationToken stopped)
     {
-        _ = c.Has("scenario") ? PlanOf(lab, c) : null;
+        var plan = bin.PlanOf(c.TextOrNull("scenario"));
         await bin.Load.CatchUp(stopped).ConfigureAwait(false);
-        for (var isTold = false; lab.Live.Loads.Of(bin.Name) is null && bin.Load.IsSettling; isTold = true)
+        for (var isTold = false; lab.Live.Loads.Of(plan.Name) is null && bin.Load.IsSettling; isTold = true)
         {
             if (!isTold)
             {

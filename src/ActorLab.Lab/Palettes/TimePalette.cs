@@ -192,7 +192,8 @@ internal sealed class TimePalette(LabContext lab, PausedOperations operations)
     private ScenarioPlan PlanOf(CommandContext c)
     {
         var running = lab.Board.Current.Scenarios;
-        return c.TextOrNull("scenario") is { } name ? lab.Board.PlanOf(lab.Board.Runs(name) ? name : Aliases.Scenario(name))
+        return lab.Bin is { } bin ? bin.PlanOf(c.TextOrNull("scenario"))
+            : c.TextOrNull("scenario") is { } name ? lab.Board.PlanOf(lab.Board.Runs(name) ? name : Aliases.Scenario(name))
             : running.LastOrDefault(plan => lab.Parts.Time.Of(plan) is not null)
                 ?? (running is [.., var last] ? last : throw new CommandFailed("No scenario is running: scenario start raft starts one."));
     }

@@ -84,7 +84,7 @@ internal sealed class WorkloadPalette(LabContext lab, LivePrograms bin, PausedOp
             var json = Bodies.Write(answer);
             return json.Length <= MaxBodyBytes ? Encoding.UTF8.GetString(json) : Traffic.TextOf(json);
         }
-        catch (Exception e) when (e is InvalidOperationException or ArgumentException)
+        catch (Exception e) when (e is JsonException or InvalidOperationException or ArgumentException)
         {
             throw new CommandFailed("The answer has text that is not valid Unicode.");
         }

@@ -14,6 +14,9 @@ internal sealed class FreshKeys
     /// <summary>A number from here on that is sent by hand is so far away that no range is skipped for it.</summary>
     private const long FarAway = 1_000_000_000;
 
+    /// <summary>Ranges begin at multiples of this, so that a reader sees the workload's own number in a key.</summary>
+    private const long Step = 100_000;
+
     private readonly Lock _lock = new();
     private readonly string _file;
     private long _next;
@@ -38,12 +41,13 @@ internal sealed class FreshKeys
     }
 
     /// <returns>The first key of a range; 0 only for nodes that have no data at all.</returns>
-    public long Take()
+    public long Take(long size)
     {
         lock (_lock)
         {
-            Save(_next + 1);
-            return (_next - 1) * KeyRange.Size;
+            var first = _next * Step;
+            Save(_next + (size / Step) + 1);
+            return first;
         }
     }
 
@@ -52,7 +56,7 @@ internal sealed class FreshKeys
     {
         lock (_lock)
         {
-            Save(Math.Max(_next, (NumbersIn(request).Where(number => number < FarAway).Append(0).Max() / KeyRange.Size) + 1));
+            Save(Math.Max(_next, (NumbersIn(request).Where(number => number < FarAway).Append(0).Max() / Step) + 1));
         }
     }
 

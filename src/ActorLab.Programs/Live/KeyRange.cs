@@ -10,17 +10,17 @@ namespace ActorLab.Programs;
 /// </summary>
 /// <param name="Workload">Its name.</param>
 /// <param name="First">What the nodes know the workload's key 0 as.</param>
-internal sealed record KeyRange(string Workload, long First)
+/// <param name="Size">How many keys the workload may use.</param>
+internal sealed record KeyRange(string Workload, long First, long Size)
 {
-    /// <summary>More than a stretch of the load can use.</summary>
-    public const long Size = 100_000;
-
     /// <summary>Whether the workload's judges can be blind to all that the nodes had before. A counter has no keys.</summary>
     public bool IsApart => First == 0 || !HasData || HasKeys;
 
     public bool HasKeys => Workload is "broadcast" or "g-set" or "lin-kv" or "txn-list-append" or "txn-rw-register" or "kafka";
 
-    public bool HasData => Workload is not ("echo" or "unique-ids");
+    public bool HasData => KeepsData(Workload);
+
+    public static bool KeepsData(string workload) => workload is not ("echo" or "unique-ids");
 
     /// <summary>Kafka's keys are numbers in strings.</summary>
     public static long? NumberOf(JsonNode? json) => json?.GetValueKind() == JsonValueKind.String

@@ -101,7 +101,7 @@ internal sealed class LivePrograms(UserProgram program, ProgramWorkload workload
         var (info, mishaps) = (_lab.Supervisor[node], Diaries.MishapsOf(node).Select(mishap => mishap.Sentence));
         var exit = $"{node} exited before it was ready ({info.LastEnd}){NodeProcess.ReasonIn(_lab.Supervisor.LastLines(node))}";
         var sentences = info.LastEnd is null ? mishaps.Reverse() : mishaps.Prepend(exit);
-        return $"{string.Concat(sentences.Select(one => $"{one.TrimEnd('.')}{(one.EndsWith('?') ? "" : ".")} "))}"
+        return $"{string.Concat(sentences.Select(one => one.TrimEnd('.')).Select(one => one.EndsWith('?') ? $"{one} " : $"{one}. "))}"
             + $"Its standard error is in {_lab.Folder.NodeOutput(node)}.";
     }
 
@@ -111,6 +111,11 @@ internal sealed class LivePrograms(UserProgram program, ProgramWorkload workload
         && !(at < _lab.Supervisor[node].Started && DateTimeOffset.Now - at > TimeSpan.FromMinutes(1))
             ? $"{at.ToLocalTime():HH:mm:ss} {SafeText.Escape(last.Sentence)}"
             : null;
+
+    /// <param name="name">As a user wrote it; null if it was left out.</param>
+    /// <exception cref="BadInput">It is not the workload's.</exception>
+    public ScenarioPlan PlanOf(string? name) =>
+        name is null || name == Name ? Plan : throw new BadInput(Suggest.Unknown("scenario", name, [Name]));
 
     public bool IsReady(string node) => Cluster.IsReady(node);
 

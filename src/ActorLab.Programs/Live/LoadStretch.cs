@@ -8,6 +8,8 @@ namespace ActorLab.Programs;
 /// <summary>A part of the steady load that is judged as a run of its own: with a new workload, on keys of its own.</summary>
 internal sealed class LoadStretch
 {
+    private const int MaxOperations = 10_000, MaxOfCounter = 100_000;
+
     private readonly LivePrograms _programs;
     private readonly ProgramWorkload _workload;
     private readonly Func<int, Task<bool>> _operate;
@@ -15,9 +17,11 @@ internal sealed class LoadStretch
     private readonly ConcurrentDictionary<(Address Client, long Number), bool> _finalReads = [];
     private volatile History? _atClose;
 
-    public LoadStretch(LivePrograms programs, KeyRange keys, CancellationToken ended)
+    public LoadStretch(LivePrograms programs, FreshKeys fresh, CancellationToken ended)
     {
         var options = programs.Workload.Options;
+        var size = (options.KeyCount ?? 0) + ((MaxOperations + 10L) * options.MaxTxnLength); // each step may use up a key
+        var keys = new KeyRange(options.Name, fresh.Take(size), size);
         (_programs, Keys, _workload) = (programs, keys, ProgramWorkloads.Of(options with { Seed = options.Seed + keys.First }));
         Clients = new RunClients(Ask, _workload, options.Seed) { KeepsHistory = keys.IsApart };
         _operate = Clients.Operator(_workload.Clients.Count, ended);
@@ -30,8 +34,8 @@ internal sealed class LoadStretch
 
     public bool IsBusy => _idle.Count < _workload.Clients.Count;
 
-    /// <summary>Whether its history has grown as long as the memory and the judges allow. A counter's cannot be followed by another.</summary>
-    public bool IsFull => Clients.Count >= (Keys is { HasData: true, HasKeys: false } ? 100_000 : 10_000);
+    /// <summary>Whether its history is as long as memory and judges allow. A counter's is longer, since no later one is judged.</summary>
+    public bool IsFull => Clients.Count >= (Keys is { HasData: true, HasKeys: false } ? MaxOfCounter : MaxOperations);
 
     /// <summary>One operation of the next client that waits for no answer and whose node can take it; nothing if there is none.</summary>
     public async Task Operate()
@@ -54,9 +58,13 @@ internal sealed class LoadStretch
     /// <summary>What can be judged while the load goes on. Reads that were final once are not any more.</summary>
     public List<RunFinding> JudgeSoFar(CancellationToken stopped)
     {
-        var history = HistoryWith([]);
-        return [.. ProgramJudges.ClaimsOf(_workload).Where(claim => claim.IsOfAnyMoment || _workload.End.ReadLast is null)
-            .Select(claim => ProgramJudges.Judge(claim, history, stopped))];
+        var (history, claims) = (HistoryWith([]), ProgramJudges.ClaimsOf(_workload));
+        return _workload.End.ReadLast is null ? JudgeWhole(history, stopped) :
+        [
+            .. claims.Where(claim => claim.IsOfAnyMoment).Select(claim => ProgramJudges.Judge(claim, history, stopped)),
+            .. claims.Select(claim => claim.Early).OfType<Claim>().Select(part => ProgramJudges.Judge(part, history, stopped))
+                .Where(finding => finding.Verdict == RunVerdict.Broken),
+        ];
     }
 
     /// <summary>Sends the workload's final reads.</summary>
@@ -81,11 +89,19 @@ internal sealed class LoadStretch
         [.. _workload.Judges.Select(judge => judge(history, stopped))
             .IntersectBy(ProgramJudges.ClaimsOf(_workload).Select(claim => claim.Name), finding => finding.Name)];
 
-    private History HistoryWith(HashSet<(Address, long)> finalReads) => new(
-    [
-        .. (_atClose ?? Clients.ToHistory()).Operations
-            .Where(one => !_finalReads.ContainsKey((one.Client, one.Number)) || finalReads.Contains((one.Client, one.Number))),
-    ]);
+    private History HistoryWith(HashSet<(Address, long)> finalReads)
+    {
+        var history = Clients.ToHistory(); // first: if the stretch is still open after that, it was before
+        return new History(
+        [
+            .. (_atClose ?? history).Operations.Where(CanBeJudged)
+                .Where(one => !_finalReads.ContainsKey((one.Client, one.Number)) || finalReads.Contains((one.Client, one.Number))),
+        ]);
+    }
+
+    /// <summary>To Maelstrom an echo that is missing is wrong. Here it may be under way, or its node was killed by hand.</summary>
+    private bool CanBeJudged(HistoryOperation operation) =>
+        Keys.HasData || operation is { Outcome: Outcome.Ok } or { Reply: not null };
 
     private async Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped)
     {

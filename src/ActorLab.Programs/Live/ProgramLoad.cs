@@ -15,8 +15,8 @@ namespace ActorLab.Programs;
 internal sealed class ProgramLoad : IAsyncDisposable
 {
     private const string NoLoad = "It is judged on the steady load's operations.";
-    private const string NoKeys = "A counter is judged only if it has nothing but the load's first additions: lab up --fresh starts anew.";
-    private const string Interrupted = "A request by hand changed the data before the final reads: start the load again.";
+    private const string NoKeys = "The counter may have additions that are not in the load's history: lab up --fresh starts anew.";
+    private const string Interrupted = "A request by hand or a fault got in the way of the final reads: start the load again.";
 
     private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(500), SearchLimit = TimeSpan.FromSeconds(5);
 
@@ -66,7 +66,7 @@ internal sealed class ProgramLoad : IAsyncDisposable
         && _lab.Time.Of(_programs.Plan) is null;
 
     private string NeedsFinalReads =>
-        $"It needs final reads. They are made {End.Settle.TotalSeconds:0} s after the load has stopped, with all nodes up and no faults.";
+        $"Final reads are missing. They are made {End.Settle.TotalSeconds:0} s after the load stops, if all nodes and links are well.";
 
     /// <summary>One operation of the load.</summary>
     public async Task<bool> Operate()
@@ -76,8 +76,8 @@ internal sealed class ProgramLoad : IAsyncDisposable
         {
             if (_stretch is null or { IsFull: true })
             {
-                _closed = _stretch ?? _closed;
-                _stretch = new LoadStretch(_programs, new KeyRange(_programs.Name, _keys.Take()), _ended.Token);
+                Close();
+                _stretch = new LoadStretch(_programs, _keys, _ended.Token);
                 _stretch.Clients.Ended = Ended;
             }
 
@@ -93,7 +93,7 @@ internal sealed class ProgramLoad : IAsyncDisposable
     /// <summary>Called before a request is sent by hand. If it may write, the judges must not see what comes of it.</summary>
     public void MakeWayFor(JsonObject request)
     {
-        if ($"{request["type"]}" is "read" or "poll" or "list_committed_offsets" || !new KeyRange(_programs.Name, 0).HasData)
+        if ($"{request["type"]}" is "read" or "poll" or "list_committed_offsets" || !KeyRange.KeepsData(_programs.Name))
         {
             return;
         }
@@ -101,8 +101,7 @@ internal sealed class ProgramLoad : IAsyncDisposable
         lock (_lock)
         {
             _keys.Avoid(request);
-            _stretch?.Close();
-            (_closed, _stretch) = (_stretch ?? _closed, null);
+            Close();
             Amend(finding => finding.Sentence == NeedsFinalReads, Interrupted);
         }
     }
@@ -125,6 +124,13 @@ internal sealed class ProgramLoad : IAsyncDisposable
     {
         await _ended.CancelAsync().ConfigureAwait(false);
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>What the stretch has so far is judged once more.</summary>
+    private void Close()
+    {
+        _stretch?.Close();
+        (_closed, _stretch) = (_stretch ?? _closed, null);
     }
 
     /// <summary>The judges get a quarter of a core at most.</summary>
@@ -186,6 +192,7 @@ internal sealed class ProgramLoad : IAsyncDisposable
         {
             var isCurrent = _stretch == stretch;
             _stretch = isCurrent && stretch.Keys.HasKeys ? null : _stretch;
+            Amend(finding => _stretch is null && !isCalm && finding.Sentence == NeedsFinalReads, Interrupted);
             return isCurrent && isCalm;
         }
     }

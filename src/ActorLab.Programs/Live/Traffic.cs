@@ -55,7 +55,7 @@ internal sealed class Traffic
             return string.Join(' ', body.Where(field => field.Key is not ("type" or "msg_id" or "in_reply_to"))
                 .Select(field => $"{field.Key}={JsonSerializer.Serialize(field.Value, Bodies.Options)}").Prepend($"{body["type"]}"));
         }
-        catch (InvalidOperationException)
+        catch (Exception e) when (e is InvalidOperationException or JsonException)
         {
             return "(not valid Unicode)";
         }

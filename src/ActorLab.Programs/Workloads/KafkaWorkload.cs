@@ -38,10 +38,16 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
 
     public override string Promise => "Every acknowledged message has one offset, and polls return the messages in order, skipping none.";
 
-    public override Claim Claim => Claim.Plain("Ordered Logs", "log", new() { Only = Violations, KeepsCases = true });
+    public override Claim Claim => Claim.Plain("Ordered Logs", "log", new() { Only = Violations, KeepsCases = true }) with
+    {
+        Early = Claim.Plain("Ordered Logs", "log", new() { Only = [.. Violations.Except(["unseen"])] }),
+    };
 
     public override Seq<Claim> Stricter =>
-        [Claim.Plain("Nothing Invented", "log", new() { Only = ["never-sent"] }, "No poll returned a message that nobody sent.")];
+    [
+        Claim.Plain("Nothing Invented", "log", new() { Only = ["never-sent"] }, "No poll returned a message that nobody sent.")
+            with { IsOfAnyMoment = true },
+    ];
 
     public override QuietEnd End =>
         new(Patience, UsualSettle, (send, stopped) => Task.WhenAll(Clients.Select(client => ReadAll(client, send, stopped))));
