@@ -67,7 +67,9 @@ internal sealed class WorkloadPalette(LabContext lab, LivePrograms bin, PausedOp
             var body = text.Length > 0 && text.All(letter => char.IsLetterOrDigit(letter) || letter is '_' or '-')
                 ? new JsonObject { ["type"] = text }
                 : Bodies.Read(Encoding.UTF8.GetBytes(text));
-            return body?["type"]?.GetValueKind() == JsonValueKind.String && Bodies.Write(body).Length > 0 ? body : throw new JsonException();
+            return body?["type"]?.GetValueKind() == JsonValueKind.String && Bodies.Write(body).Length > 0
+                ? body
+                : throw new JsonException();
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException or ArgumentException)
         {
@@ -94,7 +96,8 @@ internal sealed class WorkloadPalette(LabContext lab, LivePrograms bin, PausedOp
     {
         var parties = bin.Cluster.Router.Parties.Where(party => party.Kind != PartyKind.Client).ToList();
         var to = parties.Find(party => party.Name == c.Text("node"))
-            ?? throw new BadInput(Suggest.Unknown("node", c.Text("node"), parties.Select(party => party.Name).Order(StringComparer.Ordinal)));
+            ?? throw new BadInput(Suggest.Unknown(
+                "node", c.Text("node"), parties.Select(party => party.Name).Order(StringComparer.Ordinal)));
         var body = BodyOf(c.Text("body"));
         if (to.Kind == PartyKind.Node)
         {
@@ -102,7 +105,8 @@ internal sealed class WorkloadPalette(LabContext lab, LivePrograms bin, PausedOp
         }
 
         bin.Load.MakeWayFor(body);
-        var answer = await NodeSurvey.Awaited(bin.Call(Client, to, body, c.Duration("timeout"), stopped), writes: true).ConfigureAwait(false);
+        var answer = await NodeSurvey.Awaited(bin.Call(Client, to, body, c.Duration("timeout"), stopped), writes: true)
+            .ConfigureAwait(false);
         c.Line(TextOf(answer));
         if (ErrorAnswer.Of(answer) is { } error)
         {

@@ -95,7 +95,7 @@ internal sealed class HeldMessages
         var sent = gate.Steps.SelectMany(step => step.Sends).Select(send => send.Id).ToHashSet();
         var view = new TimeView(
             0, refusal, [.. gate.Waiting.Select(one => one.Shown)], [], [.. gate.Steps.Select(step => step.Told)],
-            sent.Count == 0 ? [] : [.. _gates.Values.SelectMany(to => to.Waiting).Where(one => sent.Contains(one.Message.Id)).Select(one => one.Shown)]);
+            [.. _gates.Values.SelectMany(to => to.Waiting).Where(one => sent.Contains(one.Message.Id)).Select(one => one.Shown)]);
         gate.Steps.Clear();
         return view;
     }

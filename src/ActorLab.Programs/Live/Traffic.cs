@@ -65,7 +65,8 @@ internal sealed class Traffic
     {
         var sender = _tallies.GetValueOrDefault(message.From.Name);
         (kind == TraceKind.Deliver ? _tallies.GetValueOrDefault(message.To.Name) : sender)?.Count(kind);
-        if (message.IsBetweenNodes && KindOf(message) is var name && kind is TraceKind.Deliver or TraceKind.Drop && sender!.Sampler.IsWatched)
+        if (message.IsBetweenNodes && KindOf(message) is var name && kind is TraceKind.Deliver or TraceKind.Drop
+            && sender!.Sampler.IsWatched)
         {
             sender.Sampler.Sent(new SeenMessage(message.To.Name, name, kind == TraceKind.Drop, 0));
         }

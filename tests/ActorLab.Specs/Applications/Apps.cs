@@ -16,6 +16,8 @@ internal static class Apps
 
     public static string LocalActors => Path.Combine(Root, "tests/LocalActors", Built, "LocalActors.dll");
 
+    public static string ProgramNodes => Path.Combine(Root, "tests/ProgramNodes", Built, "ProgramNodes");
+
     public static string Example(string name) => Path.Combine(Root, "docs/examples", name);
 
     public static async Task<string> Succeeds(this LabProcess lab, string line)
