@@ -7,8 +7,8 @@ using Serilog;
 namespace ActorLab.Lab;
 
 /// <summary>
-/// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. Of these parts only
-/// piped nodes get this object; each of the others has the few that it needs.
+/// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. None of these parts gets
+/// this object; each has the few others that it needs.
 /// </summary>
 internal sealed class LabParts : IAsyncDisposable
 {
@@ -65,7 +65,6 @@ internal sealed class LabParts : IAsyncDisposable
 
         if (options.Piped is { } piped)
         {
-            piped.Join(this);
             Supervisor.Elsewhere = (node, _, ended) => piped.Start(node, ended);
         }
     }

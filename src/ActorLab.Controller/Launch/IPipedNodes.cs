@@ -9,10 +9,6 @@ namespace ActorLab.Lab;
 /// </summary>
 internal interface IPipedNodes : IAsyncDisposable
 {
-    /// <summary>Called once, before any node starts.</summary>
-    /// <exception cref="ActorLab.Console.BadInput">The lab's folder cannot be used.</exception>
-    void Join(LabParts lab);
-
     /// <summary>See <see cref="RemoteStart"/>.</summary>
     Task<INodeProcess> Start(string node, Action<int, long> ended);
 

@@ -101,6 +101,7 @@ public sealed class LabContext : IAsyncDisposable
     /// <summary>Adds what the console and the live page need to the parts of a lab.</summary>
     internal static LabContext Over(LabParts parts)
     {
+        (parts.Options.Piped as LivePrograms)?.Join(parts);
         return new LabContext(parts)
         {
             Folder = parts.Folder,

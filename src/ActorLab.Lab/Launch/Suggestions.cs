@@ -17,7 +17,7 @@ internal static partial class Suggestions
         var nodes = NodeId.Range(options.Shape.Nodes).Select(node => node.Name).Except(options.Without).ToList();
         if (options.Piped is LivePrograms bin)
         {
-            return [WorkloadPalette.FirstCommand(bin, nodes[0]), $"{bin.Name} load 10", .. Faults(nodes, false, true), "live verdict"];
+            return [bin.FirstCommand(nodes[0]), $"{bin.Name} load 10", .. Faults(nodes, false, true), "live verdict"];
         }
 
         if (LessonOf(options) is { } lesson && nodes.Count >= 3 && Opening(lesson, nodes) is { Count: > 1 } opening)

@@ -53,7 +53,7 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
     private Task Offers(HttpContext context) => context.Response.WriteAsJsonAsync(new
     {
         scenarios = lab.Options.Piped is LivePrograms bin
-            ? [new { bin.Name, Summary = bin.Workload.Promise, FirstCommand = WorkloadPalette.FirstCommand(bin, "n1").Replace("'", "") }]
+            ? [new { bin.Name, Summary = bin.Workload.Promise, FirstCommand = bin.FirstCommand("n1").Replace("'", "") }]
             : AlgorithmIndex.Forms.Select(scenario => new { scenario.Name, scenario.Summary, scenario.FirstCommand }),
         mutants = LiveMutants.All.Select(one => new { one.Name, scenario = one.Scenario.Name, one.Recipe.Mutant.GivesUp }),
         maxRate = SteadyLoads.MaxRate,

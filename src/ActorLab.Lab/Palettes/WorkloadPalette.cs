@@ -27,7 +27,7 @@ internal sealed class WorkloadPalette(LabContext lab, LivePrograms bin, PausedOp
                     Parameter.Duration("timeout", "how long to wait").AsSwitch()
                         .Between(TimeSpan.FromMilliseconds(1), TimeSpan.FromMinutes(1)).Or(TimeSpan.FromSeconds(5)),
                 ],
-                Example = FirstCommand(bin, "n1"),
+                Example = bin.FirstCommand("n1"),
                 TimeLimit = TimeSpan.FromMinutes(10),
                 Handler = LabPalettes.OrFailed(Send),
             },
@@ -44,20 +44,6 @@ internal sealed class WorkloadPalette(LabContext lab, LivePrograms bin, PausedOp
             Handler = Status,
         },
     ]);
-
-    /// <summary>A request that a program for this workload understands.</summary>
-    public static string FirstCommand(LivePrograms bin, string node) => $"{bin.Name} send {node} '" + bin.Name switch
-    {
-        "echo" => """{"type":"echo","echo":"hello"}""",
-        "unique-ids" => """{"type":"generate"}""",
-        "broadcast" => """{"type":"broadcast","message":7}""",
-        "g-set" => """{"type":"add","element":7}""",
-        "lin-kv" => """{"type":"write","key":1,"value":7}""",
-        "txn-list-append" => """{"type":"txn","txn":[["append",1,7],["r",1,null]]}""",
-        "txn-rw-register" => """{"type":"txn","txn":[["w",1,7],["r",1,null]]}""",
-        "kafka" => """{"type":"send","key":"1","msg":7}""",
-        _ => """{"type":"read"}""",
-    } + "'";
 
     /// <exception cref="BadInput">It is not a request.</exception>
     private static JsonObject BodyOf(string text)

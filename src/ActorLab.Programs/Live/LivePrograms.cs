@@ -36,6 +36,22 @@ internal sealed class LivePrograms(UserProgram program, ProgramWorkload workload
 
     public ProgramLoad Load { get; private set; } = null!;
 
+    /// <summary>The console command for a request that a program for this workload understands.</summary>
+    public string FirstCommand(string node) => $"{Name} send {node} '" + Name switch
+    {
+        "echo" => """{"type":"echo","echo":"hello"}""",
+        "unique-ids" => """{"type":"generate"}""",
+        "broadcast" => """{"type":"broadcast","message":7}""",
+        "g-set" => """{"type":"add","element":7}""",
+        "lin-kv" => """{"type":"write","key":1,"value":7}""",
+        "txn-list-append" => """{"type":"txn","txn":[["append",1,7],["r",1,null]]}""",
+        "txn-rw-register" => """{"type":"txn","txn":[["w",1,7],["r",1,null]]}""",
+        "kafka" => """{"type":"send","key":"1","msg":7}""",
+        _ => """{"type":"read"}""",
+    } + "'";
+
+    /// <summary>Called once, before any node starts.</summary>
+    /// <exception cref="BadInput">The lab's folder cannot be used.</exception>
     public void Join(LabParts lab)
     {
         var folders = Path.Combine(lab.Folder.Root, LabFiles.Application);

@@ -57,12 +57,13 @@ public sealed class ProgramUpSpecs : IDisposable
         await lab.Shows("broadcast send n3 read", @"\[\]");
         await page.Press("Step");
         await page.Did("time step");
-        await page.Shows("#steps li", "n3 gets gossip from n1");
+        await page.Shows("#steps li:first-child", "gets gossip"); // or gossip_ok: which arrives first is left to chance
         await lab.Succeeds("time resume");
     }
 
     private static async Task Cut(LabProcess lab, IPage page)
     {
+        await lab.Shows("broadcast send n3 read", @"\[7\]");
         await page.ClickAsync("[data-link='n1>n3'] .grip");
         await page.Did("partition one-way");
         await Broadcast(lab, 8);
