@@ -14,6 +14,10 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
 
     private const int UsualRate = 50;
     private const int MaxWarnings = 10;
+
+    /// <summary>Among fewer, the slowest hundredth are those of the start.</summary>
+    private const int EnoughMessages = 1_000;
+
     private const int ToldLines = 16, ToldLetters = 110;
 
     /// <summary>Handing messages over later than this distorts the latencies that a run reports.</summary>
@@ -54,7 +58,7 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         var run = await ProgramRun.Do(test, folder, progress, stopped).ConfigureAwait(false);
         progress("writing the report");
         var (results, story) = (MaelstromResults.Of(workload, run.Result, run.Net), FailureStory.Of(run, request.Name));
-        if (run.Router.Lateness.At(0.99) > MaxLateness)
+        if (run.Net.ServersSent >= EnoughMessages && run.Router.Lateness.At(0.99) > MaxLateness)
         {
             warnings.Enqueue("Messages were handed over late, because the machine was busy or the nodes read slowly: latencies are too high.");
         }

@@ -43,17 +43,17 @@ internal sealed class FailureStory
     private FailureStory(ProgramResult run, RunFinding failure, string title)
     {
         (_all, _began) = ([.. run.Router.Journal.Read()], run.Result.Began);
-        var proof = ProofOf(failure, run);
+        var (proof, followsValues) = (ProofOf(failure, run), failure.Evidence?.Verdict.Judge is "set" or "log");
         foreach (var operation in proof)
         {
-            Follow(operation, operation == proof[^1], failure.Evidence?.Verdict.Judge is "set" or "log" ? proof[^1].Client.Node.Name : null);
+            Follow(operation, operation == proof[^1], followsValues ? proof[^1].Client.Node.Name : null);
         }
 
         var until = _began + (proof.Count > 0 ? proof[^1].InvokedAt : failure.At ?? 0);
         var node = proof.Count > 0 ? proof[^1].Client.Node.Name : run.Culprit;
         var before = _all.Where(one => one.At <= until && (one.From.Name == node || one.To?.Name == node));
         Pick(proof.Count > 0
-            ? before.Where(one => IsOfServers(one) && one.To!.Name == node).TakeLast(LastMessages / 2)
+            ? before.Where(one => IsOfServers(one) && one.To!.Name == node).TakeLast(followsValues ? 0 : LastMessages / 2)
             : before.Where(one => one.Kind == TraceKind.Send).TakeLast(LastMessages));
         Pick(before.Where(one => one.Kind == TraceKind.Note && proof.Count == 0).TakeLast(LastLines));
 
@@ -68,7 +68,7 @@ internal sealed class FailureStory
             Violation = new PictureViolation(failure.Name, "", failure.Sentence, (int)(last?.Trace.Index ?? picture.Events.Count - 1)),
             Remarks =
             [
-                "Only the messages around the operations that prove the failure.",
+                "Only the messages around the failure. What a node sends is drawn with what it had just received.",
                 .. run.Router.Journal.Gap is var (from, to)
                     ? [$"There were too many to keep those from {(from - _began) / 1e6:0.0} to {(to - _began) / 1e6:0.0} s."]
                     : Seq<string>.Empty,

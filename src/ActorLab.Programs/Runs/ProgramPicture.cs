@@ -9,6 +9,9 @@ internal static partial class ProgramPicture
 {
     private const int RecentEntries = 1_200;
 
+    /// <summary>Nobody knows why a program writes a line. It is drawn with the receipt before it, unless that is longer ago than this.</summary>
+    private const long TurnMicros = 10_000;
+
     /// <summary>The last messages and lines of logs, with the faults that <paramref name="faultsFrom"/> gives for their time.</summary>
     public static Picture Recent(Journal journal, string title, Func<long, IEnumerable<(long At, FaultAction Action)>> faultsFrom) =>
         journal.Read().TakeLast(RecentEntries).ToList() is [var first, ..] entries
@@ -23,7 +26,7 @@ internal static partial class ProgramPicture
         string title, IReadOnlyList<JournalEntry> entries, IEnumerable<(long At, FaultAction Action)> faults, long? began = null)
     {
         var (events, pending) = (new PictureBuilder(), new Queue<(long At, FaultAction Action)>(faults));
-        var (sends, turns, homes) = (new Dictionary<long, (int Place, string Text)>(), new Dictionary<Party, int>(), HomesOf(entries));
+        var (sends, turns, homes) = (new Dictionary<long, (int Place, string Text)>(), new Dictionary<Party, (int Place, long At)>(), HomesOf(entries));
         began ??= entries.Count > 0 ? entries[0].At : 0;
         foreach (var entry in entries)
         {
@@ -33,18 +36,19 @@ internal static partial class ProgramPicture
             }
 
             var (at, from, number) = (Math.Max(0, entry.At - began.Value), LaneOf(entry.From), entry.Message + 1);
+            var turn = turns.TryGetValue(entry.From, out var last) && entry.At - last.At <= TurnMicros ? last.Place : -1;
             if (entry.Kind == TraceKind.Note)
             {
-                events.Add(at, TraceKind.Note, from, SafeText.Escape(entry.Text), cause: turns.GetValueOrDefault(entry.From, -1));
+                events.Add(at, TraceKind.Note, from, SafeText.Escape(entry.Text), cause: turn);
             }
             else if (entry.Kind == TraceKind.Send && TextOf(entry) is var text)
             {
-                // What made a program send is not known, so a sending has no cause.
-                sends[entry.Message] = (events.Add(at, TraceKind.Send, from, text, LaneOf(entry.To!), number), text);
+                turn = entry.From.Kind == PartyKind.Client ? events.Add(at, TraceKind.Operation, from, text) : turn;
+                sends[entry.Message] = (events.Add(at, TraceKind.Send, from, text, LaneOf(entry.To!), number, turn), text);
             }
             else if (sends.TryGetValue(entry.Message, out var sent) && entry.Kind == TraceKind.Deliver)
             {
-                turns[entry.To!] = events.Add(at, TraceKind.Deliver, LaneOf(entry.To!), sent.Text, from, number, sent.Place);
+                turns[entry.To!] = (events.Add(at, TraceKind.Deliver, LaneOf(entry.To!), sent.Text, from, number, sent.Place), entry.At);
             }
             else if (sent.Text is not null)
             {
