@@ -14,6 +14,12 @@ var workloads = new Dictionary<string, (Func<Node, string, Handler> Make, string
     ["txn-list-append"] = (Transactions.OfLists, ["local", "aborts", "invents"]),
     ["txn-rw-register"] = (Transactions.OfRegisters, ["local", "aborts", "stale", "interleaves"]),
 };
+if (args is ["echo", "bounce"])
+{
+    Bounce.Run();
+    return 0;
+}
+
 if (args.Length is not (1 or 2) || !workloads.TryGetValue(args[0], out var workload) || args[1..].Except(workload.Variants).Any())
 {
     Console.Error.WriteLine("Usage: ProgramNodes WORKLOAD [VARIANT]");

@@ -24,18 +24,31 @@ internal static class SharedLog
             var entry = $"{Guid.NewGuid():N}{request.ToJsonString()}";
             while (true)
             {
-                var key = next++;
+                var key = next;
                 var answer = await node.Insist(
                     "lin-kv", new() { ["type"] = "cas", ["key"] = key, ["from"] = entry, ["to"] = entry, ["create_if_not_exists"] = true });
                 if ((string?)answer["type"] == "cas_ok")
                 {
+                    next++;
                     return apply(type, request);
                 }
 
-                var taken = (string)(await node.Insist("lin-kv", new() { ["type"] = "read", ["key"] = key }))["value"]!;
-                var other = JsonNode.Parse(taken[32..])!.AsObject();
+                await CatchUp(count: 2);
+            }
+        }
+
+        // A node that read one entry at a time would never overtake one that keeps writing.
+        async Task CatchUp(int count)
+        {
+            var reads = Enumerable.Range(next, count).Select(key => node.Insist("lin-kv", new() { ["type"] = "read", ["key"] = key }));
+            var taken = (await Task.WhenAll(reads)).Select(read => (string?)read["value"]).TakeWhile(entry => entry is not null).ToList();
+            foreach (var other in taken.Select(entry => JsonNode.Parse(entry![32..])!.AsObject()))
+            {
+                next++;
                 apply((string)other["type"]!, other);
             }
+
+            await (taken.Count == count ? CatchUp(Math.Min(2 * count, 256)) : Task.CompletedTask);
         }
     }
 }

@@ -48,7 +48,8 @@ internal static class GlomersCommand
         }
 
         var names = Challenge.All.Select(one => one.Name).ToList();
-        var challenge = Challenge.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) ?? throw new BadInput(
+        var challenge = Challenge.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            ?? throw new BadInput(
             name is null ? $"lab glomers needs a challenge: {string.Join(", ", names)}." : Suggest.Unknown("challenge", name, names));
         if (bin is null)
         {
@@ -73,7 +74,8 @@ internal static class GlomersCommand
     }
 
     /// <summary>It stops at the first run that is not valid, or misses a limit.</summary>
-    private static async Task<(RunVerdict, string Remark)> Try(Challenge challenge, ParseResult parsed, TestView view, CancellationToken stopped)
+    private static async Task<(RunVerdict, string Remark)> Try(
+        Challenge challenge, ParseResult parsed, TestView view, CancellationToken stopped)
     {
         string[] given =
         [

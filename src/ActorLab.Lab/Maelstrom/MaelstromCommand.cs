@@ -21,7 +21,8 @@ internal static class MaelstromCommand
             "Run a program as the nodes of a cluster, send it a workload, and judge the answers.\n\n"
             + "Exit code: 0 valid; 1 invalid; 2 unknown; 254 bad arguments; 255 a node did not start, did not answer init, or exited."));
         test.SetAction(Run);
-        return new Command(Name, "Test a program in any language with the command line of Maelstrom: lab maelstrom test -w echo --bin ./node")
+        return new Command(
+            Name, "Test a program in any language with the command line of Maelstrom: lab maelstrom test -w echo --bin ./node")
         {
             test,
             Instead("serve", "Each run's report is one file, which needs no server: open store/latest/report.html."),

@@ -5,7 +5,9 @@ namespace ActorLab.Lab;
 /// <summary>Maelstrom's folders: <c>store/WORKLOAD/TIME</c>, and links to the last run.</summary>
 internal static class MaelstromStore
 {
-    /// <summary>Makes the folder of a run. The links point to it from now on, so that the logs of a run that never began are found too.</summary>
+    /// <summary>
+    /// Makes the folder of a run. The links point to it from now on, so that the logs of a run that never began are found too.
+    /// </summary>
     /// <exception cref="Console.BadInput">The store cannot be written.</exception>
     public static string Begin(string store, string workload)
     {

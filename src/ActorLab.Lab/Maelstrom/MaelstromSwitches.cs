@@ -38,21 +38,26 @@ internal static partial class MaelstromSwitches
         ProgramSwitches.Text("--seed", "Fixes the requests, the faults and the latencies; a new one each time if not given", "N");
 
     private static readonly Argument<string[]> Rest = new("arguments") { Description = "For the program, usually after --" };
-    private static readonly Option<string> NodeCount = ProgramSwitches.Text("--node-count", "So many nodes, named from n0; otherwise n1 to n5", "N");
-    private static readonly Option<string[]> Node = new("--node", "-n") { Description = "The name of a node; repeatable", HelpName = "NAME" };
+    private static readonly Option<string> NodeCount = ProgramSwitches.Text(
+        "--node-count", "So many nodes, named from n0; otherwise n1 to n5", "N");
+    private static readonly Option<string[]> Node = new(
+        "--node", "-n") { Description = "The name of a node; repeatable", HelpName = "NAME" };
     private static readonly Option<string> Nodes = ProgramSwitches.Text("--nodes", "Names of nodes, separated by commas", "NAMES");
     private static readonly Option<string> NodesFile = ProgramSwitches.Text("--nodes-file", "Names of nodes, one a line", "FILE");
     private static readonly Option<string> TimeLimit = ProgramSwitches.Text("--time-limit", "How long the clients ask", "SECONDS", "60");
     private static readonly Option<string> Rate = ProgramSwitches.Text("--rate", "Requests a second, of all clients together", "RATE", "5");
-    private static readonly Option<string> Nemesis = ProgramSwitches.Text("--nemesis", "partition, kill or pause, separated by commas", "FAULTS");
+    private static readonly Option<string> Nemesis = ProgramSwitches.Text(
+        "--nemesis", "partition, kill or pause, separated by commas", "FAULTS");
     private static readonly Option<string> Interval =
         ProgramSwitches.Text("--nemesis-interval", "The mean time between a fault and its end, and until the next", "SECONDS", "10");
 
     private static readonly Option<string> Faults =
-        ProgramSwitches.Text("--faults", "The lab's own faults, as for lab test, such as drop=0.05,duplicate,reorder,partition.one-way", "LIST");
+        ProgramSwitches.Text(
+            "--faults", "The lab's own faults, as for lab test, such as drop=0.05,duplicate,reorder,partition.one-way", "LIST");
 
     private static readonly Option<string> Plan = ProgramSwitches.Text("--plan", "A fault plan as JSON", "FILE");
-    private static readonly Option<string> Count = ProgramSwitches.Text("--test-count", "How many runs; the first that is not valid is the last", "N", "1");
+    private static readonly Option<string> Count = ProgramSwitches.Text(
+        "--test-count", "How many runs; the first that is not valid is the last", "N", "1");
     private static readonly Option<bool> LogErrors = Switches.Flag("--log-stderr", "Also print what the nodes log");
     private static readonly Option<bool> LogSent = Switches.Flag("--log-net-send", "Also print each message when it is sent");
     private static readonly Option<bool> LogReceived = Switches.Flag("--log-net-recv", "Also print each message when it arrives");
@@ -102,12 +107,14 @@ internal static partial class MaelstromSwitches
         var lab = new ProgramTestLab(view)
         {
             Rate = ProgramSwitches.Number(parsed, Rate, 0, 1_000_000) is var rate && rate is > 0 and < 0.001 ? 0 : rate,
-            Nemesis = (KindsOf(parsed.GetValue(Nemesis)), TimeSpan.FromSeconds(ProgramSwitches.Number(parsed, Interval, 0.01, MaxSeconds)!.Value)),
+            Nemesis = (KindsOf(parsed.GetValue(Nemesis)),
+                TimeSpan.FromSeconds(ProgramSwitches.Number(parsed, Interval, 0.01, MaxSeconds)!.Value)),
             Warnings = [.. program.Arguments.Select(WarningOf).OfType<string>()],
             Watch = cluster => Print(cluster, parsed, view),
         };
         _ = lab.PlanFor(request); // it refuses what makes no sense
-        return new MaelstromOrder(request, lab, ProgramSwitches.Whole(parsed, Count, 1, 100_000)!.Value, Path.GetFullPath(parsed.GetRequiredValue(Store)))
+        return new MaelstromOrder(
+            request, lab, ProgramSwitches.Whole(parsed, Count, 1, 100_000)!.Value, Path.GetFullPath(parsed.GetRequiredValue(Store)))
         {
             Words =
             [
@@ -121,14 +128,16 @@ internal static partial class MaelstromSwitches
 
     /// <summary>Word processors and web pages turn two hyphens into a dash.</summary>
     private static string? WarningOf(string argument) => Dashed().Match(argument) is { Success: true } dashed
-        ? $"{SafeText.Shorten(argument, 60)} begins with a dash that is not a hyphen, so it is not a flag: the nodes get it as an argument, "
+        ? $"{SafeText.Shorten(argument, 60)} begins with a dash that is not a hyphen, so it is not a flag: the nodes get it as an "
+            + $"argument, "
             + $"as in Maelstrom. You probably mean --{SafeText.Shorten(dashed.Groups[1].Value, 60)}."
         : null;
 
     private static Seq<string> KindsOf(string? text) =>
         (text ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) is var kinds
         && kinds.Except(RealTimeNemesis.KindsByTurns).FirstOrDefault() is { } unknown
-            ? throw new BadInput($"{Suggest.Unknown("nemesis", unknown, RealTimeNemesis.KindsByTurns)} --faults has the lab's other faults.")
+            ? throw new BadInput(
+                $"{Suggest.Unknown("nemesis", unknown, RealTimeNemesis.KindsByTurns)} --faults has the lab's other faults.")
             : [.. kinds.Distinct()];
 
     private static Seq<NodeId> NodesOf(ParseResult parsed)
@@ -139,13 +148,16 @@ internal static partial class MaelstromSwitches
         }
 
         var listed = $"{(parsed.GetValue(NodesFile) is { } path ? ReadFile(path) : "")},{parsed.GetValue(Nodes)}";
-        string[] names = [.. listed.Split([',', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries), .. parsed.GetValue(Node) ?? []];
+        string[] names = [.. listed.Split([',', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries),
+            .. parsed.GetValue(Node) ?? []];
         var why = names.FirstOrDefault(name => !NodeName().IsMatch(name) || Service.All(0).ContainsKey(name)) is { } bad
-            ? $"\"{SafeText.Shorten(bad, 60)}\" cannot name a node: use up to 40 letters, digits, dots and hyphens, and no name of a client or a service."
+            ? $"\"{SafeText.Shorten(bad, 60)}\" cannot name a node: use up to 40 letters, digits, dots and hyphens, and no name of a "
+                + $"client or a service."
             : names.CountBy(name => name).FirstOrDefault(same => same.Value > 1).Key is { } twice ? $"The node {twice} is named twice."
             : names.Length > MaxNodes ? $"That is {names.Length} nodes, and a test has at most {MaxNodes}."
             : null;
-        return why is not null ? throw new BadInput(why) : names.Length > 0 ? [.. names.Select(name => new NodeId(name))] : [.. NodeId.Range(5)];
+        return why is not null ? throw new BadInput(why) : names.Length > 0 ? [.. names.Select(name => new NodeId(name))]
+            : [.. NodeId.Range(5)];
     }
 
     private static string ReadFile(string path)
@@ -170,7 +182,8 @@ internal static partial class MaelstromSwitches
             {
                 if (kind == TraceKind.Send ? sent : kind == TraceKind.Deliver && received)
                 {
-                    view.Tell($"{(kind == TraceKind.Send ? "send" : "recv")} {message.Id} {message.Source} > {message.To} {message.Text}", Tone.Dim);
+                    view.Tell($"{(kind == TraceKind.Send ? "send" : "recv")} {message.Id} {message.Source} > {message.To} {message.Text}",
+                        Tone.Dim);
                 }
             };
         }

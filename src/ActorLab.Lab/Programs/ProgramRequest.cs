@@ -29,6 +29,7 @@ internal sealed record ProgramRequest(string Bin, IReadOnlyList<string> Argument
     /// <exception cref="BadInput">It cannot be run.</exception>
     public async Task<UserProgram> Build(Action<string> progress, CancellationToken stopped) =>
         Path.GetExtension(Bin).ToLower(CultureInfo.InvariantCulture) is ".cs" or ".csproj" or ".fsproj" or ".dll" && File.Exists(Bin)
-            ? new UserProgram(OwnProgram.DotnetHost(), [(await AppBuild.Of(Bin, progress, stopped).ConfigureAwait(false)).Library, .. Arguments])
+            ? new UserProgram(
+                OwnProgram.DotnetHost(), [(await AppBuild.Of(Bin, progress, stopped).ConfigureAwait(false)).Library, .. Arguments])
             : UserProgram.Of(Bin, Arguments);
 }

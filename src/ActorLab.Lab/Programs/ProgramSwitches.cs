@@ -29,8 +29,10 @@ internal static class ProgramSwitches
 
     private static readonly Option<string> Mean = Text("--latency", "The mean time that a message between nodes takes, in ms", "MS", "0");
     private static readonly Option<string> Shape = Text("--latency-dist", "constant, uniform or exponential", "NAME", "constant");
-    private static readonly Option<string> Topology = Text("--topology", "Of broadcast: grid, line, total, tree2, tree3 or tree4", "NAME", "grid");
-    private static readonly Option<string> Availability = Text("--availability", "The share of operations that must succeed, or total", "SHARE");
+    private static readonly Option<string> Topology = Text(
+        "--topology", "Of broadcast: grid, line, total, tree2, tree3 or tree4", "NAME", "grid");
+    private static readonly Option<string> Availability = Text(
+        "--availability", "The share of operations that must succeed, or total", "SHARE");
     private static readonly Option<string> Models =
         Text("--consistency-models", "What transactions must be, separated by commas", "NAMES", "strict-serializable");
 
@@ -43,7 +45,9 @@ internal static class ProgramSwitches
 
     public static IEnumerable<Option> OfNodes => [Bin, .. Valued, Lenient, Arguments];
 
-    /// <summary>Turns what follows <c>--</c> into a switch, so that commands need no argument that would swallow their users' typos.</summary>
+    /// <summary>
+    /// Turns what follows <c>--</c> into a switch, so that commands need no argument that would swallow their users' typos.
+    /// </summary>
     public static IReadOnlyList<string> Fold(IReadOnlyList<string> arguments) =>
         arguments.TakeWhile(word => word != "--").ToList() is var before && before.Exists(word => word.Split('=')[0] == Bin.Name)
             ? [.. before, .. arguments.Skip(before.Count + 1).Select(Folded)]
@@ -74,7 +78,9 @@ internal static class ProgramSwitches
         bool IsGiven(Option option) => parsed.GetResult(option) is { Implicit: false };
         if (parsed.GetValue(Bin) is not { } bin)
         {
-            return OfNodes.FirstOrDefault(IsGiven) is { } stray ? throw new BadInput($"{stray.Name} is for a program: add --bin PATH.") : null;
+            return OfNodes.FirstOrDefault(IsGiven) is { } stray
+                ? throw new BadInput($"{stray.Name} is for a program: add --bin PATH.")
+                : null;
         }
 
         if (others.FirstOrDefault(IsGiven) is { } other)
@@ -82,7 +88,8 @@ internal static class ProgramSwitches
             throw new BadInput($"{other.Name} does not apply to a program with --bin: leave it out.");
         }
 
-        var options = new WorkloadOptions(parsed.GetRequiredValue(Workload), nodes, ClientsOf(parsed.GetRequiredValue(Concurrency), nodes.Count))
+        var options = new WorkloadOptions(
+            parsed.GetRequiredValue(Workload), nodes, ClientsOf(parsed.GetRequiredValue(Concurrency), nodes.Count))
         {
             Latency = TimeSpan.FromMilliseconds(Number(parsed, Mean, 0, 3_600_000)!.Value),
             Topology = parsed.GetRequiredValue(Topology),
@@ -93,11 +100,13 @@ internal static class ProgramSwitches
             Availability = parsed.GetValue(Availability) == "total" ? 1 : Number(parsed, Availability, 0, 1),
             IsStrict = !parsed.GetRequiredValue(Lenient),
         };
-        var request = new ProgramRequest(bin, ArgumentsIn(parsed), options, new Latency(options.Latency, ShapeOf(parsed.GetRequiredValue(Shape))))
+        var request = new ProgramRequest(
+            bin, ArgumentsIn(parsed), options, new Latency(options.Latency, ShapeOf(parsed.GetRequiredValue(Shape))))
         {
             Switches =
             [
-                .. Valued.Where(IsGiven).SelectMany(one => new[] { one.Aliases.FirstOrDefault() ?? one.Name, parsed.GetRequiredValue(one) }),
+                .. Valued.Where(IsGiven)
+                    .SelectMany(one => new[] { one.Aliases.FirstOrDefault() ?? one.Name, parsed.GetRequiredValue(one) }),
                 .. options.IsStrict ? [] : new[] { Lenient.Name },
             ],
         };

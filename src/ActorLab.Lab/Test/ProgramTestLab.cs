@@ -60,7 +60,8 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         var (results, story) = (MaelstromResults.Of(workload, run.Result, run.Net), FailureStory.Of(run, request.Name));
         if (run.Net.ServersSent >= EnoughMessages && run.Router.Lateness.At(0.99) > MaxLateness)
         {
-            warnings.Enqueue("Messages were handed over late, because the machine was busy or the nodes read slowly: latencies are too high.");
+            warnings.Enqueue(
+                "Messages were handed over late, because the machine was busy or the nodes read slowly: latencies are too high.");
         }
 
         var record = TestRecord.Of(request, workload.Promise, asked.Options.Nodes.Count, run.Result) with
@@ -145,7 +146,8 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         + $"99 % at most {run.Router.Lateness.At(0.99).TotalMilliseconds:0.0} ms late; {run.Cores:0.00} of a core with the judges";
 
     private static List<LogLine> LogsOf(ProgramResult run) =>
-        [.. run.Router.Journal.Read().Where(one => one.Kind == TraceKind.Note).Select(one => new LogLine(one.At, one.From.Name, "", "", one.Text))];
+        [.. run.Router.Journal.Read().Where(one => one.Kind == TraceKind.Note)
+            .Select(one => new LogLine(one.At, one.From.Name, "", "", one.Text))];
 
     /// <summary>The terminal gets the end of a log after an exit. Otherwise it gets the most telling lines of the story.</summary>
     private static List<string> Told(ProgramResult run, FailureStory? story)
@@ -162,8 +164,10 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         var width = shown.Select(line => line.Who.Length).DefaultIfEmpty().Max();
         return
         [
-            .. shown.Select(line => $"{line.At / 1e6,8:0.000} s  {line.Who.PadRight(width)}  {SafeText.Shorten(line.What, ToldLetters - width)}"),
-            .. shown.Count < lines.Count ? [$"            The report has {Counted.Of(lines.Count - shown.Count, "more line")}."] : Seq<string>.Empty,
+            .. shown.Select(
+                line => $"{line.At / 1e6,8:0.000} s  {line.Who.PadRight(width)}  {SafeText.Shorten(line.What, ToldLetters - width)}"),
+            .. shown.Count < lines.Count ? [$"            The report has {Counted.Of(lines.Count - shown.Count, "more line")}."]
+                : Seq<string>.Empty,
         ];
     }
 }

@@ -16,11 +16,17 @@ internal static class Bodies
     public static byte[] Write(JsonObject body) => JsonSerializer.SerializeToUtf8Bytes(body, Options);
 
     /// <summary>Of two equal keys the last counts, as in Maelstrom: serializers that flatten structs write such.</summary>
-    /// <returns>Null if it is not an object, or has half a surrogate pair in a key.</returns>
+    /// <returns>Null if it is not an object, or has half a surrogate pair, which cannot be written again.</returns>
     public static JsonObject? Read(byte[] body)
     {
         try
         {
+            var json = new Utf8JsonReader(body.AsSpan().IndexOf("\\u"u8) < 0 ? "0"u8 : body, new() { MaxDepth = Envelope.MaxDepth });
+            while (json.Read())
+            {
+                _ = json.ValueIsEscaped ? json.GetString() : null;
+            }
+
             return NodeOf(JsonSerializer.Deserialize<JsonElement>(body, Options)) as JsonObject;
         }
         catch (InvalidOperationException)

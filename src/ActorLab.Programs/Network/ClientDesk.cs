@@ -32,7 +32,7 @@ internal sealed class ClientDesk(Router router)
             request["msg_id"] = number;
             router.Send(from, from, to, type, Bodies.Write(request), isFirst);
             return Bodies.Read(await answer.Task.WaitAsync(limit, stopped).ConfigureAwait(false))
-                ?? throw new NodeSilent($"The answer of {to} to {type} has a key that is not valid Unicode.");
+                ?? throw new NodeSilent($"The answer of {to} to {type} has text that is not valid Unicode.");
         }
         catch (TimeoutException)
         {

@@ -32,7 +32,9 @@ internal readonly record struct Envelope(string Source, string Dest, string Type
         try
         {
             var json = new Utf8JsonReader(line, new JsonReaderOptions { MaxDepth = MaxDepth });
-            var envelope = json.Read() && json.TokenType == JsonTokenType.StartObject ? ReadFields(ref json, line) : throw new JsonException();
+            var envelope = json.Read() && json.TokenType == JsonTokenType.StartObject
+                ? ReadFields(ref json, line)
+                : throw new JsonException();
             return json.Read() ? throw new JsonException() : envelope;
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)

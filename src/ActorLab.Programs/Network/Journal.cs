@@ -55,7 +55,8 @@ internal sealed class Journal
 
             var chunk = _chunks[^1];
             text.CopyTo(chunk.Texts.AsSpan(chunk.Used));
-            chunk.Entries[chunk.Count++] = new JournalEntry(TraceRing.Now, kind, from, to, message, chunk.Texts.AsMemory(chunk.Used, text.Length));
+            chunk.Entries[chunk.Count++] = new JournalEntry(
+                TraceRing.Now, kind, from, to, message, chunk.Texts.AsMemory(chunk.Used, text.Length));
             chunk.Used += text.Length;
         }
     }

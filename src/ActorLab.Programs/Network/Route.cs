@@ -20,7 +20,9 @@ internal sealed class Route
 
     public LinkFates Fates { get; }
 
-    /// <summary>When a message arrives, in microseconds. As in Maelstrom, a latency that varies reorders; a rule's delay does not.</summary>
+    /// <summary>
+    /// When a message arrives, in microseconds. As in Maelstrom, a latency that varies reorders; a rule's delay does not.
+    /// </summary>
     public long Due(long now, long delay, bool overtakes)
     {
         var due = now + _latency.Draw(_dice) + delay;

@@ -14,7 +14,9 @@ internal sealed class NodeInput(Stream pipe) : IDisposable
     private volatile bool _isWriting;
     private volatile bool _isBroken;
 
-    /// <summary>How many bytes the program has read, and whether more are waiting. Elsewhere than on Linux, the pipe counts as read.</summary>
+    /// <summary>
+    /// How many bytes the program has read, and whether more are waiting. Elsewhere than on Linux, the pipe counts as read.
+    /// </summary>
     public (long Read, bool IsBehind) Progress
     {
         get

@@ -44,7 +44,8 @@ internal sealed class NodeLog(Party node, string path, Journal journal, Action<M
         {
             if (_bytes <= MaxFileBytes && _bytes + bytes.Length > MaxFileBytes)
             {
-                note(new Mishap(MishapKind.Warning, node.Name, $"{node} has logged {MaxFileBytes >> 20} MiB: only the end of its log is kept."));
+                note(new Mishap(
+                    MishapKind.Warning, node.Name, $"{node} has logged {MaxFileBytes >> 20} MiB: only the end of its log is kept."));
             }
 
             // The file is begun anew only at the end of a line.

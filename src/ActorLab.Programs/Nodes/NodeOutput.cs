@@ -43,11 +43,13 @@ internal sealed class NodeOutput(Party node, Router router, ClientDesk clients, 
         var (source, to) = (router.Find(read.Source), router.Find(read.Dest));
         if (to is null)
         {
-            Tell("dest", MishapKind.Protocol, $"to \"{SafeText.Shorten(read.Dest, 40)}\", which does not exist (there are {Known()})", line);
+            Tell(
+                "dest", MishapKind.Protocol, $"to \"{SafeText.Shorten(read.Dest, 40)}\", which does not exist (there are {Known()})", line);
         }
         else if (source is null)
         {
-            Tell("src", MishapKind.Protocol, $"as \"{SafeText.Shorten(read.Source, 40)}\" (\"src\" is the node_id from init, {node})", line);
+            Tell(
+                "src", MishapKind.Protocol, $"as \"{SafeText.Shorten(read.Source, 40)}\" (\"src\" is the node_id from init, {node})", line);
         }
         else
         {
@@ -86,9 +88,11 @@ internal sealed class NodeOutput(Party node, Router router, ClientDesk clients, 
 
     private string Known()
     {
-        var nodes = router.Parties.Where(one => one.Kind == PartyKind.Node).Select(one => one.Name).OrderBy(name => (name.Length, name)).ToList();
+        var nodes = router.Parties.Where(one => one.Kind == PartyKind.Node).Select(one => one.Name).OrderBy(name => (name.Length, name))
+            .ToList();
         var services = router.Parties.Where(one => one.Kind == PartyKind.Service).Select(one => one.Name).Order(StringComparer.Ordinal);
-        return $"{(nodes.Count > 5 ? $"{nodes[0]} to {nodes[^1]}" : string.Join(", ", nodes))}, {string.Join(", ", services)} and the clients";
+        return $"{(nodes.Count > 5 ? $"{nodes[0]} to {nodes[^1]}" : string.Join(", ", nodes))}, {string.Join(", ", services)} and the "
+            + $"clients";
     }
 
     private void Tell(string mistake, MishapKind kind, string what, ReadOnlySpan<byte> line)

@@ -7,7 +7,9 @@ using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
-/// <summary>The processes of a user's program, the services, and the network between them. A supervisor says when nodes start and end.</summary>
+/// <summary>
+/// The processes of a user's program, the services, and the network between them. A supervisor says when nodes start and end.
+/// </summary>
 internal sealed class ProgramCluster : IDisposable
 {
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
@@ -19,7 +21,7 @@ internal sealed class ProgramCluster : IDisposable
     private readonly ProgramWorkload _workload;
     private readonly ProcessGroups _groups = new();
     private readonly ConcurrentDictionary<string, (ProgramProcess Process, Task<bool> Ready)> _lives = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<Party, bool> _overflowed = [];
+    private readonly ConcurrentDictionary<Party, bool> _overflowed = [], _misused = [];
 
     public ProgramCluster(UserProgram program, ProgramWorkload workload, Latency latency)
     {
@@ -96,7 +98,8 @@ internal sealed class ProgramCluster : IDisposable
         ? throw new NodeSilent($"{node} is down, or still starting.") { NeverAsked = true }
         : new NodeAnswer(
             node.Name, NodeAnswer.Done,
-            await Clients.Call(request.Path, Router.Find(node.Name)!, (JsonObject)request.Body!, request.Limit, stopped).ConfigureAwait(false));
+            await Clients.Call(request.Path, Router.Find(node.Name)!, (JsonObject)request.Body!, request.Limit, stopped)
+                .ConfigureAwait(false));
 
     /// <summary>After the supervisor has ended the nodes.</summary>
     public void Dispose()
@@ -125,6 +128,13 @@ internal sealed class ProgramCluster : IDisposable
                 Clients.Hear(message.Source, whole, body);
             }
         }
+        else if (_misused.TryAdd(message.From, true))
+        {
+            Note(new Mishap(
+                MishapKind.Warning, message.From.Name,
+                $"{message.To} ignores a body that is not an object in valid Unicode, from {message.From}: "
+                    + $"{Envelope.Quote(message.Body)}"));
+        }
     }
 
     private async Task<bool> Initialize(Party node, Task<ProgramProcess> started, CancellationToken gone)
@@ -147,7 +157,8 @@ internal sealed class ProgramCluster : IDisposable
 
             var why = answer.IsCanceled ? ""
                 : !answer.IsCompletedSuccessfully ? $"did not answer {type} within {Durations.Format(InitLimit)}: {WhySilent(process)}."
-                : $"{answer.Result["type"]}" != $"{type}_ok" ? $"answered {type} with {Envelope.Quote(Bodies.Write(answer.Result))}, not {type}_ok."
+                : $"{answer.Result["type"]}" != $"{type}_ok"
+                    ? $"answered {type} with {Envelope.Quote(Bodies.Write(answer.Result))}, not {type}_ok."
                 : null;
             if (why is not null)
             {

@@ -29,10 +29,12 @@ internal sealed class ProgramProcess : INodeProcess
     public ProgramProcess(Process process, Party node, Router router, NodeOutput output, NodeLog log, Action kill, Action<int, long> ended)
     {
         (_process, _log, _kill, Pid) = (process, log, kill, process.Id);
-        (Input, Lines) = (new NodeInput(process.StandardInput.BaseStream), new LineReader(process.StandardOutput.BaseStream, NodeOutput.MaxLineBytes));
+        (Input, Lines) =
+            (new NodeInput(process.StandardInput.BaseStream), new LineReader(process.StandardOutput.BaseStream, NodeOutput.MaxLineBytes));
         var (inbox, errors) = (router.Open(node), process.StandardError.BaseStream);
         var reading = Task.WhenAll(
-            OnThread($"{node} output", () => Lines.ReadAll(output.Hear, output.TooLong)), OnThread($"{node} log", () => log.ReadAll(errors)));
+            OnThread($"{node} output", () => Lines.ReadAll(output.Hear, output.TooLong)),
+                OnThread($"{node} log", () => log.ReadAll(errors)));
         _ = OnThread($"{node} input", () => router.Serve(inbox, Give, Input.Flush));
         Exited = Watch();
 

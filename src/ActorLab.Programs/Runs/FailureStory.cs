@@ -74,7 +74,8 @@ internal sealed class FailureStory
                     : Seq<string>.Empty,
             ],
         };
-        Lines = [.. LinesOf(picked).Concat(faults.Where(one => Concerns(one.Action, concerned, picked)).Select(LineOf)).OrderBy(line => line.At)];
+        Lines = [.. LinesOf(picked).Concat(faults.Where(one => Concerns(one.Action, concerned, picked)).Select(LineOf))
+            .OrderBy(line => line.At)];
     }
 
     public Picture Picture { get; }
@@ -143,12 +144,14 @@ internal sealed class FailureStory
         Pick(own);
         Pick(during.Where(one => IsOfServers(one) && (one.From.Name == node || one.To!.Name == node)).Take(MessagesOfOperation));
         Pick(during.Where(one => one.Kind == TraceKind.Note && one.From.Name == node).Take(LinesOfOperation));
-        _culprit = isLast && own.Count > 0 ? own.FindLast(one => one.To!.Name == client) is { To: not null } answer ? answer.Message : -1 : _culprit;
+        _culprit = isLast && own.Count > 0 ? own.FindLast(one => one.To!.Name == client) is { To: not null } answer
+            ? answer.Message : -1 : _culprit;
         if (lacking is not null && operation.Command is PlainCall { Value: { } value } && PlainValue.Of(value).Integer() is { } number)
         {
             var mention = new Regex($"""(?<!(msg_id|in_reply_to)"\s*:\s*)(?<![\w.-]){number}(?![\w.])""");
             var digits = System.Text.Encoding.ASCII.GetBytes($"{number}");
-            var carriers = _all.Where(one => one.At >= start && IsOfServers(one) && one.Bytes.Span.IndexOf(digits) >= 0 && mention.IsMatch(one.Text));
+            var carriers = _all.Where(
+                one => one.At >= start && IsOfServers(one) && one.Bytes.Span.IndexOf(digits) >= 0 && mention.IsMatch(one.Text));
             Pick(carriers.Take(MessagesOfValue / 2));
             Pick(carriers.Where(one => one.To!.Name == lacking).Take(MessagesOfValue / 2));
         }

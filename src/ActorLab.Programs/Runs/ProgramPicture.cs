@@ -9,7 +9,9 @@ internal static partial class ProgramPicture
 {
     private const int RecentEntries = 1_200;
 
-    /// <summary>Nobody knows why a program writes a line. It is drawn with the receipt before it, unless that is longer ago than this.</summary>
+    /// <summary>
+    /// Nobody knows why a program writes a line. It is drawn with the receipt before it, unless that is longer ago than this.
+    /// </summary>
     private const long TurnMicros = 10_000;
 
     /// <summary>The last messages and lines of logs, with the faults that <paramref name="faultsFrom"/> gives for their time.</summary>
@@ -26,7 +28,8 @@ internal static partial class ProgramPicture
         string title, IReadOnlyList<JournalEntry> entries, IEnumerable<(long At, FaultAction Action)> faults, long? began = null)
     {
         var (events, pending) = (new PictureBuilder(), new Queue<(long At, FaultAction Action)>(faults));
-        var (sends, turns, homes) = (new Dictionary<long, (int Place, string Text)>(), new Dictionary<Party, (int Place, long At)>(), HomesOf(entries));
+        var (sends, turns, homes) =
+            (new Dictionary<long, (int Place, string Text)>(), new Dictionary<Party, (int Place, long At)>(), HomesOf(entries));
         began ??= entries.Count > 0 ? entries[0].At : 0;
         foreach (var entry in entries)
         {
@@ -76,8 +79,10 @@ internal static partial class ProgramPicture
     private static Dictionary<Party, string> HomesOf(IEnumerable<JournalEntry> entries) => entries
         .Where(entry => entry.From.Kind == PartyKind.Client || entry.To?.Kind == PartyKind.Client)
         .OrderByDescending(entry => entry.From.Kind == PartyKind.Client)
-        .Select(entry => entry.From.Kind == PartyKind.Client ? (Client: entry.From, Home: entry.To!) : (Client: entry.To!, Home: entry.From))
-        .Where(pair => pair.Home.Kind == PartyKind.Node).DistinctBy(pair => pair.Client).ToDictionary(pair => pair.Client, pair => pair.Home.Name);
+        .Select(
+        entry => entry.From.Kind == PartyKind.Client ? (Client: entry.From, Home: entry.To!) : (Client: entry.To!, Home: entry.From))
+        .Where(pair => pair.Home.Kind == PartyKind.Node).DistinctBy(pair => pair.Client)
+        .ToDictionary(pair => pair.Client, pair => pair.Home.Name);
 
     private static void Add(PictureBuilder events, long at, FaultAction fault)
     {

@@ -17,7 +17,8 @@ internal sealed class ProgramRunNodes : IRunNodes, IAsyncDisposable
     private readonly FaultPlans _faults;
     private readonly FaultStriker _striker;
     private readonly Action<string> _tell;
-    private readonly TaskCompletionSource<(RunFinding Finding, string Node)> _failure = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<(RunFinding Finding, string Node)> _failure = new(
+        TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <param name="cluster">Disposed of with this.</param>
     /// <param name="tell">Told at once of what goes wrong, on any thread.</param>
@@ -118,7 +119,8 @@ internal sealed class ProgramRunNodes : IRunNodes, IAsyncDisposable
 
     private void Note(UnexpectedEnd end) => Fail(
         KeepRunning, end.Node, TraceRing.Now,
-        $"{end.Node} exited with code {end.ExitCode}{(_cluster.Ready(end.Node) is { IsCompleted: true, Result: true } ? "" : " before it was ready")}"
+        $"{end.Node} exited with code "
+            + $"{end.ExitCode}{(_cluster.Ready(end.Node) is { IsCompleted: true, Result: true } ? "" : " before it was ready")}"
         + $"{(end.ExitCode == 0 ? ", and a node must run until it is killed" : "")}.");
 
     private void Note(Mishap mishap)

@@ -63,7 +63,8 @@ internal sealed class LastWriteWinsStore(Random dice) : Service
         if ($"{answer["type"]}" is "write_ok" or "cas_ok")
         {
             var value = request[type == "cas" ? "to" : "value"];
-            _merged = _merged.Apply("write", new JsonObject { ["key"] = request["key"]?.DeepClone(), ["value"] = value?.DeepClone() }).After;
+            _merged = _merged.Apply("write", new JsonObject { ["key"] = request["key"]?.DeepClone(), ["value"] = value?.DeepClone() })
+                .After;
         }
 
         if (dice.Next(ExchangeEvery) == 0)

@@ -65,7 +65,8 @@ public sealed class MaelstromSwitchesTests
 
     [Fact]
     public void The_flags_of_each_challenge_are_accepted() =>
-        Assert.All(Challenge.All.SelectMany(challenge => challenge.Runs), flags => Assert.Empty(Read($"{flags} --bin x").Request.Program!.Arguments));
+        Assert.All(Challenge.All.SelectMany(challenge => challenge.Runs),
+            flags => Assert.Empty(Read($"{flags} --bin x").Request.Program!.Arguments));
 
     [Theory]
     [InlineData(29.9, 399L, 599L, 3)]
@@ -82,6 +83,7 @@ public sealed class MaelstromSwitchesTests
     {
         var parsed = MaelstromSwitches.AddTo(new Command("test")).Parse(ProgramSwitches.Fold(line.Split(' ')));
         Assert.Empty(parsed.Errors);
-        return MaelstromSwitches.Read(parsed, new TestView(Renderers.For(new PbmIo(TextReader.Null, TextWriter.Null, TextWriter.Null), false), false));
+        return MaelstromSwitches.Read(
+            parsed, new TestView(Renderers.For(new PbmIo(TextReader.Null, TextWriter.Null, TextWriter.Null), false), false));
     }
 }

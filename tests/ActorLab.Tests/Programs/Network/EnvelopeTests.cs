@@ -39,6 +39,13 @@ public sealed class EnvelopeTests
     public void Of_two_equal_keys_the_last_counts() =>
         Assert.Equal("""{"a":[{"b":2}]}""", Bodies.Read("""{"a":0,"a":[{"b":1,"b":2}]}"""u8.ToArray())!.ToJsonString());
 
+    [Theory]
+    [InlineData("""{"value":["\ud800"]}""", false)]
+    [InlineData("""{"\ud800":1}""", false)]
+    [InlineData("""{"value":["\ud83d\ude00"]}""", true)]
+    public void Half_a_surrogate_pair_is_not_read(string body, bool isRead) =>
+        Assert.Equal(isRead, Bodies.Read(Encoding.UTF8.GetBytes(body)) is not null);
+
     [Fact]
     public void A_damaged_line_is_refused_or_gives_a_body_that_is_JSON()
     {

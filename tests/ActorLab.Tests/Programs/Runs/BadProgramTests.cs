@@ -23,7 +23,8 @@ public sealed class BadProgramTests : IDisposable
     [InlineData("#!/bin/sh\n", false, "chmod +x")]
     [InlineData(null, false, "There is no program")]
     public void What_cannot_be_run_is_refused(string? text, bool isExecutable, string words) => Assert.Contains(
-        words, Assert.Throws<BadInput>(() => UserProgram.Of(text is null ? Path.Combine(_folder, "none") : Save(text, isExecutable), [])).Message);
+        words, Assert.Throws<BadInput>(() => UserProgram.Of(text is null ? Path.Combine(_folder, "none") : Save(text, isExecutable), []))
+            .Message);
 
     [LinuxTheory]
     [InlineData("exec sleep 600", "did not answer init within 3s: it does not read its standard input")]
@@ -36,7 +37,8 @@ public sealed class BadProgramTests : IDisposable
 
     [LinuxTheory]
     [InlineData("echo 'debug: got one'; exec sleep 600", "Protocol", "logs go to standard error): debug: got one")]
-    [InlineData("""echo '{"src":"n1","dest":"n9","body":{}}'; exec sleep 600""", "Protocol", "to \"n9\", which does not exist (there are n1, ")]
+    [InlineData(
+        """echo '{"src":"n1","dest":"n9","body":{}}'; exec sleep 600""", "Protocol", "to \"n9\", which does not exist (there are n1, ")]
     [InlineData("head -c 100000000 /dev/zero | tr '\\0' x; exec sleep 600", "Protocol", "a line of more than 16 MiB")]
     [InlineData("""exec yes '{"src":"n1","dest":"c1","body":{"in_reply_to":0}}'""", "Protocol", "100,000 lines within 5 s")]
     [InlineData("""
@@ -85,7 +87,8 @@ public sealed class BadProgramTests : IDisposable
             Schedule = [new(TimeSpan.Zero, new FaultAction.Crash(node)), new(TimeSpan.FromMilliseconds(1), new FaultAction.Restart(node))],
         };
 
-        var run = await Run($"read init; echo life >> $ACTORLAB_NODE_DIR/lives; printf '{format}' '{InitOk}'; cat >&2", rate: 0, faults: faults);
+        var run = await Run(
+            $"read init; echo life >> $ACTORLAB_NODE_DIR/lives; printf '{format}' '{InitOk}'; cat >&2", rate: 0, faults: faults);
 
         Assert.Null(run.Result.Failure);
         Assert.Equal(["life", "life"], await File.ReadAllLinesAsync(Path.Combine(_folder, ProgramRun.Disks, "n1", "lives")));

@@ -26,7 +26,8 @@ public sealed class NemesisTests
 
         Assert.All(faults.Index(), one => Assert.Equal(one.Index % 2 == 1, one.Item.Action is FaultAction.Heal));
         Assert.InRange(faults.Count, 1_000, 1_160);
-        Assert.Equal([16, 28, 36, 40], faults.Select(one => one.Action).OfType<FaultAction.Cut>().Select(cut => cut.Links.Count).Distinct().Order());
+        Assert.Equal(
+            [16, 28, 36, 40], faults.Select(one => one.Action).OfType<FaultAction.Cut>().Select(cut => cut.Links.Count).Distinct().Order());
         Assert.Equal(faults, RealTimeNemesis.ByTurns(NodeId.Range(9), "partition", 1, TimeSpan.FromHours(3), Interval));
     }
 }

@@ -54,7 +54,8 @@ public sealed class ServiceTests
     [Fact]
     public void Replicas_differ_for_a_while_and_then_have_the_last_write()
     {
-        var stale = Enumerable.Range(100, 100).Count(value => Ask("lww-kv", "n1", Write(value)) == "write_ok" && Ask("lww-kv", "n1", Read) != $"{value}");
+        var stale = Enumerable.Range(100, 100)
+            .Count(value => Ask("lww-kv", "n1", Write(value)) == "write_ok" && Ask("lww-kv", "n1", Read) != $"{value}");
 
         Assert.InRange(stale, 10, 90);
         Assert.All(Enumerable.Range(0, 200).Select(_ => Ask("lww-kv", "n1", Read)).ToList()[100..], read => Assert.Equal("199", read));
