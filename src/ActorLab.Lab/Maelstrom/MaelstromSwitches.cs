@@ -41,7 +41,8 @@ internal static partial class MaelstromSwitches
     private static readonly Option<string> NodeCount = ProgramSwitches.Text(
         "--node-count", "So many nodes, named from n0; otherwise n1 to n5", "N");
     private static readonly Option<string[]> Node = new(
-        "--node", "-n") { Description = "The name of a node; repeatable", HelpName = "NAME" };
+        "--node", "-n")
+    { Description = "The name of a node; repeatable", HelpName = "NAME" };
     private static readonly Option<string> Nodes = ProgramSwitches.Text("--nodes", "Names of nodes, separated by commas", "NAMES");
     private static readonly Option<string> NodesFile = ProgramSwitches.Text("--nodes-file", "Names of nodes, one a line", "FILE");
     private static readonly Option<string> TimeLimit = ProgramSwitches.Text("--time-limit", "How long the clients ask", "SECONDS", "60");

@@ -105,7 +105,8 @@ internal static class ProgramRun
     /// <summary>What the clients missed after a node had exited or garbled its output would only hide that cause.</summary>
     private static RunResult WithoutConsequences(RunResult result) =>
         result.Findings.FirstOrDefault(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken, At: not null }) is { } cause
-            ? result with { Findings = [.. result.Findings.Where(
-                one => one == cause || (one.Verdict == RunVerdict.Broken && one.At < cause.At))] }
+            ? result with { Findings = [.. result.Findings.Where(one => one == cause || BrokeBefore(one, cause))] }
             : result;
+
+    private static bool BrokeBefore(RunFinding one, RunFinding other) => one.Verdict == RunVerdict.Broken && one.At < other.At;
 }
