@@ -11,6 +11,9 @@ internal sealed class LineReader(Stream pipe, int maxBytes)
     /// <summary>What has been read of a line that has not ended.</summary>
     public int Unfinished => Volatile.Read(ref _filled);
 
+    /// <summary>Called when all lines so far have been given.</summary>
+    public Action? BeforeRead { get; init; }
+
     /// <summary>Blocks until the output ends.</summary>
     /// <param name="line">Gets each line that is not empty, a last one without an end too.</param>
     /// <param name="tooLong">Gets the start of a line beyond the limit. The rest of that line is skipped.</param>
@@ -55,6 +58,7 @@ internal sealed class LineReader(Stream pipe, int maxBytes)
 
     private int Fill()
     {
+        BeforeRead?.Invoke();
         if (_filled == _buffer.Length)
         {
             Array.Resize(ref _buffer, Math.Min(2 * _buffer.Length, maxBytes));

@@ -7,6 +7,15 @@ namespace ActorLab.Programs;
 /// <summary>Keeps what one process writes to standard error: all of it in a file, and the lines in the journal.</summary>
 internal sealed class NodeLog(Party node, string path, Journal journal, Action<Mishap> note)
 {
+    /// <summary>How late the lines of a node that logs a lot may be read. Waking for each would cost more than all its messages.</summary>
+    public const int GatherMillis = 25;
+
+    /// <summary>After so many reads in a second, lines are gathered.</summary>
+    private const int PromptReads = 20;
+
+    /// <summary>A read of this size may have left more in the pipe.</summary>
+    private const int LargeReadBytes = 8 << 10;
+
     /// <summary>So much twice: in the present file and the one before.</summary>
     private const long MaxFileBytes = 32 << 20;
 
@@ -37,11 +46,22 @@ internal sealed class NodeLog(Party node, string path, Journal journal, Action<M
     {
         RotatingFile? file = null;
         Try(() => file = new RotatingFile(path, MaxFileBytes));
-        new LineReader(pipe, MaxLineBytes).ReadAll(Keep, Keep, Save);
+        var (second, reads, lastBytes) = (0L, 0, 0);
+        new LineReader(pipe, MaxLineBytes) { BeforeRead = Gather }.ReadAll(Keep, Keep, Save);
         Try(() => file?.Dispose());
+
+        void Gather()
+        {
+            (second, reads) = Environment.TickCount64 / 1000 is var now && now == second ? (now, reads + 1) : (now, reads / 2);
+            if (reads > PromptReads && lastBytes < LargeReadBytes)
+            {
+                Thread.Sleep(GatherMillis);
+            }
+        }
 
         void Save(ReadOnlySpan<byte> bytes)
         {
+            lastBytes = bytes.Length;
             if (_bytes <= MaxFileBytes && _bytes + bytes.Length > MaxFileBytes)
             {
                 note(new Mishap(

@@ -34,6 +34,8 @@ internal sealed class FailureStory
     /// <summary>A node may write to its peers and to its log just after it has answered.</summary>
     private const long AfterMicros = 5_000;
 
+    private const long LogMicros = AfterMicros + (1_000 * NodeLog.GatherMillis);
+
     private readonly List<JournalEntry> _all;
     private readonly HashSet<long> _messages = [];
     private readonly HashSet<(long At, Party Node)> _lines = [];
@@ -51,7 +53,8 @@ internal sealed class FailureStory
 
         var until = _began + (proof.Count > 0 ? proof[^1].InvokedAt : failure.At ?? 0);
         var node = proof.Count > 0 ? proof[^1].Client.Node.Name : run.Culprit;
-        var before = _all.Where(one => one.At <= until && (one.From.Name == node || one.To?.Name == node));
+        var before = _all.Where(one => one.At <= until + (one.Kind == TraceKind.Note ? LogMicros : 0))
+            .Where(one => one.From.Name == node || one.To?.Name == node);
         Pick(proof.Count > 0
             ? before.Where(one => IsOfServers(one) && one.To!.Name == node).TakeLast(followsValues ? 0 : LastMessages / 2)
             : before.Where(one => one.Kind == TraceKind.Send).TakeLast(LastMessages));
@@ -143,7 +146,8 @@ internal sealed class FailureStory
         var own = during.FindAll(one => one.Kind == TraceKind.Send && one.At <= end && (one.From.Name == client || one.To!.Name == client));
         Pick(own);
         Pick(during.Where(one => IsOfServers(one) && (one.From.Name == node || one.To!.Name == node)).Take(MessagesOfOperation));
-        Pick(during.Where(one => one.Kind == TraceKind.Note && one.From.Name == node).Take(LinesOfOperation));
+        Pick(_all.Where(one => one.Kind == TraceKind.Note && one.From.Name == node && one.At >= start && one.At <= end + LogMicros)
+            .Take(LinesOfOperation));
         _culprit = isLast && own.Count > 0 ? own.FindLast(one => one.To!.Name == client) is { To: not null } answer
             ? answer.Message : -1 : _culprit;
         if (lacking is not null && operation.Command is PlainCall { Value: { } value } && PlainValue.Of(value).Integer() is { } number)

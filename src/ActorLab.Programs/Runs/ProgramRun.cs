@@ -42,7 +42,7 @@ internal sealed record ProgramResult(RunResult Result, NetCounts Net, Router Rou
     /// <summary>The end of its log, under a heading.</summary>
     public IReadOnlyList<string> LastLines { get; init; } = [];
 
-    /// <summary>How many cores the lab's own process kept busy, from the first operation to the verdict.</summary>
+    /// <summary>How many cores the lab's own process kept busy, from the first operation to the verdict, but for the wait.</summary>
     public double Cores { get; init; }
 }
 
@@ -90,7 +90,7 @@ internal static class ProgramRun
             Struck = [.. nodes.Struck],
             Culprit = nodes.Failure?.Node,
             LastLines = nodes.Failure is { } failure ? [.. nodes.LastLines(failure.Node)] : [],
-            Cores = (Environment.CpuUsage.TotalTime - cpu) / watch.Elapsed,
+            Cores = (Environment.CpuUsage.TotalTime - cpu) / (watch.Elapsed - SettledFor(run, result)),
         };
 
         void Complain(string sentence)
@@ -101,6 +101,9 @@ internal static class ProgramRun
             }
         }
     }
+
+    private static TimeSpan SettledFor(Run run, RunResult result) =>
+        run.Quiet is { ReadLast: not null } quiet && result is { Recovery: not null, CutShort: null } ? quiet.Settle : TimeSpan.Zero;
 
     /// <summary>What the clients missed after a node had exited or garbled its output would only hide that cause.</summary>
     private static RunResult WithoutConsequences(RunResult result) =>
