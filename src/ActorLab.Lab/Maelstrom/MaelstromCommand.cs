@@ -26,7 +26,7 @@ internal static class MaelstromCommand
         {
             test,
             Instead("serve", "Each run's report is one file, which needs no server: open store/latest/report.html."),
-            Instead("analyze", "lab judge store/latest/history.jsonl judges a stored run again."),
+            Instead("analyze", "lab judge store/latest/history.edn judges a stored run again."),
             Instead("demo", "The lab has no demo programs: dotnet new actorlab-node writes one, and lab glomers lists the challenges."),
             Instead("doc", "The protocol and the workloads are in docs/reference/maelstrom-workloads.md."),
         };

@@ -45,7 +45,9 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
     public async Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
         var (asked, warnings) = (request.Program!, new ConcurrentQueue<string>(Warnings));
-        var (workload, plan) = (asked.Workload(request.Seed), PlanFor(request));
+        var plan = PlanFor(request);
+        var stops = plan.Schedule.Any(fault => fault.Action is FaultAction.Crash or FaultAction.PowerCut or FaultAction.Pause);
+        var workload = (asked with { Options = asked.Options with { StopsNodes = stops } }).Workload(request.Seed);
         var test = new ProgramTest(await Build(request, progress, stopped).ConfigureAwait(false), workload)
         {
             Time = request.Time,
@@ -64,9 +66,16 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
                 "Messages were handed over late, because the machine was busy or the nodes read slowly: latencies are too high.");
         }
 
+        if (run.Result is { Faults.IsEmpty: true, Verdict: RunVerdict.Holds }
+            && (request.Faults is not (null or ProcessFaults.None) || !Nemesis.Kinds.IsEmpty))
+        {
+            warnings.Enqueue("No fault struck, so none was tested: choose a longer time, more nodes or another seed.");
+        }
+
         var record = TestRecord.Of(request, workload.Promise, asked.Options.Nodes.Count, run.Result) with
         {
             Folder = folder,
+            Recovery = new Dictionary<string, double?>(), // its clients stop with the faults
             Program = new ProgramRecord(MessagesOf(run, results), RouterOf(run), [.. warnings], Told(run, story))
             {
                 MessagesPerOperation = results.ServerMessagesPerOperation,

@@ -27,7 +27,7 @@ internal static class TestCommand
     private static readonly Option<int?> Nodes = Switches.NumberIfGiven("--nodes", "How many nodes", 1, TestSubject.MaxNodes);
     private static readonly Option<int?> Rate = Switches.NumberIfGiven("--rate", "Operations a second, of all clients together", 1, 1_000_000);
     private static readonly Option<int?> Clients = Switches.NumberIfGiven("--clients", "How many clients, each with one operation under way", 1, 1_000);
-    private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon every node must serve once all is healed and restarted; for an application, by default from its resolver's settings", "TIME", "30s");
+    private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon every node must serve once all is healed and restarted; for an application, by default from its resolver's settings; not with --bin", "TIME", "30s");
     private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "The time limit for making a failing run short; 0 for not at all", "TIME", "2m");
     private static readonly Option<string> Out = Switches.Text("--out", "Where runs are kept", "DIR", TestFolder.Usual);
     private static readonly Option<string> JUnit = Switches.Text("--junit", "Also write the verdicts as JUnit XML", "FILE", "none");

@@ -69,7 +69,7 @@ internal static class TestFolder
         WritePlan(folder, plan);
         // Each judge's part of the history is a file that lab judge takes as it is.
         var judged = page.Result.Findings.Where(one => one.Evidence is not null).ToList();
-        judged = record.Program is null ? judged : [.. judged.Take(1)]; // all its judges read the same operations
+        judged = record.Program is null ? judged : []; // it has history.edn instead
         foreach (var (i, finding) in judged.Index())
         {
             var judge = finding.Evidence!.Verdict.Judge;
@@ -77,7 +77,7 @@ internal static class TestFolder
             finding.Evidence!.Save(Path.Combine(folder, judged.Count == 1 ? History : $"history.{name}.jsonl"));
         }
 
-        if (judged.Count == 0)
+        if (judged.Count == 0 && record.Program is null)
         {
             HistoryFile.Save(Path.Combine(folder, History), page.Result.History);
         }

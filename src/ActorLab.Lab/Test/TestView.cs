@@ -78,8 +78,12 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         Row("promise", record.Promise);
         Row("operations", OperationsOf(record));
         Row("faults", FaultsOf(record));
-        Row("recovery", record.Recovery.Count == 0 ? "not judged, because the run ended early"
-            : string.Join(", ", record.Recovery.Select(node => node.Value is { } seconds ? $"{node.Key} {seconds:0.0} s" : $"{node.Key} not in time")));
+        if (record.Program is null)
+        {
+            Row("recovery", record.Recovery.Count == 0 ? "not judged, because the run ended early"
+                : string.Join(", ", record.Recovery.Select(node => node.Value is { } seconds ? $"{node.Key} {seconds:0.0} s" : $"{node.Key} not in time")));
+        }
+
         Row("judges", string.Join(", ", record.Judges.CountBy(judge => judge.Verdict).OrderByDescending(same => same.Key)
             .Select(same => $"{same.Value} {(same.Key == RunVerdict.Holds ? "held" : WordOf(same.Key).Text)}")));
         if (record.Application is { } application)

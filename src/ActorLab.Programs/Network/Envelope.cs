@@ -37,7 +37,11 @@ internal readonly record struct Envelope(string Source, string Dest, string Type
                 : throw new JsonException();
             return json.Read() ? throw new JsonException() : envelope;
         }
-        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        catch (InvalidOperationException)
+        {
+            throw new FormatException("a name or a type that is not valid Unicode");
+        }
+        catch (JsonException)
         {
             throw new FormatException(
                 $"a line that is not one JSON object, nested at most {MaxDepth} deep "

@@ -11,14 +11,17 @@ namespace ActorLab.Programs;
 /// </summary>
 internal sealed class ProcessGroups : IDisposable
 {
-    /// <summary>Names a node's folder. Children inherit it, so it also finds those that have left their group.</summary>
     public const string FolderVariable = "ACTORLAB_NODE_DIR";
+
+    /// <summary>Only a node's own children have its value, so it finds those that have left their group.</summary>
+    private const string MarkVariable = "ACTORLAB_NODE_MARK";
 
     /// <summary>Each line lists all groups. The input ends when the lab does.</summary>
     private const string Guard = "while read now; do groups=$now; done; for group in $groups; do kill -KILL -$group; done";
 
     private static readonly string? Setsid = ((string[])["/usr/bin/setsid", "/bin/setsid"]).FirstOrDefault(File.Exists);
 
+    private readonly Guid _id = Guid.NewGuid();
     private readonly HashSet<int> _groups = [];
     private readonly Process? _guard = Setsid is null ? null : Process.Start(Piped(Setsid, ["/bin/sh", "-c", Guard]));
 
@@ -27,6 +30,7 @@ internal sealed class ProcessGroups : IDisposable
     {
         var start = Setsid is null ? Piped(program.Path, program.Arguments) : Piped(Setsid, [program.Path, .. program.Arguments]);
         start.Environment[FolderVariable] = folder;
+        start.Environment[MarkVariable] = MarkOf(folder);
         var process = Process.Start(start)!;
         Tell(groups => groups.Add(process.Id));
         return process;
@@ -68,9 +72,11 @@ internal sealed class ProcessGroups : IDisposable
         CreateNoWindow = true,
     };
 
-    private static void KillStrays(string folder)
+    private string MarkOf(string folder) => $"{_id:N} {folder}";
+
+    private void KillStrays(string folder)
     {
-        var mark = Encoding.UTF8.GetBytes($"{FolderVariable}={folder}\0");
+        var mark = Encoding.UTF8.GetBytes($"{MarkVariable}={MarkOf(folder)}\0");
         foreach (var entry in Directory.Exists("/proc") ? Directory.EnumerateDirectories("/proc") : [])
         {
             try

@@ -20,7 +20,7 @@ internal sealed class ProgramCluster : IDisposable
     private readonly UserProgram _program;
     private readonly ProgramWorkload _workload;
     private readonly ProcessGroups _groups = new();
-    private readonly ConcurrentDictionary<string, (ProgramProcess Process, Task<bool> Ready)> _lives = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (ProgramProcess Process, Task<bool> Ready, CancellationToken Gone)> _lives = [];
     private readonly ConcurrentDictionary<Party, bool> _overflowed = [], _misused = [];
 
     public ProgramCluster(UserProgram program, ProgramWorkload workload, Latency latency)
@@ -76,7 +76,7 @@ internal sealed class ProgramCluster : IDisposable
             var ready = Initialize(node, process.Task, gone.Token);
             process.SetResult(new ProgramProcess(
                 started, node, Router, new NodeOutput(node, Router, Clients, Note), log, () => _groups.Kill(started, folder), ended));
-            _lives[name] = (process.Task.Result, ready);
+            _lives[name] = (process.Task.Result, ready, gone.Token);
             _ = Watch(node, process.Task.Result, ready, gone);
             return Task.FromResult<INodeProcess>(process.Task.Result);
         }
@@ -94,12 +94,25 @@ internal sealed class ProgramCluster : IDisposable
 
     /// <summary>See <see cref="ProgramWorkload.Next"/>.</summary>
     /// <exception cref="NodeSilent">The node is down, or did not answer.</exception>
-    public async Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) => !IsReady(node.Name)
-        ? throw new NodeSilent($"{node} is down, or still starting.") { NeverAsked = true }
-        : new NodeAnswer(
-            node.Name, NodeAnswer.Done,
-            await Clients.Call(request.Path, Router.Find(node.Name)!, (JsonObject)request.Body!, request.Limit, stopped)
-                .ConfigureAwait(false));
+    public async Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped)
+    {
+        if (!IsReady(node.Name))
+        {
+            throw new NodeSilent($"{node} is down, or still starting.") { NeverAsked = true };
+        }
+
+        // A client that waited for a dead process would have no time left for the next one.
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped, _lives[node.Name].Gone);
+        try
+        {
+            var answer = Clients.Call(request.Path, Router.Find(node.Name)!, (JsonObject)request.Body!, request.Limit, over.Token);
+            return new NodeAnswer(node.Name, NodeAnswer.Done, await answer.ConfigureAwait(false));
+        }
+        catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
+        {
+            throw new NodeSilent($"{node} went down before it answered.");
+        }
+    }
 
     /// <summary>After the supervisor has ended the nodes.</summary>
     public void Dispose()
@@ -195,7 +208,6 @@ internal sealed class ProgramCluster : IDisposable
 
         await process.Exited.ConfigureAwait(false);
         await gone.CancelAsync().ConfigureAwait(false);
-        gone.Dispose();
     }
 
     /// <summary>What a paused node cannot take is lost, as in a full socket.</summary>

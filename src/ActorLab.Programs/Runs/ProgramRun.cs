@@ -85,7 +85,7 @@ internal static class ProgramRun
         };
         var (cpu, watch) = (Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         var result = await Runner.Do(run, progress, stopped).ConfigureAwait(false);
-        return new ProgramResult(WithoutConsequences(result), cluster.Router.Counts, cluster.Router)
+        return new ProgramResult(ProgramVerdict.Of(result, workload), cluster.Router.Counts, cluster.Router)
         {
             Struck = [.. nodes.Struck],
             Culprit = nodes.Failure?.Node,
@@ -104,12 +104,4 @@ internal static class ProgramRun
 
     private static TimeSpan SettledFor(Run run, RunResult result) =>
         run.Quiet is { ReadLast: not null } quiet && result is { Recovery: not null, CutShort: null } ? quiet.Settle : TimeSpan.Zero;
-
-    /// <summary>What the clients missed after a node had exited or garbled its output would only hide that cause.</summary>
-    private static RunResult WithoutConsequences(RunResult result) =>
-        result.Findings.FirstOrDefault(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken, At: not null }) is { } cause
-            ? result with { Findings = [.. result.Findings.Where(one => one == cause || BrokeBefore(one, cause))] }
-            : result;
-
-    private static bool BrokeBefore(RunFinding one, RunFinding other) => one.Verdict == RunVerdict.Broken && one.At < other.At;
 }

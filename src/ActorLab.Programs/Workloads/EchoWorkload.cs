@@ -10,7 +10,13 @@ internal sealed class EchoWorkload(WorkloadOptions options) : ProgramWorkload(op
 
     public override string Promise => "Every request is answered with its own payload.";
 
-    public override Claim Claim => Claim.Plain("Echo", "echo", new());
+    public override Claim Claim => new("Echo", (history, _) =>
+    {
+        var examined = Examined.By(PlainJudges.Named("echo"), history, new() { Strict = Options.StopsNodes ? false : null });
+        return examined.Verdict.Proof is [.., var last] && history.Operations[last] is { Outcome: not Outcome.Ok, Reason: [_, ..] why }
+            ? examined with { Verdict = examined.Verdict with { Sentence = why } }
+            : examined;
+    });
 
     protected override Call Draw(Address client, Random dice)
     {

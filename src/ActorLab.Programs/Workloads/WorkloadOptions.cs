@@ -27,6 +27,9 @@ internal sealed record WorkloadOptions(string Name, Seq<NodeId> Nodes, int Concu
     /// <summary>The least share of operations that must succeed: 1 for <c>total</c>, null for any.</summary>
     public double? Availability { get; init; }
 
+    /// <summary>Whether the run kills or pauses nodes, so that none can answer every request.</summary>
+    public bool StopsNodes { get; init; }
+
     /// <summary>Whether to judge what Maelstrom lets pass.</summary>
     public bool IsStrict { get; init; } = true;
 }

@@ -1,0 +1,58 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Programs;
+
+/// <summary>Sorts out the findings of a program's run, with what the judges of its history cannot know.</summary>
+internal static class ProgramVerdict
+{
+    public static readonly string EveryNodeAnswers = ProgramWorkload.Beyond("Every Node Answers");
+
+    public static RunResult Of(RunResult result, ProgramWorkload workload)
+    {
+        // What the clients missed after a node had exited or garbled its output would only hide that cause.
+        if (result.Findings.FirstOrDefault(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken, At: not null }) is { } cause)
+        {
+            return result with { Findings = [.. result.Findings.Where(one => one == cause || BrokeBefore(one, cause.At))] };
+        }
+
+        // An interruption leaves requests unanswered, and kinds of them untried.
+        if (result.CutShort is not null)
+        {
+            var cut = result.History.Operations.Where(one => one.Reason == RunClients.Abandoned).Min(one => one.CompletedAt);
+            return result with
+            {
+                Findings = [.. result.Findings.Where(one => one.Verdict != RunVerdict.Broken || BrokeBefore(one, cut ?? long.MaxValue))],
+            };
+        }
+
+        // The runner's recovery has only seen the processes answer init.
+        return result with
+        {
+            Findings =
+            [
+                .. result.Findings.Where(one => one is not { Name: Recovery.Name, Verdict: RunVerdict.Holds }),
+                .. workload.Options.IsStrict ? [JudgeAnswers(result, workload)] : Seq<RunFinding>.Empty,
+            ],
+        };
+    }
+
+    private static bool BrokeBefore(RunFinding finding, long? time) => finding.Verdict == RunVerdict.Broken && finding.At < time;
+
+    /// <summary>
+    /// Of a node that has fallen silent nothing is known, so the run is not green. Its last request counts only if no fault can be to
+    /// blame: it was a final read, or there was no fault. An error is an answer.
+    /// </summary>
+    private static RunFinding JudgeAnswers(RunResult result, ProgramWorkload workload)
+    {
+        var healthyFrom = result.Faults.IsEmpty ? 0 : workload.End.ReadLast is null ? long.MaxValue : result.HealedAt;
+        var nodes = result.History.Operations.Where(one => one.InvokedAt >= healthyFrom).ToLookup(one => one.Client.Node);
+        var silent = nodes.FirstOrDefault(asked => asked.Last() is var last
+            && !asked.Any(one => one.CompletedAt >= last.InvokedAt && (one.Outcome == Outcome.Ok || one.Reply is not null)));
+        var (verdict, sentence) = silent is not null
+            ? (RunVerdict.Undecided, $"{silent.Last().Reason} That was its last request, and no fault was in force, so it may be stuck.")
+            : nodes.Count == 0 ? (RunVerdict.NotReached, "No request was sent while all was healthy.")
+            : (RunVerdict.Holds, $"The last request to each of {Counted.Of(nodes.Count, "node")} was answered.");
+        return new RunFinding(EveryNodeAnswers, Basis.Nodes, verdict, sentence);
+    }
+}
