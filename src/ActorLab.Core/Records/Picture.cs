@@ -37,6 +37,9 @@ public sealed record Picture
     /// <summary>What a reader must know, in sentences: what was left out, what is not in order.</summary>
     public Seq<string> Remarks { get; init; }
 
+    /// <summary>Whether it has only a few bursts of a long run. They are then drawn event by event, and none is dimmed.</summary>
+    internal bool IsExcerpt { get; init; }
+
     /// <summary>The places that take part, sorted: the lanes of a picture.</summary>
     public Seq<Address> Lanes => Events
         .SelectMany(one => one.Trace.Peer is { } peer ? new[] { one.Trace.Where, peer } : [one.Trace.Where])

@@ -43,9 +43,9 @@ internal readonly record struct Envelope(string Source, string Dest, string Type
         }
         catch (JsonException)
         {
-            throw new FormatException(
-                $"a line that is not one JSON object, nested at most {MaxDepth} deep "
-                + "(standard output is for messages, one a line; logs go to standard error)");
+            throw new FormatException(line.Count("{"u8) + line.Count("["u8) > MaxDepth
+                ? $"a line that is not one JSON object, or is nested more than {MaxDepth} deep"
+                : "a line that is not one JSON object (standard output is for messages, one a line; logs go to standard error)");
         }
     }
 

@@ -12,6 +12,8 @@ namespace ActorLab.Programs;
 /// </summary>
 internal sealed class Router(Latency latency, long seed)
 {
+    public const string LinkIsCut = "the link is cut";
+
     /// <summary>What may wait for all receivers together.</summary>
     public const long MaxWaitingBytes = 128 << 20;
 
@@ -159,7 +161,7 @@ internal sealed class Router(Latency latency, long seed)
         }
         else if ((fate.LostTo ?? fate.DamagedBy) is { } rule)
         {
-            Drop(message, $"lost to rule {rule}"); // a checksum would refuse a damaged one
+            Drop(message, $"rule {rule} struck it"); // a checksum would refuse a damaged one
         }
         else
         {
@@ -233,7 +235,7 @@ internal sealed class Router(Latency latency, long seed)
                 _earlierHits[NodeFacts.Cuts] = _earlierHits.GetValueOrDefault(NodeFacts.Cuts) + 1;
             }
 
-            Drop(message, "the link is cut");
+            Drop(message, LinkIsCut);
             return false;
         }
 

@@ -64,11 +64,13 @@ internal sealed class FailureStory
             [.. _all.Where(one => one.Kind == TraceKind.Note ? _lines.Contains((one.At, one.From)) : _messages.Contains(one.Message))];
         var faults = picked.Count == 0 ? [] : FaultsDuring(run.Struck, picked[0].At, picked[^1].At);
         var concerned = proof.Select(one => one.Client.Node.Name).Append(node).ToHashSet();
+        faults.RemoveAll(one => !Concerns(one.Action, concerned, picked));
         var picture = ProgramPicture.Of(title, picked, faults, _began);
         var last = picture.Events.LastOrDefault(one => one.Trace is { Kind: TraceKind.Deliver } trace && trace.Message == _culprit + 1);
         Picture = picture with
         {
             Violation = new PictureViolation(failure.Name, "", failure.Sentence, (int)(last?.Trace.Index ?? picture.Events.Count - 1)),
+            IsExcerpt = true,
             Remarks =
             [
                 "Only the messages around the failure. What a node sends is drawn with what it had just received.",
@@ -77,7 +79,7 @@ internal sealed class FailureStory
                     : Seq<string>.Empty,
             ],
         };
-        Lines = [.. LinesOf(picked).Concat(faults.Where(one => Concerns(one.Action, concerned, picked)).Select(LineOf))
+        Lines = [.. LinesOf(picked).Concat(faults.Select(LineOf))
             .OrderBy(line => line.At)];
     }
 
@@ -121,14 +123,15 @@ internal sealed class FailureStory
         return shown;
     }
 
-    /// <summary>Cuts matter where a message was lost, and the other faults on the nodes that were asked.</summary>
+    /// <summary>Cuts matter where a message was lost in one, and the other faults on the nodes that were asked.</summary>
     private static bool Concerns(FaultAction fault, HashSet<string?> nodes, List<JournalEntry> picked) => fault switch
     {
         FaultAction.Crash crash => nodes.Contains(crash.Node.Name),
         FaultAction.Restart restart => nodes.Contains(restart.Node.Name),
         FaultAction.Pause pause => nodes.Contains(pause.Node.Name),
         FaultAction.Resume resume => nodes.Contains(resume.Node.Name),
-        FaultAction.Cut or FaultAction.Flap or FaultAction.Heal => picked.Exists(one => one.Kind == TraceKind.Drop),
+        FaultAction.Cut or FaultAction.Flap or FaultAction.Heal =>
+            picked.Exists(one => one is { Kind: TraceKind.Drop, Text: Router.LinkIsCut }),
         _ => fault is FaultAction.PowerCut,
     };
 

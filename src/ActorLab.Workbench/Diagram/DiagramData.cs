@@ -55,6 +55,11 @@ internal sealed class DiagramData
         json.WriteString("title", picture.Title);
         json.WriteString("source", JsonNamingPolicy.CamelCase.ConvertName(picture.Source.ToString()));
         json.WriteString("command", picture.Command);
+        if (picture.IsExcerpt)
+        {
+            json.WriteBoolean("isExcerpt", true);
+        }
+
         json.WriteNumber("loopsTo", _drawing.LoopsTo);
         Strings(json, "remarks", picture.Remarks);
         Strings(json, "nodes", _drawing.Nodes.Select(node => node.ToString()));

@@ -16,7 +16,7 @@ public sealed partial class ReleasedSurfaceTests
     public void Every_assembly_in_the_packages_lists_its_public_types_and_withdraws_none()
     {
         var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*").Where(project => !project.EndsWith("PetabridgeCmd", StringComparison.Ordinal));
-        string[] unreleased = ["ActorLab.Agent", "ActorLab.Applications", "ActorLab.Seeded"];
+        string[] unreleased = ["ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded"];
         Assert.All(projects, project =>
         {
             var hasShipped = File.ReadLines(Path.Combine(project, "PublicAPI.Shipped.txt")).Count() > 1;

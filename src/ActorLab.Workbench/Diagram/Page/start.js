@@ -139,6 +139,7 @@ filterBoxes($("node-filter"), "nodes", D.nodes.map((name, i) => [i, name]), view
 filterBoxes($("type-filter"), "messages", [...new Set(M.type)].sort((a, b) => text(a).localeCompare(text(b))).map(type => [type, text(type)]), view.offTypes);
 if (isSteps) { $("axis").hidden = true; $("idle").hidden = true; }
 press("axis", view.byTime);
+press("causality", view.causal);
 layout();
 resize();
 view.zoom = Math.min(isSteps ? 6 : 2.4, Math.max(fitZoom(), isSteps ? 2.2 : 1));

@@ -2,7 +2,7 @@
 const canvas = document.getElementById("canvas"), scroller = document.getElementById("scroller"), spacer = document.getElementById("spacer");
 const ctx = canvas.getContext("2d");
 const GUTTER = 128, TOP = 50, NODE_GAP = 10, END = 120, CROWD = 4000;
-const view = { zoom: 1, byTime: !isSteps, collapse: true, causal: true, chosen: -1, mark: null, offNodes: new Set(), offTypes: new Set() };
+const view = { zoom: 1, byTime: !isSteps && !D.isExcerpt, collapse: true, causal: !D.isExcerpt, chosen: -1, mark: null, offNodes: new Set(), offTypes: new Set() };
 let LANE = 46;
 let vis = [], x = new Float64Array(N), laneY = [], nextOnLane = new Int32Array(N), gaps = [], height = 0, extent = 1;
 const y = i => E.lane[i] >= 0 ? laneY[E.lane[i]] : -1;
@@ -52,7 +52,7 @@ function place() {
   let at = 0, now = 0;
   for (let k = 0; k < vis.length; k++) {
     const i = vis[k];
-    if (!view.byTime) at = isSteps ? at + (k ? (E.at[i] === E.at[vis[k - 1]] ? 7 : 16) : 0) : k * 10;
+    if (!view.byTime) at = isSteps ? at + (k ? (E.at[i] === E.at[vis[k - 1]] ? 7 : 16) : 0) : k * (D.isExcerpt ? 28 : 10);
     else if (k) {
       const wait = Math.max(0, E.at[i] - now), room = wait * scale;
       if (view.collapse && room > 60) { gaps.push([at, at + 60, wait]); at += 60; } else at += room;
