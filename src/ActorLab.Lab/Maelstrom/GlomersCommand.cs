@@ -108,7 +108,9 @@ internal static class GlomersCommand
             view.Tell("");
             if (record.Verdict != RunVerdict.Holds || limits.Exists(limit => !limit.IsMet))
             {
-                return limits.Count > 0 ? (RunVerdict.Broken, limits.Find(limit => !limit.IsMet).Text) : (record.Verdict, record.Sentence);
+                // Late messages raise the latencies, and make nodes retry.
+                var missed = record.Program!.WasLate ? RunVerdict.Undecided : RunVerdict.Broken;
+                return limits.Count > 0 ? (missed, limits.Find(limit => !limit.IsMet).Text) : (record.Verdict, record.Sentence);
             }
 
             figures ??= FiguresOf(record.Program!);

@@ -60,7 +60,8 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         var run = await ProgramRun.Do(test, folder, progress, stopped).ConfigureAwait(false);
         progress("writing the report");
         var (results, story) = (MaelstromResults.Of(workload, run.Result, run.Net), FailureStory.Of(run, request.Name));
-        if (run.Net.ServersSent >= EnoughMessages && run.Router.Lateness.At(0.99) > MaxLateness)
+        var wasLate = run.Net.ServersSent >= EnoughMessages && run.Router.Lateness.At(0.99) > MaxLateness;
+        if (wasLate)
         {
             warnings.Enqueue(
                 "Messages were handed over late, because the machine was busy or the nodes read slowly: latencies are too high.");
@@ -78,6 +79,7 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
             Recovery = new Dictionary<string, double?>(), // its clients stop with the faults
             Program = new ProgramRecord(MessagesOf(run, results), RouterOf(run), [.. warnings], Told(run, story))
             {
+                WasLate = wasLate,
                 MessagesPerOperation = results.ServerMessagesPerOperation,
                 StableMedianMillis = results.StableLatencyMedianMillis,
                 StableMaxMillis = results.StableLatencyMaxMillis,

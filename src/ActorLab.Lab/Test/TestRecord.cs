@@ -123,6 +123,9 @@ internal sealed record AppRecord(
 /// <param name="Story">The last of what led to the failure, a line each.</param>
 internal sealed record ProgramRecord(string Messages, string Router, IReadOnlyList<string> Warnings, IReadOnlyList<string> Story)
 {
+    /// <summary>Whether messages were handed over so late that the latencies say little about the program.</summary>
+    public bool WasLate { get; init; }
+
     /// <summary>Between servers, as Maelstrom counts them; null without operations.</summary>
     public double? MessagesPerOperation { get; init; }
 
