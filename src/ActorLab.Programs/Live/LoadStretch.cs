@@ -84,6 +84,11 @@ internal sealed class LoadStretch
         }
     }
 
+    /// <summary>A node that answered none of its final reads, not even with an error; null if there is none.</summary>
+    public NodeId? SilentIn(History history) => history.Operations.Where(one => _finalReads.ContainsKey((one.Client, one.Number)))
+        .GroupBy(read => read.Client.Node)
+        .FirstOrDefault(reads => reads.All(read => read is { Outcome: not Outcome.Ok, Reply: null }))?.Key;
+
     /// <summary>As at the end of a test, a stricter judge speaks only if Maelstrom's has found nothing.</summary>
     public List<RunFinding> JudgeWhole(History history, CancellationToken stopped) =>
         [.. _workload.Judges.Select(judge => judge(history, stopped))

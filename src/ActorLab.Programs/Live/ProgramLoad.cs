@@ -180,6 +180,11 @@ internal sealed class ProgramLoad : IAsyncDisposable
             if (Finish(stretch, isCalm: _calm == before))
             {
                 Record(stretch, stopped => stretch.JudgeWhole(history, stopped));
+                if (stretch.SilentIn(history) is { } silent)
+                {
+                    Amend(finding => finding.Verdict == RunVerdict.Holds, $"{silent} did not answer its final read, so it may be stuck.");
+                }
+
                 _settledAt = before.Events;
             }
         }
