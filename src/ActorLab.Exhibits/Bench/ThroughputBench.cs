@@ -1,6 +1,6 @@
-using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
+using static ActorLab.Lab.BenchRounds;
 
 namespace ActorLab.Lab;
 
@@ -92,17 +92,6 @@ internal static class ThroughputBench
         Text(Median(lab, round => round.WritesPerSecond) / Median(etcd, round => round.WritesPerSecond)),
         Text(Median(lab, round => round.Millis(50)) / Median(etcd, round => round.Millis(50))),
         Text(Median(lab, round => round.Millis(99)) / Median(etcd, round => round.Millis(99))),
-        $"{Each(lab)} to {Each(etcd)}",
+        $"{Each(lab, round => round.WritesPerSecond)} to {Each(etcd, round => round.WritesPerSecond)}",
     ];
-
-    private static string Each(List<WriteLoad.Result> rounds) =>
-        string.Join(", ", rounds.Select(round => round.WritesPerSecond.ToString("0", CultureInfo.InvariantCulture)));
-
-    private static double Median(List<WriteLoad.Result> rounds, Func<WriteLoad.Result, double> of)
-    {
-        var values = rounds.Select(of).Order().ToList();
-        return (values[(values.Count - 1) / 2] + values[values.Count / 2]) / 2;
-    }
-
-    private static string Text(double value) => value.ToString("0.00", CultureInfo.InvariantCulture);
 }
