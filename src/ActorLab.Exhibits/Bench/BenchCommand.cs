@@ -45,13 +45,15 @@ internal static class BenchCommand
         var (nodes, store) = (Nodes(4), Store());
         var clients = Switches.Numbers("--clients", "How many closed-loop clients, one run for each number", [1, 64], 1_000);
         var seconds = Switches.Number("--seconds", "How long each run takes", 5, 1, 3600);
-        var warmUp = Switches.Number("--warm-up", "Seconds of load before the first run of each start", 20, 0, 3600);
-        return Build("pbft", "PBFT's writes a second beside Raft's, with and without signatures.", [nodes, clients, seconds, warmUp, store], (parsed, stopped) =>
+        var warmUp = Switches.Number("--warm-up", "Seconds of load on each target before the first round", 20, 0, 3600);
+        var rounds = Switches.Number("--rounds", "How often each is measured, by turns; the median is reported", 3, 1, 100);
+        const string Summary = "PBFT's writes a second beside Raft's, with and without signatures.";
+        return Build("pbft", Summary, [nodes, clients, seconds, warmUp, rounds, store], (parsed, stopped) =>
             ByzantineBench.Run(
                 start,
                 new ByzantineBench.Plan(
                     new LabShape(parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(store)), parsed.GetRequiredValue(clients),
-                    parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp)),
+                    parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp), parsed.GetRequiredValue(rounds)),
                 Renderer(), stopped));
     }
 
