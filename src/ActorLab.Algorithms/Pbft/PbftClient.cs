@@ -9,16 +9,32 @@ namespace ActorLab.Algorithms.Pbft;
 public sealed record PbftClientState(WaryState Store, Map<NodeId, long> Views) : IOnDisk<ClientDisk>
 {
     public ClientDisk Disk => Store.Disk;
+
+    /// <summary>Requests that it has not sent yet, unsigned.</summary>
+    internal Seq<Request> Held { get; init; }
+
+    /// <summary>The timestamp of the last request that it sent to the primary.</summary>
+    internal long LastSent { get; init; }
+
+    /// <summary>How many requests it wants to hold before it sends them, until the timer <c>gather</c> expires; otherwise 0.</summary>
+    internal int Expected { get; init; }
 }
 
 /// <summary>
 /// Section 4.1: signs a request and sends it to the primary, then to all replicas if the answer is late. The <see cref="WaryClient"/>
-/// inside keeps time and waits for f + 1 equal replies.
+/// inside keeps time and waits for f + 1 equal replies. While its last request is open, it holds new ones until the next tick at most,
+/// so that they share a signature and a message.
 /// </summary>
 public class PbftClient : IRole<PbftClientState, ClientDisk, PbftMessage>, IServes<PbftClientState, KvCommand, PbftMessage>
 {
     /// <summary>Replicas know a client by its key, so it never has to open a session.</summary>
     private const long Session = 1;
+
+    /// <summary>With fewer operations open, waiting for more requests would cost more time than it saves.</summary>
+    private const int MinCrowd = 8;
+
+    /// <summary>Users who just got their answers often ask again at once. If the held requests wait for theirs, they share a batch.</summary>
+    private static readonly Timer Gather = Timer.Fixed("gather", TimeSpan.FromMilliseconds(10));
 
     private readonly PbftGroup _group;
     private readonly PbftKeys _keys;
@@ -42,34 +58,84 @@ public class PbftClient : IRole<PbftClientState, ClientDisk, PbftMessage>, IServ
         return new(store with { Client = store.Client with { Session = Session, NextWrite = (disk.Incarnation << 40) + 1 } }, default);
     }
 
-    public PbftClientState Serve(PbftClientState state, Invoke invoke, KvCommand command, Turn<PbftMessage> turn) => Run(
-        state, [PbftGroup.ReplicaOn(_group.PrimaryOf(_group.CredibleView(state.Views.Values)))], turn,
-        inner => _store.Serve(state.Store, invoke, command, inner));
+    public PbftClientState Serve(PbftClientState state, Invoke invoke, KvCommand command, Turn<PbftMessage> turn)
+    {
+        (state, var requests) = Run(state, turn, inner => _store.Serve(state.Store, invoke, command, inner));
+        return SendHeldIfDue(state with { Held = state.Held.AddRange(requests) }, turn);
+    }
 
-    public PbftClientState Expire(PbftClientState state, Timer timer, Turn<PbftMessage> turn) =>
-        Run(state, _group.Replicas, turn, inner => _store.Expire(state.Store, timer, inner));
+    public PbftClientState Expire(PbftClientState state, Timer timer, Turn<PbftMessage> turn)
+    {
+        if (timer.Name == Gather.Name)
+        {
+            return SendHeldIfDue(state with { Expected = 0 }, turn);
+        }
+
+        (state, var late) = Run(SendHeld(state, turn), turn, inner => _store.Expire(state.Store, timer, inner));
+        Send(_group.Replicas, late, turn);
+        return state;
+    }
 
     public PbftClientState Receive(PbftClientState state, Address sender, PbftMessage message, Turn<PbftMessage> turn)
     {
-        if (message is not Reply reply || reply.Client != _keys.Node || !state.Store.Client.Writes.ContainsKey(reply.Timestamp) || !_keys.Verifies(reply))
+        if (message is not Reply reply || reply.Client != _keys.Node || OpenResults(state, reply) is not [_, ..] results
+            || !_keys.Verifies(reply))
         {
             return state; // late, forged, or meant for another client
         }
 
-        var result = new StoreMessage.Reply(Session, reply.Timestamp, reply.Result);
+        var open = state.Store.Client.Writes.Count;
+        var replica = PbftGroup.ReplicaOn(reply.From);
         var views = state.Views.Set(reply.From, Math.Max(reply.View, state.Views.Find(reply.From)));
-        return Run(state with { Views = views }, [], turn, inner => _store.Receive(state.Store, PbftGroup.ReplicaOn(reply.From), result, inner));
-    }
-
-    /// <summary>Takes a turn of the inner client, and sends each of its requests to these replicas.</summary>
-    private PbftClientState Run(PbftClientState state, Seq<Address> replicas, Turn<PbftMessage> turn, Func<Turn<StoreMessage>, WaryState> handler)
-    {
-        var (store, effects) = turn.Nest(handler);
-        foreach (var request in effects.OfType<Effect.Send>().Select(send => send.Message).OfType<StoreMessage.Request>().DistinctBy(one => one.Number))
+        (state, _) = Run(state with { Views = views }, turn, inner =>
+            results.Aggregate(state.Store, (store, result) => _store.Receive(store, replica, result, inner)));
+        if (open >= MinCrowd && open > state.Store.Client.Writes.Count)
         {
-            turn.Tell(replicas, _keys.Sign(new Request(request.Number, request.FirstOutstanding, request.Command)));
+            turn.Start(Gather);
+            state = state with { Expected = open };
         }
 
+        return SendHeldIfDue(state, turn);
+    }
+
+    private static Seq<StoreMessage.Reply> OpenResults(PbftClientState state, Reply reply) =>
+    [
+        .. reply.Others.Prepend((reply.Timestamp, reply.Result)).Where(one => state.Store.Client.Writes.ContainsKey(one.Timestamp))
+            .Select(one => new StoreMessage.Reply(Session, one.Timestamp, one.Result)),
+    ];
+
+    private PbftClientState SendHeldIfDue(PbftClientState state, Turn<PbftMessage> turn)
+    {
+        var waits = state.Store.Client.Writes.ContainsKey(state.LastSent) || state.Held.Count < state.Expected;
+        return waits && state.Held.Count < BundleSigner.MaxMessages ? state : SendHeld(state, turn);
+    }
+
+    private PbftClientState SendHeld(PbftClientState state, Turn<PbftMessage> turn)
+    {
+        if (state.Held.IsEmpty)
+        {
+            return state;
+        }
+
+        Send([PbftGroup.ReplicaOn(_group.PrimaryOf(_group.CredibleView(state.Views.Values)))], state.Held, turn);
+        return state with { Held = [], Expected = 0, LastSent = state.Held.Last.Timestamp };
+    }
+
+    private void Send(Seq<Address> replicas, Seq<Request> requests, Turn<PbftMessage> turn)
+    {
+        foreach (var parcel in Parcels.Of(requests, BundleSigner.MaxMessages, request => KvStore.Instance.SizeOf(request.Operation)))
+        {
+            turn.Tell(replicas, Bundle.Of(_keys.SignTogether(parcel)));
+        }
+    }
+
+    /// <summary>Takes a turn of the inner client, and returns the requests that it wants sent.</summary>
+    private (PbftClientState State, Seq<Request> Requests) Run(
+        PbftClientState state, Turn<PbftMessage> turn, Func<Turn<StoreMessage>, WaryState> handler)
+    {
+        var (store, effects) = turn.Nest(handler);
+        var requests = effects.OfType<Effect.Send>().Select(send => send.Message).OfType<StoreMessage.Request>()
+            .DistinctBy(one => one.Number).Select(one => new Request(one.Number, one.FirstOutstanding, one.Command));
         foreach (var effect in effects.Where(effect => effect is not Effect.Send))
         {
             if (effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Outcome.Unknown } late })
@@ -82,7 +148,7 @@ public class PbftClient : IRole<PbftClientState, ClientDisk, PbftMessage>, IServ
             }
         }
 
-        return state with { Store = store };
+        return (state with { Store = store }, [.. requests]);
     }
 
     private void GiveUp(OpenOperation<KvCommand> open, Turn<PbftMessage> turn)

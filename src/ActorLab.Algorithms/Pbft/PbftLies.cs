@@ -18,7 +18,7 @@ internal static class PbftLies
             new(StoreLies.WrongDigest, (self, _, truth) =>
                 [truth is Page page ? page with { Bytes = page.Bytes.Skip(1) } : Rewrite(self, truth, (own, _) => Garbled(own))]),
             new(StoreLies.LieToClients, (self, _, truth) =>
-                [truth is Reply reply ? keys[self.Node].Sign(reply with { Result = StoreLies.Forge(reply.Result) }) : truth]),
+                [truth is Reply reply ? keys[self.Node].Sign(Forged(reply)) : truth]),
             new("forge", (self, _, truth) => [Rewrite(self, truth, Forged)]),
 
             // Both faces to everybody: the network decides which one arrives first, so the checker tries every split.
@@ -53,6 +53,12 @@ internal static class PbftLies
         Vote vote => vote with { Digest = "wrong" },
         Checkpoint checkpoint => checkpoint with { Digest = "wrong" },
         _ => null,
+    };
+
+    private static Reply Forged(Reply truth) => truth with
+    {
+        Result = StoreLies.Forge(truth.Result),
+        Others = [.. truth.Others.Select(one => (one.Timestamp, StoreLies.Forge(one.Result)))],
     };
 
     /// <summary>Alters what clients asked for. The digest fits, but their signatures no longer do.</summary>

@@ -59,13 +59,14 @@ internal static class PbftLive
             _ when after.View > before.View && !after.IsActive => $"gives up on the primary, and asks for view {after.View} (4.4)",
             _ when after.IsActive && !before.IsActive => $"a quorum has asked for view {after.View}, so that view begins (4.4)",
             (Request, PrePrepare offer) => $"as the primary it assigns number {offer.Number} to the request (pre-prepare, 4.2)",
+            (Bundle, PrePrepare offer) => $"as the primary it assigns number {offer.Number} to the requests (pre-prepare, 4.2)",
             (Vote, Commit commit) => $"number {commit.Number} is prepared: a quorum agrees on its batch in this view (4.2)",
             (PrePrepare offer, Prepare) => $"accepts batch {Brief(offer.Digest)} as number {offer.Number}, and no other in this view (4.2)",
             (Vote vote, _) when after.AcceptedAt(vote.Number) is { } accepted && !Proofs.Match(vote, accepted) =>
                 $"does not count it: it does not match batch {Brief(accepted.Digest)} of view {accepted.View}",
             (Vote vote, _) =>
                 ReferenceEquals(before, after) ? "does not need it" : $"logs it for number {vote.Number}, and waits for a quorum",
-            (Request, _) when !after.IsPrimary => "a backup waits for the primary to order it",
+            (Request or Bundle, _) when !after.IsPrimary => "a backup waits for the primary to order it",
             _ => null,
         };
     }

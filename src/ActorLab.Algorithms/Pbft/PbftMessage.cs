@@ -17,7 +17,12 @@ public abstract record PbftMessage
     /// <summary>Section 4.1. A client may have several requests open; it waits for none below <paramref name="FirstOutstanding"/>.</summary>
     public sealed record Request(long Timestamp, long FirstOutstanding, KvCommand Operation) : Signed;
 
-    public sealed record Reply(long View, NodeId Client, long Timestamp, KvReply Result) : Signed;
+    /// <summary>Its signature is a MAC, which only the client can verify.</summary>
+    public sealed record Reply(long View, NodeId Client, long Timestamp, KvReply Result) : Signed
+    {
+        /// <summary>The results of the client's other requests in the same batch.</summary>
+        internal Seq<(long Timestamp, KvReply Result)> Others { get; init; }
+    }
 
     /// <summary>Section 4.2: a message of one of the three phases.</summary>
     public abstract record Vote(long View, long Number, string Digest) : Signed;
@@ -58,6 +63,12 @@ public abstract record PbftMessage
 
     /// <summary>One page of a checkpoint, with the digests of all. The checkpoint's digest vouches for those.</summary>
     public sealed record Page(Seq<string> Digests, Seq<byte> Bytes) : PbftMessage;
+
+    /// <summary>Requests that travel together.</summary>
+    internal sealed record Bundle(Seq<Request> Requests) : PbftMessage
+    {
+        public static PbftMessage Of(Seq<Request> requests) => requests is [var only] ? only : new Bundle(requests);
+    }
 }
 
 /// <summary>Proof that a batch prepared: the pre-prepare and 2f matching prepares from different backups.</summary>

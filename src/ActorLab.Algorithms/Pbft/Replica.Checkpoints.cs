@@ -38,6 +38,7 @@ public partial class Replica
         {
             Disk = state.Disk.TruncatedAt(stable) with { Snapshot = snapshot },
             Votes = state.Votes.Above(stable.Number),
+            Unwritten = state.Unwritten.Above(stable.Number),
             Tentative = state.Tentative.Above(stable.Number),
             Checkpoints = state.Checkpoints.Above(stable.Number),
             Fetched = [],

@@ -9,9 +9,6 @@ public partial class Replica
     /// <summary>While this many batches are under way, the primary collects requests for the next one.</summary>
     private const int MaxInProgress = 2;
 
-    /// <summary>A single request may be larger.</summary>
-    private const int MaxBatchBytes = 256 * 1_024;
-
     /// <summary>
     /// A replica that has prepared knows the order within this view, but it may be the only one. A quorum of commits shows that f + 1 loyal
     /// replicas know it, and then every view change hears of it.
@@ -46,9 +43,8 @@ public partial class Replica
     private Seq<Request> NextBatch(ReplicaState state, Seq<PrePrepare> inProgress)
     {
         var ordered = inProgress.SelectMany(one => state.BatchOf(one).GetValueOrDefault()).Select(IdOf).ToSet();
-        var bytes = 0;
-        return state.Waiting.Where(request => !ordered.Contains(IdOf(request))).Take(group.MaxBatch)
-            .TakeWhile((request, i) => (bytes += SizeOf(request)) <= MaxBatchBytes || i == 0).ToSeq();
+        var unordered = state.Waiting.Where(request => !ordered.Contains(IdOf(request))).Take(group.MaxBatch).ToSeq();
+        return Parcels.Of(unordered, group.MaxBatch, SizeOf).FirstOrDefault();
     }
 
     private bool IsNews(ReplicaState state, Vote vote) =>
@@ -70,7 +66,7 @@ public partial class Replica
     {
         PrePrepare { Batch: var batch } => vote.From == group.PrimaryOf(vote.View) && batch.Count <= group.MaxBatch
             && keys.DigestOf(batch) == vote.Digest && batch.All(request => IsGenuine(state, request))
-            && (batch.Count == 1 || batch.Sum(SizeOf) <= MaxBatchBytes),
+            && (batch.Count == 1 || batch.Sum(SizeOf) <= Parcels.MaxBytes),
         Prepare => vote.From != group.PrimaryOf(vote.View), // the pre-prepare is the primary's vote
         _ => true,
     };
@@ -124,10 +120,13 @@ public partial class Replica
         return state.With(accepted.Number, state.SlotAt(accepted.Number) with { Prepared = new Certificate(accepted, prepares) });
     }
 
-    /// <summary>The paper's committed-local.</summary>
+    /// <summary>
+    /// The paper's committed-local. It need not wait for the disk: a replica sends its commit only once its certificate is written, and
+    /// those certificates are what keeps the batch in its place.
+    /// </summary>
     private ReplicaState TryCommit(ReplicaState state, PrePrepare accepted, Seq<Commit> ofOthers) =>
         state.IsPrepared(accepted.Number) && !state.IsCommitted(accepted.Number) && 1 + ofOthers.Count >= CommitsNeeded
-            ? state.With(accepted.Number, state.SlotAt(accepted.Number) with { Commits = [CommitFor(accepted), .. ofOthers.Take(CommitsNeeded - 1)] })
+            ? state with { Unwritten = state.Unwritten.Set(accepted.Number, [CommitFor(accepted), .. ofOthers.Take(CommitsNeeded - 1)]) }
             : state;
 
     private Prepare PrepareFor(PrePrepare accepted) => keys.Sign(new Prepare(accepted.View, accepted.Number, accepted.Digest));

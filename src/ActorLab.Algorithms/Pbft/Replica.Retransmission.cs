@@ -22,6 +22,7 @@ public partial class Replica
             turn.Tell(_others, oldest); // its client may have given up, and one backup alone cannot change the view
         }
 
+        state = state.WithCommitsWritten(); // so that it can execute them again after a crash, without the others
         return state.IsFetching ? FetchFrom(turn.Choose(_others), state, turn) : state;
     }
 
@@ -59,12 +60,12 @@ public partial class Replica
     private IEnumerable<PbftMessage> MissingSlots(ReplicaState state, Status peer)
     {
         var bytes = 0;
-        foreach (var (number, slot) in state.Disk.Log.Where(pair => pair.Key > peer.Executed).TakeWhile(_ => bytes < 4 * MaxBatchBytes))
+        foreach (var number in state.Disk.Log.Keys.Where(number => number > peer.Executed).TakeWhile(_ => bytes < 4 * Parcels.MaxBytes))
         {
-            if (slot.Commits is [var commit, ..] && state.BatchOf(commit) is { } decided)
+            if (state.CommitsAt(number) is [var commit, ..] && state.BatchOf(commit) is { } decided)
             {
                 bytes += decided.Sum(SizeOf);
-                yield return new Committed(slot.Commits, decided);
+                yield return new Committed(state.CommitsAt(number), decided);
             }
             else if (peer.View == state.View && state.AcceptedAt(number) is { } accepted)
             {
@@ -93,7 +94,7 @@ public partial class Replica
 
     private bool IsNews(ReplicaState state, Committed committed) =>
         committed.Proof is [{ } commit, ..] && group.IsBetweenWatermarks(state.Low, commit.Number)
-        && (state.SlotAt(commit.Number).Commits is not [var known, ..] || state.BatchOf(known) is null);
+        && (state.CommitsAt(commit.Number) is not [var known, ..] || state.BatchOf(known) is null);
 
     private static ReplicaState OnCommitted(ReplicaState state, Committed committed)
     {

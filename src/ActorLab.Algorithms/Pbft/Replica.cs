@@ -37,7 +37,9 @@ public partial class Replica(PbftGroup group, PbftKeys keys) : IRole<ReplicaStat
     /// <summary>Signatures are checked last, because most late messages can be dropped without.</summary>
     public ReplicaState Receive(ReplicaState state, Address sender, PbftMessage message, Turn<PbftMessage> turn) => Settle(state, message switch
     {
-        Request request when IsGenuine(state, request) => OnRequest(state, sender, request, turn),
+        Request request when IsGenuine(state, request) => OnRequests(state, sender, [request], turn),
+        Bundle { Requests: { Count: <= BundleSigner.MaxMessages } all } when all.All(request => IsGenuine(state, request)) =>
+            OnRequests(state, sender, all, turn),
         Vote vote when IsNews(state, vote) && IsValid(state, vote) => OnVote(state, vote, turn),
         PrePrepare late when BringsMissingBatch(state, late) => state.WithBatch(late, late.Batch),
         Checkpoint checkpoint when IsNews(state, checkpoint) && _proofs.IsAuthentic(checkpoint) => OnCheckpoint(state, checkpoint),
@@ -70,23 +72,24 @@ public partial class Replica(PbftGroup group, PbftKeys keys) : IRole<ReplicaStat
         return state;
     }
 
-    private ReplicaState OnRequest(ReplicaState state, Address sender, Request request, Turn<PbftMessage> turn)
+    private ReplicaState OnRequests(ReplicaState state, Address sender, Seq<Request> requests, Turn<PbftMessage> turn)
     {
         if (sender.Role == PbftGroup.ClientRole)
         {
-            Answer(state, request, turn);
-            if (state.Service.IsNew(request) && !state.IsPrimary)
+            Answer(state, requests, turn);
+            if (!state.IsPrimary && requests.Where(state.Service.IsNew).ToSeq() is [_, ..] fresh)
             {
-                turn.Tell(PbftGroup.ReplicaOn(group.PrimaryOf(state.View)), request);
+                turn.Tell(PbftGroup.ReplicaOn(group.PrimaryOf(state.View)), Bundle.Of(fresh));
             }
         }
 
-        return Await(state, [request]);
+        return Await(state, requests);
     }
 
     private static ReplicaState Await(ReplicaState state, Seq<Request> requests)
     {
-        var fresh = requests.Where(request => state.Service.IsNew(request) && !state.Waiting.Any(known => IdOf(known) == IdOf(request))).ToSeq();
+        var fresh = requests.Where(request => state.Service.IsNew(request) && !state.Waiting.Any(known => IdOf(known) == IdOf(request)))
+            .DistinctBy(IdOf).ToSeq();
         return fresh.IsEmpty || state.Waiting.Count >= MaxWaiting || state.Waiting.Sum(SizeOf) >= MaxWaitingBytes
             ? state
             : state with { Waiting = state.Waiting.AddRange(fresh) };
@@ -95,14 +98,10 @@ public partial class Replica(PbftGroup group, PbftKeys keys) : IRole<ReplicaStat
     /// <summary>Batches may commit in any order, but they execute in the order of their numbers.</summary>
     private ReplicaState Execute(ReplicaState state, Turn<PbftMessage> turn)
     {
-        while (!state.IsFetching && state.SlotAt(state.Executed + 1).Commits is [var commit, ..] && state.BatchOf(commit) is { } batch)
+        while (!state.IsFetching && state.CommitsAt(state.Executed + 1) is [var commit, ..] && state.BatchOf(commit) is { } batch)
         {
-            foreach (var request in batch)
-            {
-                state = state with { Service = state.Service.Execute(request, commit.Number) };
-                Answer(state, request, turn);
-            }
-
+            state = state with { Service = state.Service.Execute(batch, commit.Number) };
+            Answer(state, batch, turn);
             state = state with
             {
                 Executed = commit.Number,
@@ -116,11 +115,18 @@ public partial class Replica(PbftGroup group, PbftKeys keys) : IRole<ReplicaStat
         return state;
     }
 
-    private void Answer(ReplicaState state, Request request, Turn<PbftMessage> turn)
+    /// <summary>Sends each client the results of those of its requests that have executed, in as few replies as they fit.</summary>
+    private void Answer(ReplicaState state, Seq<Request> requests, Turn<PbftMessage> turn)
     {
-        if (group.Model is null && state.Service.ReplyTo(request) is { } result)
+        foreach (var ofClient in group.Model is null ? requests.GroupBy(request => request.From) : [])
         {
-            turn.Tell(new Address(request.From, PbftGroup.ClientRole), keys.Sign(new Reply(state.View, request.From, request.Timestamp, result)));
+            var results = ofClient.Select(request => (request.Timestamp, Result: state.Service.ReplyTo(request)!))
+                .Where(one => one.Result is not null).ToSeq();
+            foreach (var parcel in Parcels.Of(results, group.MaxBatch, one => Canonical.Bytes(one.Result).Length))
+            {
+                var reply = new Reply(state.View, ofClient.Key, parcel[0].Timestamp, parcel[0].Result) { Others = parcel.Skip(1) };
+                turn.Tell(new Address(ofClient.Key, PbftGroup.ClientRole), keys.Sign(reply));
+            }
         }
     }
 

@@ -6,7 +6,7 @@ namespace ActorLab.Algorithms.Pbft;
 /// <summary>What the log holds for one sequence number.</summary>
 /// <param name="Accepted">The last pre-prepare that the replica accepted.</param>
 /// <param name="Prepared">From the last view in which a batch prepared here.</param>
-/// <param name="Commits">A quorum of commits; empty until a batch has committed.</param>
+/// <param name="Commits">A quorum of commits; empty until a batch has committed and the replica has been idle.</param>
 public sealed record Slot(PrePrepare? Accepted, Certificate? Prepared, Seq<Commit> Commits)
 {
     public static readonly Slot Empty = new(null, null, []);
@@ -86,6 +86,9 @@ public sealed record ReplicaState(ReplicaDisk Disk, Service Service, long Execut
     /// <summary>For properties and the live page; the protocol never reads it.</summary>
     public Seq<Execution> Recent { get; init; }
 
+    /// <summary>Quorums of commits that are not on disk yet, by sequence number. After a crash, retransmission restores them.</summary>
+    internal Map<long, Seq<Commit>> Unwritten { get; init; }
+
     public long View => Disk.View;
 
     public long Low => Disk.Stable.Number;
@@ -104,11 +107,16 @@ public sealed record ReplicaState(ReplicaDisk Disk, Service Service, long Execut
     /// <summary>The paper's predicate, for the current view.</summary>
     public bool IsPrepared(long number) => SlotAt(number).Prepared?.PrePrepare.View == View;
 
-    public bool IsCommitted(long number) => !SlotAt(number).Commits.IsEmpty;
+    public bool IsCommitted(long number) => !CommitsAt(number).IsEmpty;
 
     /// <summary>Null if it knows only the digest.</summary>
     public Seq<Request>? BatchOf(Vote vote) =>
         Disk.Batches.Find(vote.Number).TryGetValue(vote.Digest, out var batch) || vote.Digest == PbftKeys.NullDigest ? batch : null;
+
+    internal Seq<Commit> CommitsAt(long number) => Unwritten.TryGetValue(number, out var commits) ? commits : SlotAt(number).Commits;
+
+    internal ReplicaState WithCommitsWritten() => Unwritten.Aggregate(
+        this with { Unwritten = default }, (state, one) => state.With(one.Key, state.SlotAt(one.Key) with { Commits = one.Value }));
 
     internal ReplicaState With(long number, Slot slot) => this with { Disk = Disk with { Log = Disk.Log.Set(number, slot) } };
 

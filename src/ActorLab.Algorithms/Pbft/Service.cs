@@ -18,10 +18,18 @@ public sealed partial record Service(Set<NodeId> Clients, KvState Machine, Sessi
     public KvReply? ReplyTo(Request request) => Sessions.Find(SessionOf(request), request.Timestamp).Reply;
 
     /// <summary>A request takes effect once, however often a primary orders it.</summary>
-    public Service Execute(Request request, long number)
+    public Service Execute(Request request, long number) => Execute([request], number);
+
+    internal Service Execute(Seq<Request> batch, long number)
     {
-        var operation = new LogCommand.Operation(Address.Outside, SessionOf(request), request.Timestamp, request.FirstOutstanding, request.Operation);
-        var (after, _) = new ReplicatedStore(Machine, Sessions).Apply(operation, number, Clients.Count, ReplicatedStore.Find);
+        var draft = new StoreDraft(new ReplicatedStore(Machine, Sessions), Clients.Count, ReplicatedStore.Find);
+        foreach (var one in batch)
+        {
+            var operation = new LogCommand.Operation(Address.Outside, SessionOf(one), one.Timestamp, one.FirstOutstanding, one.Operation);
+            draft.Apply(operation, number, wantsAnswer: false);
+        }
+
+        var after = draft.ToStore();
         return this with { Machine = after.Machine, Sessions = after.Sessions };
     }
 

@@ -19,14 +19,17 @@ public sealed class KeyRing
     public KeyRing(IReadOnlyCollection<NodeId> nodes, string scenario)
     {
         // Recordings of generals have signatures by these keys.
-        _signers = nodes.ToMap(node => node, node => new Signer(node, new Ed25519PrivateKeyParameters(
-            SHA256.HashData(Encoding.UTF8.GetBytes($"the key of general {node} in {scenario}")), 0)));
+        _signers = nodes.ToMap(node => node, node => new Signer(
+            node, new Ed25519PrivateKeyParameters(Secret($"the key of general {node} in {scenario}"), 0),
+            nodes.ToMap(peer => peer, peer => Secret($"the key of {string.Join(" and ", Set.Of(node, peer))} in {scenario}"))));
         Public = new PublicKeys(nodes.ToMap(node => node, node => _signers[node].Public));
     }
 
     public PublicKeys Public { get; }
 
     public Signer SignerOf(NodeId node) => _signers[node];
+
+    private static byte[] Secret(string name) => SHA256.HashData(Encoding.UTF8.GetBytes(name));
 }
 
 /// <summary>What everybody may know of everybody's keys: enough to verify a signature, and not to make one.</summary>
@@ -65,11 +68,13 @@ public sealed class Signer
     private const int MaxRemembered = 64;
 
     private readonly Ed25519PrivateKeyParameters _key;
+    private readonly Map<NodeId, byte[]> _shared;
 
     // Hosts repeat turns, and the runs of a batch sign the same few texts. Signing is a pure function, so no role can notice a cache.
     private readonly Signed?[] _remembered = new Signed?[MaxRemembered];
 
-    internal Signer(NodeId node, Ed25519PrivateKeyParameters key) => (Node, _key) = (node, key);
+    internal Signer(NodeId node, Ed25519PrivateKeyParameters key, Map<NodeId, byte[]> shared) =>
+        (Node, _key, _shared) = (node, key, shared);
 
     public NodeId Node { get; }
 
@@ -89,6 +94,13 @@ public sealed class Signer
         var signed = slot is { } known && known.Digest.SequenceEqual(digest) ? known : slot = new Signed(digest, Compute(text));
         return signed.Signature;
     }
+
+    /// <summary>
+    /// The HMAC-SHA-256 of a message under the key that only this node and the peer have; null for a stranger. It is far cheaper than a
+    /// signature, but convinces nobody else. Both directions share the key, so the message must name its sender.
+    /// </summary>
+    internal string? MacWith(NodeId peer, object message) =>
+        _shared.Find(peer) is { } key ? Convert.ToBase64String(HMACSHA256.HashData(key, Canonical.Bytes(message))) : null;
 
     private string Compute(byte[] text)
     {

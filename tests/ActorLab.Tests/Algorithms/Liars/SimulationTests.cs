@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.Pbft;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
@@ -17,6 +18,21 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData("strategy=6 first=2")]
     public void Pbft_survives_a_traitor_on_top_of_every_other_fault(string values) =>
         Survives("pbft", new(values, FaultOptions.All, time: 9, quiet: 6), 15);
+
+    [Theory]
+    [InlineData("strategy=0")]
+    [InlineData("strategy=4 first=2")]
+    public void Pbft_survives_with_so_many_users_that_requests_travel_in_bundles(string values)
+    {
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family("pbft"), new(values, FaultOptions.All, time: 7, quiet: 5));
+        var load = options.Clients!;
+        var gathers = new Property.Sometimes(
+            "A Client Gathers", "It waits for more requests.", world => world.All<PbftClientState>().Any(one => one.State.Expected > 0));
+        var runs = Simulator.RunMany(
+            scenario with { Properties = scenario.Properties.Add(gathers) },
+            options with { Clients = load with { Users = 9, Next = load.NextAmong!(100), Think = Wait.Millis(1, 1_000) } }, Seeds.Of(10));
+        output.WriteLine(runs.RequireHolds(Seeds.Reproduce("Liars.SimulationTests"), "The View Changes"));
+    }
 
     [Fact]
     public void Protocol_B_survives_one_traitor_among_six() => Survives("ben-or-byzantine", new("ones=-1", FaultMixes.Overtaking), 100);

@@ -33,6 +33,22 @@ public sealed class PaperTests
         _cast.Replica(1).Gets(_cast.PrePrepare(0, 1, _cast.Request("a"))).Restart().Gets(_cast.PrePrepare(0, 1, _cast.Request("b"))).Sent<Prepare>("n3/replica"));
 
     [Fact]
+    public void Section_4_2_a_batch_executes_without_a_third_write_and_survives_a_crash_as_a_certificate()
+    {
+        var head = _cast.PrePrepare(0, 1, _cast.Request("a"));
+        var commits = _cast.All(new Commit(0, 1, head.Digest), 0, 2);
+        var replica = _cast.Replica(1).Gets(head, _cast[2].Sign(new Prepare(0, 1, head.Digest)));
+        var disk = replica.State.Disk;
+        Assert.Single(replica.Gets(commits).Sent<Reply>("n1/client"));
+        Assert.Same(disk, replica.State.Disk);
+
+        var status = _cast[3].Sign(new Status(0, true, 0, 0));
+        Assert.Single(replica.Forget().Gets(status).Sent<Committed>("n4/replica"));
+        Assert.Single(replica.Restart().Forget().Gets(status).Sent<Commit>("n4/replica"));
+        Assert.Equal("a", replica.Gets(commits).Expire("status").Expire("status").Restart().State.Service.Machine.Values["k"]);
+    }
+
+    [Fact]
     public void False_messages_change_nothing()
     {
         var (head, committed) = (_cast.PrePrepare(0, 1, _cast.Request("a")), _cast.Committed(1, _cast.Request("a")));
