@@ -7,6 +7,12 @@ namespace ActorLab.Checking;
 /// <param name="Lines">The line of each event, from 1. Empty for the history of a run.</param>
 internal sealed record FileHistory(History History, IReadOnlyList<int> Lines)
 {
+    /// <summary>Null unless the transactions are kept in this form. <see cref="History"/> is empty then.</summary>
+    public PackedTxns? Packed { get; init; }
+
+    /// <summary>The operations of a history of transactions, however they are kept.</summary>
+    public TxnHistory Txns => Packed ?? TxnHistory.Of(History);
+
     /// <summary>What whoever judges it should know of the file, as sentences.</summary>
     public IReadOnlyList<string> Remarks { get; init; } = [];
 

@@ -33,10 +33,11 @@ public static class Histories
     /// <exception cref="FormatException">
     /// The file is missing, empty or damaged, or does not say when transactions began or who ran them.
     /// </exception>
-    public static History LoadTransactions(string path) => TxnFile.Load(path) is { HasRealTime: true, HasProcesses: true } file
-        ? file.History
-        : throw new FormatException(
-            $"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation judges such a file.");
+    public static History LoadTransactions(string path) =>
+        TxnFile.Load(path, packs: false) is { HasRealTime: true, HasProcesses: true } file
+            ? file.History
+            : throw new FormatException(
+                $"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation judges such a file.");
 
     internal static FileHistory Load(string path, IWords words, bool mayBeKeyed, string format, string keyed) => Read(
         path, text => new HistoryReader(words, keepsTimes: words is PlainWords).Read(
@@ -47,7 +48,7 @@ public static class Histories
     {
         var watch = Stopwatch.StartNew();
         var history = Open(path, parse);
-        return history.History.Operations.IsEmpty ? throw Empty(path) : history with { Reading = watch.Elapsed };
+        return history.Lines.Count == 0 ? throw Empty(path) : history with { Reading = watch.Elapsed };
     }
 
     /// <summary>Opens a file for a parser, and turns what goes wrong into a sentence that names the file.</summary>

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using ActorLab.Core;
 
 namespace ActorLab.Checking;
@@ -7,7 +8,8 @@ namespace ActorLab.Checking;
 /// <param name="keepsTimes">
 /// Whether the history's times are microseconds, not the places of the events. Either way they keep the file's order.
 /// </param>
-internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
+/// <param name="packed">Where transactions go instead of into the history.</param>
+internal sealed class HistoryReader(IWords words, bool keepsTimes = false, PackedTxns? packed = null)
 {
     public const int MostOperations = 1_000_000;
 
@@ -19,6 +21,7 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
     private readonly List<long> _times = [];
     private readonly Dictionary<string, Client> _clients = [];
     private readonly List<string> _remarks = [];
+    private int _invoked;
     private long _timeBefore = long.MinValue;
     private int _backwards;
     private (ulong By, int Line) _farthest;
@@ -51,7 +54,7 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
         {
             foreach (var call in client.Unanswered)
             {
-                _operations[call.Place] = new HistoryOperation(client.Address, call.Number, call.Command, call.At, null, Outcome.Unknown, null);
+                Keep(call, new HistoryOperation(client.Address, call.Number, call.Command, call.At, null, Outcome.Unknown, null));
             }
         }
 
@@ -64,6 +67,7 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
 
         return new FileHistory(new History(Seq.ToSeq<HistoryOperation>(_operations!)), _lines)
         {
+            Packed = packed,
             Remarks = _remarks,
             Times = keepsTimes ? _times : null,
             HasTimes = _timeBefore != long.MinValue,
@@ -126,13 +130,12 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
                 $"Line {read.Line}: process {read.Process} invokes an operation while the one from line {open.Asked.Line} is still open.");
         }
 
-        if (_operations.Count == MostOperations)
+        if (_invoked == MostOperations)
         {
             throw TooMany(read.Line);
         }
 
-        client.Open(read.Op, new Call(_operations.Count, at, read, words.CommandOf(read)));
-        _operations.Add(null);
+        client.Open(read.Op, new Call(_invoked++, at, read, words.CommandOf(read)));
     }
 
     private void Hear(HistoryLine read, long at)
@@ -152,7 +155,20 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false)
         Compare(asked, read, words.AnswerOf(command));
         var (outcome, reply) = words.EndOf(command, read);
         var reason = outcome == Outcome.Ok ? "" : read["error"]?.Text ?? read["reason"]?.Text ?? read.Type;
-        _operations[call.Place] = new HistoryOperation(client.Address, call.Number, words.CommandAfter(command, read), call.At, at, outcome, reply, reason);
+        command = words.CommandAfter(command, read);
+        Keep(call, new HistoryOperation(client.Address, call.Number, command, call.At, at, outcome, reply, reason));
+    }
+
+    private void Keep(Call call, HistoryOperation operation)
+    {
+        if (packed is not null)
+        {
+            packed.Set(call.Place, operation);
+            return;
+        }
+
+        CollectionsMarshal.SetCount(_operations, _invoked);
+        _operations[call.Place] = operation;
     }
 
     /// <summary>

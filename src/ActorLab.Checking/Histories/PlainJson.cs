@@ -1,4 +1,7 @@
+using System.Buffers.Binary;
+using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace ActorLab.Checking;
 
@@ -10,7 +13,7 @@ internal sealed class PlainJson(Atoms atoms)
 {
     private const int MaxDepth = 8;
 
-    private readonly List<Edn> _items = [];
+    private readonly PlainList<Item> _items = new();
     private int _place;
 
     /// <summary>Reads the object at the front of a text.</summary>
@@ -72,23 +75,48 @@ internal sealed class PlainJson(Atoms atoms)
     {
         var first = _items.Count;
         _place++;
-        var isClosed = Takes(text, "]"u8);
-        while (!isClosed && (_items.Count == first || Takes(text, ","u8)) && Value(text, depth) is { } item)
+        var next = Peek(text) == ']' ? text[_place++] : (int)',';
+        while (next == ',' && (Peek(text) == '"' ? String(text) : Value(text, depth)) is { } item)
         {
-            _items.Add(item);
-            isClosed = Takes(text, "]"u8);
+            _items.Add(new Item(item));
+            next = Peek(text);
+            _place++;
         }
 
         var items = new Edn[_items.Count - first];
-        _items.CopyTo(first, items, 0, items.Length);
-        _items.RemoveRange(first, items.Length);
-        return isClosed ? new Edn.Vector(items) : null;
+        Span<Edn> span = items;
+        for (var i = 0; i < span.Length; i++)
+        {
+            span[i] = _items[first + i].Value;
+        }
+
+        _items.Truncate(first);
+        return next == ']' ? new Edn.Vector(items) : null;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Edn.Atom? String(ReadOnlySpan<byte> text)
     {
         var rest = text[(_place + 1)..];
+        if (rest.Length >= Vector128<byte>.Count)
+        {
+            // Most strings are short, and a loop would mispredict where each ends.
+            var bytes = Vector128.Create(rest);
+            var ends = Vector128.Equals(bytes, Vector128.Create((byte)'"')) | Vector128.Equals(bytes, Vector128.Create((byte)'\\'))
+                | Vector128.LessThan(bytes, Vector128.Create((byte)' '));
+            if (BitOperations.TrailingZeroCount(ends.ExtractMostSignificantBits()) is < sizeof(ulong) and var length && rest[length] == '"')
+            {
+                _place += length + 2;
+                return atoms.OfShort(rest[..length], BinaryPrimitives.ReadUInt64LittleEndian(rest) & ((1ul << (8 * length)) - 1));
+            }
+        }
+
+        return LongString(rest);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private Edn.Atom? LongString(ReadOnlySpan<byte> rest)
+    {
         for (var i = 0; i < rest.Length && rest[i] is >= (byte)' ' and not (byte)'\\'; i++)
         {
             if (rest[i] == '"')
@@ -123,4 +151,7 @@ internal sealed class PlainJson(Atoms atoms)
 
         return -1;
     }
+
+    /// <summary>Each store into an array of <see cref="Edn"/> checks the type. One into an array of structs or a span does not.</summary>
+    private readonly record struct Item(Edn Value);
 }

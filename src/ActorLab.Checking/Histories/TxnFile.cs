@@ -3,14 +3,17 @@ namespace ActorLab.Checking;
 /// <summary>Histories of transactions in files. docs/tools/judge-isolation.md describes the formats.</summary>
 internal static class TxnFile
 {
+    /// <param name="path">The file.</param>
+    /// <param name="format">One of <see cref="HistoryText.Formats"/>.</param>
+    /// <param name="packs">Whether it is only for the judge: see <see cref="FileHistory.Packed"/>.</param>
     /// <exception cref="FormatException">The file is missing or damaged.</exception>
-    public static FileHistory Load(string path, string format = "auto") =>
-        Histories.Read(path, text => Read(ReadAhead.Of(HistoryText.Read(text, format, areTransactions: true))));
+    public static FileHistory Load(string path, string format = "auto", bool packs = true) =>
+        Histories.Read(path, text => Read(ReadAhead.Of(HistoryText.Read(text, format, areTransactions: true)), packs));
 
-    private static FileHistory Read(IEnumerable<HistoryLine> events)
+    private static FileHistory Read(IEnumerable<HistoryLine> events, bool packs)
     {
         HistoryLine? first = null;
-        var history = new HistoryReader(new TxnWords()).Read(WithInvocations());
+        var history = new HistoryReader(new TxnWords(), packed: packs ? new PackedTxns() : null).Read(WithInvocations());
         var (hasRealTime, hasProcesses) = (first?.Type == "invoke", first?.Process != HistoryLine.NoProcess);
         var remark = (hasRealTime, hasProcesses) switch
         {

@@ -45,7 +45,7 @@ internal sealed class TxnWords : IWords
                 : step.Kind == TxnStepKind.Read ? step : asked;
         }
 
-        return new Txn(Seq.Of<TxnStep>(steps));
+        return new Txn(new Seq<TxnStep>(steps));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -77,10 +77,10 @@ internal sealed class TxnWords : IWords
         var elements = new string[items.Length];
         for (var i = 0; i < items.Length; i++)
         {
-            elements[i] = Scalar(line, items[i]);
+            elements[i] = items[i] is Edn.Atom atom ? atom.Value : Scalar(line, items[i]);
         }
 
-        return Seq.Of<string>(elements);
+        return new Seq<string>(elements);
     }
 
     private static string Scalar(HistoryLine line, Edn value) =>

@@ -8,6 +8,7 @@ internal sealed class Condensation
     private const int Finished = int.MaxValue;
 
     private readonly DependencyGraph _graph;
+    private readonly bool _keepsOrder;
     private readonly int[] _low;
 
     /// <summary>For each node, a number shared by its component; 0 if it lies on no cycle.</summary>
@@ -16,12 +17,12 @@ internal sealed class Condensation
     private readonly Stack<(int Node, int Number, int Edge)> _calls = new();
     private int _visited;
 
-    public Condensation(DependencyGraph graph)
+    public Condensation(DependencyGraph graph, bool keepsOrder = false)
     {
-        _graph = graph;
+        (_graph, _keepsOrder) = (graph, keepsOrder);
         _low = new int[graph.Nodes];
         _component = new int[graph.Nodes];
-        Order = new List<int>(graph.Nodes);
+        Order = new List<int>(keepsOrder ? graph.Nodes : 0);
         foreach (var commit in graph.Commits)
         {
             if (_low[commit] == 0)
@@ -36,7 +37,10 @@ internal sealed class Condensation
     /// <summary>The transactions whose commit lies on a cycle, by time of completion.</summary>
     public int[] OnCycles { get; }
 
-    /// <summary>Topological if there is no cycle: the order of completion, with nodes moved earlier where an edge demands it.</summary>
+    /// <summary>
+    /// Topological if there is no cycle: the order of completion, with nodes moved earlier where an edge demands it. Empty unless it was
+    /// asked for.
+    /// </summary>
     public List<int> Order { get; }
 
     public bool HasCycle => OnCycles.Length > 0;
@@ -68,7 +72,10 @@ internal sealed class Condensation
                 {
                     var member = _open.Pop();
                     (_low[member], _component[member]) = (Finished, component);
-                    Order.Add(member);
+                    if (_keepsOrder)
+                    {
+                        Order.Add(member);
+                    }
                 }
             }
         }

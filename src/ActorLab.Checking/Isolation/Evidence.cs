@@ -11,42 +11,66 @@ namespace ActorLab.Checking;
 /// </remarks>
 internal sealed class Evidence
 {
-    private readonly HistoryOperation[] _operations;
+    private readonly Outcome[] _outcomes;
     private readonly bool[] _isCommitted;
+    private readonly Dictionary<int, StepPlace> _witnesses = [];
     private readonly bool _hasRealTime;
     private readonly bool _hasSessions;
     private readonly bool _hasRegisters;
 
-    /// <exception cref="UnjudgeableHistory">See <see cref="IsolationChecker.Check"/>.</exception>
-    public Evidence(History history, IsolationOptions options)
+    /// <exception cref="UnjudgeableHistory">See <see cref="IsolationChecker.Check(Core.History, IsolationOptions?)"/>.</exception>
+    public Evidence(TxnHistory history, IsolationOptions options)
     {
-        _operations = history.Operations.Span.ToArray();
-        _isCommitted = Array.ConvertAll(_operations, operation => operation.Outcome == Outcome.Ok);
-        Nodes = _operations.Length;
-        Edges = new List<Dependency>(Nodes * 4);
-        var keys = AccessesByKey().ConvertAll(accesses => KeyVersions.Of(this, accesses, options));
+        History = history;
+        (_outcomes, _isCommitted) = (new Outcome[Transactions], new bool[Transactions]);
+        for (var txn = 0; txn < Transactions; txn++)
+        {
+            _outcomes[txn] = history.OutcomeOf(txn);
+            _isCommitted[txn] = _outcomes[txn] == Outcome.Ok;
+            Judged += history.LengthOf(txn) > 0 && _isCommitted[txn] ? 1 : 0;
+        }
 
-        // Reads of any key can show that a transaction of unknown outcome committed, so all come before the first edge.
-        keys.ForEach(key => key.CheckReads());
-        keys.ForEach(key => key.AddDependencies());
+        Nodes = Transactions;
+        var keys = new KeyIndex(history);
+        Edges = new PlainList<Arc>(2 * keys.Steps);
 
-        _hasRegisters = keys.Exists(key => key is RegisterVersions { IsWritten: true });
+        // Reads of any key can show that a transaction of unknown outcome committed, so that is settled before the first edge.
+        foreach (var txn in Enumerable.Range(0, keys.Count).SelectMany(keys.ObservedAt))
+        {
+            _isCommitted[txn] = true;
+        }
+
+        // One key at a time: the accesses of all would take as much memory as the history.
+        for (var key = 0; key < keys.Count; key++)
+        {
+            var accesses = keys.AccessesOf(key);
+            KeyVersions versions = keys.IsList(key) ? new ListVersions(this, accesses)
+                : new RegisterVersions(this, accesses, options.Initial(accesses[0].Step.Key), options.Overwrites);
+            versions.CheckReads();
+            versions.AddDependencies();
+            _hasRegisters |= versions is RegisterVersions { IsWritten: true };
+        }
+
+        // What a single read shows comes before what takes the order of versions to see.
+        Anomalies = [.. Anomalies.OrderBy(anomaly => anomaly.Name is KeyVersions.IntermediateRead or KeyVersions.LostUpdate)];
         ByCompletion = [.. Enumerable.Range(0, Transactions).Where(IsCommitted)];
-        Array.Sort(Array.ConvertAll(ByCompletion, txn => _operations[txn].CompletedAt ?? long.MaxValue), ByCompletion);
+        Array.Sort(Array.ConvertAll(ByCompletion, txn => history.CompletedAt(txn) ?? long.MaxValue), ByCompletion);
         (_hasRealTime, _hasSessions) = (options.HasRealTime, options.HasSessions);
     }
 
-    public int Transactions => _operations.Length;
+    public TxnHistory History { get; }
+
+    public int Transactions => History.Count;
 
     public int Nodes { get; private set; }
 
     /// <summary>How many transactions are known to have committed and did something.</summary>
-    public int Judged => _operations.Count(operation => operation is { Outcome: Outcome.Ok, Reply: Txn { Steps.IsEmpty: false } });
+    public int Judged { get; }
 
     public int LeftOut => Enumerable.Range(0, Transactions).Count(txn => !IsCommitted(txn) && !IsAborted(txn));
 
     /// <summary>The dependencies through data.</summary>
-    public List<Dependency> Edges { get; }
+    public PlainList<Arc> Edges { get; }
 
     public List<Anomaly> Anomalies { get; } = [];
 
@@ -59,9 +83,23 @@ internal sealed class Evidence
     /// <summary>One of unknown outcome counts only if it was observed: leaving the others out can never add an anomaly.</summary>
     public bool IsCommitted(int txn) => _isCommitted[txn];
 
-    public bool IsAborted(int txn) => _operations[txn].Outcome == Outcome.Failed;
+    public bool IsAborted(int txn) => _outcomes[txn] == Outcome.Failed;
 
-    public void Observe(int txn) => _isCommitted[txn] = !IsAborted(txn);
+    /// <summary>Adds an edge that a third step proves.</summary>
+    public void AddWitnessed(Arc arc, StepPlace witness)
+    {
+        _witnesses[Edges.Count] = witness;
+        Edges.Add(arc);
+    }
+
+    /// <summary>One of the <see cref="Edges"/>, for an explanation.</summary>
+    public Dependency DependencyAt(int edge) =>
+        DependencyOf(Edges[edge]) with { Witness = _witnesses.TryGetValue(edge, out var witness) ? History.Cite(witness) : null };
+
+    public Dependency DependencyOf(Arc arc) => new(
+        arc.From, arc.To, arc.Kind,
+        arc.Earlier == Arc.NoStep ? null : History.StepsOf(arc.From)[arc.Earlier],
+        arc.Later == Arc.NoStep ? null : History.StepsOf(arc.To)[arc.Later]);
 
     /// <summary>
     /// Whether an acyclic graph leaves a level open. Any topological order serves as the version order, unless unordered versions have
@@ -74,74 +112,57 @@ internal sealed class Evidence
 
     public bool Has(string anomaly) => Anomalies.Exists(known => known.Name == anomaly);
 
-    /// <summary>Session or real-time order among some transactions. It uses one more hub for each transaction, numbered from <see cref="Nodes"/>.</summary>
-    public List<Dependency> EdgesOf(TxnOrder order, int[] byCompletion)
+    /// <summary>
+    /// Session or real-time order among some transactions, the last edge first. It uses one more hub for each transaction, numbered from
+    /// <see cref="Nodes"/>, and at most three edges.
+    /// </summary>
+    public void AddOrder(TxnOrder order, int[] byCompletion, Action<Arc> add)
     {
-        var edges = new List<Dependency>(order == TxnOrder.None ? 0 : 3 * byCompletion.Length);
         if (order == TxnOrder.RealTime && _hasRealTime)
         {
-            AddTimeline(edges, byCompletion, DependencyKind.RealTime);
+            AddTimeline(byCompletion, DependencyKind.RealTime, add);
         }
         else if (order != TxnOrder.None && _hasSessions)
         {
-            foreach (var session in byCompletion.GroupBy(txn => _operations[txn].Client))
+            foreach (var session in byCompletion.GroupBy(History.ClientOf).Reverse())
             {
-                AddTimeline(edges, [.. session], DependencyKind.Session);
+                AddTimeline([.. session], DependencyKind.Session, add);
             }
         }
-
-        return edges;
     }
 
     /// <summary>A chain of hubs, one for each completion. Nothing follows a transaction of unknown outcome: it may commit at any time.</summary>
-    private void AddTimeline(List<Dependency> edges, int[] byCompletion, DependencyKind kind)
+    private void AddTimeline(int[] byCompletion, DependencyKind kind, Action<Arc> add)
     {
-        var finished = Array.FindAll(byCompletion, txn => _operations[txn].Outcome == Outcome.Ok);
-        var byInvocation = (int[])byCompletion.Clone();
-        Array.Sort(Array.ConvertAll(byInvocation, txn => _operations[txn].InvokedAt), byInvocation);
-        var passed = 0;
-        foreach (var txn in byInvocation)
+        var finished = Array.FindAll(byCompletion, txn => _outcomes[txn] == Outcome.Ok);
+        var (byInvocation, invoked) = ((int[])byCompletion.Clone(), Array.ConvertAll(byCompletion, History.InvokedAt));
+        Array.Sort(invoked, byInvocation);
+        var passed = finished.Length;
+        for (var i = byInvocation.Length - 1; i >= -1; i--)
         {
-            for (; passed < finished.Length && _operations[finished[passed]].CompletedAt < _operations[txn].InvokedAt; passed++)
+            for (; passed > 0 && !(i >= 0 && History.CompletedAt(finished[passed - 1]) < invoked[i]); passed--)
             {
-                edges.Add(new Dependency(finished[passed], Nodes + finished[passed], kind));
-                if (passed > 0)
+                // What finished after the last invocation precedes nothing.
+                if (i < byInvocation.Length - 1)
                 {
-                    edges.Add(new Dependency(Nodes + finished[passed - 1], Nodes + finished[passed], kind));
+                    AddHub(passed - 1);
                 }
             }
 
             if (passed > 0)
             {
-                edges.Add(new Dependency(Nodes + finished[passed - 1], txn, kind));
+                add(new Arc(Nodes + finished[passed - 1], byInvocation[i], kind));
             }
         }
-    }
 
-    private List<List<KeyAccess>> AccessesByKey()
-    {
-        var keys = new Dictionary<string, List<KeyAccess>>(StringComparer.Ordinal);
-        for (var txn = 0; txn < _operations.Length; txn++)
+        void AddHub(int place)
         {
-            var isAnswered = _operations[txn].Outcome == Outcome.Ok;
-            var steps = ((isAnswered ? _operations[txn].Reply : _operations[txn].Command) as Txn)?.Steps
-                ?? throw new UnjudgeableHistory(txn, $"The {(isAnswered ? "reply" : "command")} of {Anomaly.NameOf(txn)} is not a {nameof(Txn)}.");
-            foreach (var step in steps.Span)
+            if (place > 0)
             {
-                if (step.Kind == TxnStepKind.Read && !isAnswered)
-                {
-                    continue;
-                }
-
-                if (!keys.TryGetValue(step.Key, out var accesses))
-                {
-                    keys.Add(step.Key, accesses = []);
-                }
-
-                accesses.Add(new KeyAccess(txn, step, accesses is [.., var last] && last.Txn == txn ? last : null));
+                add(new Arc(Nodes + finished[place - 1], Nodes + finished[place], kind));
             }
-        }
 
-        return [.. keys.Values];
+            add(new Arc(finished[place], Nodes + finished[place], kind));
+        }
     }
 }

@@ -14,14 +14,17 @@ public sealed class IsolationChecker
     private readonly IsolationOptions _options;
     private readonly Evidence _evidence;
 
-    private IsolationChecker(History history, IsolationOptions options) => (_options, _evidence) = (options, new Evidence(history, options));
+    private IsolationChecker(TxnHistory history, IsolationOptions options) =>
+        (_options, _evidence) = (options, new Evidence(history, options));
 
     /// <param name="history">Every command is a <see cref="Txn"/>, and so is the reply of every operation that succeeded.</param>
     /// <param name="options">Null for the defaults.</param>
     /// <exception cref="UnjudgeableHistory">
     /// An operation is not a transaction, a value is written to a key twice, or a key is used both as a list and as a register.
     /// </exception>
-    public static IsolationResult Check(History history, IsolationOptions? options = null)
+    public static IsolationResult Check(History history, IsolationOptions? options = null) => Check(TxnHistory.Of(history), options);
+
+    internal static IsolationResult Check(TxnHistory history, IsolationOptions? options)
     {
         var watch = Stopwatch.StartNew();
         var checker = new IsolationChecker(history, options ?? new IsolationOptions());

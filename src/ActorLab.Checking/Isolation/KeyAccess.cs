@@ -5,9 +5,11 @@ namespace ActorLab.Checking;
 /// <summary>A step of a transaction, linked to the transaction's other steps on the same key. A write also stands for its version.</summary>
 internal sealed class KeyAccess
 {
-    public KeyAccess(int txn, TxnStep step, KeyAccess? previous)
+    private readonly TxnHistory _history;
+
+    public KeyAccess(TxnHistory history, StepPlace place, KeyAccess? previous)
     {
-        (Txn, Step, Previous) = (txn, step, previous);
+        (_history, Place, Step, Previous) = (history, place, history.Peek(place), previous);
         First = previous?.First ?? this;
         Number = previous is null ? 0 : previous.Number + 1;
         PreviousWrite = previous is { IsRead: true } ? previous.PreviousWrite : previous;
@@ -17,7 +19,9 @@ internal sealed class KeyAccess
         }
     }
 
-    public int Txn { get; }
+    public StepPlace Place { get; }
+
+    public int Txn => Place.Txn;
 
     public TxnStep Step { get; }
 
@@ -45,24 +49,10 @@ internal sealed class KeyAccess
 
     public bool IsRead => Step.Kind == TxnStepKind.Read;
 
-    public Dependency Before(KeyAccess later, DependencyKind kind) => new(Txn, later.Txn, kind, Step, later.Step);
+    public Arc Before(KeyAccess later, DependencyKind kind) => Place.Before(later.Place, kind);
 
     /// <param name="positions">The elements of a list read that matter.</param>
-    public Citation Cite(params ReadOnlySpan<int> positions) => new(Txn, Step, Seq.Of(positions));
+    public Citation Cite(params ReadOnlySpan<int> positions) => _history.Cite(Place, Seq.Of(positions));
 
     public override string ToString() => $"{Anomaly.NameOf(Txn)} {Step}";
-}
-
-/// <summary>Versions of one key that follow each other directly, because each writer read the version before its own.</summary>
-internal sealed record VersionRun(KeyAccess First, KeyAccess Last)
-{
-    /// <summary>The dependencies that arise if this run comes before another.</summary>
-    public IEnumerable<Dependency> Before(VersionRun later)
-    {
-        yield return Last.Before(later.First, DependencyKind.WriteWrite);
-        foreach (var read in Last.Readers ?? Enumerable.Empty<KeyAccess>())
-        {
-            yield return read.Before(later.First, DependencyKind.ReadWrite);
-        }
-    }
 }

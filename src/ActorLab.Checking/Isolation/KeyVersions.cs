@@ -5,6 +5,9 @@ namespace ActorLab.Checking;
 /// <summary>Infers what the accesses to one key say about its versions. This is the part that lists and registers share.</summary>
 internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
 {
+    public const string IntermediateRead = "G1b";
+    public const string LostUpdate = "lost-update";
+
     public bool IsWritten => Writes.Count > 0;
 
     protected Evidence Evidence => evidence;
@@ -14,18 +17,6 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
     protected List<KeyAccess> Writes { get; } = accesses.FindAll(access => !access.IsRead);
 
     protected List<KeyAccess> InitialReaders { get; } = [];
-
-    /// <exception cref="UnjudgeableHistory">The key is used both as a list and as a register.</exception>
-    public static KeyVersions Of(Evidence evidence, List<KeyAccess> accesses, IsolationOptions options) =>
-        (accesses.Find(access => access.Step.Kind == TxnStepKind.Append || !access.Step.Elements.IsEmpty),
-            accesses.Find(access => access.Step is { Kind: TxnStepKind.Write } or { Kind: TxnStepKind.Read, Value: not null })) switch
-        {
-            ({ } list, { } register) => throw new UnjudgeableHistory(
-                Math.Max(list.Txn, register.Txn), $"{list} and {register}, but a key must be either a list or a register."),
-            (null, null) when accesses.Exists(access => access.Step.IsListRead) => new ListVersions(evidence, accesses),
-            (null, _) => new RegisterVersions(evidence, accesses, options.Initial(accesses[0].Step.Key), options.Overwrites),
-            _ => new ListVersions(evidence, accesses),
-        };
 
     /// <summary>Finds the writer of everything that was read, and reports reads that are wrong in any version order.</summary>
     public abstract void CheckReads();
@@ -62,7 +53,6 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
             return null;
         }
 
-        evidence.Observe(write.Txn);
         if (evidence.IsAborted(write.Txn))
         {
             Report("G1a", IsolationLevel.ReadCommitted, $"{write} and aborted, yet {read.Cite(position)}.", "aborted read");
@@ -94,7 +84,9 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
                 Add(write, read, DependencyKind.WriteRead);
                 if (write.FinalWrite != write)
                 {
-                    Report("G1b", IsolationLevel.ReadCommitted, $"{write} and then {Again(write.FinalWrite!)}, yet {read}.", "intermediate read");
+                    Report(
+                        IntermediateRead, IsolationLevel.ReadCommitted, $"{write} and then {Again(write.FinalWrite!)}, yet {read}.",
+                        "intermediate read");
                 }
             }
         }
@@ -119,7 +111,7 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
         if (readers is { Count: > 1 } && readers.FindAll(read => read.Number == 0 && read.FinalWrite is not null) is [var one, var other, ..])
         {
             Report(
-                "lost-update", IsolationLevel.SnapshotIsolation,
+                LostUpdate, IsolationLevel.SnapshotIsolation,
                 $"{one} and {Again(one.FinalWrite!)}; {other} and {Again(other.FinalWrite!)}. Both committed, though they started from the same version.");
         }
     }
@@ -146,7 +138,7 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
         {
             if (!writers.Contains(read.Txn))
             {
-                evidence.Edges.Add(new Dependency(read.Txn, hub, DependencyKind.ReadWrite, read.Step));
+                evidence.Edges.Add(new Arc(read.Txn, hub, DependencyKind.ReadWrite, read.Place.Index));
             }
             else if (direct++ < 2)
             {
@@ -154,7 +146,7 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
             }
         }
 
-        laterWrites.ForEach(write => evidence.Edges.Add(new Dependency(hub, write.Txn, DependencyKind.ReadWrite, null, write.Step)));
+        laterWrites.ForEach(write => evidence.Edges.Add(new Arc(hub, write.Txn, DependencyKind.ReadWrite, Later: write.Place.Index)));
     }
 
     protected void Add(KeyAccess? earlier, KeyAccess later, DependencyKind kind)

@@ -10,6 +10,20 @@ internal sealed class ListVersions(Evidence evidence, List<KeyAccess> accesses) 
 {
     private KeyAccess?[] _order = [];
 
+    /// <summary>How many elements two lists begin with. Reads from a file are mostly slices of one array.</summary>
+    public static int CommonLength(Seq<string> one, Seq<string> other)
+    {
+        var common = one.Extends(other) || other.Extends(one) ? Math.Min(one.Count, other.Count) : 0;
+        var elements = one.Span;
+        var others = other.Span;
+        while (common < elements.Length && common < others.Length && elements[common] == others[common])
+        {
+            common++;
+        }
+
+        return common;
+    }
+
     public override void CheckReads()
     {
         var writes = WritesByValue(initial: null);
@@ -22,7 +36,7 @@ internal sealed class ListVersions(Evidence evidence, List<KeyAccess> accesses) 
         foreach (var read in Reads)
         {
             var elements = read.Step.Elements.Span;
-            var common = elements.CommonPrefixLength(longest.Step.Elements.Span);
+            var common = CommonLength(read.Step.Elements, longest.Step.Elements);
             var appends = common == elements.Length ? _order.AsSpan(0, common) : AppendsOf(read, writes);
             read.Source = appends.IsEmpty ? null : appends[^1];
             if (common < elements.Length)

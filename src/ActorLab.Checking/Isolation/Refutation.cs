@@ -17,24 +17,26 @@ internal static class Refutation
         var shape = level.Implies(IsolationLevel.Serializable) ? CycleShape.G2
             : cycles.IsEmpty || CycleShape.Of(cycles[0]) == CycleShape.Nonadjacent ? CycleShape.Nonadjacent
             : CycleShape.Single;
-        var summary = $"{Describe(one)} and {Describe(other)}. No read shows which came first, but either order leads to a cycle." + cycles.Count switch
+        var writes = Seq.Of(one.First, one.Last, other.First, other.Last).Select(place => graph.History.Cite(place)).ToSeq();
+        var runs = $"{Describe(one, graph.History)} and {Describe(other, graph.History)}";
+        var summary = $"{runs}. No read shows which came first, but either order leads to a cycle." + cycles.Count switch
         {
             0 => " Which cycle depends on the order of further writes.",
             1 => " One is shown; the other depends on the order of further writes.",
             _ => "",
         };
         var anomaly = shape.ToAnomaly(level.Order, summary, cycles);
-        Seq<Citation> writes = [one.First.Cite(), one.Last.Cite(), other.First.Cite(), other.Last.Cite()];
         return anomaly with { Transactions = [.. anomaly.Transactions.Union(writes.Select(write => write.Transaction)).Order()], Cited = writes };
     }
 
-    private static string Describe(VersionRun run) =>
-        run.First == run.Last ? $"{run.First}" : $"{run.First} (followed by read-and-write updates until {run.Last})";
+    private static string Describe(VersionRun run, TxnHistory history) => run.First == run.Last
+        ? $"{history.Cite(run.First)}"
+        : $"{history.Cite(run.First)} (followed by read-and-write updates until {history.Cite(run.Last)})";
 
     private static Seq<Dependency> CycleIf(DependencyGraph graph, IsolationLevel level, VersionRun earlier, VersionRun later)
     {
-        var assumed = earlier.Before(later).ToList();
-        assumed.ForEach(graph.Add);
+        var assumed = Enumerable.Range(0, earlier.Arcs).Select(arc => earlier.Before(later, arc)).ToList();
+        assumed.ForEach(arc => graph.Add(arc, isInferred: false));
         var cycle = new CycleFinder(graph, new Condensation(graph)).Shortest(level);
         assumed.ForEach(_ => graph.RemoveLast());
         return cycle;

@@ -58,12 +58,12 @@ internal sealed class RegisterVersions(Evidence evidence, List<KeyAccess> access
             if (read.FinalWrite is { } last && last.Number > read.Number
                 && (overwrites == Overwrites.OfAllSteps || (read.Number == 0 && IsInstalled(other))))
             {
-                Evidence.Edges.Add(other.Before(last, DependencyKind.WriteWrite) with { Witness = read.Cite() });
+                Evidence.AddWitnessed(other.Before(last, DependencyKind.WriteWrite), read.Place);
             }
 
             if (overwrites == Overwrites.OfAllSteps && read.PreviousWrite is { } own)
             {
-                Evidence.Edges.Add(own.Before(other, DependencyKind.WriteWrite) with { Witness = read.Cite() });
+                Evidence.AddWitnessed(own.Before(other, DependencyKind.WriteWrite), read.Place);
             }
         }
     }

@@ -12,30 +12,35 @@ internal sealed class TrialSchedule
     private readonly int[] _nodes;
     private readonly int[] _position;
     private readonly int[] _reachedBy;
+    private readonly int[] _reachedFrom;
     private readonly List<int> _reached = [];
-    private readonly List<Slot>?[] _slotsOfWriter;
+    private readonly Slot?[] _firstOfWriter;
     private readonly PriorityQueue<Slot, int> _unchecked = new();
 
     public TrialSchedule(DependencyGraph graph, Evidence evidence)
     {
         _graph = graph;
-        _nodes = [.. new Condensation(graph).Order];
+        _nodes = [.. new Condensation(graph, keepsOrder: true).Order];
         _position = new int[graph.Nodes];
-        _reachedBy = new int[graph.Nodes];
+        (_reachedBy, _reachedFrom) = (new int[graph.Nodes], new int[graph.Nodes]);
         Array.Fill(_reachedBy, DependencyGraph.NoEdge);
         for (var i = 0; i < _nodes.Length; i++)
         {
             _position[_nodes[i]] = i;
         }
 
-        _slotsOfWriter = new List<Slot>?[evidence.Transactions];
+        _firstOfWriter = new Slot?[evidence.Transactions];
+        var lastOfWriter = new Slot?[evidence.Transactions];
+        _unchecked.EnsureCapacity(evidence.Unordered.Sum(runs => runs.Length));
         foreach (var runs in evidence.Unordered)
         {
             Slot? previous = null;
             foreach (var run in runs.OrderBy(run => _position[run.First.Txn]))
             {
                 var slot = new Slot(run, _position[run.First.Txn]);
-                (_slotsOfWriter[run.First.Txn] ??= []).Add(slot);
+                _firstOfWriter[run.First.Txn] ??= slot;
+                lastOfWriter[run.First.Txn]?.NextOfWriter = slot;
+                lastOfWriter[run.First.Txn] = slot;
                 Join(previous, slot);
                 previous = slot;
             }
@@ -63,7 +68,7 @@ internal sealed class TrialSchedule
 
     /// <summary>Adds a dependency to the graph, unless it would close a cycle.</summary>
     /// <returns>The other edges of that cycle; null if it was added.</returns>
-    public List<int>? TryAdd(Dependency dependency)
+    public List<int>? TryAdd(Arc dependency)
     {
         var (from, to) = _graph.EndsOf(dependency);
         List<int>? cycle = null;
@@ -73,7 +78,7 @@ internal sealed class TrialSchedule
             if (Reaches(to, from))
             {
                 cycle = [];
-                for (var node = to; node != from; node = _graph[_reachedBy[node]].To)
+                for (var node = to; node != from; node = _reachedFrom[node])
                 {
                     cycle.Add(_reachedBy[node]);
                 }
@@ -88,7 +93,7 @@ internal sealed class TrialSchedule
 
         if (cycle is null)
         {
-            _graph.Add(dependency);
+            _graph.Add(dependency, isInferred: true);
         }
 
         return cycle;
@@ -96,10 +101,10 @@ internal sealed class TrialSchedule
 
     private bool IsBefore(VersionRun earlier, VersionRun later)
     {
-        foreach (var dependency in earlier.Before(later))
+        for (var arc = 0; arc < earlier.Arcs; arc++)
         {
             Effort++;
-            var (from, to) = _graph.EndsOf(dependency);
+            var (from, to) = _graph.EndsOf(earlier.Before(later, arc));
             if (_position[from] > _position[to])
             {
                 return false;
@@ -123,7 +128,7 @@ internal sealed class TrialSchedule
                 var node = _graph[edge].From;
                 if (_position[node] >= _position[source] && _reachedBy[node] == DependencyGraph.NoEdge)
                 {
-                    _reachedBy[node] = edge;
+                    (_reachedBy[node], _reachedFrom[node]) = (edge, _reached[i]);
                     _reached.Add(node);
                 }
             }
@@ -159,9 +164,17 @@ internal sealed class TrialSchedule
         // Nodes only move earlier, so a new overlap always involves a run whose first writer moved.
         foreach (var node in _reached)
         {
-            if (_graph.TransactionAt(node) is { } txn)
+            var txn = _graph.TransactionAt(node);
+            for (var slot = txn is null ? null : _firstOfWriter[txn.Value]; slot is not null; slot = slot.NextOfWriter)
             {
-                _slotsOfWriter[txn]?.ForEach(node == txn ? Reinsert : Recheck);
+                if (node == txn)
+                {
+                    Reinsert(slot);
+                }
+                else
+                {
+                    Recheck(slot);
+                }
             }
         }
     }
@@ -210,6 +223,9 @@ internal sealed class TrialSchedule
         public Slot? Previous { get; set; }
 
         public Slot? Next { get; set; }
+
+        /// <summary>The run of another key that the same transaction begins.</summary>
+        public Slot? NextOfWriter { get; set; }
 
         public bool IsQueued { get; set; }
     }

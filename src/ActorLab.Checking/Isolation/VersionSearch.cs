@@ -100,9 +100,9 @@ internal sealed class VersionSearch
         while (_applied < _trail.Count)
         {
             var choice = _trail[_applied++];
-            foreach (var dependency in choice.Earlier.Before(choice.Later))
+            for (var arc = 0; arc < choice.Earlier.Arcs; arc++)
             {
-                if (_schedule.TryAdd(dependency with { IsInferred = true }) is { } cycle)
+                if (_schedule.TryAdd(choice.Earlier.Before(choice.Later, arc)) is { } cycle)
                 {
                     return [choice, .. cycle.Where(edge => edge >= _knownEdges).Select(edge => _choiceOfEdge[edge - _knownEdges])];
                 }

@@ -6,7 +6,7 @@ namespace ActorLab.Checking;
 /// Finds the reads that prove the order of two versions, where the two steps of a dependency do not show it themselves. It runs only for
 /// the cycles that are reported.
 /// </summary>
-internal sealed class Witnesses(History history, IsolationOptions options)
+internal sealed class Witnesses(TxnHistory history, IsolationOptions options)
 {
     private readonly Dictionary<string, LongestRead?> _longest = new(StringComparer.Ordinal);
 
@@ -32,17 +32,17 @@ internal sealed class Witnesses(History history, IsolationOptions options)
     private void FindLongestReads(IEnumerable<string> keys)
     {
         var wanted = keys.Where(key => _longest.TryAdd(key, null)).ToHashSet(StringComparer.Ordinal);
-        for (var txn = 0; wanted.Count > 0 && txn < history.Operations.Count; txn++)
+        foreach (var (place, step) in wanted.Count > 0 ? history.PeekAll() : [])
         {
-            foreach (var read in ReadsOf(txn).Where(read => wanted.Contains(read.Key) && read.Elements.Count > (_longest[read.Key]?.Length ?? 0)))
+            if (!step.Elements.IsEmpty && wanted.Contains(step.Key) && step.Elements.Count > (_longest[step.Key]?.Length ?? 0))
             {
-                _longest[read.Key] = new LongestRead(txn, read);
+                _longest[step.Key] = new LongestRead(place.Txn, history.Cite(place).Step);
             }
         }
     }
 
     private IEnumerable<TxnStep> ReadsOf(int txn) =>
-        history.Operations[txn] is { Outcome: Outcome.Ok, Reply: Txn reply } ? reply.Steps.Where(step => step.Kind == TxnStepKind.Read) : [];
+        history.OutcomeOf(txn) == Outcome.Ok ? history.StepsOf(txn).Where(step => step.Kind == TxnStepKind.Read) : [];
 
     private sealed class LongestRead(int txn, TxnStep read)
     {

@@ -38,7 +38,7 @@ internal static class IsolationBench
     {
         HistoryFile.Save(path, TxnGenerator.Of(seed, shape));
         var file = TxnFile.Load(path);
-        var result = IsolationChecker.Check(file.History, new IsolationOptions { Cancellation = stopped });
+        var result = IsolationChecker.Check(file.Txns, new IsolationOptions { Cancellation = stopped });
         stopped.ThrowIfCancellationRequested();
         var forbidden = result.Anomalies.Where(anomaly => shape.Level.Implies(anomaly.RulesOut)).Select(anomaly => anomaly.Name).ToList();
         return result.Reason is not null || forbidden.SequenceEqual(shape.Anomalies)

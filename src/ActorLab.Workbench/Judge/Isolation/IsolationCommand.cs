@@ -36,11 +36,11 @@ internal static class IsolationCommand
         try
         {
             options = options with { Level = level?.Stronger, HasRealTime = file.HasRealTime, HasSessions = file.HasProcesses };
-            return new IsolationReport(file, IsolationChecker.Check(file.History, options), level);
+            return new IsolationReport(file, IsolationChecker.Check(file.Txns, options), level);
         }
         catch (UnjudgeableHistory error)
         {
-            var line = file.Lines[(int)file.History.Operations[error.Transaction].InvokedAt];
+            var line = file.Lines[(int)file.Txns.InvokedAt(error.Transaction)];
             throw new BadInput($"{SafeText.Shorten(path, 200)}: Line {line}: {error.Message}");
         }
     }

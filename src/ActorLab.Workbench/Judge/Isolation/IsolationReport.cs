@@ -28,15 +28,16 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
     public IEnumerable<Anomaly> Relevant => Result.Anomalies.Where(anomaly => Level?.Stronger.Implies(anomaly.RulesOut) ?? true);
 
     /// <summary>What a reader of the verdict should know, apart from why it is undecided.</summary>
-    public IReadOnlyList<string> Notes => field ??= [.. File.Remarks, .. new[] { Level?.Remark, Gap, InitialHint.Of(File.History, Result) }.OfType<string>()];
+    public IReadOnlyList<string> Notes =>
+        field ??= [.. File.Remarks, .. new[] { Level?.Remark, Gap, InitialHint.Of(File.Txns, Result) }.OfType<string>()];
 
     public IEnumerable<string> Remarks => Result.Reason is { } reason ? Notes.Prepend(reason) : Notes;
 
-    public string Totals => $"{Counted.Of(File.History.Operations.Count, "transaction")}: "
+    public string Totals => $"{Counted.Of(File.Txns.Count, "transaction")}: "
         + $"{CountOf(Outcome.Ok):N0} committed, {CountOf(Outcome.Failed):N0} aborted, {CountOf(Outcome.Unknown):N0} unknown"
         + (Result.LeftOut > 0 ? $", of which {Result.LeftOut:N0} left out because no read shows them" : "");
 
-    private string? Gap => Result.Judged > 0 && !File.History.Operations.Any(one => one.Reply is Txn txn && txn.Steps.Any(step => step.Kind == TxnStepKind.Read))
+    private string? Gap => Result.Judged > 0 && !File.Txns.PeekAll().Any(one => one.Step.Kind == TxnStepKind.Read)
         ? "No committed transaction read anything, so no anomaly could have shown."
         : null;
 
@@ -58,14 +59,14 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
         string.Join(", ", Result.Anomalies.Where(anomaly => level.Implies(anomaly.RulesOut)).Select(anomaly => anomaly.Name));
 
     /// <summary>The steps of a transaction. Its reads have results only if it is known to have committed.</summary>
-    public Seq<TxnStep> StepsOf(int txn) => File.History.Operations[txn] is { Reply: Txn reply }
+    public Seq<TxnStep> StepsOf(int txn) => File.Txns[txn] is { Reply: Txn reply }
         ? reply.Steps
-        : [.. ((Txn)File.History.Operations[txn].Command).Steps.Where(step => step.Kind != TxnStepKind.Read)];
+        : [.. ((Txn)File.Txns[txn].Command).Steps.Where(step => step.Kind != TxnStepKind.Read)];
 
     /// <summary>Such as <c>process 2, lines 4 and 7, aborted</c>.</summary>
     public string OriginOf(int txn)
     {
-        var operation = File.History.Operations[txn];
+        var operation = File.Txns[txn];
         var end = operation.Outcome switch { Outcome.Failed => ", aborted", Outcome.Unknown => ", outcome unknown", _ => "" };
         if (File.Lines.Count == 0)
         {
@@ -101,5 +102,5 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
         return $"{Anomaly.NameOf(txn)} ({OriginOf(txn)}): {string.Join(", ", texts)}{(steps.Count > MaxShown ? $" ({steps.Count:N0} steps in all)" : "")}";
     }
 
-    private int CountOf(Outcome outcome) => File.History.Operations.Count(operation => operation.Outcome == outcome);
+    private int CountOf(Outcome outcome) => Enumerable.Range(0, File.Txns.Count).Count(txn => File.Txns.OutcomeOf(txn) == outcome);
 }

@@ -71,7 +71,7 @@ internal static class IsolationView
             }),
             report.Result.Reason,
             Remarks = report.Notes,
-            Transactions = report.File.History.Operations.Count,
+            Transactions = report.File.Txns.Count,
             report.Result.Judged,
             report.Result.LeftOut,
             Seconds = report.Result.Elapsed.TotalSeconds,

@@ -32,7 +32,7 @@ public sealed class GeneratedTests
     public void Unread_appends_and_stale_readers_do_not_make_the_graph_quadratic()
     {
         var history = Concurrent(Enumerable.Range(0, 4000).Select(i => new Txn([i % 2 == 0 ? TxnStep.Read("x") : TxnStep.Append("x", $"{i}")])));
-        Assert.Equal(4000, new Evidence(history, new IsolationOptions()).Edges.Count);
+        Assert.Equal(4000, new Evidence(TxnHistory.Of(history), new IsolationOptions()).Edges.Count);
         Assert.Equal("strict-serializable", IsolationChecker.Check(history).Strongest);
     }
 

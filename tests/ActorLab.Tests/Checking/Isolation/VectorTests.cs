@@ -62,6 +62,7 @@ public sealed class VectorTests : IDisposable
     private IsolationResult Judge(JsonNode vector)
     {
         File.WriteAllText(_file, vector["history"]!.ToJsonString());
-        return IsolationChecker.Check(TxnFile.Load(_file).History, new IsolationOptions { Initial = key => vector["initial"]?[key]?.ToString() });
+        var options = new IsolationOptions { Initial = key => vector["initial"]?[key]?.ToString() };
+        return IsolationChecker.Check(TxnFile.Load(_file).Txns, options);
     }
 }
