@@ -59,7 +59,7 @@ internal abstract class EntityDatabase
     {
         public override string Table => "entities";
 
-        public override DbConnection Open() => SqliteFile.Open(ConnectionString(SqliteOpenMode.ReadWrite));
+        public override DbConnection Open() => SharedFileLock.TryOften(SqliteFile.Open(ConnectionString(SqliteOpenMode.ReadWrite)));
 
         public override void Check(bool mayCreate)
         {

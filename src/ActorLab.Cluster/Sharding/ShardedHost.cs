@@ -12,6 +12,7 @@ namespace ActorLab.Cluster;
 internal sealed class ShardedHost(ActorSystem system) : IExtension
 {
     private const string TypeName = "entities";
+    private const string JournalDispatcher = "actorlab.sharding.journal-dispatcher";
 
     private readonly ConcurrentDictionary<string, Seq<HostedKind>> _kinds = new(StringComparer.Ordinal);
     private volatile IActorRef? _shards;
@@ -31,7 +32,7 @@ internal sealed class ShardedHost(ActorSystem system) : IExtension
             var region = directory.ActorOf(label, address)!;
             var role = scenario.Roles.First(one => one.Address == address);
             var store = new SqlEntityStore(scenario.Database, $"{scenario.Plan.Disks}/{kind.Kind.Name}:", kind.DiskType);
-            var journal = Props.Create(() => new SharedJournal(kind, store, role, region)).WithDispatcher("akka.io.pinned-dispatcher");
+            var journal = Props.Create(() => new SharedJournal(kind, store, role, region)).WithDispatcher(JournalDispatcher);
             var hosted = new HostedKind(scenario, kind, directory.Find(label, address)!, region, supervisor.ActorOf(journal, kind.Kind.JournalRole));
             directory.Add(label, hosted.AnyRegion, hosted.Binding, region);
             return hosted;

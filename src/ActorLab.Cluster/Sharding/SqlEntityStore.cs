@@ -14,6 +14,7 @@ namespace ActorLab.Cluster;
 internal sealed class SqlEntityStore(EntityDatabase database, string prefix, Type diskType) : IEntityStore, IDisposable
 {
     private readonly RecordForm _form = RecordForm.OfDisk(diskType);
+    private readonly Dictionary<string, DbCommand> _commands = [];
     private DbConnection? _connection;
 
     public DbConnection Connect() => _connection ??= database.Open();
@@ -21,13 +22,19 @@ internal sealed class SqlEntityStore(EntityDatabase database, string prefix, Typ
     /// <summary>The next call connects again.</summary>
     public void Disconnect()
     {
+        foreach (var command in _commands.Values)
+        {
+            command.Dispose();
+        }
+
+        _commands.Clear();
         _connection?.Dispose();
         _connection = null;
     }
 
     public JournalRow<byte[]> Read(string key)
     {
-        using var command = Command($"SELECT epoch, node, life, version, form, checksum, disk FROM {database.Table} WHERE id = @id", key);
+        var command = Command($"SELECT epoch, node, life, version, form, checksum, disk FROM {database.Table} WHERE id = @id", key);
         using var row = command.ExecuteReader();
         if (!row.Read())
         {
@@ -45,7 +52,7 @@ internal sealed class SqlEntityStore(EntityDatabase database, string prefix, Typ
 
     public void Claim(string key, Owner owner)
     {
-        using var command = Command(
+        var command = Command(
             owner.Epoch == 1
                 ? $"INSERT INTO {database.Table} (id, epoch, node, life, version) VALUES (@id, @epoch, @node, @life, 0) ON CONFLICT DO NOTHING"
                 : $"UPDATE {database.Table} SET epoch = @epoch, node = @node, life = @life WHERE id = @id AND epoch = @epoch - 1",
@@ -57,7 +64,7 @@ internal sealed class SqlEntityStore(EntityDatabase database, string prefix, Typ
     {
         if (disk is not null)
         {
-            using var update = Command(
+            var update = Command(
                 $"UPDATE {database.Table} SET version = @version, form = @form, checksum = @checksum, disk = @disk " +
                 "WHERE id = @id AND epoch = @epoch AND version < @version",
                 key, ("epoch", epoch), ("version", version), ("form", _form.Id), ("checksum", Checksum(disk)), ("disk", disk));
@@ -67,7 +74,7 @@ internal sealed class SqlEntityStore(EntityDatabase database, string prefix, Typ
             }
         }
 
-        using var current = Command($"SELECT epoch FROM {database.Table} WHERE id = @id", key);
+        var current = Command($"SELECT epoch FROM {database.Table} WHERE id = @id", key);
         return current.ExecuteScalar() as long? == epoch;
     }
 
@@ -75,10 +82,16 @@ internal sealed class SqlEntityStore(EntityDatabase database, string prefix, Typ
 
     private static long Checksum(byte[] disk) => (long)XxHash3.HashToUInt64(disk);
 
+    /// <summary>Commands are kept, because SQLite compiles a statement for each new one.</summary>
     private DbCommand Command(string sql, string key, params IEnumerable<(string Name, object Value)> values)
     {
-        var command = Connect().CreateCommand();
-        command.CommandText = sql;
+        if (!_commands.TryGetValue(sql, out var command))
+        {
+            _commands[sql] = command = Connect().CreateCommand();
+            command.CommandText = sql;
+        }
+
+        command.Parameters.Clear();
         foreach (var (name, value) in values.Append(("id", prefix + key)))
         {
             var parameter = command.CreateParameter();
