@@ -19,6 +19,7 @@ internal static class BenchCommand
         command.Subcommands.Add(Simulate(algorithms));
         command.Subcommands.Add(Judge());
         command.Subcommands.Add(Pbft(start));
+        command.Subcommands.Add(Tx(start));
         command.SetAction((Func<ParseResult, int>)(_ => throw new BadInput($"lab bench needs a benchmark: {string.Join(", ", command.Subcommands.Select(c => c.Name))}.")));
         return command;
     }
@@ -55,6 +56,25 @@ internal static class BenchCommand
                     new LabShape(parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(store)), parsed.GetRequiredValue(clients),
                     parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp), parsed.GetRequiredValue(rounds)),
                 Renderer(), stopped));
+    }
+
+    private static Command Tx(StartLab start)
+    {
+        var nodes = Nodes(3);
+        var clients = Switches.Numbers("--clients", "How many closed-loop clients, one run for each number", [16], TransferLoad.MaxClients);
+        var accounts = Switches.Number("--accounts", "How many accounts; fewer make more conflicts", 26, 2, 1000);
+        var seconds = Switches.Number("--seconds", "How long each run takes", 5, 1, 3600);
+        var warmUp = Switches.Number("--warm-up", "Seconds of load before the first run; PostgreSQL gets at most 10", 60, 0, 3600);
+        var rounds = Switches.Number("--rounds", "How many starts; the median is reported", 3, 1, 100);
+        var against = Switches.Choice("--against", "What to compare with, on a temporary server", "nothing", "postgres", "nothing");
+        Option[] options = [nodes, clients, accounts, seconds, warmUp, rounds, against];
+        return Build("tx", "Serializable transfers a second of the transactional store.", options, (parsed, stopped) => TransferBench.Run(
+            start,
+            new TransferBench.Plan(
+                parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(clients), parsed.GetRequiredValue(accounts),
+                parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp), parsed.GetRequiredValue(rounds),
+                parsed.GetRequiredValue(against) == "postgres"),
+            Renderer(), stopped));
     }
 
     private static Command Failover(StartLab start)

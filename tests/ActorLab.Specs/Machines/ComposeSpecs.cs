@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using ActorLab.Console;
+using ActorLab.Lab;
 using ActorLab.Specs.Pages;
 using ActorLab.Specs.Processes;
 using YamlDotNet.Serialization;

@@ -1,5 +1,6 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Lab;
 using Npgsql;
 
 namespace ActorLab.Specs.Processes;

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Cluster;
 using ActorLab.Core.Entities;
 using ActorLab.Lab;
+using ActorLab.Specs.Seeded;
 
 namespace ActorLab.Specs.Processes;
 
@@ -32,6 +33,15 @@ public sealed class DatabaseSpecs
             ["-----XXXXXX", "-----XXXXXX", "--------XXX", "-----------"],
             JsonNode.Parse(said[0])!["cases"]!.AsArray()
                 .GroupBy(play => $"{play!["level"]}", (_, row) => string.Concat(row.Select(play => $"{play!["outcome"]}" == "ANOMALY" ? 'X' : '-'))));
+    }
+
+    [PostgresFact]
+    public async Task The_benchmark_commits_transfers_in_both_and_audits_them()
+    {
+        using var here = new Workplace();
+        Assert.Matches(
+            @"(?s)lab +16 +[1-9].*postgres +16 +[1-9].*lab to postgres.*every balance was the sum",
+            await here.Lab(0, "bench", "tx", "--against=postgres", "--nodes=1", "--rounds=1", "--warm-up=0", "--seconds=2"));
     }
 
     private static void RequireFencing(EntityDatabase database)

@@ -1,0 +1,15 @@
+using ActorLab.Lab;
+
+namespace ActorLab.Specs.Processes;
+
+/// <summary>A spec that wants PostgreSQL's server, and is skipped, with its reason, where that is not installed.</summary>
+public sealed class PostgresFactAttribute : FactAttribute
+{
+    public PostgresFactAttribute()
+    {
+        if (PostgresServer.Programs is null)
+        {
+            Skip = PostgresServer.Missing;
+        }
+    }
+}
