@@ -1,1 +1,1 @@
-return await ActorLab.Console.PbmProgram.Run(args);
+return ActorLab.Console.PbmProgram.Run(args).GetAwaiter().GetResult();

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 
 namespace ActorLab.Console;
@@ -13,7 +14,7 @@ public static class ClientJson
     public static ReadOnlyMemory<byte> Write(Call call)
     {
         var buffer = new ArrayBufferWriter<byte>();
-        using var json = new Utf8JsonWriter(buffer, new JsonWriterOptions { Encoder = OutputJson.RequestOptions.Encoder });
+        using var json = new Utf8JsonWriter(buffer, new JsonWriterOptions { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
         json.WriteStartObject();
         json.WriteString("palette", call.Palette);
         json.WriteString("command", call.Command);
@@ -36,17 +37,20 @@ public static class ClientJson
     }
 
     /// <exception cref="JsonException">The text has another shape.</exception>
-    public static Definitions ReadDefinitions(byte[] utf8) => new(Read(utf8, "palettes", PaletteOf));
+    public static Definitions ReadDefinitions(byte[] utf8) => new(Read(utf8, "palettes", json => ListOf(json, PaletteOf)));
 
     /// <exception cref="JsonException">The text has another shape.</exception>
-    public static Completions ReadCompletions(byte[] utf8) => new(Read(utf8, "values", TextOf));
+    public static Completions ReadCompletions(byte[] utf8) => new(Read(utf8, "values", json => ListOf(json, TextOf)));
 
-    private static List<T> Read<T>(byte[] utf8, string name, Func<JsonElement, T> read)
+    /// <exception cref="JsonException">The text has another shape.</exception>
+    internal static string ReadRefusal(byte[] utf8) => Read(utf8, "error", TextOf);
+
+    private static T Read<T>(byte[] utf8, string name, Func<JsonElement, T> read)
     {
         using var json = JsonDocument.Parse(utf8);
         try
         {
-            return ListOf(json.RootElement.GetProperty(name), read);
+            return read(json.RootElement.GetProperty(name));
         }
         catch (Exception e) when (e is InvalidOperationException or KeyNotFoundException or FormatException or ArgumentException or OverflowException)
         {

@@ -13,7 +13,7 @@ public sealed record PbmAddress(string Host, int Port)
 
     public static PbmAddress Default { get; } = new("127.0.0.1", DefaultPort);
 
-    public bool IsLoopback => LabSecurity.IsLoopback(Host);
+    public bool IsLoopback => Host == Default.Host || LabSecurity.IsLoopback(Host);
 
     public Uri Uri => new($"http://{Host}:{Port}/");
 
@@ -36,8 +36,10 @@ public sealed record PbmAddress(string Host, int Port)
         {
             throw new BadInput($"{SafeText.Shorten(port, 20)} is not a port: use 1 to 65535.");
         }
-        return Uri.CheckHostName(host) == UriHostNameType.Unknown || (host.Contains(':') && host[0] != '[')
+        return host != Default.Host && !IsHost(host)
             ? throw new BadInput($"\"{SafeText.Shorten(host, 60)}\" is not a host: use a name, an IPv4 address, or an IPv6 address in brackets.")
             : new PbmAddress(host, number);
     }
+
+    private static bool IsHost(string host) => Uri.CheckHostName(host) != UriHostNameType.Unknown && (!host.Contains(':') || host[0] == '[');
 }

@@ -1,10 +1,6 @@
-using System.Buffers;
-using System.IO.Pipelines;
 using System.Net;
-using System.Net.Http.Headers;
-using System.Net.Http.Json;
-using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Text.Json;
 using ActorLab.Core;
 
@@ -18,59 +14,45 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
 {
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(15);
 
-    // No proxy may see the token, and no redirect may lead it elsewhere.
-    private readonly HttpClient _http = new(new SocketsHttpHandler
-    {
-        UseProxy = false,
-        AllowAutoRedirect = false,
-        UseCookies = false,
-        ConnectTimeout = TimeSpan.FromSeconds(3),
-    })
-    {
-        BaseAddress = address.Uri,
-        Timeout = Timeout.InfiniteTimeSpan,
-        MaxResponseContentBufferSize = OutputJson.MaxEventBytes,
-    };
-
-    private (PaletteSet Palettes, EntityTagHeaderValue Version)? _known;
+    private ConsoleConnection? _idle;
+    private Known? _known;
     private string _token = "";
     private long _tokenExpires;
 
     public PbmAddress Address => address;
 
-    public void Dispose() => _http.Dispose();
+    public void Dispose() => Interlocked.Exchange(ref _idle, null)?.Dispose();
 
     /// <summary>The palettes that the lab has now; those of the last call where it has the same.</summary>
     public async Task<PaletteSet> FetchDefinitions(CancellationToken stopped)
     {
-        var (definitions, version) = await Get("pbm/definitions", ClientJson.ReadDefinitions, _known?.Version, stopped).ConfigureAwait(false);
-        if (definitions is null)
+        var known = _known;
+        var answer = await Get("pbm/definitions", known?.Version, stopped).ConfigureAwait(false);
+        if (answer.Body is null)
         {
-            return _known?.Palettes ?? throw NotALab();
+            return known?.Palettes ?? throw NotALab();
         }
 
-        try
-        {
-            var palettes = new PaletteSet(definitions.Palettes);
-            _known = version is null ? null : (palettes, version);
-            return palettes;
-        }
-        catch (ArgumentException e)
-        {
-            throw new CommandFailed($"This pbm cannot read the command definitions of {address}: {e.Message}");
-        }
+        var palettes = PalettesIn(answer);
+        _known = answer.Version is null ? null : new Known(palettes, answer.Version);
+        return palettes;
     }
 
     /// <summary>The names of the lab's nodes now.</summary>
     public async Task<IReadOnlyList<string>> FetchNodes(CancellationToken stopped) =>
-        (await Get("pbm/completions?kind=node", ClientJson.ReadCompletions, null, stopped).ConfigureAwait(false)).Answer?.Values ?? throw NotALab();
+        Read(await Get("pbm/completions?kind=node", null, stopped).ConfigureAwait(false), ClientJson.ReadCompletions).Values;
+
+    /// <summary>That palette alone; all of them if the lab has none of that name, or is an older one.</summary>
+    internal async Task<PaletteSet> FetchDefinitionsOf(string palette, CancellationToken stopped) => PaletteSet.IsName(palette)
+        ? PalettesIn(await Get($"pbm/definitions?palette={palette}", null, stopped).ConfigureAwait(false))
+        : await FetchDefinitions(stopped).ConfigureAwait(false);
 
     /// <summary>The palettes that are of use now; null from an older lab, which does not tell.</summary>
     internal async Task<IReadOnlyList<string>?> FetchInUse(CancellationToken stopped)
     {
         try
         {
-            return (await Get("pbm/in-use", ClientJson.ReadCompletions, null, stopped).ConfigureAwait(false)).Answer?.Values;
+            return Read(await Get("pbm/in-use", null, stopped).ConfigureAwait(false), ClientJson.ReadCompletions).Values;
         }
         catch (CommandFailed)
         {
@@ -81,181 +63,200 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     /// <summary>Runs a command and gives its output as it comes; the last event is <see cref="Output.Exit"/>.</summary>
     public async IAsyncEnumerable<Output> Execute(Call call, [EnumeratorCancellation] CancellationToken stopped)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, "pbm/execute")
+        var body = ClientJson.Write(call).ToArray();
+        var connection = await Ask("POST /pbm/execute", $"Content-Type: application/json\r\nContent-Length: {body.Length}\r\n", body, stopped)
+            .ConfigureAwait(false);
+        try
         {
-            Content = JsonBody.Of(ClientJson.Write(call)),
-        };
-        using var response = await Send(request, stopped).ConfigureAwait(false);
-        await using var stream = await response.Content.ReadAsStreamAsync(stopped).ConfigureAwait(false);
-        var reader = PipeReader.Create(stream);
-        while (await ReadEvent(reader, stopped).ConfigureAwait(false) is { } output)
-        {
-            yield return output;
-            if (output is Output.Exit)
+            using var unread = new MemoryStream();
+            while (await ReadEvent(connection, unread, stopped).ConfigureAwait(false) is { } output)
             {
-                yield break;
+                yield return output;
+                if (output is Output.Exit)
+                {
+                    yield break;
+                }
             }
         }
+        finally
+        {
+            Release(connection);
+        }
+
         throw new CommandFailed("The lab closed the connection before the command finished, so its outcome is unknown.");
     }
 
-    /// <returns>The answer with its version; null where it still is the known version.</returns>
-    private async Task<(T? Answer, EntityTagHeaderValue? Version)> Get<T>(
-        string path, Func<byte[], T> read, EntityTagHeaderValue? known, CancellationToken stopped)
-        where T : class
+    private static async Task<byte[]> BodyOf(ConsoleConnection connection, CancellationToken stopped)
+    {
+        using var body = new MemoryStream();
+        while (await connection.Read(body, stopped).ConfigureAwait(false))
+        {
+            if (body.Length > OutputJson.MaxEventBytes)
+            {
+                throw new FormatException("The answer is too long.");
+            }
+        }
+
+        return body.ToArray();
+    }
+
+    private PaletteSet PalettesIn(Answer answer)
+    {
+        try
+        {
+            return new PaletteSet(Read(answer, ClientJson.ReadDefinitions).Palettes);
+        }
+        catch (ArgumentException e)
+        {
+            throw new CommandFailed($"This pbm cannot read the command definitions of {address}: {e.Message}");
+        }
+    }
+
+    private T Read<T>(Answer answer, Func<byte[], T> read)
+    {
+        try
+        {
+            return read(answer.Body ?? throw NotALab());
+        }
+        catch (JsonException)
+        {
+            throw NotALab();
+        }
+    }
+
+    private async Task<Answer> Get(string path, string? knownVersion, CancellationToken stopped)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         limit.CancelAfter(AnswerLimit);
+        ConsoleConnection? connection = null;
         try
         {
-            using var request = new HttpRequestMessage(HttpMethod.Get, path);
-            if (known is not null)
-            {
-                request.Headers.IfNoneMatch.Add(known);
-            }
-
-            using var response = await Send(request, limit.Token).ConfigureAwait(false);
-            if (response.StatusCode == HttpStatusCode.NotModified)
-            {
-                return (null, known);
-            }
-
-            return (read(await response.Content.ReadAsByteArrayAsync(limit.Token).ConfigureAwait(false)), response.Headers.ETag);
+            connection = await Ask($"GET /{path}", knownVersion is null ? "" : $"If-None-Match: {knownVersion}\r\n", [], limit.Token)
+                .ConfigureAwait(false);
+            var body = await BodyOf(connection, limit.Token).ConfigureAwait(false);
+            return new Answer(connection.Status == (int)HttpStatusCode.NotModified ? null : body, connection.ETag);
         }
         catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
         {
             throw new CommandFailed($"{address} did not answer within {Durations.Format(AnswerLimit)}.");
         }
-        catch (JsonException)
+        catch (Exception e) when (FailureOf(e) is { } failure)
         {
-            throw NotALab();
+            throw failure;
         }
-        catch (HttpRequestException e)
+        finally
         {
-            throw Broken(e);
-        }
-    }
-
-    private async Task<HttpResponseMessage> Send(HttpRequestMessage request, CancellationToken stopped)
-    {
-        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await Token(stopped).ConfigureAwait(false));
-        HttpResponseMessage response;
-        try
-        {
-            response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stopped).ConfigureAwait(false);
-        }
-        catch (HttpRequestException e) when (e.InnerException is SocketException)
-        {
-            throw NoLab(address);
-        }
-        catch (HttpRequestException e)
-        {
-            throw Broken(e);
-        }
-        catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
-        {
-            throw NoLab(address);
-        }
-        if (response.IsSuccessStatusCode || response.StatusCode == HttpStatusCode.NotModified)
-        {
-            return response;
-        }
-        using (response)
-        {
-            throw await RefusalOf(response, stopped).ConfigureAwait(false);
+            Release(connection);
         }
     }
 
-    /// <summary>
-    /// Without a lab there is mostly no token either; then that there is no lab is the more useful sentence.
-    /// </summary>
-    private async Task<string> Token(CancellationToken stopped)
+    /// <returns>A connection whose answer is no refusal, and is read up to its body.</returns>
+    private async Task<ConsoleConnection> Ask(string request, string headers, byte[] body, CancellationToken stopped)
     {
+        // Without a lab there is mostly no token either; then that there is no lab is the more useful sentence.
+        var connection = TakeIdle() ?? await ConsoleConnection.Open(address, stopped).ConfigureAwait(false) ?? throw NoLab();
         try
         {
-            if (Environment.TickCount64 >= _tokenExpires)
+            var head = $"{request} HTTP/1.1\r\nHost: {address}\r\nAuthorization: Bearer {Token()}\r\n{headers}\r\n";
+            await connection.Ask([.. Encoding.UTF8.GetBytes(head), .. body], stopped).ConfigureAwait(false);
+            return connection.Status is >= 200 and < 300 or (int)HttpStatusCode.NotModified
+                ? connection
+                : throw RefusalOf(connection.Status, await BodyOf(connection, stopped).ConfigureAwait(false));
+        }
+        catch (Exception e)
+        {
+            connection.Dispose();
+            if (FailureOf(e) is { } failure)
             {
-                _token = readToken();
-                _tokenExpires = Environment.TickCount64 + 1_000;
+                throw failure;
             }
 
-            return _token;
-        }
-        catch (CommandFailed)
-        {
-            using var probe = new TcpClient();
-            try
-            {
-                await probe.ConnectAsync(address.Host.Trim('[', ']'), address.Port, stopped).ConfigureAwait(false);
-            }
-            catch (SocketException)
-            {
-                throw NoLab(address);
-            }
             throw;
         }
     }
 
-    private async Task<Exception> RefusalOf(HttpResponseMessage response, CancellationToken stopped)
+    private ConsoleConnection? TakeIdle()
     {
-        try
+        var connection = Interlocked.Exchange(ref _idle, null);
+        if (connection is { IsIdle: true })
         {
-            await response.Content.LoadIntoBufferAsync(64 * 1024, stopped).ConfigureAwait(false);
-            var refusal = await response.Content.ReadFromJsonAsync<Dictionary<string, string>>(stopped).ConfigureAwait(false);
-            if (refusal?.GetValueOrDefault("error") is { } sentence)
-            {
-                return response.StatusCode is HttpStatusCode.RequestEntityTooLarge or HttpStatusCode.BadRequest
-                    ? new BadInput(sentence)
-                    : new CommandFailed(sentence);
-            }
+            return connection;
         }
-        catch (Exception e) when (e is JsonException or HttpRequestException or NotSupportedException)
-        {
-            // What refuses without a sentence in JSON is no lab.
-        }
-        return NotALab();
+
+        connection?.Dispose();
+        return null;
     }
 
-    private async Task<Output?> ReadEvent(PipeReader reader, CancellationToken stopped)
+    /// <summary>Closing a connection in the middle of an answer is what tells the lab to stop that command.</summary>
+    private void Release(ConsoleConnection? connection) =>
+        (connection is { IsIdle: true } ? Interlocked.Exchange(ref _idle, connection) : connection)?.Dispose();
+
+    private string Token()
+    {
+        if (Environment.TickCount64 >= _tokenExpires)
+        {
+            _token = readToken();
+            _tokenExpires = Environment.TickCount64 + 1_000;
+        }
+
+        return _token;
+    }
+
+    /// <param name="connection">Has the rest.</param>
+    /// <param name="unread">What came and is no event yet.</param>
+    /// <param name="stopped">Ends the wait.</param>
+    /// <returns>Null when the connection broke.</returns>
+    private async Task<Output?> ReadEvent(ConsoleConnection connection, MemoryStream unread, CancellationToken stopped)
     {
         try
         {
-            while (true)
+            int end;
+            for (var searched = 0; (end = Array.IndexOf(unread.GetBuffer(), (byte)'\n', searched, (int)unread.Length - searched)) < 0;)
             {
-                var read = await reader.ReadAsync(stopped).ConfigureAwait(false);
-                if (read.Buffer.PositionOf((byte)'\n') is { } end)
-                {
-                    var output = OutputJson.Read(read.Buffer.Slice(0, end).ToArray());
-                    reader.AdvanceTo(read.Buffer.GetPosition(1, end));
-                    return output;
-                }
-                if (read.IsCompleted)
+                searched = unread.Length <= OutputJson.MaxEventBytes ? (int)unread.Length : throw NotALab();
+                if (!await connection.Read(unread, stopped).ConfigureAwait(false))
                 {
                     return null;
                 }
-                if (read.Buffer.Length > OutputJson.MaxEventBytes)
-                {
-                    throw NotALab();
-                }
-                reader.AdvanceTo(read.Buffer.Start, read.Buffer.End);
             }
+
+            var output = OutputJson.Read(unread.GetBuffer().AsSpan(0, end));
+            unread.GetBuffer().AsSpan((end + 1)..(int)unread.Length).CopyTo(unread.GetBuffer());
+            unread.SetLength(unread.Length - end - 1);
+            return output;
         }
-        catch (JsonException)
+        catch (Exception e) when (e is JsonException or FormatException)
         {
             throw NotALab();
         }
-        catch (Exception e) when (e is IOException or HttpRequestException)
+        catch (IOException)
         {
-            // The connection broke: the caller says that the outcome is unknown.
             return null;
         }
     }
 
-    private static CommandFailed NoLab(PbmAddress address) => new(
+    /// <summary>What refuses without a sentence in JSON is no lab.</summary>
+    private Exception RefusalOf(int status, byte[] body) => Read(new Answer(body, null), ClientJson.ReadRefusal) is var sentence
+        && (HttpStatusCode)status is HttpStatusCode.RequestEntityTooLarge or HttpStatusCode.BadRequest
+            ? new BadInput(sentence)
+            : new CommandFailed(sentence);
+
+    private CommandFailed? FailureOf(Exception e) => e switch
+    {
+        FormatException => NotALab(),
+        IOException => new CommandFailed($"The connection to {address} broke: {e.Message}"),
+        _ => null,
+    };
+
+    private CommandFailed NoLab() => new(
         $"No lab answers at {address}. Start one with: lab up"
         + (address.Port == PbmAddress.DefaultPort ? "" : $" --port {address.Port}"));
 
     private CommandFailed NotALab() => new($"Something answers at {address}, but not as a lab's console. Is the port right?");
 
-    private CommandFailed Broken(HttpRequestException e) => new($"The connection to {address} broke: {e.Message}");
+    /// <param name="Body">Null where it still is the known version.</param>
+    /// <param name="Version">The entity tag.</param>
+    private sealed record Answer(byte[]? Body, string? Version);
+
+    private sealed record Known(PaletteSet Palettes, string Version);
 }

@@ -42,8 +42,8 @@ public static class PbmProgram
             return PbmSession.End(Renderers.For(io, args.Contains("--json")), e.Message, ExitCode.BadInput);
         }
         using var client = new PbmClient(options.Address, () => LabToken.Read(tokenPath));
-        var session = new PbmSession(client, io);
-        if (options.Command.Count > 0 || options.Help)
+        var session = new PbmSession(client, io) { HasOneCommand = options.Command.Count > 0 || options.Help };
+        if (session.HasOneCommand)
         {
             return await session.Run(options, stopped).ConfigureAwait(false);
         }

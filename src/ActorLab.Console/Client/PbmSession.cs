@@ -19,6 +19,8 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
 
     public PbmIo Io => io;
 
+    internal bool HasOneCommand { get; init; }
+
     /// <summary>The lab's palettes as they were when last asked for; asks where they never were.</summary>
     public async Task<PaletteSet> Palettes(CancellationToken stopped) =>
         _palettes ??= await client.FetchDefinitions(stopped).ConfigureAwait(false);
@@ -85,9 +87,9 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         {
             return Help(PbmHelp.OfProgram());
         }
-        var palettes = await PalettesNow(stopped).ConfigureAwait(false);
         var words = options.Command.Where(w => w != "help").Take(2).ToList();
         var asksForHelp = options.Help || options.Command.Take(2).Contains("help");
+        var palettes = await PalettesFor(asksForHelp ? [] : words, stopped).ConfigureAwait(false);
         if (!asksForHelp)
         {
             var call = FileArguments.Read(CommandLine.Parse(options.Command, palettes), palettes);
@@ -108,6 +110,14 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         var (palette, command) = palettes.Find(words[0], words[1]);
         return Help(PbmHelp.Of(palette, command));
     }
+
+    /// <summary>The only command of a process needs one palette of many, unless it is unknown and the others have to be searched.</summary>
+    private async Task<PaletteSet> PalettesFor(List<string> words, CancellationToken stopped) =>
+        HasOneCommand && words is [var palette, var command]
+        && await client.FetchDefinitionsOf(palette, stopped).ConfigureAwait(false) is var few
+        && (few.Palettes is not [var only] || only.Commands.Any(known => known.Name == command))
+            ? few
+            : await PalettesNow(stopped).ConfigureAwait(false);
 
     /// <summary>A prompt may outlive its lab and meet the next one; the commands of a script follow each other too fast for that.</summary>
     private async Task<PaletteSet> PalettesNow(CancellationToken stopped)

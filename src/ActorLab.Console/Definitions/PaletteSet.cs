@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace ActorLab.Console;
 
 /// <summary>
@@ -7,7 +5,7 @@ namespace ActorLab.Console;
 /// sentence.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class PaletteSet
+public sealed class PaletteSet
 {
     /// <summary>Switches of <c>pbm</c> itself, which no command may take for its own.</summary>
     public static IReadOnlyList<string> ReservedSwitches { get; } =
@@ -59,6 +57,9 @@ public sealed partial class PaletteSet
             : Suggest.Unknown(what, command, names));
     }
 
+    internal static bool IsName(string name) => name is [>= 'a' and <= 'z', ..] and { Length: <= 40 }
+        && name.All(letter => letter is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-');
+
     /// <summary>A sentence if a word is the command of some palettes; otherwise null.</summary>
     private string? Elsewhere(string what, string word) =>
         Palettes.Where(p => p.Commands.Any(c => c.Name == word)).Select(p => $"{p.Name} {word}").ToList() is { Count: > 0 } commands
@@ -88,7 +89,7 @@ public sealed partial class PaletteSet
 
     private static void RequireName(string name, IEnumerable<string> reserved)
     {
-        if (!NamePattern().IsMatch(name))
+        if (!IsName(name))
         {
             throw new ArgumentException($"\"{name}\" cannot be typed as a name: use lower-case letters, digits and hyphens.");
         }
@@ -110,7 +111,4 @@ public sealed partial class PaletteSet
             }
         }
     }
-
-    [GeneratedRegex("^[a-z][a-z0-9-]{0,39}$")]
-    private static partial Regex NamePattern();
 }

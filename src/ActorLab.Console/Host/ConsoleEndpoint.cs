@@ -38,10 +38,12 @@ public static class ConsoleEndpoint
         var running = new SemaphoreSlim(MaxRunning);
         var closing = routes.ServiceProvider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default;
         var pbm = routes.MapGroup("/pbm");
-        var definitions = JsonSerializer.SerializeToUtf8Bytes(new Definitions(host.Palettes.Palettes), OutputJson.Options);
-        var version = $"\"{Convert.ToHexStringLower(SHA256.HashData(definitions))[..16]}\"";
         pbm.MapGet("/definitions", (HttpContext context) =>
         {
+            var wanted = host.Palettes.Palettes.Where(palette => palette.Name == context.Request.Query["palette"]).ToList();
+            var definitions = JsonSerializer.SerializeToUtf8Bytes(
+                new Definitions(wanted is [] ? host.Palettes.Palettes : wanted), OutputJson.Options);
+            var version = $"\"{Convert.ToHexStringLower(SHA256.HashData(definitions))[..16]}\"";
             context.Response.Headers.ETag = version;
             return context.Request.Headers.IfNoneMatch == version
                 ? Results.StatusCode(StatusCodes.Status304NotModified)

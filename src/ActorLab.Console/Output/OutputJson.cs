@@ -17,14 +17,14 @@ public static class OutputJson
     /// Camel case, enums as words, nulls left out; what is not ASCII stays escaped, so a line never holds a control
     /// character.
     /// </summary>
-    public static JsonSerializerOptions Options { get; } = new(JsonSerializerDefaults.Web)
+    public static JsonSerializerOptions Options => field ??= new(JsonSerializerDefaults.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
     /// <summary>For requests, whose size the host bounds: only what JSON itself demands is escaped.</summary>
-    public static JsonSerializerOptions RequestOptions { get; } = new(Options)
+    public static JsonSerializerOptions RequestOptions => field ??= new(Options)
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
@@ -113,7 +113,7 @@ public static class OutputJson
 
     private static Output.Table ReadTable(JsonObject table)
     {
-        var columns = table["columns"].Deserialize<Column[]>(Options) ?? [];
+        Column[] columns = [.. table["columns"]?.AsArray().Select(column => ReadColumn(column!)) ?? []];
         var rows = table["rows"]!.AsArray()
             .Select(row => (IReadOnlyList<Cell>)[.. row!.AsArray().Select(cell => ReadCell(cell!))])
             .ToList();
@@ -124,6 +124,10 @@ public static class OutputJson
 
         return new Output.Table(columns, rows, table["title"]?.GetValue<string>());
     }
+
+    private static Column ReadColumn(JsonNode json) => new(
+        json["name"]!.GetValue<string>(),
+        json["align"] is { } align ? Enum.Parse<Align>(align.GetValue<string>(), ignoreCase: true) : Align.Left);
 
     private static JsonNode WriteCell(Cell cell)
     {
