@@ -30,15 +30,24 @@ public sealed class DiskTests
     {
         using var folder = new TemporaryFolder();
         string[] journals = ["Akka.Persistence.Sql.Journal.SqlWriteJournal, Akka.Persistence.Sql", "ActorLab.Cluster.SqliteJournal, ActorLab.Cluster"];
+        string[] stores =
+            ["Akka.Persistence.Sql.Snapshot.SqlSnapshotStore, Akka.Persistence.Sql", "ActorLab.Cluster.SqliteSnapshots, ActorLab.Cluster"];
         for (var start = 0; start < 4; start++)
         {
-            var settings = new Dictionary<string, string> { ["akka.persistence.journal.sql.class"] = $"\"{journals[start % 2]}\"" };
+            var settings = new Dictionary<string, string>
+            {
+                ["akka.persistence.journal.sql.class"] = $"\"{journals[start % 2]}\"",
+                ["akka.persistence.snapshot-store.sql.class"] = $"\"{stores[start % 2]}\"",
+                ["actorlab.journal.checkpoint-rows"] = "2",
+            };
             await using var cluster = await ToyCluster.Start(["n1"], folder.Path, settings: settings);
             Assert.Equal(Enumerable.Range(0, 3 * start).Select(i => $"t{i}"), cluster.State("n1").Disk.Kept);
             for (var i = 3 * start; i < 3 * (start + 1); i++)
             {
                 Assert.Equal(Outcome.Ok, (await cluster.Put("n1", $"t{i}")).Outcome);
             }
+
+            await Eventually.True(() => Rows(folder, "journal") <= 2 && Rows(folder, "snapshot") == 1, "the next start needs a checkpoint");
         }
     }
 

@@ -18,7 +18,7 @@ public sealed class JournalUpkeepTests
         var marked = (int)Math.Min(events, through);
         using var folder = new TemporaryFolder();
         SqliteStore.Check(folder.Path, new JournalOwner("lab1", "n1"));
-        using var table = new JournalTable(SqliteStore.Options(folder.Path, ""));
+        using var table = new JournalTable(SqliteAccess.Of(SqliteStore.Options(folder.Path, "")));
         for (var number = 1; number <= events; number++)
         {
             table.Insert("ours", number, DiskBatch.Pack([new byte[bytes]]));

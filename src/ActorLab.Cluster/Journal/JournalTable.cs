@@ -1,20 +1,16 @@
-using LinqToDB;
-using LinqToDB.Data;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace ActorLab.Cluster;
 
-/// <summary>The statements of <see cref="SqliteJournal"/>, on a connection of their own. Each is a transaction, synced when it returns.</summary>
-internal sealed class JournalTable(DataOptions options) : IDisposable
+/// <summary>The writes of <see cref="SqliteJournal"/>, on a connection of their own. Each is a transaction, synced when it returns.</summary>
+internal sealed class JournalTable(SqliteAccess file) : IDisposable
 {
     public const int SliceRows = 256;
     public const int SliceBytes = 2 << 20;
 
-    private readonly DataConnection _connection = new(options);
+    private readonly SqliteConnection _database = file.Open();
     private SqliteCommand? _insert;
-
-    private SqliteConnection Database => field ??= (SqliteConnection)_connection.OpenDbConnection();
 
     public void Insert(string persistenceId, long number, DiskBatch batch)
     {
@@ -55,12 +51,12 @@ internal sealed class JournalTable(DataOptions options) : IDisposable
     }
 
     /// <summary>Copies the write-ahead log into the database. A failure is ignored, as SQLite ignores its own: the log still has everything.</summary>
-    public void CopyLog() => _ = raw.sqlite3_wal_checkpoint(Database.Handle, "main");
+    public void CopyLog() => _ = raw.sqlite3_wal_checkpoint(_database.Handle, "main");
 
     public void Dispose()
     {
         _insert?.Dispose();
-        _connection.Dispose();
+        _database.Dispose();
     }
 
     private SqliteCommand PrepareInsert()
@@ -79,5 +75,5 @@ internal sealed class JournalTable(DataOptions options) : IDisposable
         return insert;
     }
 
-    private SqliteCommand Command(string sql) => new(sql, Database) { CommandTimeout = (int)SqliteStore.BusyTimeout.TotalSeconds };
+    private SqliteCommand Command(string sql) => SqliteAccess.Command(_database, sql);
 }

@@ -103,6 +103,8 @@ public static class PostgresStore
         var settings = new Dictionary<string, string>
         {
             ["akka.persistence.journal.sql.class"] = LabHocon.Quote("Akka.Persistence.Sql.Journal.SqlWriteJournal, Akka.Persistence.Sql"),
+            ["akka.persistence.snapshot-store.sql.class"] =
+                LabHocon.Quote("Akka.Persistence.Sql.Snapshot.SqlSnapshotStore, Akka.Persistence.Sql"),
         };
         foreach (var plugin in new[] { "akka.persistence.journal.sql", "akka.persistence.snapshot-store.sql" })
         {

@@ -1,16 +1,15 @@
 using System.Collections.Immutable;
+using Akka;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;
-using Akka.Persistence.Sql.Config;
 using Akka.Persistence.Sql.Journal;
 
 namespace ActorLab.Cluster;
 
 /// <summary>
-/// The journal of Akka.Persistence.Sql with a short way to SQLite: the one event that a disk has under way is inserted by a
-/// prepared statement on a connection of its own, in the journal's actor. The library would make a new statement and a
-/// transaction for each event, and hand it through a stream and several threads. The rows are the same, and the library reads them.
+/// The journal of Akka.Persistence.Sql with a short way to SQLite: plain statements on the library's rows. The one event that a disk has
+/// under way is inserted in the journal's actor. The library starts only when some other actor persists an event. See decision 12.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
@@ -25,14 +24,50 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
     private static readonly IImmutableList<Exception> NothingRejected = ImmutableList.Create<Exception>([null!]);
 
     private readonly IActorRef _self = Context.Self;
+    private readonly SqliteAccess _file = SqliteAccess.Of(Context.System);
     private JournalTable? _table;
     private long _uncopiedBytes;
 
-    private JournalTable Table => _table ??= new JournalTable(
-        Context.System.Settings.Setup.Get<MultiDataOptionsSetup>() is { HasValue: true } setup
-        && setup.Value.TryGetDataOptionsFor(SqliteStore.JournalPlugin, out var options) && options is not null
-            ? options
-            : throw new InvalidOperationException($"Nobody said which file {SqliteStore.JournalPlugin} opens."));
+    /// <summary>Ends when all that was handed to the library is written; null until the library has started.</summary>
+    private volatile Task? _libraryWrites;
+
+    private JournalTable Table => _table ??= new JournalTable(_file);
+
+    public override async Task<long> ReadHighestSequenceNrAsync(
+        string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
+    {
+        await (_libraryWrites ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return await _file.Run(
+            "SELECT ifnull(max(sequence_number), 0) FROM journal WHERE persistence_id = $id",
+            [new("$id", persistenceId)],
+            command => (long)command.ExecuteScalar()!).ConfigureAwait(false);
+    }
+
+    public override Task ReplayMessagesAsync(
+        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
+        Action<IPersistentRepresentation> recoveryCallback) => _file.Run(
+        """
+        SELECT sequence_number, message, identifier, manifest, writer_uuid, created FROM journal
+        WHERE persistence_id = $id AND sequence_number BETWEEN $first AND $last AND NOT deleted ORDER BY sequence_number LIMIT $most
+        """,
+        [new("$id", persistenceId), new("$first", fromSequenceNr), new("$last", toSequenceNr), new("$most", max)],
+        command =>
+        {
+            using var row = command.ExecuteReader();
+            while (row.Read())
+            {
+                var payload = context.System.Serialization.Deserialize(row.GetFieldValue<byte[]>(1), row.GetInt32(2), $"{row[3]}");
+                recoveryCallback(
+                    new Persistent(payload, row.GetInt64(0), persistenceId, writerGuid: row[4] as string, timestamp: row.GetInt64(5)));
+            }
+
+            return Done.Instance;
+        });
+
+    /// <summary>The library's start is left to the first event that needs it.</summary>
+    protected override void PreStart()
+    {
+    }
 
     protected override void PostStop()
     {
@@ -52,7 +87,14 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
 
         // The library names another writer: rows of both in turn would look like two that wrote at once, and some be passed over.
         Invariant.Require(!rows.Any(other => other.Payload is DiskBatch), "A disk has one event in progress");
-        return base.WriteMessagesAsync(writes, cancellationToken);
+        if (_libraryWrites is null)
+        {
+            base.PreStart();
+        }
+
+        var written = base.WriteMessagesAsync(writes, cancellationToken);
+        _libraryWrites = _libraryWrites is { IsCompleted: false } earlier ? Task.WhenAll(earlier, written) : written;
+        return written;
     }
 
     /// <summary>Deletes a slice at a time, with writes in between. Deleting 64 MB at once would stall every client for tenths of a second.</summary>

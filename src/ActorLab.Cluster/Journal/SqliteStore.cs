@@ -1,9 +1,7 @@
 using System.Data;
-using System.Runtime.CompilerServices;
 using Akka.Persistence.Sql.Config;
 using LinqToDB;
 using Microsoft.Data.Sqlite;
-using SQLitePCL;
 
 namespace ActorLab.Cluster;
 
@@ -65,22 +63,9 @@ public static class SqliteStore
         return setup;
     }
 
-    internal static DataOptions Options(string folder, string pragmas)
-    {
-        // A connection is opened for each event, but most come from a pool and have their pragmas already: nobody else sets others.
-        var prepared = new ConditionalWeakTable<sqlite3, object>();
-        return new DataOptions()
-            .UseConnectionString("SQLite.MS", ConnectionString(folder))
-            .UseAfterConnectionOpened(connection =>
-            {
-                var handle = ((SqliteConnection)connection).Handle!;
-                if (!prepared.TryGetValue(handle, out _))
-                {
-                    Run(connection, $"{Pragmas} {pragmas}");
-                    prepared.AddOrUpdate(handle, handle);
-                }
-            });
-    }
+    internal static DataOptions Options(string folder, string pragmas) => new DataOptions()
+        .UseConnectionString("SQLite.MS", ConnectionString(folder))
+        .UseInterceptor(new SqliteAccess(ConnectionString(folder), $"{Pragmas} {pragmas}"));
 
     /// <summary>Makes the file and its tables if they are not there, sets its mode, and checks that it is whole.</summary>
     /// <param name="folder">The data folder.</param>
