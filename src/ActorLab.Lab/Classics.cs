@@ -33,35 +33,38 @@ namespace ActorLab.Lab;
 /// <summary>The algorithms that ship with the lab, in the order in which people read of them. Nothing else names them all.</summary>
 public static class Classics
 {
-    public static Seq<Algorithm> All { get; } =
-    [
-        RaftAlgorithm.Value,
-        MultiPaxosAlgorithm.Value,
-        PaxosAlgorithm.Value,
-        CommitAlgorithm.Value,
-        ThreePhaseAlgorithm.Value,
-        GeneralsAlgorithm.Value,
-        PbftAlgorithm.Value,
-        LiarsAlgorithm.Value,
-        SnapshotAlgorithm.Value,
-        TerminationAlgorithm.Value,
-        MutexAlgorithm.Value,
-        LeaseAlgorithm.Value,
-        CrdtAlgorithm.Value,
-        QuorumAlgorithm.Value,
-        TicketsAlgorithm.Value,
-        HybridAlgorithm.Value,
-        TrueTimeAlgorithm.Value,
-        CommitWaitAlgorithm.Value,
-        WebAlgorithm.Value,
-        TxAlgorithm.Value,
-        BenOrAlgorithm.Value,
-        CoordinatorAlgorithm.Value,
-        ChainAlgorithm.Value,
-        StakeAlgorithm.Value,
-        FirstComeAlgorithm.Value,
-        LaiYangAlgorithm.Value,
-        PingPongAlgorithm.Value,
-        WaitForAllAlgorithm.Value,
-    ];
+    public static Seq<Algorithm> All => [.. OneByOne()];
+
+    /// <summary>Each is built when its turn comes, so a search that ends early does not pay for the rest.</summary>
+    internal static IEnumerable<Algorithm> OneByOne()
+    {
+        yield return RaftAlgorithm.Value;
+        yield return MultiPaxosAlgorithm.Value;
+        yield return PaxosAlgorithm.Value;
+        yield return CommitAlgorithm.Value;
+        yield return ThreePhaseAlgorithm.Value;
+        yield return GeneralsAlgorithm.Value;
+        yield return PbftAlgorithm.Value;
+        yield return LiarsAlgorithm.Value;
+        yield return SnapshotAlgorithm.Value;
+        yield return TerminationAlgorithm.Value;
+        yield return MutexAlgorithm.Value;
+        yield return LeaseAlgorithm.Value;
+        yield return CrdtAlgorithm.Value;
+        yield return QuorumAlgorithm.Value;
+        yield return TicketsAlgorithm.Value;
+        yield return HybridAlgorithm.Value;
+        yield return TrueTimeAlgorithm.Value;
+        yield return CommitWaitAlgorithm.Value;
+        yield return WebAlgorithm.Value;
+        yield return TxAlgorithm.Value;
+        yield return BenOrAlgorithm.Value;
+        yield return CoordinatorAlgorithm.Value;
+        yield return ChainAlgorithm.Value;
+        yield return StakeAlgorithm.Value;
+        yield return FirstComeAlgorithm.Value;
+        yield return LaiYangAlgorithm.Value;
+        yield return PingPongAlgorithm.Value;
+        yield return WaitForAllAlgorithm.Value;
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorLab.Console;
 using Akka.Actor;
 using Microsoft.AspNetCore.Builder;
@@ -44,12 +45,24 @@ public sealed record ClientApi(Action<IServiceCollection, LabNode, NodeConfig, s
 
 /// <summary>The scenarios that a node process can run.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ScenarioCatalogue(params IReadOnlyList<ScenarioEntry> entries)
+public sealed class ScenarioCatalogue
 {
-    public IReadOnlyList<ScenarioEntry> Entries => entries;
+    private readonly IEnumerable<ScenarioEntry> _entries;
+    private readonly Func<string> _build;
+    private readonly ConcurrentDictionary<string, ScenarioEntry> _found = new();
+
+    public ScenarioCatalogue(params IReadOnlyList<ScenarioEntry> entries)
+        : this(entries, () => "")
+    {
+    }
+
+    /// <summary>For entries that take time to build: a search reads no further than it must.</summary>
+    internal ScenarioCatalogue(IEnumerable<ScenarioEntry> entries, Func<string> build) => (_entries, _build) = (entries, build);
+
+    public IReadOnlyList<ScenarioEntry> Entries => field ??= [.. _entries];
 
     /// <summary>Which build of the roles these are, for recordings.</summary>
-    public string Build { get; init; } = "";
+    public string Build { get => field ??= _build(); init; }
 
     /// <summary>What a node with a <see cref="NodeConfig.ClientPort"/> serves there; null for nothing.</summary>
     public ClientApi? ClientApi { get; init; }
@@ -60,7 +73,10 @@ public sealed class ScenarioCatalogue(params IReadOnlyList<ScenarioEntry> entrie
     /// <exception cref="NodeRefusal">There is no such scenario.</exception>
     public ScenarioEntry Find(string name) => FindOrNull(name)
         ?? throw new NodeRefusal(
-            $"There is no scenario '{name}'. There are: {string.Join(", ", entries.Select(entry => entry.Name))}.");
+            $"There is no scenario '{name}'. There are: {string.Join(", ", Entries.Select(entry => entry.Name))}.");
 
-    internal ScenarioEntry? FindOrNull(string name) => entries.FirstOrDefault(entry => entry.Name == name) ?? Others?.Invoke(name);
+    internal ScenarioEntry? FindOrNull(string name) =>
+        _found.TryGetValue(name, out var known) ? known
+        : _entries.FirstOrDefault(entry => entry.Name == name) is { } listed ? _found[name] = listed
+        : Others?.Invoke(name);
 }

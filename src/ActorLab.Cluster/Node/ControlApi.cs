@@ -49,10 +49,6 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
             : Refusal(StatusCodes.Status404NotFound, "It has no such actor."));
         routes.MapPost("/cluster/found", PostFound);
         new GateApi(node).Map(routes);
-        foreach (var entry in builder.Catalogue.Entries)
-        {
-            entry.MapRoutes?.Invoke(routes, node);
-        }
     }
 
     internal static IResult Json(object value, int status = StatusCodes.Status200OK) => Results.Json(value, NodeJson.Options, statusCode: status);

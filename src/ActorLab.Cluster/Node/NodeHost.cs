@@ -5,6 +5,7 @@ using Akka.Configuration;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -69,6 +70,8 @@ internal static class NodeHost
         app.UseRouting();
         app.MapPrometheusScrapingEndpoint("/metrics");
         new ControlApi(node, cluster, builder).Map(app);
+        var ofScenarios = new Lazy<RequestDelegate>(() => RoutesOfScenarios(app, builder.Catalogue, node));
+        app.Use((context, next) => context.GetEndpoint() is null ? ofScenarios.Value(context) : next(context));
         return app;
     }
 
@@ -80,6 +83,16 @@ internal static class NodeHost
         using var byCaller = stopped.Register(() => stopping.TrySetResult());
         await stopping.Task.ConfigureAwait(false);
     }
+
+    /// <summary>These need every algorithm built, and most nodes are never asked for one of them.</summary>
+    private static RequestDelegate RoutesOfScenarios(IApplicationBuilder app, ScenarioCatalogue catalogue, LabNode node) =>
+        app.New().UseRouting().UseEndpoints(routes =>
+        {
+            foreach (var entry in catalogue.Entries)
+            {
+                entry.MapRoutes?.Invoke(routes, node);
+            }
+        }).Build();
 
     private static void Configure(AkkaConfigurationBuilder akka, NodeConfig config, Config hocon, LabNode node, ILogger log, Action<Akka.Actor.ActorSystem> beforeJoining)
     {

@@ -33,7 +33,7 @@ internal sealed class ScenarioBuilder(NodeConfig config, ScenarioCatalogue catal
             return new ScenarioSetup(scenario, plan)
             {
                 Request = request,
-                Recording = new RecordingPlan(PathOf(plan), StartOf(plan, entry)),
+                Recording = NodeLimits.From(hocon).Records ? new RecordingPlan(PathOf(plan), StartOf(plan, entry)) : null,
                 FeedDir = config.FeedDir,
                 Becomes = entry.Becomes,
                 Membership = entry.Membership,

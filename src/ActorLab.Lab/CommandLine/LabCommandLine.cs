@@ -56,11 +56,7 @@ public static class LabCommandLine
                 return SeededHostProgram.Run();
             }
 
-            // The list of commands names no algorithm, and building them all would take most of its time.
-            var root = arguments is [] or ["--help" or "-h"]
-                ? Build("", new AlgorithmSet(() => []))
-                : Build(arguments[0], AlgorithmIndex.Known);
-            parsed = root.Parse(arguments.Count == 0 ? ["--help"] : ProgramSwitches.Fold(arguments));
+            parsed = Parse(arguments);
             if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
             {
                 return Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), badInput);
@@ -103,6 +99,21 @@ public static class LabCommandLine
         {
             return Fail(error, $"Permission denied: {e.Message}", badInput);
         }
+    }
+
+    /// <summary>Building all algorithms takes a while. The list of commands names none, and <c>up</c> only in its help.</summary>
+    private static ParseResult Parse(IReadOnlyList<string> arguments)
+    {
+        var none = new AlgorithmSet(() => []);
+        if (arguments is [] or ["--help" or "-h"])
+        {
+            return Build("", none).Parse(["--help"]);
+        }
+
+        var words = ProgramSwitches.Fold(arguments);
+        return arguments[0] == "up" && Build("up", none).Parse(words) is { Action: not HelpAction, Errors: [] } up
+            ? up
+            : Build(arguments[0], AlgorithmIndex.Known).Parse(words);
     }
 
     /// <summary>What an algorithm says of itself is made when it is first read, and its author may have made a mistake there.</summary>

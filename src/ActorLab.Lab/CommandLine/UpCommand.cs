@@ -127,7 +127,7 @@ internal static class UpCommand
         var machines = MachineSwitches.Read(parsed, parsed.GetRequiredValue(Data));
         return new UpOptions
         {
-            Run = Names(run),
+            Run = Names(run, checksThem: !parsed.GetRequiredValue(Detach)),
             Shape = new LabShape(nodes, store),
             Postgres = postgres,
             Data = Path.GetFullPath(parsed.GetRequiredValue(Data)),
@@ -187,6 +187,11 @@ internal static class UpCommand
     /// <exception cref="BadInput">A setting is no HOCON, or one of the lab's own that it does not have: it would change nothing.</exception>
     internal static void RequireKnown(IReadOnlyDictionary<string, string> settings, string hocon)
     {
+        if (settings.Count == 0 && hocon.Length == 0)
+        {
+            return;
+        }
+
         try
         {
             var unknown = LabHocon.UnknownKey(LabHocon.FromPairs(settings)) is { } setting ? $"--settings: {setting}"
@@ -233,9 +238,16 @@ internal static class UpCommand
             : throw new BadInput($"--without {without} leaves no node to start.");
     }
 
+    /// <param name="text">As it was typed.</param>
+    /// <param name="checksThem">False where the process in the background will: this one then builds no algorithm.</param>
     /// <exception cref="BadInput">One is not known, or is there twice.</exception>
-    private static IReadOnlyList<string> Names(string text)
+    private static IReadOnlyList<string> Names(string text, bool checksThem)
     {
+        if (!checksThem && text != UpOptions.Nothing)
+        {
+            return text.Split(',');
+        }
+
         string[] names = text == UpOptions.Nothing ? [] : [.. text.Split(',').Select(Aliases.Scenario)];
         foreach (var name in names)
         {

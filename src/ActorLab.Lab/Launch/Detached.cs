@@ -26,7 +26,6 @@ public static class Detached
         {
             if (line == Launcher.ReadyMark)
             {
-                await Explain(options).ConfigureAwait(false);
                 return ExitCode.Success;
             }
 
@@ -43,18 +42,16 @@ public static class Detached
         return process.ExitCode == 0 ? ExitCode.Failed : process.ExitCode;
     }
 
-    private static async Task Explain(UpOptions options)
+    /// <summary>What the process in the background says last, before it reports that it is ready.</summary>
+    internal static void Explain(ILaunchView view, UpOptions options, int port)
     {
-        var run = RunFile.Read(options.Data) ?? throw new CommandFailed($"The lab came up, but {options.Data} has no {RunFile.Name} any more.");
-        var port = run.Port == UpOptions.DefaultPort && options.Data == Path.GetFullPath(UpOptions.DefaultData) ? "" : $" --port {run.Port}";
-        var address = run.Port == UpOptions.DefaultPort ? "" : $" 127.0.0.1:{run.Port}";
-        WordWrap.WriteLine(
-            System.Console.Out,
-            $"The lab keeps running in the background as process {run.Pid}; its log is {Path.Combine(options.Data, "lab.log")}.");
-        await System.Console.Out.WriteLineAsync(
-            $"  pbm{address} {Suggestions.Status(options)}    # without a command: a prompt\n"
-            + $"  lab status{port}\n"
-            + $"  lab down{port}").ConfigureAwait(false);
+        var named = port == UpOptions.DefaultPort && options.Data == Path.GetFullPath(UpOptions.DefaultData) ? "" : $" --port {port}";
+        var address = port == UpOptions.DefaultPort ? "" : $" 127.0.0.1:{port}";
+        var log = Path.Combine(options.Data, "lab.log");
+        view.Line($"The lab keeps running in the background as process {Environment.ProcessId}; its log is {log}.");
+        view.Line($"  pbm{address} {Suggestions.Status(options)}    # without a command: a prompt");
+        view.Line($"  lab status{named}");
+        view.Line($"  lab down{named}");
     }
 
     private static void End(Process process)

@@ -211,6 +211,7 @@ public static class Launcher
 
         if (lab.Options.Background)
         {
+            Detached.Explain(view, lab.Options, port);
             view.Line(ReadyMark);
             Posix.DropStandardStreams();
         }

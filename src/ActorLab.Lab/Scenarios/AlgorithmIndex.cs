@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -15,7 +16,9 @@ public static class AlgorithmIndex
     /// <summary>The prefix of a scenario's copy, with disks of its own, that <c>lab test</c> runs in a user's lab.</summary>
     internal const string AsTested = "test:";
 
-    private static Seq<Algorithm>? _given;
+    private static readonly ConditionalWeakTable<ClusterForm, LabScenario> Offered = [];
+
+    private static IEnumerable<Algorithm>? _given;
 
     /// <summary>Sorted by name, without mutants.</summary>
     public static IReadOnlyList<ScenarioFamily> Families => Known.Families;
@@ -23,13 +26,11 @@ public static class AlgorithmIndex
     public static IReadOnlyList<Mutant> Mutants => Known.Mutants;
 
     /// <summary>What runs on the cluster with a palette of its own, in the order of the algorithms.</summary>
-    public static IReadOnlyList<LabScenario> Forms => field ??=
-        [.. Known.All.SelectMany(algorithm => algorithm.Forms).Select(form => new LabScenario(form))];
+    public static IReadOnlyList<LabScenario> Forms => field ??= [.. FormsOneByOne()];
 
     /// <summary>Everything that nodes can run.</summary>
-    public static ScenarioCatalogue Catalogue => field ??= new(Forms)
+    public static ScenarioCatalogue Catalogue => field ??= new(FormsOneByOne(), () => Known.CheckerBuild)
     {
-        Build = Known.CheckerBuild,
         Others = name => FormOfFamily(name) ?? LiveMutants.Find(name) ?? CopyOf(name),
         ClientApi = Etcd.EtcdApi.Api,
     };
@@ -40,7 +41,7 @@ public static class AlgorithmIndex
     public static IEnumerable<string> CheckNames => Known.CheckNames;
 
     /// <summary>The classics, unless the program gave others. <see cref="ProgramDefaults"/> reads this and the catalogue by name.</summary>
-    internal static AlgorithmSet Known { get; } = new(() => _given ??= Classics.All);
+    internal static AlgorithmSet Known { get; } = new(() => [.. Algorithms]);
 
     internal static RecordedScenarios Recorded => new(Known, () => Catalogue);
 
@@ -48,12 +49,14 @@ public static class AlgorithmIndex
     internal static Seq<(string Name, Delegate Build)> Reserved =>
         [.. RegisterModels.All.Select(family => (family.Name, (Delegate)family.Build)), .. ModelList.All.Select(family => (family.Name, (Delegate)family.Build))];
 
+    private static IEnumerable<Algorithm> Algorithms => _given ??= Classics.OneByOne();
+
     /// <summary>A family or a mutant, by name or alias.</summary>
     /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>
     public static ScenarioFamily Family(string name) => Known.Family(name);
 
     /// <summary>Null for a scenario without a palette of its own.</summary>
-    public static LabScenario? FindForm(string name) => Forms.FirstOrDefault(form => form.Name == name);
+    public static LabScenario? FindForm(string name) => FormsOneByOne().FirstOrDefault(form => form.Name == name);
 
     public static bool RunsOnNodes(string name) => FindForm(name) is not null || FormOfFamily(name) is not null;
 
@@ -67,6 +70,9 @@ public static class AlgorithmIndex
         _given ??= algorithms;
         return isFirst;
     }
+
+    private static IEnumerable<LabScenario> FormsOneByOne() =>
+        Algorithms.SelectMany(algorithm => algorithm.Forms).Select(form => Offered.GetValue(form, own => new LabScenario(own)));
 
     private static ScenarioEntry? CopyOf(string name) =>
         name.StartsWith(AsTested, StringComparison.Ordinal) && Catalogue.FindOrNull(name[AsTested.Length..]) is { } form
