@@ -18,7 +18,7 @@ internal sealed class ConsoleConnection(Socket socket) : IDisposable
 
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long a thread that is not the pool's just waits: most answers come sooner than .NET sets up its socket engine.</summary>
+    /// <summary>How long a thread outside the pool just waits: most answers come sooner than .NET prepares to await them.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(100);
 
     private readonly byte[] _buffer = new byte[BufferBytes];

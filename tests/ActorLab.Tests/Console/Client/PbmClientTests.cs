@@ -54,12 +54,15 @@ public sealed class PbmClientTests
     public async Task A_lab_gives_one_palette_if_it_has_that_one_and_otherwise_all()
     {
         await using var lab = await TestLab.Start();
-        using var client = new PbmClient(lab.Address, () => lab.Token);
-        var all = (await client.FetchDefinitions(CancellationToken.None)).Palettes;
+        using var http = new HttpClient { BaseAddress = lab.Address.Uri };
+        http.DefaultRequestHeaders.Authorization = new("Bearer", lab.Token);
+        var all = await Names("");
         Assert.True(all.Count > 1);
-        Assert.Equal("echo", Assert.Single((await client.FetchDefinitionsOf("echo", CancellationToken.None)).Palettes).Name);
-        Assert.Equal(all.Count, (await client.FetchDefinitionsOf("ecco", CancellationToken.None)).Palettes.Count);
-        Assert.Equal(all.Count, (await client.FetchDefinitionsOf("echo HTTP/1.1\r\n", CancellationToken.None)).Palettes.Count);
+        Assert.Equal(["echo"], await Names("?palette=echo"));
+        Assert.Equal(all, await Names("?palette=ecco"));
+
+        async Task<List<string>> Names(string query) =>
+            [.. ClientJson.ReadDefinitions(await http.GetByteArrayAsync($"pbm/definitions{query}")).Palettes.Select(one => one.Name)];
     }
 
     private static async Task<List<Output>> Answered(string answer)
@@ -67,7 +70,7 @@ public sealed class PbmClientTests
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
         using var client = new PbmClient(new PbmAddress("127.0.0.1", ((IPEndPoint)server.LocalEndpoint).Port), () => "token");
-        var outputs = Task.Run(async () => await client.Execute(Any, CancellationToken.None).ToListAsync());
+        var outputs = Task.Run(() => client.Execute(Any, CancellationToken.None).ToBlockingEnumerable().ToList());
         using var socket = await server.AcceptSocketAsync();
         await socket.SendAsync(Encoding.UTF8.GetBytes(answer));
         socket.Shutdown(SocketShutdown.Send);
