@@ -18,6 +18,9 @@ internal static class NodeRuntime
 
         // .NET listens for debuggers and tracers on three files in the temporary folder, which a killed process leaves behind.
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0");
+
+        // Otherwise .NET maps its code a second time for each write to it, which takes a tenth of a node's start.
+        start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
         if (isBrief)
         {
             // In hexadecimal: .NET counts no calls for 17 minutes, so it compiles no method a second time.

@@ -38,9 +38,6 @@ public static class OwnProgram
 
         // The executable looks for .NET in the usual places only: it may be the copy in somebody's home that runs us now.
         info.Environment["DOTNET_ROOT"] = DotnetRoot();
-
-        // .NET maps compiled code a second time for each write to it, which takes a tenth of a start: see docs/internals/launch-time.md.
-        info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
         return info;
     }
 
