@@ -26,6 +26,9 @@ internal sealed class ClusterStart(LabParts lab)
     /// </summary>
     public bool MajorityIsEnough { get; init; }
 
+    /// <summary>Whether the lab's folder goes with a start that failed, so that nobody can look into its logs.</summary>
+    public bool IsTemporary { get; init; }
+
     /// <exception cref="CommandFailed">A node ended, or there was no leader within 90 s.</exception>
     public async Task Run(Action<LaunchProgress> show, CancellationToken stopped)
     {
@@ -60,7 +63,8 @@ internal sealed class ClusterStart(LabParts lab)
             if (!portTaken || attempt == Attempts)
             {
                 var sentence = SentenceOf(ended.Name, lab.Supervisor.LastLines(ended.Name), ended.LastEnd);
-                throw ended.Refused ? new BadInput(sentence) : new CommandFailed($"{sentence.TrimEnd('.')}. Its full output is in {lab.Folder.NodeOutput(ended.Name)}.");
+                throw ended.Refused ? new BadInput(sentence)
+                    : new CommandFailed($"{sentence.TrimEnd('.')}.{IfKept($"Its full output is in {lab.Folder.NodeOutput(ended.Name)}.")}");
             }
 
             lab.Log.Warning("{Node} found its port taken by another program: all nodes start again with other ports", ended.Name);
@@ -91,8 +95,8 @@ internal sealed class ClusterStart(LabParts lab)
                 throw new CommandFailed(lab.Options.Programs is not null
                     ? $"The application was not ready within {Durations.Format(Limit)}: {progress.Missing}. "
                         + $"What it printed is in {Path.Combine(lab.Folder.Root, LabFiles.Output)}."
-                    : $"The lab was not ready within {Durations.Format(Limit)}: {progress.Missing}. This machine may be busy: try again later, or with fewer --nodes. "
-                    + $"The nodes' logs are in {Path.Combine(lab.Folder.Root, "n1", "logs")} and so on.");
+                    : $"The lab was not ready within {Durations.Format(Limit)}: {progress.Missing}. This machine may be busy: try again later, or with fewer --nodes."
+                    + IfKept($"The nodes' logs are in {Path.Combine(lab.Folder.Root, "n1", "logs")} and so on."));
             }
 
             await Task.Delay(Pause, stopped).ConfigureAwait(false);
@@ -156,6 +160,8 @@ internal sealed class ClusterStart(LabParts lab)
 
         return heard;
     }
+
+    private string IfKept(string whereLogsAre) => IsTemporary ? "" : $" {whereLogsAre}";
 
     private bool PortTaken(string node) =>
         !CanBind(lab.Setup.Ports[node].RemotingPort) || !CanBind(lab.Setup.Ports[node].ControlPort);

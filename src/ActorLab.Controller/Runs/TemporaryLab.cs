@@ -98,7 +98,7 @@ internal sealed class TemporaryLab : IAsyncDisposable
     public async Task StartNodes(CancellationToken stopped)
     {
         var watch = Stopwatch.StartNew();
-        await new ClusterStart(Parts).Run(_ => { }, stopped).ConfigureAwait(false);
+        await new ClusterStart(Parts) { IsTemporary = _ownsFolder }.Run(_ => { }, stopped).ConfigureAwait(false);
         StartTook = watch.Elapsed;
         _log.Information("Ready after {Seconds:0.0} s", StartTook.TotalSeconds);
         _upkeep = Parts.KeepUp(_ended.Token);

@@ -40,7 +40,7 @@ internal sealed partial class OwnExperiment : IExperiment
 
     public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)
     {
-        var values = _options.Where(one => given.GetResult(one.Option) is { Implicit: false })
+        var values = _options.Where(one => given.IsGiven(one.Option))
             .ToDictionary(one => one.Parameter.Name, one => Read(one.Parameter, given.GetRequiredValue(one.Option)));
         var arguments = GivenValues.ArgumentsOf(Name, _declared.Parameters, values);
         try

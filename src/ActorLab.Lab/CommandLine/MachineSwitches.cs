@@ -18,7 +18,7 @@ internal static class MachineSwitches
     /// <exception cref="BadInput">A switch lacks another one, or this machine lacks the address.</exception>
     public static MachineOptions? Read(ParseResult parsed, string data)
     {
-        if (All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is not { } first)
+        if (All.FirstOrDefault(parsed.IsGiven) is not { } first)
         {
             return null;
         }

@@ -79,7 +79,7 @@ internal static class UpCommand
     /// <summary>The process that runs the lab builds the application, so with <c>--detach</c> only the switches are passed on.</summary>
     private static async Task<int> Up(ParseResult parsed, AppRequest request)
     {
-        var nodes = parsed.GetResult(Nodes) is { Implicit: false } ? parsed.GetRequiredValue(Nodes) : (int?)null;
+        var nodes = parsed.IsGiven(Nodes) ? parsed.GetRequiredValue(Nodes) : (int?)null;
         var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes) with { Settings = new Dictionary<string, string>() };
         if (options.Shape.Store == "memory")
         {

@@ -22,8 +22,8 @@ internal sealed record LabAddress(int Port, string TokenFile)
     /// <exception cref="CommandFailed">No lab runs on the folder.</exception>
     public static LabAddress Find(ParseResult parsed, Option<string> data, Option<int> port)
     {
-        var byPort = parsed.GetResult(port) is { Implicit: false };
-        if (byPort && parsed.GetResult(data) is { Implicit: false })
+        var byPort = parsed.IsGiven(port);
+        if (byPort && parsed.IsGiven(data))
         {
             throw new BadInput("--data and --port both name a lab: give one of them.");
         }

@@ -59,7 +59,7 @@ internal static class GradeCommand
         }
 
         var limit = TestCommand.TimeOf(Time.Name, parsed.GetRequiredValue(Time));
-        var junit = parsed.GetResult(JUnit) is { Implicit: false } ? parsed.GetRequiredValue(JUnit) : null;
+        var junit = parsed.Given(JUnit);
         if (junit is not null)
         {
             WholeFile.Try(junit, JUnitFile.What);

@@ -79,7 +79,7 @@ internal static class GlomersCommand
     {
         string[] given =
         [
-            .. Valued.Where(option => parsed.GetResult(option) is { Implicit: false })
+            .. Valued.Where(parsed.IsGiven)
                 .SelectMany(option => new[] { option.Name, parsed.GetRequiredValue(option) }),
             .. parsed.GetRequiredValue(ProgramSwitches.Lenient) ? [ProgramSwitches.Lenient.Name] : Seq<string>.Empty,
             .. ProgramSwitches.ArgumentsIn(parsed).Select(ProgramSwitches.Folded),

@@ -97,7 +97,7 @@ internal static partial class MaelstromSwitches
             ? throw new BadInput("lab maelstrom test needs --bin, the program that each node runs.")
             : ProgramSwitches.Read(parsed, NodesOf(parsed))!;
         program = program with { Arguments = [.. rest, .. program.Arguments] };
-        var seed = parsed.GetValue(Seed) is { } text ? TestCommand.SeedOf(text) : Random.Shared.Next(1_000_000);
+        var seed = parsed.GetValue(Seed) is { } text ? GivenSwitches.SeedOf(text) : Random.Shared.Next(1_000_000);
         var time = TimeSpan.FromSeconds(ProgramSwitches.Whole(parsed, TimeLimit, 1, MaxSeconds)!.Value);
         var request = new TestRequest(program.Options.Name, new Dictionary<string, string>(), seed, time)
         {
@@ -120,7 +120,7 @@ internal static partial class MaelstromSwitches
             Words =
             [
                 .. ((Option<string>[])[NodeCount, Nodes, NodesFile, TimeLimit, Rate, Nemesis, Interval, Faults, Plan, Store])
-                    .Where(option => parsed.GetResult(option) is { Implicit: false })
+                    .Where(parsed.IsGiven)
                     .SelectMany(option => new[] { option.Name, parsed.GetRequiredValue(option) }),
                 .. (parsed.GetValue(Node) ?? []).SelectMany(name => new[] { Node.Name, name }),
             ],

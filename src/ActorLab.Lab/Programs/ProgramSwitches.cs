@@ -75,15 +75,14 @@ internal static class ProgramSwitches
     /// <exception cref="BadInput">A switch makes no sense.</exception>
     public static ProgramRequest? Read(ParseResult parsed, Seq<NodeId> nodes, params IEnumerable<Option> others)
     {
-        bool IsGiven(Option option) => parsed.GetResult(option) is { Implicit: false };
         if (parsed.GetValue(Bin) is not { } bin)
         {
-            return OfNodes.FirstOrDefault(IsGiven) is { } stray
+            return OfNodes.FirstOrDefault(parsed.IsGiven) is { } stray
                 ? throw new BadInput($"{stray.Name} is for a program: add --bin PATH.")
                 : null;
         }
 
-        if (others.FirstOrDefault(IsGiven) is { } other)
+        if (others.FirstOrDefault(parsed.IsGiven) is { } other)
         {
             throw new BadInput($"{other.Name} does not apply to a program with --bin: leave it out.");
         }
@@ -105,7 +104,7 @@ internal static class ProgramSwitches
         {
             Switches =
             [
-                .. Valued.Where(IsGiven)
+                .. Valued.Where(parsed.IsGiven)
                     .SelectMany(one => new[] { one.Aliases.FirstOrDefault() ?? one.Name, parsed.GetRequiredValue(one) }),
                 .. options.IsStrict ? [] : new[] { Lenient.Name },
             ],

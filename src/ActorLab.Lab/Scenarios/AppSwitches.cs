@@ -38,8 +38,7 @@ internal static class AppSwitches
     /// <exception cref="BadInput">A switch is given that has no effect.</exception>
     public static AppRequest? Read(ParseResult parsed, IReadOnlyDictionary<string, string> settings, IEnumerable<Option> others)
     {
-        Option? FirstGiven(IEnumerable<Option> options) =>
-            options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false });
+        Option? FirstGiven(IEnumerable<Option> options) => options.FirstOrDefault(parsed.IsGiven);
         if (parsed.GetValue(App) is not { Length: > 0 } apps)
         {
             return FirstGiven(All) is { } stray ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.") : null;

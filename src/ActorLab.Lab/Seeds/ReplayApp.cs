@@ -24,7 +24,7 @@ internal static class ReplayApp
             + "holds, 3 if undecided.";
         replay.SetAction((parsed, stopped) =>
             parsed.GetRequiredValue<string[]>("file") is [var path] && StormFile.IsOne(path) ? Run(parsed, path)
-            : new Option[] { Until, Debug }.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } stray
+            : new Option[] { Until, Debug }.FirstOrDefault(parsed.IsGiven) is { } stray
                 ? throw new BadInput($"{stray.Name} is for a run of lab simulate --app: leave it out.")
             : ofRoles.InvokeAsync(parsed, stopped));
         return replay;
@@ -33,7 +33,7 @@ internal static class ReplayApp
     private static async Task<int> Run(ParseResult parsed, string path)
     {
         var (file, io, isOnCluster) = (StormFile.Load(path), PbmIo.OfProcess(), parsed.GetRequiredValue<bool>("--on-cluster"));
-        TimeSpan? until = parsed.GetResult(Until) is { Implicit: false }
+        TimeSpan? until = parsed.IsGiven(Until)
             ? TestCommand.TimeOf(Until.Name, parsed.GetRequiredValue(Until))
             : null;
         if (DiagramOutputs.AnyWanted(parsed) || parsed.GetRequiredValue<bool>("--keep"))

@@ -84,7 +84,7 @@ internal sealed class SeededRuns(HostSetup setup)
 
     /// <summary>The record of a run that has no verdict of the judges.</summary>
     public static TestRecord Unfinished(TestRequest request, string why) =>
-        new(request.Name, request.Seed, request.Command(), RunVerdict.Undecided, why) { Operations = new(0, 0, 0, 0, 0, 0) };
+        TestRecord.NotMade(request.Name, request.Seed, request.Command(), why);
 
     /// <summary>Breaks into the debugger at the job's time, or without one, ends the run there.</summary>
     public static void StopInTime(World world, SeedJob job, Func<string> state)

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
-using System.Globalization;
 using System.Text.Json;
 using ActorLab.Applications;
 using ActorLab.Cluster;
@@ -100,12 +99,7 @@ internal static class SimulateApp
         var (request, junit, io) = (RequestOf(parsed, app) with { Nodes = nodes }, Given(parsed, JUnit.Name), PbmIo.OfProcess());
         var (renderer, spread) = (Renderers.For(io, json: false), SpreadLab.Of(parsed, null));
         var (view, search) = (new SeedView(renderer, io.OutIsTerminal), default(SeedSearch));
-        if (junit is not null)
-        {
-            WholeFile.Try(junit, JUnitFile.What);
-        }
-
-        TestFolder.Try(request.Root);
+        var reports = RunReports.Try(request.Root, junit, parsed.GetRequiredValue<bool>("--json"));
         using var signals = new StopSignals();
         var trouble = await TroubleOf(
             async () =>
@@ -123,28 +117,10 @@ internal static class SimulateApp
         if (trouble is not null && !records.Exists(record => record.Verdict != RunVerdict.Holds))
         {
             var seed = request.Seed + records.Count;
-            records.Add(new(app.Test ?? Path.GetFileName(app.Apps[0]), seed, request.CommandFor(seed), RunVerdict.Undecided, trouble)
-            {
-                Operations = new(0, 0, 0, 0, 0, 0),
-            });
+            records.Add(TestRecord.NotMade(app.Test ?? Path.GetFileName(app.Apps[0]), seed, request.CommandFor(seed), trouble));
         }
 
-        if (junit is not null)
-        {
-            JUnitFile.Write(junit, records);
-        }
-
-        foreach (var record in parsed.GetRequiredValue<bool>("--json") ? records : [])
-        {
-            await io.Out.WriteLineAsync(record.ToJson()).ConfigureAwait(false);
-        }
-
-        await io.Out.FlushAsync().ConfigureAwait(false);
-        if (trouble is not null)
-        {
-            renderer.Show(new Output.Error(trouble));
-        }
-
+        reports.Write(records, trouble, io);
         return records.MaxBy(record => record.Verdict)!.Exit;
     }
 
@@ -165,15 +141,11 @@ internal static class SimulateApp
             Time("--time"), parsed.GetValue(Rate), Time(Recovery.Name));
         return parsed.GetValue<string>("name") is not null ? throw new BadInput("lab simulate takes a scenario or --app, not both.")
             : runs > MaxRuns ? throw new BadInput($"An application takes up to {MaxRuns:N0} runs at a time: go on with a later --seed.")
-            : !long.TryParse(seed, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var first)
-                ? throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(seed, 60)}\".")
-            : new SeedRequest(app, weather, first, runs, Path.GetFullPath(Given(parsed, "--out") ?? TestFolder.Usual))
+            : new SeedRequest(app, weather, GivenSwitches.SeedOf(seed), runs, Path.GetFullPath(Given(parsed, "--out") ?? TestFolder.Usual))
             {
                 PlanFile = plan,
                 Threads = parsed.GetRequiredValue<int>("--threads"),
-                ShrinkTime = Given(parsed, "--shrink-time") is "0" or "0s"
-                    ? TimeSpan.Zero
-                    : Time("--shrink-time") ?? TimeSpan.FromMinutes(1),
+                ShrinkTime = TestCommand.ShrinkTimeOf(Given(parsed, "--shrink-time") ?? "1m"),
                 GoesOn = parsed.GetRequiredValue(KeepGoing),
             };
     }

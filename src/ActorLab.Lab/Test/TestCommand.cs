@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -71,45 +70,25 @@ internal static class TestCommand
             return ExitCode.Success;
         }
 
-        var (request, junit) = (RequestOf(parsed), Given(parsed, JUnit));
-        var shrinkTime = parsed.GetRequiredValue(ShrinkTime) is "0" or "0s" ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, parsed.GetRequiredValue(ShrinkTime));
-        var retries = request is { App: null, Program: null } && TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => IsGiven(parsed, option));
+        var (request, junit) = (RequestOf(parsed), parsed.Given(JUnit));
+        var shrinkTime = ShrinkTimeOf(parsed.GetRequiredValue(ShrinkTime));
+        var retries = request is { App: null, Program: null } && TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => parsed.IsGiven(option));
         await using var host = request.Program is not null ? new ProgramTestLab(view)
             : request.App is not null ? new AppTestLab(StoreOf(parsed))
             : HostOf(parsed);
-        if (junit is not null)
-        {
-            WholeFile.Try(junit, JUnitFile.What);
-        }
-
-        TestFolder.Try(root);
+        var reports = RunReports.Try(root, junit, parsed.GetRequiredValue(Json));
         using var signals = new StopSignals();
         var job = new TestJob(host, view, root, signals.Token) { StopsAtFailure = retries };
         await job.Run(retries ? request with { Time = ShortTime } : request, retries ? ShortRuns : parsed.GetRequiredValue(Runs), shrinkTime).ConfigureAwait(false);
-        if (junit is not null && job.Reported.Count > 0)
-        {
-            JUnitFile.Write(junit, job.Reported);
-        }
-
-        foreach (var record in parsed.GetRequiredValue(Json) ? job.Reported : [])
-        {
-            await io.Out.WriteLineAsync(record.ToJson()).ConfigureAwait(false);
-        }
-
-        await io.Out.FlushAsync().ConfigureAwait(false);
-        if (job.Trouble is { } trouble)
-        {
-            renderer.Show(new Output.Error(trouble));
-        }
-
+        reports.Write(job.Reported, job.Trouble, io);
         return job.Exit;
     }
 
     private static ITestHost HostOf(ParseResult parsed) =>
-        !parsed.GetRequiredValue(Against) ? new Option[] { Data, Port }.FirstOrDefault(option => IsGiven(parsed, option)) is { } stray
+        !parsed.GetRequiredValue(Against) ? new Option[] { Data, Port }.FirstOrDefault(option => parsed.IsGiven(option)) is { } stray
             ? throw new BadInput($"{stray.Name} names a running lab: add --against.")
             : new OwnTestLab()
-        : IsGiven(parsed, Nodes) ? throw new BadInput("--against uses all nodes of the running lab: leave --nodes out.")
+        : parsed.IsGiven(Nodes) ? throw new BadInput("--against uses all nodes of the running lab: leave --nodes out.")
         : new RunningTestLab(RunningLab(parsed));
 
     private static (string, string?) StoreOf(ParseResult parsed)
@@ -154,7 +133,7 @@ internal static class TestCommand
         }
 
         var app = AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), [Set, Against, Data, Port]);
-        if (app is null ? IsGiven(parsed, Store) || IsGiven(parsed, Settings) : parsed.GetValue(Name) is not null)
+        if (app is null ? parsed.IsGiven(Store) || parsed.IsGiven(Settings) : parsed.GetValue(Name) is not null)
         {
             throw new BadInput(app is null
                 ? "--store and --settings are for an application: add --app PATH."
@@ -162,31 +141,25 @@ internal static class TestCommand
         }
 
         var name = program is not null ? program.Options.Name : app is not null ? Path.GetFileNameWithoutExtension(Path.TrimEndingDirectorySeparator(app.Apps[0])) : parsed.GetValue(Name) ?? throw new BadInput($"lab test needs the name of an algorithm. Known: {string.Join(", ", AlgorithmIndex.FormNames)}.");
-        var seed = SeedOf(parsed.GetRequiredValue(Seed));
+        var seed = GivenSwitches.SeedOf(parsed.GetRequiredValue(Seed));
         return new TestRequest(name, parsed.GetRequiredValue(Set), seed, TimeOf(Time.Name, parsed.GetRequiredValue(Time)))
         {
             App = app,
             Program = program is null ? null
                 : program with { Options = program.Options with { Concurrency = parsed.GetValue(Clients) ?? program.Options.Concurrency } },
-            Faults = Given(parsed, Faults),
-            Plan = Given(parsed, Plan) is { } plan ? Path.GetFullPath(plan) : null,
+            Faults = parsed.Given(Faults),
+            Plan = parsed.Given(Plan) is { } plan ? Path.GetFullPath(plan) : null,
             Against = !parsed.GetRequiredValue(Against) ? []
-                : IsGiven(parsed, Port) ? [Against.Name, Port.Name, $"{parsed.GetRequiredValue(Port)}"]
-                : [Against.Name, .. Given(parsed, Data) is { } data ? new[] { Data.Name, Path.GetFullPath(data) } : []],
+                : parsed.IsGiven(Port) ? [Against.Name, Port.Name, $"{parsed.GetRequiredValue(Port)}"]
+                : [Against.Name, .. parsed.Given(Data) is { } data ? new[] { Data.Name, Path.GetFullPath(data) } : []],
             Nodes = parsed.GetValue(Nodes),
             Rate = parsed.GetValue(Rate),
             Clients = parsed.GetValue(Clients),
-            Recovery = Given(parsed, Recovery) is { } recovery ? TimeOf(Recovery.Name, recovery) : null,
+            Recovery = parsed.Given(Recovery) is { } recovery ? TimeOf(Recovery.Name, recovery) : null,
         };
     }
 
-    private static bool IsGiven(ParseResult parsed, Option option) => parsed.GetResult(option) is { Implicit: false };
-
-    private static string? Given(ParseResult parsed, Option<string> option) => IsGiven(parsed, option) ? parsed.GetRequiredValue(option) : null;
-
-    internal static long SeedOf(string text) => long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var seed)
-        ? seed
-        : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(text, 60)}\".");
+    internal static TimeSpan ShrinkTimeOf(string text) => text is "0" or "0s" ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, text);
 
     internal static TimeSpan TimeOf(string name, string text) => Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestTime
         ? time

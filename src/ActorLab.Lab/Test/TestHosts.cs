@@ -65,10 +65,10 @@ internal sealed class OwnTestLab : ITestHost
         {
             return await TemporaryLab.Start(AlgorithmIndex.Catalogue, options, Prepare, stopped).ConfigureAwait(false);
         }
-        catch (Exception e) when (isSensible && e is BadInput or CommandFailed)
+        catch (BadInput e) when (isSensible)
         {
-            // A node that refuses to start, such as on a full disk, is not the user's mistake. Its logs are gone with the lab.
-            throw new CommandFailed(e.Message.Split([" The nodes' logs are in ", " Its full output is in "], StringSplitOptions.None)[0]);
+            // A node that refuses to start, such as on a full disk, is not the user's mistake.
+            throw new CommandFailed(e.Message);
         }
 
         // What makes no sense is refused before any process starts.

@@ -15,7 +15,7 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
 
     /// <summary>For programs: with an undecided record for a run that could not be made, so that it is not simply missing.</summary>
     public IReadOnlyList<TestRecord> Reported => _pending is { } request && Trouble is { } why
-        ? [.. Records, new(request.Name, request.Seed, request.Command(), RunVerdict.Undecided, why) { Operations = new(0, 0, 0, 0, 0, 0) }]
+        ? [.. Records, TestRecord.NotMade(request.Name, request.Seed, request.Command(), why)]
         : Records;
 
     /// <summary>Why not all was done, or not all is kept; null if it was.</summary>

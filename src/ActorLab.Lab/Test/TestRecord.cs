@@ -65,6 +65,10 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
 
     public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
 
+    /// <summary>For a run that could not be made, so that it is undecided and not simply missing.</summary>
+    public static TestRecord NotMade(string name, long seed, string command, string why) =>
+        new(name, seed, command, RunVerdict.Undecided, why) { Operations = new(0, 0, 0, 0, 0, 0) };
+
     public static TestRecord Of(TestRequest request, string promise, int nodes, RunResult result) =>
         new(request.Name, request.Seed, request.Command(), result.Verdict, result.Sentence)
         {

@@ -90,7 +90,7 @@ internal static class CheckCommand
         var view = new CheckView(renderer, parsed.GetRequiredValue(Json));
         var options = OptionsOf(parsed, target, name) with { Progress = view.Progress, Cancellation = signals.Token };
         var file = parsed.GetRequiredValue(Out) is not "NAME.replay.json" and var given ? given : $"{name.Replace(':', '-')}.replay.json";
-        if (parsed.GetResult(Out) is { Implicit: false })
+        if (parsed.IsGiven(Out))
         {
             WholeFile.Try(file, "The counterexample");
         }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Diagnostics;
-using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
@@ -83,9 +82,7 @@ internal static class SimulateCommand
     {
         var name = parsed.GetValue(Name) ?? throw new BadInput(
             $"lab simulate needs the name of a scenario. Known: {string.Join(", ", algorithms.Families.Select(known => known.Name))}.");
-        var seed = long.TryParse(parsed.GetRequiredValue(Seed), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw new BadInput($"--seed needs a whole number, not \"{SafeText.Shorten(parsed.GetRequiredValue(Seed), 60)}\".");
+        var seed = GivenSwitches.SeedOf(parsed.GetRequiredValue(Seed));
         var time = TimeOf("--time", parsed.GetRequiredValue(Time));
         var quiet = parsed.GetRequiredValue(Quiet) is not "usual" and var asked
             ? QuietOf(asked)

@@ -1,0 +1,44 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>What a command says of its runs at its end, for programs: the same whether they were real or simulated.</summary>
+/// <param name="junit">The file for JUnit's XML; null for none.</param>
+/// <param name="json">Whether a line of JSON is printed for each run.</param>
+internal sealed class RunReports(string? junit, bool json)
+{
+    /// <summary>Finds out before the first run whether the runs and their report can be kept.</summary>
+    public static RunReports Try(string root, string? junit, bool json)
+    {
+        if (junit is not null)
+        {
+            WholeFile.Try(junit, JUnitFile.What);
+        }
+
+        TestFolder.Try(root);
+        return new RunReports(junit, json);
+    }
+
+    /// <param name="records">Of the runs.</param>
+    /// <param name="trouble">Why not all was done; null if it was.</param>
+    /// <param name="io">Where it is said.</param>
+    public void Write(IReadOnlyList<TestRecord> records, string? trouble, PbmIo io)
+    {
+        if (junit is not null && records.Count > 0)
+        {
+            JUnitFile.Write(junit, records);
+        }
+
+        foreach (var record in json ? records : [])
+        {
+            io.Out.WriteLine(record.ToJson());
+        }
+
+        io.Out.Flush();
+        if (trouble is not null)
+        {
+            Renderers.For(io, json: false).Show(new Output.Error(trouble));
+        }
+    }
+}
