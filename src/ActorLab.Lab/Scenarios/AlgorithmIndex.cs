@@ -41,7 +41,7 @@ public static class AlgorithmIndex
     public static IEnumerable<string> CheckNames => Known.CheckNames;
 
     /// <summary>The classics, unless the program gave others. <see cref="ProgramDefaults"/> reads this and the catalogue by name.</summary>
-    internal static AlgorithmSet Known { get; } = new(() => [.. Algorithms]);
+    internal static AlgorithmSet Known { get; } = new(() => [.. InOrder]);
 
     internal static RecordedScenarios Recorded => new(Known, () => Catalogue);
 
@@ -49,7 +49,7 @@ public static class AlgorithmIndex
     internal static Seq<(string Name, Delegate Build)> Reserved =>
         [.. RegisterModels.All.Select(family => (family.Name, (Delegate)family.Build)), .. ModelList.All.Select(family => (family.Name, (Delegate)family.Build))];
 
-    private static IEnumerable<Algorithm> Algorithms => _given ??= Classics.OneByOne();
+    private static IEnumerable<Algorithm> InOrder => _given ??= Classics.OneByOne();
 
     /// <summary>A family or a mutant, by name or alias.</summary>
     /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>
@@ -72,7 +72,7 @@ public static class AlgorithmIndex
     }
 
     private static IEnumerable<LabScenario> FormsOneByOne() =>
-        Algorithms.SelectMany(algorithm => algorithm.Forms).Select(form => Offered.GetValue(form, own => new LabScenario(own)));
+        InOrder.SelectMany(algorithm => algorithm.Forms).Select(form => Offered.GetValue(form, own => new LabScenario(own)));
 
     private static ScenarioEntry? CopyOf(string name) =>
         name.StartsWith(AsTested, StringComparison.Ordinal) && Catalogue.FindOrNull(name[AsTested.Length..]) is { } form
