@@ -73,6 +73,7 @@ public sealed class DiskTests
 
     [Theory]
     [InlineData("DELETE FROM snapshot", "are missing, and no checkpoint has them")]
+    [InlineData("DELETE FROM journal", "the last in its checkpoint, is missing")]
     [InlineData("DELETE FROM journal WHERE deleted = 0 AND sequence_number = (SELECT max(sequence_number) - 2 FROM journal)", "are missing")]
     [InlineData("UPDATE snapshot SET snapshot = x'0102030405060708090a'", "the checksum of its checkpoint is wrong")]
     public async Task A_lost_or_changed_checkpoint_halts_the_role_before_it_forgets_a_promise(string damage, string reason)

@@ -37,10 +37,15 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
         string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
         await (_libraryWrites ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return await _file.Run(
+        var highest = await _file.Run(
             "SELECT ifnull(max(sequence_number), 0) FROM journal WHERE persistence_id = $id",
             [new("$id", persistenceId)],
             command => (long)command.ExecuteScalar()!).ConfigureAwait(false);
+
+        // A boot asks from its checkpoint on, and a deletion only marks the event that the checkpoint ends with.
+        return highest >= fromSequenceNr
+            ? highest
+            : throw new DamagedDisk($"its event {fromSequenceNr}, the last in its checkpoint, is missing, so later ones may be too");
     }
 
     public override Task ReplayMessagesAsync(

@@ -244,7 +244,7 @@ public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDis
     private CommandFailed? FailureOf(Exception e) => e switch
     {
         FormatException => NotALab(),
-        IOException => new CommandFailed($"The connection to {address} broke: {e.Message}"),
+        IOException => new CommandFailed($"The connection to {address} broke: {e.Message.TrimEnd('.')}."),
         _ => null,
     };
 
