@@ -32,12 +32,15 @@ public sealed class LeaderLab : IAsyncLifetime
         _client = new PbmClient(new PbmAddress("127.0.0.1", _console.Port), () => token);
         _meter.InstrumentPublished = (instrument, listener) =>
         {
-            if (instrument is { Meter.Name: "System.Net.Http", Name: "http.client.request.duration" })
+            if (instrument is { Name: "http.client.request.duration" or "http.server.active_requests" })
             {
                 listener.EnableMeasurementEvents(instrument);
             }
         };
+
+        // The controller's requests count when they end, and those of pbm when they reach the console.
         _meter.SetMeasurementEventCallback<double>((_, _, _, _) => Interlocked.Increment(ref _requests));
+        _meter.SetMeasurementEventCallback<long>((_, change, _, _) => Interlocked.Add(ref _requests, change > 0 ? 1 : 0));
         _meter.Start();
     }
 
