@@ -5,6 +5,7 @@ using static ActorLab.Specs.Lessons.Classroom;
 namespace ActorLab.Specs.Lessons;
 
 /// <summary>Claim: what a lesson says will happen does happen, on real processes and in the checker.</summary>
+[Trait("Length", "Long")]
 public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
 {
     private const string Own = """

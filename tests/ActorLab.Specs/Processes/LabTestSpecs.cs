@@ -7,6 +7,7 @@ using ActorLab.Tests.Isolation;
 namespace ActorLab.Specs.Processes;
 
 /// <summary><c>lab test</c>, on real processes.</summary>
+[Trait("Length", "Long")]
 public sealed class LabTestSpecs : IDisposable
 {
     private readonly string _out = LabProcess.NewFolder();
@@ -119,6 +120,7 @@ public sealed class LabTestSpecs : IDisposable
 }
 
 /// <summary>A short test of everything that runs on the cluster.</summary>
+[Trait("Length", "Long")]
 public sealed class EveryAlgorithmSpecs
 {
     public static TheoryData<string> Names => [.. AlgorithmIndex.FormNames];

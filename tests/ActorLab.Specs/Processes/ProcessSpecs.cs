@@ -8,6 +8,7 @@ using ActorLab.Lab;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>The launcher and its processes, as a user meets them.</summary>
+[Trait("Length", "Long")]
 public sealed class ProcessSpecs
 {
     [Fact]

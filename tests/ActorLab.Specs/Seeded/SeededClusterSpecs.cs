@@ -5,6 +5,7 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary><c>lab simulate --app</c> with whole clusters.</summary>
+[Trait("Length", "Long")]
 public sealed class SeededClusterSpecs : IDisposable
 {
     private readonly Workplace _here = new();

@@ -8,6 +8,7 @@ using ActorLab.Specs.Seeded;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claims: both databases fence a former owner, and the experiment finds in PostgreSQL what Hermitage reports of it.</summary>
+[Trait("Length", "Long")]
 public sealed class DatabaseSpecs
 {
     [Fact]

@@ -59,6 +59,7 @@ public sealed class CountsTests
 
     [Theory]
     [MemberData(nameof(Rows))]
+    [Trait("Length", "Long")]
     public void A_model_has_the_worlds_of_its_original(string row, long distinct, long generated)
     {
         var result = Models.First(model => row.StartsWith(model.Key, StringComparison.Ordinal)).Value(Whole);

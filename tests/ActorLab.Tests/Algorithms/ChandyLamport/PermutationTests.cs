@@ -16,6 +16,7 @@ public sealed class PermutationTests(ITestOutputHelper output)
     [InlineData(3, false)]
     [InlineData(5, false)]
     [InlineData(3, true)]
+    [Trait("Length", "Long")]
     public void The_recorded_state_is_reachable_from_the_start_and_reaches_the_end(int nodes, bool lossy) =>
         Hold(Runs.Bank(nodes) with { IsLossy = lossy }, laiYang: false, lossy ? Lossy : Runs.Short);
 

@@ -16,6 +16,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData("strategy=4")]
     [InlineData("strategy=5")]
     [InlineData("strategy=6 first=2")]
+    [Trait("Length", "Long")]
     public void Pbft_survives_a_traitor_on_top_of_every_other_fault(string values) =>
         Survives("pbft", new(values, FaultOptions.All, time: 9, quiet: 6), 15);
 

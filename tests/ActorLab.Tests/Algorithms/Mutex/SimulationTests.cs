@@ -20,6 +20,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     public void Lamport_survives_every_fault() => Run(LamportScenario.Family, "lossy=1", FaultOptions.All, runs: 100);
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Maekawa_survives_every_fault_on_seven_nodes() => Run(MaekawaScenario.Family, "lossy=1", FaultOptions.All, runs: 100);
 
     private void Run(ScenarioFamily family, string values, FaultOptions faults, int runs)

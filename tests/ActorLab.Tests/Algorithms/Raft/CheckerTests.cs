@@ -12,6 +12,7 @@ public sealed class CheckerTests
     [Theory]
     [InlineData(2, 2, 0, 44_168, 333_232)]
     [InlineData(3, 1, 0, 905_312, 8_877_515)]
+    [Trait("Length", "Long")]
     public void The_five_properties_hold_in_every_world(int servers, int terms, int rounds, long distinct, long generated)
     {
         var result = ModelChecker.Check(Servers(RaftScenario.Family, servers, terms, rounds, operations: 1));

@@ -23,6 +23,7 @@ public sealed class RaftMutantTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_server_that_forgets_its_vote_is_caught_section_5_2()
     {
         var caught = Run(FaultMixes.Blinking, (members, options) => new RaftMutants.ForgetsItsVote(members, options));

@@ -10,6 +10,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData(3)]
     [InlineData(5)]
+    [Trait("Length", "Long")]
     public void Five_hundred_seeds_of_every_fault_break_no_property(int servers)
     {
         var scenario = RaftScenario.Of(servers, RaftOptions.Default);
@@ -29,6 +30,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData(3)]
     [InlineData(5)]
+    [Trait("Length", "Long")]
     public void Leaders_that_come_and_go_break_no_property(int servers)
     {
         var scenario = RaftScenario.Of(servers, RaftRuns.Nervous);

@@ -17,6 +17,7 @@ public sealed class RaftWholeTests(ITestOutputHelper output)
     };
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Three_hundred_seeds_of_every_fault_break_no_property()
     {
         var scenario = WholeScenario(Whole, (members, options) => new RaftServer(members, options));

@@ -29,6 +29,7 @@ public sealed class ExplorationTests(ITestOutputHelper output)
     [InlineData(3)]
     [InlineData(4)]
     [InlineData(5)]
+    [Trait("Length", "Long")]
     public void Every_level_keeps_its_promise_under_faults(int level)
     {
         var faults = level == 5 ? FaultMixes.CutOff : FaultOptions.All; // All of them include clocks beyond their bound.

@@ -63,6 +63,7 @@ public sealed class PlantedFaultTests : IDisposable
     [InlineData("log", "overwritten")]
     [InlineData("echo", "wrong")]
     [InlineData("convergence", "disagree")]
+    [Trait("Length", "Long")]
     public void One_wrong_answer_is_found_and_is_part_of_a_short_proof(string name, string fault)
     {
         for (var seed = 1; seed <= Seeds; seed++)

@@ -55,6 +55,7 @@ public sealed class EngineTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Progress_is_told_and_grows()
     {
         var heard = new List<CheckProgress>();

@@ -31,6 +31,7 @@ public sealed class ReplayTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Length", "Long")]
     public void Every_story_replays(string name)
     {
         foreach (var symmetry in (bool[])[false, true])

@@ -41,6 +41,7 @@ public sealed class SelfCheckTests
     /// Of models with more worlds, many of them outside the constraint: those break properties and show what never comes within.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void What_lies_outside_a_constraint_decides_nothing()
     {
         var (high, low) = (0, 0);
@@ -68,6 +69,7 @@ public sealed class SelfCheckTests
 
     /// <summary>The same of roles: random tables of turns, over every network, timing and fault; counts and verdicts.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Counts_and_verdicts_agree_on_random_roles()
     {
         var (violated, held) = (0, 0);

@@ -114,6 +114,7 @@ public sealed class SymmetryTests
     [InlineData(5, "claim")]
     [InlineData(5, "constraint")]
     [InlineData(5, "step")]
+    [Trait("Length", "Long")]
     public void A_model_that_favours_one_order_is_refused_whichever_it_is(int count, string what)
     {
         var nodes = NodeId.Range(count);

@@ -15,6 +15,7 @@ public sealed class GuestTests
 
     /// <summary>The catalogue of mutants leaves it out: it takes a while.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Who_begins_anew_after_a_crash_breaks_agreement()
     {
         var result = ModelChecker.Check(Wrong.Small("ben-or:begins-anew"), new CheckOptions { Properties = ["Agreement"] });
@@ -35,6 +36,7 @@ public sealed class GuestTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Protocols_that_tolerate_a_crash_are_safe_and_have_a_fair_run_without_end()
     {
         AssertOnlyTerminationFails(ModelChecker.Check(CoordinatorScenario.Of(new CoordinatorOptions()), Whole));

@@ -38,6 +38,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Tasks))]
+    [Trait("Length", "Long")]
     public async Task The_skeleton_does_nothing_and_gets_no_points(string task)
     {
         Grade? last = null;
@@ -63,6 +64,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Mistakes))]
+    [Trait("Length", "Long")]
     public async Task A_mistake_passes_without_faults_and_is_caught_in_25_steps(string name)
     {
         var mistake = Mistake.Plausible.Single(one => one.Name == name);

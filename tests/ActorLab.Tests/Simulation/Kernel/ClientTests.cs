@@ -6,6 +6,7 @@ namespace ActorLab.Tests.Simulation;
 public sealed class ClientTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public void Users_wait_for_their_answer_and_ask_again()
     {
         var result = Simulator.Run(

@@ -89,6 +89,7 @@ public sealed class OddsTests
     [InlineData(3, 1, true)]
     [InlineData(5, 2, true)]
     [InlineData(4, 2, false)]
+    [Trait("Length", "Long")]
     public void Ben_Ors_coins_need_few_rounds_unless_half_may_die(int processes, int t, bool holds)
     {
         var scenario = BenOrScenario.Of(new BenOrOptions(processes, t, Rounds: 4));
