@@ -11,13 +11,16 @@ namespace ActorLab.Applications;
 /// <param name="Where">A node or an actor; empty for a fault.</param>
 /// <param name="Kind">How a picture draws it.</param>
 /// <param name="What">A clause, or a message of the user's, which is asked for its text only after the run.</param>
-internal sealed record Happening(long At, string Where, TraceKind Kind, object What)
+internal sealed record RunEvent(long At, string Where, TraceKind Kind, object What)
 {
     /// <summary>The other end of a message.</summary>
     public string? Peer { get; init; }
 
     /// <summary>The same object for the sending and the arrival of a message.</summary>
     public object? Identity { get; init; }
+
+    /// <summary>The entity or singleton that starts or stops; null for other events.</summary>
+    public string? Actor { get; init; }
 
     /// <summary>The cuts from here on; null if they do not change.</summary>
     public Set<Link>? Cuts { get; init; }
@@ -27,7 +30,7 @@ internal sealed record Happening(long At, string Where, TraceKind Kind, object W
 }
 
 /// <summary>
-/// Keeps the logs and happenings of a simulated run. It takes no step and draws no dice, so the run is the same without it.
+/// Keeps the logs and events of a simulated run. It takes no step and draws no dice, so the run is the same without it.
 /// </summary>
 /// <param name="isFull">Whether messages and the actors' lives are kept too.</param>
 internal sealed class RunRecording(bool isFull)
@@ -35,17 +38,17 @@ internal sealed class RunRecording(bool isFull)
     private const int MaxKept = 200_000;
 
     private readonly List<LogLine> _logs = [];
-    private readonly List<Happening> _happenings = [];
+    private readonly List<RunEvent> _events = [];
     private string _aim = "";
 
     public IReadOnlyList<LogLine> Logs => _logs;
 
-    public IReadOnlyList<Happening> Happenings => _happenings;
+    public IReadOnlyList<RunEvent> Events => _events;
 
     /// <summary>For <see cref="Guest.Sees"/>.</summary>
     public Action<string?, string, object>? Local => !isFull ? null : (from, to, message) =>
     {
-        var sent = new Happening(TraceRing.Now, from ?? "test", TraceKind.Send, message) { Peer = to, Identity = new object() };
+        var sent = new RunEvent(TraceRing.Now, from ?? "test", TraceKind.Send, message) { Peer = to, Identity = new object() };
         Add(sent);
         Add(sent with { Where = to, Kind = TraceKind.Deliver, Peer = sent.Where });
     };
@@ -54,7 +57,12 @@ internal sealed class RunRecording(bool isFull)
     {
         reports.Logged += Log;
         reports.Happened += (moment, node) =>
-            Note(node, TraceKind.Note, reports.Decisions is [.., var last] ? last.Sentence : "", moment == Moment.Decision);
+        {
+            if (moment == Moment.Decision && reports.Decisions is [.., var last])
+            {
+                Note(node, TraceKind.Note, last.Sentence);
+            }
+        };
         network.Observer = !isFull ? null : (end, packet, hasArrived) =>
         {
             var (from, to) = (end.Owner.Name, end.Peer.Owner.Name);
@@ -82,23 +90,19 @@ internal sealed class RunRecording(bool isFull)
         }
     }
 
-    public void Note(string node, TraceKind kind, string clause, bool isTold = true)
-    {
-        if (isTold)
-        {
-            Add(new(TraceRing.Now, node, kind, clause) { IsTold = true });
-        }
-    }
+    public void Note(string node, TraceKind kind, string clause) => Add(new(TraceRing.Now, node, kind, clause) { IsTold = true });
 
     public void Hear(string node, AgentEvent told)
     {
         if (isFull && told.Kind is AgentEventKind.Started or AgentEventKind.Stopped)
         {
-            Add(new(
-                told.At, node, TraceKind.Note, $"{told.Subject} {(told.Kind == AgentEventKind.Started ? "starts" : "stops")} on {node}"));
+            var verb = told.Kind == AgentEventKind.Started ? "starts" : "stops";
+            Add(new(told.At, node, TraceKind.Note, $"{told.Subject} {verb} on {node}") { Actor = told.Subject });
         }
-
-        Note(node, TraceKind.Note, $"{node} is about to be killed {told.Text}", told.Kind == AgentEventKind.Killed);
+        else if (told.Kind == AgentEventKind.Killed)
+        {
+            Note(node, TraceKind.Note, $"{node} is about to be killed {told.Text}");
+        }
     }
 
     /// <summary>The next fault is aimed, and this says at what.</summary>
@@ -145,11 +149,11 @@ internal sealed class RunRecording(bool isFull)
         }
     }
 
-    private void Add(Happening happening)
+    private void Add(RunEvent one)
     {
-        if (_happenings.Count < MaxKept)
+        if (_events.Count < MaxKept)
         {
-            _happenings.Add(happening);
+            _events.Add(one);
         }
     }
 

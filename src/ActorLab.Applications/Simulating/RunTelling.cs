@@ -20,7 +20,7 @@ internal sealed class RunTelling(RunRecording recording, long began)
     {
         var asked = result.History.Operations.Where(one => one.InvokedAt <= time.TotalMicroseconds).ToList();
         var subject = result.Failure?.Name == Residences.Name ? result.Failure.Sentence : "";
-        var lines = recording.Happenings.Where(one => one.At >= began && (one.IsTold || IsAbout(one, subject)))
+        var lines = recording.Events.Where(one => one.At >= began && (one.IsTold || IsAbout(one, subject)))
             .Select(one => (At: one.At - began, Text: $"{one.What}"))
             .Concat(asked.Count > MaxToldOperations ? [] : asked.Select(one => (At: one.InvokedAt, Text: TextOf(one))))
             .Where(line => line.At <= (result.Failure?.At + (subject.Length > 0 ? AfterMicros : 0) ?? long.MaxValue))
@@ -34,7 +34,7 @@ internal sealed class RunTelling(RunRecording recording, long began)
     }
 
     /// <summary>For local actors, whose story is the order of their messages.</summary>
-    public IEnumerable<string> Messages() => recording.Happenings.Where(one => one.Kind == TraceKind.Send).TakeLast(MaxLines)
+    public IEnumerable<string> Messages() => recording.Events.Where(one => one.Kind == TraceKind.Send).TakeLast(MaxLines)
         .Select(one => $"{(one.At - began) / 1e6,7:0.00} s  {one.Where} sends {TextOf(one.What)} to {one.Peer}");
 
     /// <param name="title">For the picture.</param>
@@ -45,12 +45,12 @@ internal sealed class RunTelling(RunRecording recording, long began)
     public Picture PictureOf(
         string title, long? until, long messagesUntil, Func<string, Address> laneOf, IEnumerable<HistoryOperation> operations)
     {
-        var ofClients = operations.Where(one => one.InvokedAt <= messagesUntil).SelectMany(one => new Happening[]
+        var ofClients = operations.Where(one => one.InvokedAt <= messagesUntil).SelectMany(one => new RunEvent[]
         {
             new(began + one.InvokedAt, one.Client.Node.Name, TraceKind.Operation, CallOf(one)),
             new(began + (one.CompletedAt ?? one.InvokedAt), one.Client.Node.Name, TraceKind.Note, $"{CallOf(one)}: {EndOf(one)}"),
         });
-        var all = recording.Happenings.Where(one => one.At >= began && (one.IsTold || one.At - began <= messagesUntil)).Concat(ofClients)
+        var all = recording.Events.Where(one => one.At >= began && (one.IsTold || one.At - began <= messagesUntil)).Concat(ofClients)
             .Where(one => !(one.At - began > until + AfterMicros)).OrderBy(one => one.At).ToList();
         var (events, sends) = (new List<PictureEvent>(), new Dictionary<object, long>(ReferenceEqualityComparer.Instance));
         foreach (var one in all.TakeLast(MaxEvents))
@@ -82,9 +82,8 @@ internal sealed class RunTelling(RunRecording recording, long began)
     }
 
     /// <summary>Whether it is the start or the end of the actor that a finding names.</summary>
-    private static bool IsAbout(Happening happening, string finding) => happening is { Kind: TraceKind.Note, What: string clause }
-        && clause.LastIndexOf(" st", StringComparison.Ordinal) is > 0 and var end
-        && finding.Contains($"The {clause[..end]} was", StringComparison.Ordinal);
+    private static bool IsAbout(RunEvent one, string finding) =>
+        one.Actor is { } actor && finding.Contains($"The {actor} was", StringComparison.Ordinal);
 
     private static string TextOf(HistoryOperation operation) =>
         $"a client of {operation.Client.Node} asks {CallOf(operation)}: {EndOf(operation)}";

@@ -97,7 +97,11 @@ internal sealed class SeededCluster
         process.Print = line => Recording.Print(process, node.LastLine = line);
         process.Ended += (code, uncaught) => Ended(node, code, uncaught);
         Starting?.Invoke(node);
-        Recording.Note(name, TraceKind.Restart, $"{name} starts again", isTold: last is not null);
+        if (last is not null)
+        {
+            Recording.Note(name, TraceKind.Restart, $"{name} starts again");
+        }
+
         _world.Post(process, () => SeededProgram.Of(Application, program).Start(guest));
     }
 

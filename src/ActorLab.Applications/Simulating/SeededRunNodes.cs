@@ -12,6 +12,7 @@ internal sealed class SeededRunNodes : IRunNodes
     private readonly SeededCluster _cluster;
     private readonly Dictionary<NodeId, FaultAction.Clock> _clocks = [];
     private readonly SortedDictionary<string, long> _hits = new(StringComparer.Ordinal);
+    private readonly Dictionary<SeededNode, long> _journalHits = [];
     private readonly string[] _names;
     private FaultPlan _plan = FaultPlan.None;
     private Dice _dice = World.Current.DiceFor(4);
@@ -48,9 +49,12 @@ internal sealed class SeededRunNodes : IRunNodes
         {
             // A process counts from 0, and the counts of all its lives are wanted.
             var (node, journal) = (_cluster[id], NodeFacts.JournalOf(id));
-            var struck = node.Peek("GET", "faults")?["rules"]!.AsArray()[^1]!["hit"];
-            _hits[$"{journal} {node.Incarnation}"] = (long?)struck ?? _hits.GetValueOrDefault($"{journal} {node.Incarnation}");
-            hits = hits.Set(journal, _hits.Where(pair => pair.Key.StartsWith(journal, StringComparison.Ordinal)).Sum(pair => pair.Value))
+            if (node.Peek("GET", "faults")?["rules"]!.AsArray().Single(rule => (string?)rule!["rule"] == journal) is { } counted)
+            {
+                _journalHits[node] = (long)counted["hit"]!;
+            }
+
+            hits = hits.Set(journal, _journalHits.Where(life => life.Key.Name == id.Name).Sum(life => life.Value))
                 .Set(NodeFacts.KillsOf(id), _cluster.Reports.Kills.FindOr(id.Name, 0));
         }
 

@@ -47,16 +47,14 @@ internal static class LocalRun
         return ended.Task;
     }
 
-    public static TestRecord Do(
-        World world, Application application, SeedJob job, TestRequest request, RunRecording recording,
-        Func<TestRecord, TestRecord> measured)
+    public static TestRecord Do(SeededRun run)
     {
-        var (began, thrown) = (0L, default(Exception));
+        var (world, began, thrown) = (run.World, 0L, default(Exception));
         var trouble = world.Run(async () =>
         {
             began = TraceRing.Now;
-            SeededRuns.StopInTime(world, job, () => "");
-            thrown = await Start(application, application.Request.Test!, recording).ConfigureAwait(false);
+            run.SetBreakpoint(() => "");
+            thrown = await Start(run.Application, run.Application.Request.Test!, run.Recording).ConfigureAwait(false);
             world.Log.Mix(thrown?.GetType().Name ?? "");
         });
         if (trouble is Console.BadInput)
@@ -64,7 +62,7 @@ internal static class LocalRun
             throw trouble;
         }
 
-        var record = measured(SeededRuns.Unfinished(request, trouble?.Message ?? "") with { Seconds = world.Now.TotalSeconds });
+        var record = run.Undecided(trouble?.Message ?? "") with { Seconds = world.Now.TotalSeconds };
         record = trouble is not null ? record : thrown is null
             ? record with { Verdict = RunVerdict.Holds, Sentence = $"The test passed after {Counted.Of(world.Log.Count, "step")}." }
             : record with
@@ -74,13 +72,12 @@ internal static class LocalRun
                 FailedAtSeconds = Math.Round(world.Now.TotalSeconds, 3),
                 Sentence = $"{Judge} threw {thrown.GetType().Name}: {SafeText.Shorten(thrown.Message.ReplaceLineEndings(" "), 600)}",
             };
-        return job.Folder is null || world.IsStuck
-            ? record with { Folder = null }
-            : Keep(record, new RunTelling(recording, began), recording, began, thrown);
+        return record.Folder is null || world.IsStuck ? record with { Folder = null } : Keep(record, run.Recording, began, thrown);
     }
 
-    private static TestRecord Keep(TestRecord record, RunTelling telling, RunRecording recording, long began, Exception? thrown)
+    private static TestRecord Keep(TestRecord record, RunRecording recording, long began, Exception? thrown)
     {
+        var telling = new RunTelling(recording, began);
         record = record with { Simulation = record.Simulation! with { Story = [.. telling.Messages()] } };
         var picture = telling.PictureOf(
             $"{record.Name}, seed {record.Seed}", null, long.MaxValue, actor => new(new NodeId("local"), actor), []);

@@ -49,7 +49,7 @@ public sealed class StormTests
     {
         var storm = Draw(1, "crash=10s,partition=10s,aimed");
         var (fault, errand) = (FaultSpans.FaultsOf(storm.Plan)[2], storm.Operations[7]);
-        var broken = SeededRuns.Unfinished(new("shop", new Dictionary<string, string>(), 1, Time), "") with
+        var broken = TestRecord.NotMade("shop", 1, "", "") with
         {
             Verdict = RunVerdict.Broken,
             Failure = "Set",

@@ -1,0 +1,63 @@
+using ActorLab.Applications;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Seeded;
+
+namespace ActorLab.Lab;
+
+/// <summary>One storm on the simulated nodes of an application, run and judged by the same runner as on processes.</summary>
+internal static class ClusterRun
+{
+    /// <param name="run">Its world.</param>
+    /// <param name="storm">The faults and operations.</param>
+    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
+    /// <param name="scratch">For the nodes' files; deleted afterwards.</param>
+    public static TestRecord Do(SeededRun run, Storm storm, TimeSpan patience, string scratch)
+    {
+        var (cluster, result, began) = (default(SeededCluster), default(RunResult), default(long?));
+        var trouble = run.World.Run(async () =>
+        {
+            cluster = new SeededCluster(run.Application, scratch, run.Recording);
+            var nodes = new SeededRunNodes(cluster);
+            nodes.Began += () =>
+            {
+                began = TraceRing.Now;
+                run.SetBreakpoint(cluster.Describe);
+            };
+            await cluster.Start().ConfigureAwait(false);
+            var plan = AppRuns.Of(nodes, run.Application, cluster.Reports, storm, run.Job.Weather.Recovery, patience, run.Recording.Aims);
+            Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
+            result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
+            run.World.Log.Mix(result.Sentence);
+        });
+        if (Directory.Exists(scratch))
+        {
+            Directory.Delete(scratch, recursive: true);
+        }
+
+        result = trouble is null ? result! : new RunResult(began ?? long.MaxValue, new History([]), [], 0, null, [])
+        {
+            CutShort = trouble is CannotSimulate or Escaped ? trouble.Message : $"The simulation itself failed: {trouble}",
+        };
+        if (run.World.IsStuck || began is null)
+        {
+            return run.Undecided(result.Sentence) with { Folder = null };
+        }
+
+        var record = run.Measured(AppRuns.RecordOf(run.Request, run.Application, cluster!.Reports, result));
+        return record.Folder is null ? record : Keep(record, result, storm, run.Recording, began.Value);
+    }
+
+    /// <summary>A judge may use threads and limits in real time.</summary>
+    private static JudgeOfRun Outside(JudgeOfRun judge) => (history, stopped) => Hooks.Outside(() => judge(history, stopped));
+
+    private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, RunRecording recording, long began)
+    {
+        var telling = new RunTelling(recording, began);
+        record = record with { Simulation = record.Simulation! with { Story = [.. telling.Story(result, storm.Time)] } };
+        var picture = telling.PictureOf(
+            $"{record.Name}, seed {record.Seed}", result.Failure?.At, (long)storm.Time.TotalMicroseconds,
+            node => new Address(new NodeId(node), "app"), result.History.Operations);
+        return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture));
+    }
+}
