@@ -18,6 +18,8 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
     /// <summary>Beyond the time-out of the replicator, which answers by then.</summary>
     internal static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
 
+    private const int Attempts = 5;
+
     private readonly IActorRef _replicator = CrdtReplicator.Of(system).Running;
     private readonly AkkaCluster _cluster = AkkaCluster.Get(system);
 
@@ -27,8 +29,11 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
         var shared = SharedType.Find(type);
         shared.Try(call);
         var consistency = Consistency.Parse(call.Consistency, call.Timeout, nodes);
-        var answer = await Limited(shared.Update(_replicator, _cluster.SelfUniqueAddress, IdOf(type, name), call, consistency))
-            .ConfigureAwait(false);
+        var id = IdOf(type, name);
+        var answer = await Repeated(
+            shared.Update(_replicator, _cluster.SelfUniqueAddress, id, call, consistency),
+            rest => shared.Resend(_replicator, id, rest),
+            consistency).ConfigureAwait(false);
         var (value, remark) = await Local(shared, name).ConfigureAwait(false);
         return answer switch
         {
@@ -49,7 +54,8 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
     {
         var shared = SharedType.Find(type);
         var consistency = Consistency.Parse(from, timeout, nodes);
-        var answer = await Limited(shared.Read(_replicator, IdOf(type, name), consistency)).ConfigureAwait(false);
+        Task<object> Ask(Consistency within) => shared.Read(_replicator, IdOf(type, name), within);
+        var answer = await Repeated(Ask(consistency), Ask, consistency).ConfigureAwait(false);
         return answer is GetSuccess or NotFound
             ? new CrdtAnswer(true, shared.Shown(answer), Remark(answer))
             : new CrdtAnswer(
@@ -93,6 +99,38 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
             : members.Any(member => member.UniqueAddress == _cluster.SelfUniqueAddress)
                 ? $"{whose} did not {what}: the Akka cluster, in which replicas find each other, has {members.Count} of them now."
             : $"{whose} did not {what}: this node is not in the Akka cluster now, and replicas find each other only there.";
+    }
+
+    /// <summary>
+    /// Akka asks each replica once, so one lost message would fail a call however long its time-out. This asks again after each fifth
+    /// of that time. Earlier attempts stay open, because their answers may only be slow.
+    /// </summary>
+    /// <returns>The first success, or else what the first attempt says.</returns>
+    private static async Task<object> Repeated(Task<object> asked, Func<Consistency, Task<object>> askAgain, Consistency consistency)
+    {
+        var (first, period) = (Limited(asked), consistency.Timeout / Attempts);
+        var success = new TaskCompletionSource<object>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var answer = Task.WhenAny(first, success.Task).Unwrap();
+        for (var left = Attempts - 1; left > 0 && consistency.Replicas > 1; left--)
+        {
+            await ((Task)answer).WaitAsync(period).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (answer.IsCompleted)
+            {
+                break;
+            }
+
+            _ = Attempt(consistency with { Timeout = period * left });
+        }
+
+        return await answer.ConfigureAwait(false);
+
+        async Task Attempt(Consistency rest)
+        {
+            if (await Limited(askAgain(rest)).ConfigureAwait(false) is (UpdateSuccess or GetSuccess or NotFound) and var done)
+            {
+                success.TrySetResult(done);
+            }
+        }
     }
 
     /// <summary>A replicator that starts or stops may leave a question without an answer.</summary>

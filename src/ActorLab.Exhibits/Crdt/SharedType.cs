@@ -87,6 +87,9 @@ public abstract record SharedType(string Name)
     internal abstract Task<object> Update(
         IActorRef replicator, UniqueAddress node, string id, CrdtCall call, Consistency consistency);
 
+    /// <summary>Sends all of it, unchanged, and waits for as many replicas as asked for.</summary>
+    internal abstract Task<object> Resend(IActorRef replicator, string id, Consistency consistency);
+
     /// <summary>Reads it, of as many replicas as asked for.</summary>
     internal abstract Task<object> Read(IActorRef replicator, string id, Consistency consistency);
 
@@ -154,6 +157,9 @@ internal sealed record SharedType<T>(
             $"The {Name} {id[(id.LastIndexOf('/') + 1)..]} is full: it holds {DataWeight.Max / 1_000_000} MB, and replicated data must fit into a "
             + "message. This had no effect: remove something first, or use another name.")
         : after;
+
+    internal override Task<object> Resend(IActorRef replicator, string id, Consistency consistency) =>
+        replicator.Ask<object>(Dsl.Update(Key(id), consistency.Write, value => value), consistency.Timeout + CrdtStore.Slack);
 
     internal override Task<object> Read(IActorRef replicator, string id, Consistency consistency) =>
         replicator.Ask<object>(Dsl.Get(Key(id), consistency.Read), consistency.Timeout + CrdtStore.Slack);

@@ -70,6 +70,26 @@ public sealed class CrdtSpec(ITestOutputHelper output)
         await AwaitAll(stores, "counter", Likes, "5");
     }
 
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_write_to_all_and_a_read_from_all_outlast_the_loss_of_their_first_messages()
+    {
+        await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 3 });
+        var stores = await Stores(spec);
+        await spec.Isolate(n3);
+        var written = Task.WhenAll(
+            Done(stores[n1], "counter", Likes, "add", "1", "all"), Done(stores[n1], "register", "title", "put", "Winter", "all"));
+        var read = stores[n1].Read("counter", Likes, "all", "10s");
+        await AwaitAll(new() { [n2] = stores[n2] }, "register", "title", "\"Winter\"");
+        Assert.False((await stores[n1].Read("counter", Likes, "all", "200ms")).Done); // by now the first messages are lost
+
+        await spec.Heal();
+        await written;
+
+        Assert.Equal("1", await Local(stores[n3], "counter", Likes));
+        Assert.Equal("\"Winter\"", await Local(stores[n3], "register", "title"));
+        Assert.Equal((true, "1"), ((await read).Done, (await read).Value?.ToJsonString()));
+    }
+
     /// <summary>To Akka, all members of an empty cluster have confirmed everything.</summary>
     [Fact(Timeout = LabSpec.Limit)]
     public async Task A_node_that_has_yet_to_join_the_cluster_confirms_for_nobody_else()
