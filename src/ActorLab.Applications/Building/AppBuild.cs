@@ -38,8 +38,10 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         var extras = Directory.CreateTempSubdirectory("actorlab-build-");
         try
         {
-            var build = Dotnet("build", file, "-t:Build", "-getProperty:TargetPath", "--disable-build-servers");
-            build.WorkingDirectory = Path.GetDirectoryName(file); // for its global.json
+            // From its own folder, so that its global.json and Directory.Build.props are found even if the path has a symbolic link.
+            var name = Path.Combine(".", Path.GetFileName(file));
+            var build = Dotnet("build", name, "-t:Build", "-getProperty:TargetPath", "--disable-build-servers");
+            build.WorkingDirectory = Path.GetDirectoryName(file);
             build.Environment.TryAdd("DOTNET_TieredPGO", "0"); // profiling costs a short-lived compiler more than it gains
             if (isDescription)
             {

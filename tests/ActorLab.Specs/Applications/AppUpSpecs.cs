@@ -116,6 +116,20 @@ public sealed class AppUpSpecs
         Directory.Delete(folder, recursive: true);
     }
 
+    [Fact]
+    public async Task A_program_named_through_a_symbolic_link_is_built_with_the_settings_above_its_real_folder()
+    {
+        using var folder = new TempFolder();
+        var real = Directory.CreateDirectory($"{folder.Path}/repository/app").FullName;
+        await File.WriteAllTextAsync(
+            $"{folder.Path}/repository/Directory.Build.props",
+            "<Project><PropertyGroup><DefineConstants>ABOVE</DefineConstants></PropertyGroup></Project>");
+        await File.WriteAllTextAsync($"{real}/app.cs", "#if ABOVE\n#error settings were found\n#endif\nreturn 0;");
+        Directory.CreateSymbolicLink($"{folder.Path}/link", real);
+
+        await Refused("does not build: .*settings were found", "--app", $"{folder.Path}/link/app.cs");
+    }
+
     private static async Task Refused(string pattern, params string[] switches)
     {
         var folder = LabProcess.NewFolder();
