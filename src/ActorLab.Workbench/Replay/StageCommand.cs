@@ -23,7 +23,7 @@ internal static class StageCommand
             throw new BadInput(failed.Message);
         }
 
-        return new StageRequest(file.Name, file.Values, scenario, script, Fails: file.Property is null, file.Property, file.Exit);
+        return new StageRequest(family.Name, file.Values, scenario, script, Fails: file.Property is null, file.Property, file.Exit);
     }
 
     /// <summary>A schedule on the pure roles.</summary>
@@ -50,14 +50,15 @@ internal static class StageCommand
     public static StageRequest RequestOf(AlgorithmSet algorithms, ScriptFile file)
     {
         var parameters = file.Parameters ?? [];
-        var scenario = Build(FamilyOf(algorithms, file.Scenario), parameters);
+        var family = FamilyOf(algorithms, file.Scenario);
+        var scenario = Build(family, parameters);
         if (file.Property is { } name && scenario.Properties.All(property => property.Name != name))
         {
             throw new BadInput(Suggest.Unknown($"property of {file.Scenario}", name, scenario.Properties.Select(known => known.Name)));
         }
 
         return new StageRequest(
-            file.Scenario, parameters, scenario, file.ToScript(), Fails: false, file.Property,
+            family.Name, parameters, scenario, file.ToScript(), Fails: false, file.Property,
             file.Property is null ? ExitCode.Success : ExitCode.Failed);
     }
 
@@ -120,7 +121,7 @@ internal static class StageCommand
 }
 
 /// <summary>What is to be staged, and what it shall show.</summary>
-/// <param name="Run">The scenario's name.</param>
+/// <param name="Run">The scenario's own name, even if the file has an alias: nodes know no other.</param>
 /// <param name="Parameters">Its parameters.</param>
 /// <param name="Scenario">The scenario.</param>
 /// <param name="Script">The schedule.</param>

@@ -38,6 +38,14 @@ public sealed class StagingSpecs : IDisposable
     }
 
     [Fact]
+    public async Task So_does_one_that_was_asked_for_under_an_alias()
+    {
+        var file = Path.Combine(_folder, "story.json");
+        await Expect(ExitCode.Failed, "check", "3pc", "--set=sites=2", "--set=crashes=0", "--set=drops=3", $"--out={file}");
+        await Expect(ExitCode.Failed, "replay", file, "--on-cluster");
+    }
+
+    [Fact]
     public async Task A_schedule_that_breaks_nothing_ends_with_0_and_one_that_should_with_3()
     {
         const string steps = "\"expire n1/server election\", \"deliver n1/server n1/server RequestVoteReply { Term = 1\"";
