@@ -102,8 +102,8 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
     }
 
     /// <summary>
-    /// Akka asks each replica once, so one lost message would fail a call however long its time-out. This asks again after each fifth
-    /// of that time. Earlier attempts stay open, because their answers may only be slow.
+    /// Akka mostly asks a replica only once, so one lost message could fail a call however long its time-out. This asks again after
+    /// each fifth of that time. Earlier attempts stay open, because their answers may only be slow.
     /// </summary>
     /// <returns>The first success, or else what the first attempt says.</returns>
     private static async Task<object> Repeated(Task<object> asked, Func<Consistency, Task<object>> askAgain, Consistency consistency)
