@@ -84,6 +84,32 @@ public static class Ordinary
             }
         })));
     }
+
+    /// <summary>Finalizers run outside the simulation, in real time, and share locks with it, such as that of .NET's own texts.</summary>
+    public static void A_finalizer_with_a_monitor_changes_no_step()
+    {
+        var monitor = new object();
+        SlowFinalizer.Contend(work =>
+        {
+            lock (monitor)
+            {
+                work();
+            }
+        });
+    }
+
+    /// <inheritdoc cref="A_finalizer_with_a_monitor_changes_no_step"/>
+    public static void A_finalizer_with_a_lock_changes_no_step()
+    {
+        var gate = new Lock();
+        SlowFinalizer.Contend(work =>
+        {
+            lock (gate)
+            {
+                work();
+            }
+        });
+    }
 }
 
 public sealed class WithTestKit(ITestOutputHelper output) : TestKit("pinned.type = PinnedDispatcher", output)

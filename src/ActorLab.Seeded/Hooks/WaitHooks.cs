@@ -1,15 +1,19 @@
+using System.Runtime.CompilerServices;
+
 namespace ActorLab.Seeded;
 
 /// <summary>
 /// Blocking waits. <c>Task.Wait</c>, <c>SemaphoreSlim</c>, <c>Lock</c> and their like are built on these. A thread that waits keeps its
-/// locks, and the rest of the run goes on on another.
+/// locks, and the rest of the run goes on on another. A thread outside the run, such as the finalizer's, may have a lock too. It is
+/// waited for in real time and within the step, however long it takes, so that it changes nothing in the run.
 /// </summary>
 internal static class WaitHooks
 {
     private const string Monitors = "System.Threading.Monitor", Handles = "System.Threading.WaitHandle";
 
-    /// <summary>A lock may be held by a thread outside the run, such as the finalizer's. That one lets go in real time.</summary>
-    private const int OutsiderMillis = 20;
+    /// <summary>The <see cref="Lock"/> that this thread last had to wait for.</summary>
+    [ThreadStatic]
+    private static object? _contended;
 
     [Hook("System.Threading.Thread", "Sleep(Int32)")]
     internal static void Sleep(int millis) => _ = millis != 0 && World.Current.Block(() => false, millis);
@@ -20,7 +24,7 @@ internal static class WaitHooks
     [Hook(Monitors, "TryEnter_Slowpath(Object,Int32)")]
     internal static bool TryEnter(object gate, int millis)
     {
-        while (!Take(gate, millis == 0 ? 0 : OutsiderMillis))
+        while (!Take(gate))
         {
             if (millis == 0 || !World.Current.Block(() => IsFree(gate), millis))
             {
@@ -61,9 +65,15 @@ internal static class WaitHooks
     [Hook(Monitors, "PulseAll(Object)")]
     internal static void PulseAll(object gate) => Wake(gate, int.MaxValue);
 
+    /// <summary>A <see cref="Lock"/> waits for an event, which does not tell whose it is.</summary>
+    [Hook("System.Threading.Lock/State", "TryLockBeforeWait(Lock)", Listens = true)]
+    internal static void Contend(object gate) => _contended = gate;
+
     [Hook(Handles, "WaitOneNoCheck(Int32,Boolean,Object,WaitHandleWaitSourceMap)")]
     internal static bool WaitOne(object handle, int millis, bool isTrivial, object? owner, byte source) =>
-        WaitAny([(WaitHandle)handle], all: false, millis) == 0;
+        _contended is Lock gate && EventOf(gate) == handle
+            ? WaitForLock(_contended, (WaitHandle)handle, millis)
+            : WaitAny([(WaitHandle)handle], all: false, millis) == 0;
 
     [Hook(Handles, "WaitMultiple(ReadOnlySpan`1,Boolean,Int32)")]
     internal static int WaitAny(ReadOnlySpan<WaitHandle> handles, bool all, int millis)
@@ -82,15 +92,36 @@ internal static class WaitHooks
         return signalled;
     }
 
-    private static bool Take(object gate, int millis)
+    /// <summary>If no thread of the run has the lock, or has waited for it before, it is a thread outside that sets the event.</summary>
+    private static bool WaitForLock(object gate, WaitHandle released, int millis)
+    {
+        var world = World.Current;
+        if (!world.Wanted.Contains(gate) && !world.IsHeld(gate))
+        {
+            return Hooks.Outside(released.WaitOne);
+        }
+
+        world.Wanted.Add(gate);
+        try
+        {
+            return WaitAny([released], all: false, millis) == 0;
+        }
+        finally
+        {
+            world.Wanted.Remove(gate);
+        }
+    }
+
+    /// <returns>False if another thread of the run has it.</returns>
+    private static bool Take(object gate)
     {
         using var outside = new Hooks.Off();
-        return Monitor.TryEnter(gate, millis);
+        return Monitor.TryEnter(gate) || (!World.Current.IsHeld(gate) && Monitor.TryEnter(gate, Timeout.Infinite));
     }
 
     private static bool IsFree(object gate)
     {
-        var isFree = Take(gate, 0);
+        var isFree = Take(gate);
         if (isFree)
         {
             Monitor.Exit(gate);
@@ -98,6 +129,9 @@ internal static class WaitHooks
 
         return isFree;
     }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_waitEvent")]
+    private static extern ref AutoResetEvent? EventOf(Lock gate);
 
     private static void RequireEntered(object gate) => _ = Monitor.IsEntered(gate) ? 0 : throw new SynchronizationLockException();
 

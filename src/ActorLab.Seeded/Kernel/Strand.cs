@@ -12,6 +12,9 @@ internal sealed class Strand
     private readonly Thread _thread;
     private bool _hasTurn;
 
+    /// <summary>The lock that it was last asked about. The answer is null until it is given, and is good until its next turn.</summary>
+    private (object? Lock, bool? IsHeld) _asked;
+
     /// <param name="body">Runs when the strand first gets the turn.</param>
     public Strand(Action<Strand> body) => _thread = new Thread(
         () =>
@@ -47,10 +50,34 @@ internal sealed class Strand
         {
             while (!_hasTurn)
             {
+                if (_asked is ({ } gate, null))
+                {
+                    _asked.IsHeld = Monitor.IsEntered(gate) || gate is Lock { IsHeldByCurrentThread: true };
+                    Monitor.Pulse(_gate);
+                }
+
                 Monitor.Wait(_gate);
             }
 
-            _hasTurn = false;
+            (_hasTurn, _asked) = (false, default);
+        }
+    }
+
+    /// <summary>Asks a strand that awaits its turn, because .NET tells only a thread itself which locks it has.</summary>
+    /// <param name="gate">A monitor or a <see cref="Lock"/>.</param>
+    public bool Holds(object gate)
+    {
+        using var outside = new Hooks.Off();
+        lock (_gate)
+        {
+            _asked = _asked.Lock == gate ? _asked : (gate, null);
+            while (_asked.IsHeld is null)
+            {
+                Monitor.Pulse(_gate);
+                Monitor.Wait(_gate);
+            }
+
+            return _asked.IsHeld.Value;
         }
     }
 }

@@ -8,12 +8,19 @@ internal sealed partial class World
     private const int MaxUnwinds = 100;
 
     private readonly List<Blocked> _blocked = [];
+    private readonly List<Strand> _strands = [];
     private readonly Stack<Strand> _idle = new();
     private Strand _strand = null!;
     private int _unwinds;
 
     /// <summary>The threads in <c>Monitor.Wait</c>, oldest first.</summary>
     public List<Sleeper> Sleepers { get; } = [];
+
+    /// <summary>Each <see cref="Lock"/> that threads wait for, once for each of them.</summary>
+    public List<object> Wanted { get; } = [];
+
+    /// <summary>Whether another thread of the run has this monitor or <see cref="Lock"/>.</summary>
+    public bool IsHeld(object gate) => _strands.Exists(strand => strand != _strand && strand.Holds(gate));
 
     /// <summary>Lets the rest of the world run.</summary>
     /// <param name="isDone">Asked between steps, on any thread of the run, and not again once it has said yes.</param>
@@ -46,7 +53,7 @@ internal sealed partial class World
 
     private void Drive(Strand self)
     {
-        _strand = self;
+        _strands.Add(_strand = self);
         var thread = Thread.CurrentThread;
         while (Next() is { } work)
         {
@@ -64,6 +71,7 @@ internal sealed partial class World
         }
 
         // Each thread that ends lets the next one unwind.
+        _strands.Remove(self);
         if (_blocked is [.., var last])
         {
             _blocked.Remove(last);

@@ -26,5 +26,8 @@ internal sealed class HookAttribute(string type, string method) : Attribute
 
     public string Assembly { get; init; } = CoreLibrary;
 
+    /// <summary>Whether it only hears of the call and returns nothing. .NET's own code then runs after it.</summary>
+    public bool Listens { get; init; }
+
     public override string ToString() => $"{Type}.{Method}";
 }

@@ -12,6 +12,8 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Everything")]
     [InlineData("Waits_end_on_time")]
     [InlineData("Locks_keep_others_out")]
+    [InlineData("A_finalizer_with_a_monitor_changes_no_step")]
+    [InlineData("A_finalizer_with_a_lock_changes_no_step")]
     [InlineData("WithTestKit.Expects")]
     public async Task Ordinary_code_holds_and_repeats(string test) =>
         Assert.Contains("2 seeds ran twice", await Simulate(0, test, "--runs", "45"), StringComparison.Ordinal);
