@@ -30,7 +30,10 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         if (extension is not (".cs" or ".csproj" or ".fsproj" or ".vbproj"))
         {
             var dll = extension is ".dll" ? file : extension is ".exe" ? Path.ChangeExtension(file, ".dll") : $"{file}.dll";
-            return new(RequireProgram(dll), false);
+            return !File.Exists(dll) && new FileInfo(file).LinkTarget is { } target
+                ? throw new BadInput($"{SafeText.Shorten(path, 200)} is a link to {SafeText.Shorten(target, 200)}: "
+                    + "--app needs a project, its folder, a built dll or a .cs file.")
+                : new(RequireProgram(dll), false);
         }
 
         var source = extension == ".cs" ? Read(file) : "";

@@ -113,6 +113,8 @@ public sealed class AppUpSpecs
         var folder = LabProcess.NewFolder();
         await File.WriteAllTextAsync($"{folder}/broken.cs", "return Missing();");
         await Refused("does not build: .*error CS0103", "--app", $"{folder}/broken.cs");
+        File.CreateSymbolicLink($"{folder}/link", "gone");
+        await Refused("link is a link to gone: --app needs", "--app", $"{folder}/link");
         Directory.Delete(folder, recursive: true);
     }
 
