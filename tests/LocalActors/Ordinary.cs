@@ -89,26 +89,32 @@ public static class Ordinary
     public static void A_finalizer_with_a_monitor_changes_no_step()
     {
         var monitor = new object();
-        SlowFinalizer.Contend(work =>
+        SlowFinalizer.Contend(Hold);
+        SlowFinalizer.Queue(Hold);
+
+        void Hold(Action work)
         {
             lock (monitor)
             {
                 work();
             }
-        });
+        }
     }
 
     /// <inheritdoc cref="A_finalizer_with_a_monitor_changes_no_step"/>
     public static void A_finalizer_with_a_lock_changes_no_step()
     {
         var gate = new Lock();
-        SlowFinalizer.Contend(work =>
+        SlowFinalizer.Contend(Hold);
+        SlowFinalizer.Queue(Hold);
+
+        void Hold(Action work)
         {
             lock (gate)
             {
                 work();
             }
-        });
+        }
     }
 }
 

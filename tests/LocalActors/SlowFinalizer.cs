@@ -28,6 +28,26 @@ internal sealed class SlowFinalizer(Action<Action> hold, StrongBox<bool> isInsid
         hold(() => Assert.Equal(TimeSpan.Zero, watch.Elapsed));
     }
 
+    /// <summary>Lets go of a lock that both a finalizer and a task wait for, and requires that the task gets it on time.</summary>
+    /// <inheritdoc cref="Contend"/>
+    public static void Queue(Action<Action> hold)
+    {
+        var (isInside, watch, waiter) = (new StrongBox<bool>(), Stopwatch.StartNew(), Task.CompletedTask);
+        hold(() =>
+        {
+            Drop(hold, isInside);
+            GC.Collect(1);
+            for (var turn = 0; turn < 2_000; turn++)
+            {
+                Thread.Yield(); // real time, for the finalizer to be the first in the queue
+            }
+
+            waiter = Task.Run(() => hold(() => Assert.Equal(1, (int)watch.Elapsed.TotalSeconds)));
+            Thread.Sleep(1_000);
+        });
+        waiter.Wait();
+    }
+
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void Drop(Action<Action> hold, StrongBox<bool> isInside) => _ = new SlowFinalizer(hold, isInside);
 }

@@ -16,9 +16,6 @@ internal sealed partial class World
     /// <summary>The threads in <c>Monitor.Wait</c>, oldest first.</summary>
     public List<Sleeper> Sleepers { get; } = [];
 
-    /// <summary>Each <see cref="Lock"/> that threads wait for, once for each of them.</summary>
-    public List<object> Wanted { get; } = [];
-
     /// <summary>Whether another thread of the run has this monitor or <see cref="Lock"/>.</summary>
     public bool IsHeld(object gate) => _strands.Exists(strand => strand != _strand && strand.Holds(gate));
 

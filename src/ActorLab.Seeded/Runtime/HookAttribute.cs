@@ -14,7 +14,7 @@ internal sealed class HookAttribute(string type, string method) : Attribute
     public const string Table = "System.SeededHooks";
 
     public static IEnumerable<(MethodInfo Stand, HookAttribute Hook)> All =>
-        from owner in new[] { typeof(TimeHooks), typeof(WaitHooks), typeof(ProcessHooks), typeof(EscapeHooks) }
+        from owner in new[] { typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ProcessHooks), typeof(EscapeHooks) }
         from stand in owner.GetMethods(BindingFlags.Static | BindingFlags.NonPublic).OrderBy(one => one.Name, StringComparer.Ordinal)
         let hook = stand.GetCustomAttribute<HookAttribute>()
         where hook is not null
@@ -25,9 +25,6 @@ internal sealed class HookAttribute(string type, string method) : Attribute
     public string Method => method;
 
     public string Assembly { get; init; } = CoreLibrary;
-
-    /// <summary>Whether it only hears of the call and returns nothing. .NET's own code then runs after it.</summary>
-    public bool Listens { get; init; }
 
     public override string ToString() => $"{Type}.{Method}";
 }

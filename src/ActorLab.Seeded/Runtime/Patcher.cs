@@ -28,8 +28,7 @@ internal static class Patcher
             isOn.CustomAttributes.Add(new CustomAttribute(Find(core, "System.ThreadStaticAttribute", ".ctor()")));
             foreach (var (name, hook) in hooks)
             {
-                var pointer = AddField(table, name, core.TypeSystem.IntPtr);
-                Divert(Find(modules[hook.Assembly], hook.Type, hook.Method), isOn, pointer, hook.Listens);
+                Divert(Find(modules[hook.Assembly], hook.Type, hook.Method), isOn, AddField(table, name, core.TypeSystem.IntPtr));
             }
 
             // The order of immutable sets and maps follows these.
@@ -62,13 +61,11 @@ internal static class Patcher
     private static void Fix(MethodDefinition method, Instruction value) =>
         method.Body = new MethodBody(method) { Instructions = { value, Instruction.Create(OpCodes.Ret) } };
 
-    /// <summary>
-    /// Puts <c>if (IsOn) return pointer(this, arguments);</c> before the method's code. A listener gets no <c>return</c>.
-    /// </summary>
-    private static void Divert(MethodDefinition method, FieldReference isOn, FieldReference pointer, bool listens)
+    /// <summary>Puts <c>if (IsOn) return pointer(this, arguments);</c> before the method's code.</summary>
+    private static void Divert(MethodDefinition method, FieldReference isOn, FieldReference pointer)
     {
         var (il, module, original) = (method.Body.GetILProcessor(), method.Module, method.Body.Instructions[0]);
-        var site = new CallSite(listens ? module.TypeSystem.Void : method.ReturnType);
+        var site = new CallSite(method.ReturnType);
         List<Instruction> code = [il.Create(OpCodes.Ldsfld, module.ImportReference(isOn)), il.Create(OpCodes.Brfalse, original)];
         if (method.HasThis)
         {
@@ -82,8 +79,7 @@ internal static class Patcher
             site.Parameters.Add(new ParameterDefinition(parameter.ParameterType));
         }
 
-        code.AddRange([il.Create(OpCodes.Ldsfld, module.ImportReference(pointer)), il.Create(OpCodes.Calli, site)]);
-        code.Add(il.Create(listens ? OpCodes.Nop : OpCodes.Ret));
+        code.AddRange([il.Create(OpCodes.Ldsfld, module.ImportReference(pointer)), il.Create(OpCodes.Calli, site), il.Create(OpCodes.Ret)]);
         code.ForEach(instruction => il.InsertBefore(original, instruction));
     }
 }

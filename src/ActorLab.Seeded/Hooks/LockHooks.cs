@@ -1,0 +1,67 @@
+using System.Runtime.CompilerServices;
+
+namespace ActorLab.Seeded;
+
+/// <summary>
+/// Taking a monitor or a <see cref="Lock"/> that is not free. If a thread of the run has it, that is a blocking wait. A thread outside,
+/// such as the finalizer's, is waited for in real time and within the step, however long it takes, so it changes nothing in the run.
+/// </summary>
+internal static class LockHooks
+{
+    private static readonly Kind Monitors = new(Monitor.TryEnter, Monitor.Exit);
+    private static readonly Kind Locks = new((gate, millis) => ((Lock)gate).TryEnter(millis), gate => ((Lock)gate).Exit());
+
+    [Hook("System.Threading.Monitor", "Enter_Slowpath(Object)")]
+    internal static void EnterMonitor(object gate) => Monitors.Enter(gate, Timeout.Infinite);
+
+    [Hook("System.Threading.Monitor", "TryEnter_Slowpath(Object,Int32)")]
+    internal static bool TryEnterMonitor(object gate, int millis) => Monitors.Enter(gate, millis);
+
+    [Hook("System.Threading.Lock", "TryEnterSlow(Int32,ThreadId)")]
+    internal static ThreadId TryEnterLock(object gate, int millis, ThreadId caller) =>
+        Locks.Enter(gate, millis) ? new(OwnerOf((Lock)gate)) : default;
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_owningThreadId")]
+    private static extern ref uint OwnerOf(Lock gate);
+
+    /// <summary>Has the layout of .NET's private type of this name. Zero is no thread.</summary>
+    internal readonly record struct ThreadId(uint Id);
+
+    private sealed class Kind(Func<object, int, bool> tryEnter, Action<object> exit)
+    {
+        public bool Enter(object gate, int millis)
+        {
+            var (world, began) = (World.Current, World.Current.Now);
+            while (!Take(gate))
+            {
+                var left = millis == Timeout.Infinite ? millis : Math.Max(0, millis - (int)(world.Now - began).TotalMilliseconds);
+                if (left == 0 || !AwaitFree(gate, left))
+                {
+                    return false;
+                }
+            }
+
+            return true;
+        }
+
+        private bool AwaitFree(object gate, int millis) => World.Current.Block(
+            () =>
+            {
+                var isFree = Take(gate);
+                if (isFree)
+                {
+                    exit(gate);
+                }
+
+                return isFree;
+            },
+            millis);
+
+        /// <returns>False if another thread of the run has it.</returns>
+        private bool Take(object gate)
+        {
+            using var outside = new Hooks.Off();
+            return tryEnter(gate, 0) || (!World.Current.IsHeld(gate) && tryEnter(gate, Timeout.Infinite));
+        }
+    }
+}
