@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -243,8 +244,9 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
         {
             throw new NodeSilent($"{node} did not answer within {Durations.Format(limit)}: is it paused, or busy?");
         }
-        catch (Exception e) when (e is HttpRequestException or IOException)
+        catch (Exception e) when (e is HttpRequestException or IOException or SocketException)
         {
+            // HttpClient does not wrap the error of a connection that is reset as soon as it is made.
             throw new NodeSilent($"{node} does not answer on its control port: is it down, or still starting?")
             {
                 NeverAsked = e is HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError },

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using ActorLab.Core;
 using Google.Protobuf;
 
@@ -42,9 +43,9 @@ internal sealed class OtlpDeliveries() : DelegatingHandler(new SocketsHttpHandle
             Count(response, await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false));
             return response;
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
+        catch (Exception e) when (e is HttpRequestException or SocketException or OperationCanceledException)
         {
-            Lose(e is HttpRequestException ? e.GetBaseException().Message : "no answer in time");
+            Lose(e is OperationCanceledException ? "no answer in time" : e.GetBaseException().Message);
             throw;
         }
     }

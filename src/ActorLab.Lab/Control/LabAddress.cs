@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -75,7 +76,8 @@ internal sealed record LabAddress(int Port, string TokenFile)
         {
             return await ask(http, stopped).ConfigureAwait(false);
         }
-        catch (Exception e) when (e is HttpRequestException or JsonException or OperationCanceledException && !stopped.IsCancellationRequested)
+        catch (Exception e) when (e is HttpRequestException or SocketException or JsonException or OperationCanceledException
+            && !stopped.IsCancellationRequested)
         {
             throw new CommandFailed($"No lab answers on port {Port} ({e.Message}).");
         }

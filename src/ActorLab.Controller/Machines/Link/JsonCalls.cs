@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Cluster;
@@ -61,7 +62,8 @@ internal static class JsonCalls
             return await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<T>(Options, limited.Token).ConfigureAwait(false)
                 ?? throw new JsonException("The answer is empty.");
         }
-        catch (Exception e) when (e is HttpRequestException or IOException or JsonException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception e) when (e is HttpRequestException or IOException or SocketException or JsonException
+            or OperationCanceledException or ObjectDisposedException)
         {
             stopped.ThrowIfCancellationRequested();
             throw new MachineSilent(e);
