@@ -20,8 +20,7 @@ public sealed class LinkTests
 
         await Both(cluster, OneWay.WithCuts([]));
         await Eventually.True(() => Hears(cluster, "n2", "n1"), "probes observe the healing");
-        await SendUntilHeard(cluster, "healed");
-        Assert.Equal(["healed"], cluster.State("n2").Copied.Distinct());
+        await OnlyNewMessagesArrive(cluster);
     }
 
     [Fact]
@@ -51,9 +50,7 @@ public sealed class LinkTests
         Assert.Equal(2, cluster["n1"].Trace.Read(-1, 100).Count(happening => happening.Kind == TraceKind.Drop));
         await Both(cluster, plan.WithCuts([]));
         await Eventually.True(() => Hears(cluster, "n2", "n1"), "the link heals");
-        await SendUntilHeard(cluster, "heard");
-        Assert.Equal(["heard"], cluster.State("n2").Copied.Distinct());
-        Assert.Equal(["heard"], cluster.State("n2").Hinted.Distinct());
+        await OnlyNewMessagesArrive(cluster);
     }
 
     [Fact]
@@ -73,17 +70,22 @@ public sealed class LinkTests
     private static Task Connected(ToyCluster cluster) =>
         Eventually.True(() => Hears(cluster, "n1", "n2") && Hears(cluster, "n2", "n1"), "the nodes are connected");
 
-    /// <summary>From n1 to n2. After a healing either end may still redial, which loses what is under way.</summary>
-    private static Task SendUntilHeard(ToyCluster cluster, string text)
+    /// <summary>From n1 to n2, each at most once. It may take several: after a healing, a redial loses what is under way.</summary>
+    private static async Task OnlyNewMessagesArrive(ToyCluster cluster)
     {
-        Task sent = Task.CompletedTask;
-        return Eventually.True(
+        var (count, sent) = (0, Task.CompletedTask);
+        await Eventually.True(
             () =>
             {
-                sent = sent.IsCompleted ? cluster.Put("n1", text) : sent;
-                return cluster.State("n2") is var heard && heard.Copied.Contains(text) && heard.Hinted.Contains(text);
+                sent = sent.IsCompleted ? cluster.Put("n1", $"new {++count}") : sent;
+                return cluster.State("n2") is { Copied.IsEmpty: false, Hinted.IsEmpty: false };
             },
             "the healed link carries");
+        await sent;
+        var heard = cluster.State("n2");
+        Assert.All(heard.Copied.Concat(heard.Hinted), text => Assert.StartsWith("new ", text, StringComparison.Ordinal));
+        Assert.Distinct(heard.Copied);
+        Assert.Distinct(heard.Hinted);
     }
 
     private static async Task Both(ToyCluster cluster, FaultPlan plan)
