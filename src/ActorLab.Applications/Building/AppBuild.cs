@@ -30,7 +30,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         if (extension is not (".cs" or ".csproj" or ".fsproj" or ".vbproj"))
         {
             var dll = extension is ".dll" ? file : extension is ".exe" ? Path.ChangeExtension(file, ".dll") : $"{file}.dll";
-            return !File.Exists(dll) && new FileInfo(file).LinkTarget is { } target
+            return !IsProgram(dll) && new FileInfo(file).LinkTarget is { } target
                 ? throw new BadInput($"{SafeText.Shorten(path, 200)} is a link to {SafeText.Shorten(target, 200)}: "
                     + "--app needs a project, its folder, a built dll or a .cs file.")
                 : new(RequireProgram(dll), false);
@@ -67,7 +67,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
 
     /// <exception cref="BadInput">It is a library, or not .NET's.</exception>
     public static string RequireProgram(string library) =>
-        File.Exists(library) && File.Exists(Path.ChangeExtension(library, ".runtimeconfig.json"))
+        IsProgram(library)
             ? library
             : throw new BadInput($"{Path.GetFileName(library)} is not a .NET program with its runtimeconfig.json beside it: "
                 + "name the project that has the Main method.");
@@ -201,4 +201,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
             process.Kill(entireProcessTree: true);
         }
     }
+
+    private static bool IsProgram(string library) =>
+        File.Exists(library) && File.Exists(Path.ChangeExtension(library, ".runtimeconfig.json"));
 }

@@ -115,6 +115,8 @@ public sealed class AppUpSpecs
         await Refused("does not build: .*error CS0103", "--app", $"{folder}/broken.cs");
         File.CreateSymbolicLink($"{folder}/link", "gone");
         await Refused("link is a link to gone: --app needs", "--app", $"{folder}/link");
+        File.CreateSymbolicLink($"{folder}/link.dll", "gone");
+        await Refused("link.dll is a link to gone: --app needs", "--app", $"{folder}/link.dll");
         Directory.Delete(folder, recursive: true);
     }
 
