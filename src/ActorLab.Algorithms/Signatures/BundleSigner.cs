@@ -22,8 +22,9 @@ internal sealed class BundleSigner(Signer own, PublicKeys keys)
     /// <summary>As in RFC 6962, section 2.1, a first byte keeps an inner node from passing for a message.</summary>
     private const byte Leaf = 0, Inner = 1;
 
-    // The messages of a bundle share one verification. It is a pure function, so no role can notice the cache.
+    // The messages of a bundle share one verification and most inner nodes. Both are pure functions, so no role can notice the caches.
     private readonly Verified?[] _remembered = new Verified?[MaxRemembered];
+    private readonly InnerNode?[] _innerNodes = new InnerNode?[MaxRemembered];
 
     /// <summary>The signature of each message, in their order.</summary>
     public Seq<string> Sign(IReadOnlyList<object> messages)
@@ -77,7 +78,7 @@ internal sealed class BundleSigner(Signer own, PublicKeys keys)
         (node == own.Node && signature == own.Sign(message)) || keys.IsGood(node, message, signature);
 
     /// <summary>The root over these leaves. Each level adds a step to the paths below it.</summary>
-    private static byte[] HashOf(ReadOnlySpan<byte[]> leaves, Span<string> paths)
+    private byte[] HashOf(ReadOnlySpan<byte[]> leaves, Span<string> paths)
     {
         if (leaves.Length == 1)
         {
@@ -97,10 +98,18 @@ internal sealed class BundleSigner(Signer own, PublicKeys keys)
 
     private static byte[] LeafOf(object message) => SHA256.HashData([Leaf, .. Canonical.Bytes(message)]);
 
-    private static byte[] InnerOf(ReadOnlySpan<byte> left, ReadOnlySpan<byte> right) => SHA256.HashData([Inner, .. left, .. right]);
+    private byte[] InnerOf(ReadOnlySpan<byte> left, ReadOnlySpan<byte> right)
+    {
+        ref var slot = ref _innerNodes[left[0] % MaxRemembered];
+        return slot is { } known && left.SequenceEqual(known.Left) && right.SequenceEqual(known.Right)
+            ? known.Hash
+            : (slot = new InnerNode([.. left], [.. right], SHA256.HashData([Inner, .. left, .. right]))).Hash;
+    }
 
     /// <summary>What is signed. The canonical form begins with the name of the type, so no message can pass for it.</summary>
     private sealed record Root(string Hash);
+
+    private sealed record InnerNode(byte[] Left, byte[] Right, byte[] Hash);
 
     private sealed record Verified(NodeId Node, Root Root, string Signature);
 }

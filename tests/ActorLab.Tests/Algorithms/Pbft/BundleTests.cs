@@ -38,6 +38,19 @@ public sealed class BundleTests
         }
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_remembered_inner_node_vouches_for_no_other_child(int side)
+    {
+        var request = Together(2, "a")[side];
+        for (var timestamp = 1_000; timestamp < 1_400; timestamp++) // enough for some to land on the genuine one's place in the cache
+        {
+            Assert.True(_cast[3].Verifies(request));
+            Assert.False(_cast[3].Verifies(request with { Timestamp = timestamp }));
+        }
+    }
+
     [Fact]
     public void A_bundle_with_one_forged_request_or_too_many_changes_nothing()
     {
