@@ -6,10 +6,10 @@ namespace ActorLab.Checking;
 /// <summary>Makes items on a thread of its own while those before them are used.</summary>
 internal static class ReadAhead
 {
-    private const int BatchSize = 512;
+    private const int BatchSize = 256;
 
-    /// <summary>So many batches wait at most.</summary>
-    private const int MaxWaiting = 8;
+    /// <summary>So many batches wait at most. Each garbage collection copies all that wait.</summary>
+    private const int MaxWaiting = 4;
 
     /// <summary>The same items. What making them throws comes after the last one before it.</summary>
     public static IEnumerable<T> Of<T>(IEnumerable<T> items)
