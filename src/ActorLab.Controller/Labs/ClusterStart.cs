@@ -29,6 +29,9 @@ internal sealed class ClusterStart(LabParts lab)
     /// <summary>Whether the lab's folder goes with a start that failed, so that nobody can look into its logs.</summary>
     public bool IsTemporary { get; init; }
 
+    /// <summary>Work that the nodes do not depend on. It is done once, while their processes start.</summary>
+    public Func<Task>? Meanwhile { get; init; }
+
     /// <exception cref="CommandFailed">A node ended, or there was no leader within 90 s.</exception>
     public async Task Run(Action<LaunchProgress> show, CancellationToken stopped)
     {
@@ -40,6 +43,11 @@ internal sealed class ClusterStart(LabParts lab)
             {
                 stopped.ThrowIfCancellationRequested();
                 await lab.Supervisor.Start(node).ConfigureAwait(false);
+            }
+
+            if (attempt == 1 && Meanwhile is not null)
+            {
+                await Meanwhile().ConfigureAwait(false);
             }
 
             if (await WaitUntilReady(show, stopped).ConfigureAwait(false) is not { } ended)

@@ -15,9 +15,12 @@ public sealed class LaunchSequence(LabContext lab)
     /// </summary>
     public bool MajorityIsEnough { get; init; }
 
+    /// <inheritdoc cref="ClusterStart.Meanwhile" />
+    internal Func<Task>? Meanwhile { get; init; }
+
     /// <exception cref="CommandFailed">A node ended, or there was no leader within 90 s.</exception>
     public Task Run(Action<LaunchProgress> show, CancellationToken stopped) =>
-        new ClusterStart(lab.Parts) { MajorityIsEnough = MajorityIsEnough }.Run(show, stopped);
+        new ClusterStart(lab.Parts) { MajorityIsEnough = MajorityIsEnough, Meanwhile = Meanwhile }.Run(show, stopped);
 
     /// <summary>Runs until it is stopped: sees to it that the running nodes are in one Akka cluster, and never in two.</summary>
     public static Task WatchJoins(LabContext lab, CancellationToken stopped) => new ClusterKeeper(lab.Parts).Run(stopped);

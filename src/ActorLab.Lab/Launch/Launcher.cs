@@ -120,7 +120,14 @@ public static class Launcher
         });
         log.Information("Lab of {Shape} that runs {Run} in process {Pid}, console on port {Port}", options.Shape,
             lab.Bin?.Name ?? string.Join(", ", options.Run), Environment.ProcessId, console.Port);
-        await console.Open(lab, token.Text, signals.Stop).ConfigureAwait(false);
+
+        // The console builds every algorithm, and the lab's own nodes on this machine need not wait for that.
+        var nodesGoFirst = lab.HasRoles && options.Machines is null;
+        if (!nodesGoFirst)
+        {
+            await OpenConsole().ConfigureAwait(false);
+        }
+
         if (options.Machines is not null)
         {
             await new MachineGathering(lab.Machines, folder, lab.Setup, lab.Supervisor, lab.Options, view)
@@ -128,9 +135,10 @@ public static class Launcher
         }
 
         var watch = Stopwatch.StartNew();
+        var launch = new LaunchSequence(lab) { MajorityIsEnough = interactive, Meanwhile = nodesGoFirst ? OpenConsole : null };
         await (lab.Bin is { } bin
             ? bin.Launch(mishap => Tell(view, log, mishap.Sentence, Tone.Warn), signals.Token)
-            : view.Launching(show => new LaunchSequence(lab) { MajorityIsEnough = interactive }.Run(show, signals.Token)))
+            : view.Launching(show => launch.Run(show, signals.Token)))
             .ConfigureAwait(false);
         folder.Update(run => run with { State = LabState.Ready });
         log.Information("Ready after {Seconds:0.0} s", watch.Elapsed.TotalSeconds);
@@ -148,6 +156,8 @@ public static class Launcher
         signals.Stop();
         await upkeep.ConfigureAwait(false);
         return ExitCode.Success;
+
+        Task OpenConsole() => console.Open(lab, token.Text, signals.Stop);
     }
 
     private static void ShowOverrides(ILaunchView view, AgentReports reports)
