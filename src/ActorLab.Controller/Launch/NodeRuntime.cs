@@ -21,6 +21,9 @@ internal static class NodeRuntime
 
         // Otherwise .NET maps its code a second time for each write to it, which takes a tenth of a node's start.
         start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
+
+        // Otherwise .NET compiles each hot method twice, first to profile it. A node has thousands, and is slow until that is done.
+        start.Environment.TryAdd("DOTNET_TieredPGO", "0");
         if (isBrief)
         {
             // In hexadecimal: .NET counts no calls for 17 minutes, so it compiles no method a second time.

@@ -14,6 +14,7 @@ public sealed class SurroundingsSpecs
                 start.WorkingDirectory = project;
                 start.Environment["Kestrel__Endpoints__Web__Url"] = "no address";
                 start.Environment["DOTNET_gcConcurrent"] = "0";
+                start.Environment.Remove("DOTNET_TieredPGO");
             },
             "--nodes=1", "--store=memory"))
         {
@@ -22,6 +23,7 @@ public sealed class SurroundingsSpecs
             {
                 var variables = (await File.ReadAllTextAsync($"/proc/{node}/environ")).Split('\0').Where(one => one.StartsWith("DOTNET_", StringComparison.Ordinal));
                 Assert.Contains("DOTNET_gcConcurrent=0", variables);
+                Assert.Contains("DOTNET_TieredPGO=0", variables);
                 var runtime = await File.ReadAllTextAsync($"{new FileInfo($"/proc/{node}/exe").LinkTarget}.runtimeconfig.json");
                 Assert.Contains("\"System.GC.LOHThreshold\": 1048576", runtime, StringComparison.Ordinal);
             }
