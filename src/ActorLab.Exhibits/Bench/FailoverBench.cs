@@ -55,16 +55,17 @@ internal static class FailoverBench
         var leader = await target.Leader(stopped).ConfigureAwait(false);
         var followers = target.Members.Where(member => member != leader).ToList();
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        var killedAt = long.MaxValue;
+        var deadAt = long.MaxValue;
         var first = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
         var warm = new CountdownEvent(Writers);
         var writers = Enumerable.Range(0, Writers)
             .Select(i => Task.Run(() => Write(target, followers[i % followers.Count], $"failover-{i}", Acknowledged, over.Token), stopped)).ToList();
         await Task.Run(() => warm.Wait(over.Token), stopped).ConfigureAwait(false);
 
-        // Writes that were begun before the kill may still be answered by it; only what began afterwards counts.
-        Interlocked.Exchange(ref killedAt, Stopwatch.GetTimestamp());
+        // The leader answers until the signal reaches it, so only writes that begin after its exit count.
+        var killedAt = Stopwatch.GetTimestamp();
         await target.Kill(leader).ConfigureAwait(false);
+        Interlocked.Exchange(ref deadAt, Stopwatch.GetTimestamp());
         var end = await first.Task.WaitAsync(Settle, stopped).ConfigureAwait(false);
         await over.CancelAsync().ConfigureAwait(false);
         await Task.WhenAll(writers).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -79,7 +80,7 @@ internal static class FailoverBench
                 warm.Signal();
             }
 
-            if (began > Interlocked.Read(ref killedAt))
+            if (began > Interlocked.Read(ref deadAt))
             {
                 first.TrySetResult(Stopwatch.GetTimestamp());
             }
