@@ -22,7 +22,11 @@ internal static class AppNemesis
     /// <param name="time">None strikes after this.</param>
     /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
     /// <exception cref="BadInput">The list makes no sense for an application.</exception>
-    public static FaultPlan Draw(string faults, Set<NodeId> nodes, long seed, TimeSpan time, TimeSpan patience)
+    public static FaultPlan Draw(string faults, Set<NodeId> nodes, long seed, TimeSpan time, TimeSpan patience) => faults == "none"
+        ? FaultPlan.None
+        : RealTimeNemesis.WithAFault(seed, time, derived => DrawOnce(faults, nodes, derived, time, patience));
+
+    private static FaultPlan DrawOnce(string faults, Set<NodeId> nodes, long seed, TimeSpan time, TimeSpan patience)
     {
         var usual = UsualFor(time, patience);
         var parts = faults.Split(',').Select(part => part.Trim())

@@ -99,7 +99,8 @@ internal sealed class KeyLog(string key, PlainFindings findings)
     /// A message that nobody polled is lost if a later one was polled, or if a client read to the end after it was acknowledged.
     /// </summary>
     /// <param name="atEnd">A final poll that found nothing more in this log.</param>
-    public void FindLost(PlainOperation? atEnd)
+    /// <param name="failedFinal">A final poll that did not succeed.</param>
+    public void FindLost(PlainOperation? atEnd, PlainOperation? failedFinal)
     {
         Slot? later = null;
         foreach (var slot in Enumerable.Reverse(Offsets).Select(offset => _slots[offset]))
@@ -117,6 +118,11 @@ internal sealed class KeyLog(string key, PlainFindings findings)
             {
                 Fault("lost", "unseen", last,
                     () => $"{Lost(slot)}, but {last.Who} polled to the end without finding it.", slot.By);
+            }
+            else if (failedFinal is { } failed)
+            {
+                findings.Count("unseen", new Edn.Atom(key), slot.By.Place);
+                findings.Unconfirmed(failed, $"message {slot.Message} of {Name}");
             }
             else if (findings.Minds("unseen", usually: false))
             {

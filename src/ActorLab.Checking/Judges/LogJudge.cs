@@ -38,9 +38,11 @@ internal sealed class LogJudge() : PlainJudge(
 
         FollowClients(operations, logs);
         var (lastPoll, assigned) = LastFinalPoll(operations);
+        var failedFinal = operations.Where(one => one is { F: "poll", IsOk: false, Call.IsFinal: true })
+            .Select(one => (PlainOperation?)one).LastOrDefault();
         foreach (var (key, log) in logs)
         {
-            log.FindLost(assigned.Contains(key) ? lastPoll : null);
+            log.FindLost(assigned.Contains(key) ? lastPoll : null, failedFinal);
         }
 
         findings.Judged(findings["polled"] + findings["lost"] + findings["overwritten"] + findings["reordered"] > 0 ? answered.Count() : 0);

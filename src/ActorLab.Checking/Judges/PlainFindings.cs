@@ -9,6 +9,7 @@ internal sealed class PlainFindings(PlainOptions options)
     private readonly Dictionary<string, double> _figures = [];
     private readonly List<PlainCase> _cases = [];
     private (long At, string Sentence, Seq<int> Proof)? _first;
+    private (long At, string Sentence, Seq<int> Proof)? _unconfirmed;
     private string? _doubt;
     private string? _key;
     private long _judged;
@@ -83,8 +84,23 @@ internal sealed class PlainFindings(PlainOptions options)
         }
     }
 
+    /// <summary>Records that something was not seen, because the final read that should have shown it did not succeed.</summary>
+    /// <param name="read">That read.</param>
+    /// <param name="what">Such as <c>element 4</c>.</param>
+    public void Unconfirmed(PlainOperation read, string what)
+    {
+        var ending = read.HasFailed || read.Operation.Reply is not null ? "failed" : "had no answer";
+        var sentence = $"The final {read.F} by {read.Who} {ending}, so {what} could not be confirmed. {read.Operation.Reason}".TrimEnd();
+        Doubt(sentence);
+        if (options.UnconfirmedBreaks)
+        {
+            _unconfirmed ??= (TimeOf(read), OfKey($"{sentence} Maelstrom counts that as invalid."), [read.Place]);
+        }
+    }
+
     public HistoryVerdict VerdictOf(string judge, (string Holds, string Lacks) sentences)
     {
+        _first ??= _unconfirmed;
         if (_keys > 1)
         {
             Count("keys", _keys);

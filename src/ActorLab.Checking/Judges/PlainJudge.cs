@@ -26,6 +26,9 @@ public sealed record PlainOptions
     /// <summary>Whether the last read of a set decides what is lost even if there are final reads, as in Jepsen.</summary>
     internal bool LastReadDecides { get; init; }
 
+    /// <summary>Whether a write that is unseen only because the final reads failed breaks the history, as it does in Maelstrom.</summary>
+    internal bool UnconfirmedBreaks { get; init; }
+
     /// <summary>Whether to fill <see cref="HistoryVerdict.Cases"/>.</summary>
     internal bool KeepsCases { get; init; }
 }

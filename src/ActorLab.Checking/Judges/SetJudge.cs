@@ -39,15 +39,18 @@ internal sealed class SetJudge() : PlainJudge(
             SeePacked(elements, reads, deciding, findings);
         }
 
+        // If no final read succeeded, the last read is from before the replicas had time to settle.
+        var finals = operations.FindAll(one => one is { F: "read", Call.IsFinal: true });
+        PlainOperation? failedFinal = finals.Count > 0 && !finals.Exists(read => read.IsOk) ? finals[^1] : null;
         var stable = findings["stable"];
         foreach (var element in elements.Values)
         {
-            Classify(element, reads, deciding, findings);
+            Classify(element, reads, deciding, failedFinal, findings);
         }
 
         findings.Count("reads", reads.Count);
         findings.Judged(findings["stable"] > stable || elements.Values.Any(element => element.IsWrong) ? reads.Count : 0);
-        if (hasFinal && deciding.Count == 0)
+        if (failedFinal is not null && !findings.Options.UnconfirmedBreaks)
         {
             findings.Doubt("No final read was answered, so it is not known whether elements were lost.");
         }
@@ -149,7 +152,8 @@ internal sealed class SetJudge() : PlainJudge(
         return null;
     }
 
-    private static void Classify(SetElement element, List<PlainOperation> reads, List<PlainOperation> deciding, PlainFindings findings)
+    private static void Classify(
+        SetElement element, List<PlainOperation> reads, List<PlainOperation> deciding, PlainOperation? failedFinal, PlainFindings findings)
     {
         findings.Count("doubled", element.DoubledBy is null ? 0 : 1);
         if (element.DoubledBy is { } twice && findings.Minds("doubled", usually: false) && findings.IsFirst(twice))
@@ -161,7 +165,11 @@ internal sealed class SetJudge() : PlainJudge(
         if (element.DecidingRun < deciding.Count && deciding[element.DecidingRun].Start > element.KnownAt)
         {
             findings.Count("lost", element.Value);
-            if (findings.Minds("lost"))
+            if (failedFinal is { } final)
+            {
+                findings.Unconfirmed(final, $"element {element.Value.Brief()}");
+            }
+            else if (findings.Minds("lost"))
             {
                 Lacks(deciding[element.DecidingRun], deciding[0].Call.IsFinal ? "The final read" : "The last read", "is lost");
             }

@@ -101,8 +101,8 @@ internal sealed class ClusterStart(LabParts lab)
             {
                 await lab.Supervisor.KillAll().ConfigureAwait(false);
                 throw new CommandFailed(lab.Options.Programs is not null
-                    ? $"The application was not ready within {Durations.Format(Limit)}: {progress.Missing}. "
-                        + $"What it printed is in {Path.Combine(lab.Folder.Root, LabFiles.Output)}."
+                    ? $"The application was not ready within {Durations.Format(Limit)}: {progress.Missing}."
+                        + IfKept($"What it printed is in {Path.Combine(lab.Folder.Root, LabFiles.Output)}.")
                     : $"The lab was not ready within {Durations.Format(Limit)}: {progress.Missing}. This machine may be busy: try again later, or with fewer --nodes."
                     + IfKept($"The nodes' logs are in {Path.Combine(lab.Folder.Root, "n1", "logs")} and so on."));
             }

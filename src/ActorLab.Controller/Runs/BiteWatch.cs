@@ -11,7 +11,11 @@ namespace ActorLab.Lab;
 /// <param name="Fault">In words.</param>
 /// <param name="Effect">What it did, as a clause.</param>
 /// <param name="DidBite">False if nothing was seen to come of it.</param>
-internal sealed record Bite(long From, long To, string Kind, string Fault, string Effect, bool DidBite);
+internal sealed record Bite(long From, long To, string Kind, string Fault, string Effect, bool DidBite)
+{
+    /// <summary>False if it met no process or no write. A cut has struck even if the nodes sent nothing across it.</summary>
+    public bool DidStrike { get; init; } = true;
+}
 
 /// <summary>Passes faults on to the nodes, and looks at the nodes before each, so that it can tell afterwards what each fault did.</summary>
 internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
@@ -97,8 +101,11 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
         };
         var meanwhile = didBite && failed > 0 && kind is ("crash" or "power cut" or "pause" or "partition") ? $"; {Counted.Of(failed, "operation")} failed meanwhile" : "";
         return start.Trouble is { } trouble
-            ? new Bite(start.At, end.At, kind, WordsOf(action), $"could not strike: {trouble}", DidBite: false)
-            : new Bite(start.At, end.At, kind, WordsOf(action), effect + meanwhile, didBite);
+            ? new Bite(start.At, end.At, kind, WordsOf(action), $"could not strike: {trouble}", DidBite: false) { DidStrike = false }
+            : new Bite(start.At, end.At, kind, WordsOf(action), effect + meanwhile, didBite)
+            {
+                DidStrike = didBite || kind is "partition" or "slow" or "messages" or "clock" or "other",
+            };
 
         (string, string, bool) Stopping(string kind, string verb, NodeId node) => before.Running.Contains(node)
             ? (kind, $"{verb} {node}{(node == before.Leader ? ", the leader" : "")}", true)

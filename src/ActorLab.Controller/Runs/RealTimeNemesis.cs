@@ -9,6 +9,8 @@ namespace ActorLab.Lab;
 /// </summary>
 internal static class RealTimeNemesis
 {
+    private const int MaxDraws = 100;
+
     public static readonly Seq<string> KindsByTurns = ["partition", "kill", "pause"];
 
     /// <param name="nodes">Whom the faults strike.</param>
@@ -40,6 +42,18 @@ internal static class RealTimeNemesis
                     .Select(fault => new ScriptedFault(TimeSpan.FromMilliseconds((long)fault.At.TotalMilliseconds), ForProcesses(fault.Action))),
             ],
         };
+    }
+
+    /// <summary>
+    /// The seed's own plan if it has a fault, and otherwise the first that has one among the plans of seeds derived from it. A fault in the
+    /// last moments does not count, because the run may end before it strikes.
+    /// </summary>
+    /// <returns>The seed's own plan if none has a fault, as with partitions of a single node.</returns>
+    public static FaultPlan WithAFault(long seed, TimeSpan time, Func<long, FaultPlan> draw)
+    {
+        var latest = time - TimeSpan.FromSeconds(Math.Min(1, time.TotalSeconds / 4));
+        return Enumerable.Range(0, MaxDraws).Select(attempt => draw(seed ^ ((long)attempt << 48)))
+            .FirstOrDefault(plan => FaultSpans.FaultsOf(plan).Any(fault => fault.At < latest)) ?? draw(seed);
     }
 
     /// <summary>One kind of fault and its repair by turns, as Jepsen schedules them. The first strikes in the first half of the time.</summary>

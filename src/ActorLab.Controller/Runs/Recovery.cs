@@ -21,6 +21,9 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>Why each node's last probe did not succeed; empty if the history has all operations.</summary>
+    public Map<NodeId, string> Reasons { get; init; } = [];
+
     /// <summary>
     /// Starts the nodes that are down, and waits. A node with clients serves when an operation that began after the faults succeeds there;
     /// another, when it says that it is ready.
@@ -82,7 +85,8 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
         }
 
         var last = history.Operations.LastOrDefault(one => one.Client.Node == late[0] && one.Reason is not ("" or RunClients.Abandoned));
-        var sentence = $"{string.Join(", ", late)} did not serve within {Durations.Format(Limit)}, though all was healed and all processes were up. {last?.Reason}".TrimEnd();
+        var reason = Reasons.FindOr(late[0], last?.Reason ?? "");
+        var sentence = $"{string.Join(", ", late)} did not serve within {Durations.Format(Limit)}, though all was healed and all processes were up. {reason}".TrimEnd();
         return !canAlwaysSucceed && last?.Outcome == Outcome.Failed
             ? Finding(RunVerdict.Undecided, $"{sentence} That may be right, because the planned operations were repeated: give the family a Load.")
             : Finding(history.Operations.Any(one => one.Outcome == Outcome.Ok) ? RunVerdict.Broken : RunVerdict.Undecided, sentence);

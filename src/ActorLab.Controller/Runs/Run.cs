@@ -19,6 +19,9 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
     /// <summary>Strikes more faults, at moments that no plan can know, until it is stopped. Null for none.</summary>
     public Func<IFaultTarget, CancellationToken, Task>? Aimed { get; init; }
 
+    /// <summary>Whether the run is undecided unless a fault strikes.</summary>
+    public bool NeedsFault { get; init; }
+
     /// <summary>Null if the clients go on until the nodes have recovered.</summary>
     public QuietEnd? Quiet { get; init; }
 }
@@ -28,7 +31,11 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
 /// <param name="Settle">The time between the recovery and the last reads.</param>
 /// <param name="ReadLast">Sends the last reads, with the function that it is given; null if there are none.</param>
 internal sealed record QuietEnd(
-    TimeSpan Drain, TimeSpan Settle, Func<Func<Call, Task<HistoryOperation>>, CancellationToken, Task>? ReadLast);
+    TimeSpan Drain, TimeSpan Settle, Func<Func<Call, Task<HistoryOperation>>, CancellationToken, Task>? ReadLast)
+{
+    /// <summary>Whether a <see cref="RecoveryProbe"/> follows. Without one, a node has recovered as soon as its process is ready.</summary>
+    public bool Probes { get; init; }
+}
 
 /// <summary>What came of a run. Times are microseconds since <paramref name="Began"/>.</summary>
 /// <param name="Began">In microseconds since the Unix epoch.</param>
@@ -45,6 +52,11 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     /// <summary>Why it ended before its time, unless a judge had found something; null if it did not.</summary>
     public string? CutShort { get; init; }
 
+    /// <summary>See <see cref="CalmOperations"/>.</summary>
+    public Seq<HistoryOperation> Calm { get; init; }
+
+    public int Unanswered => History.Operations.Count(Silence.IsUnanswered);
+
     /// <summary>The earliest thing that broke. What the processes did is mostly a consequence, so it comes last.</summary>
     public RunFinding? Failure => Findings.Where(one => one.Verdict == RunVerdict.Broken).MinBy(one => (one.Basis == Basis.Nodes, one.At ?? long.MaxValue));
 
@@ -53,7 +65,8 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     /// <summary>The verdict's reason.</summary>
     public string Sentence => Failure is { } failure ? $"{failure.Name}: {failure.Sentence}" : Doubt
         ?? $"{string.Join(", ", Findings.Where(one => one.Verdict == RunVerdict.Holds).Select(one => one.Name))} held "
-        + $"over {Counted.Of(Count(Outcome.Ok), "successful operation")} and {Counted.Of(Faults.Count, "fault")}.";
+        + $"over {Counted.Of(Count(Outcome.Ok), "successful operation")} and {Counted.Of(Faults.Count, "fault")}."
+        + (Unanswered > 0 ? $" {Unanswered:N0} of {Counted.Of(History.Operations.Count, "operation")} had no answer." : "");
 
     /// <summary>Replayed turns are an extra: where they are missing, a judge of the history is enough.</summary>
     private string? Doubt

@@ -59,11 +59,18 @@ internal sealed class Runner
             await EndLoad(Drain).ConfigureAwait(false);
             await (isBroken ? Task.CompletedTask : _run.Quiet is null ? ReadLast(stopped) : Settle(_run.Quiet, stopped))
                 .ConfigureAwait(false);
+            if (recovery is { AllUp: not null } && _run.Quiet is { Probes: true })
+            {
+                _progress("healed; waiting for every node to serve");
+                recovery = await new RecoveryProbe(_run, _clients, healedAt).Await(recovery, stopped).ConfigureAwait(false);
+            }
+
             isWhole = true;
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
             healedAt = healedAt > 0 ? healedAt : _clients.Now;
+            recovery = _run.Quiet is null ? recovery : null; // its processes are up, but none has been seen to serve
         }
         finally
         {
@@ -73,10 +80,14 @@ internal sealed class Runner
         _progress($"judging {Counted.Of(_clients.Count, "operation")}");
         var history = _clients.ToHistory();
         var findings = await Judge(history, recovery, isWhole && recovery is not null, stopped).ConfigureAwait(false);
-        return new RunResult(_clients.Began, history, _bites.Bites(history, _clients.Began), healedAt, recovery, findings)
+        var result = new RunResult(_clients.Began, history, _bites.Bites(history, _clients.Began), healedAt, recovery, findings)
         {
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
         };
+        result = result with { Calm = CalmOperations.Of(result, _run.RecoversWithin) };
+        return isWhole && result.Failure is null
+            ? result with { Findings = [.. findings, .. Silence.Judge(result, _run.NeedsFault)] }
+            : result;
 
         async Task EndLoad(TimeSpan drain)
         {

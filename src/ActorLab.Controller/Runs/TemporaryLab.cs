@@ -40,8 +40,14 @@ internal sealed class TemporaryLab : IAsyncDisposable
     /// <param name="stopped">Ends the start, and leaves nothing behind.</param>
     /// <exception cref="BadInput">A scenario cannot be built for these nodes.</exception>
     /// <exception cref="CommandFailed">A node did not start.</exception>
-    public static async Task<TemporaryLab> Start(
-        ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped)
+    public static Task<TemporaryLab> Start(
+        ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped) =>
+        StartOrSalvage(catalogue, options, prepare, _ => Task.CompletedTask, stopped);
+
+    /// <summary>The same. If the nodes do not come up, <paramref name="salvage"/> can read their logs before those are deleted.</summary>
+    public static async Task<TemporaryLab> StartOrSalvage(
+        ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, Func<LabParts, Task> salvage,
+        CancellationToken stopped)
     {
         var lab = await Assemble(catalogue, options, prepare).ConfigureAwait(false);
         try
@@ -51,6 +57,7 @@ internal sealed class TemporaryLab : IAsyncDisposable
         }
         catch
         {
+            await salvage(lab.Parts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await lab.DisposeAsync().ConfigureAwait(false);
             throw;
         }

@@ -96,7 +96,7 @@ internal static partial class MaelstromSwitches
         var program = parsed.GetValue(ProgramSwitches.Bin) is null
             ? throw new BadInput("lab maelstrom test needs --bin, the program that each node runs.")
             : ProgramSwitches.Read(parsed, NodesOf(parsed))!;
-        program = program with { Arguments = [.. rest, .. program.Arguments] };
+        program = program with { Arguments = [.. rest, .. program.Arguments], Options = program.Options with { IsMaelstrom = true } };
         var seed = parsed.GetValue(Seed) is { } text ? GivenSwitches.SeedOf(text) : Random.Shared.Next(1_000_000);
         var time = TimeSpan.FromSeconds(ProgramSwitches.Whole(parsed, TimeLimit, 1, MaxSeconds)!.Value);
         var request = new TestRequest(program.Options.Name, new Dictionary<string, string>(), seed, time)

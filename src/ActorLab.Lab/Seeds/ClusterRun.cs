@@ -29,6 +29,7 @@ internal static class ClusterRun
             Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
             result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
             run.World.Log.Mix(result.Sentence);
+            result = result with { CutShort = result.CutShort ?? run.Job.Doubt };
         });
         if (Directory.Exists(scratch))
         {

@@ -42,6 +42,9 @@ internal sealed record SeedJob(long Seed, Weather Weather)
 
     public bool WaitsForDebugger { get; init; }
 
+    /// <summary>For the report: the <see cref="SearchDoubt"/> that makes the run undecided; null for none.</summary>
+    public string? Doubt { get; init; }
+
     /// <summary>Whether garbage is collected afterwards, so that <see cref="SeedOutcome.HeapBytes"/> is current.</summary>
     public bool Collects { get; init; }
 }

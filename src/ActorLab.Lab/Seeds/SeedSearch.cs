@@ -12,6 +12,7 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
 {
     private readonly SortedDictionary<long, TestRecord> _records = [];
     private readonly ConcurrentDictionary<long, SeedOutcome> _failures = [];
+    private string? _doubt;
 
     /// <summary>In the order of their seeds.</summary>
     public IReadOnlyList<TestRecord> Records => [.. _records.Values];
@@ -43,6 +44,12 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
         await (spread?.Share(work, "run", here, enough.Token)
             ?? new WorkSharing(work, _ => { }).Run(_ => Task.FromResult<IReadOnlyList<SpreadWorker>>([here]), enough.Token))
                 .ConfigureAwait(false);
+        _doubt = SearchDoubt.Of(Records, ProcessFaults.AreAsked(request.Weather.Faults, request.Weather.Plan));
+        foreach (var record in _doubt is null ? [] : Records)
+        {
+            _records[record.Seed] = record with { Verdict = RunVerdict.Undecided, Sentence = _doubt! };
+        }
+
         view.ShowSum(Records, request.Runs, pool.Repeated, watch.Elapsed);
 
         bool GoesOn(SeedOutcome outcome)
@@ -102,6 +109,7 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
     {
         Folder = TestFolder.For(request.Root, new TestRequest(pool.Application.Name, new Dictionary<string, string>(), seed, default)),
         Command = request.CommandFor(seed),
+        Doubt = _doubt,
     };
 
     /// <summary>A replay is promised for a fresh process. If earlier runs left something behind, two fresh ones may still agree.</summary>

@@ -51,6 +51,8 @@ internal sealed class SeedView(IRenderer renderer, bool isTerminal)
             _tests.Row("judged", $"{Counted.Of(records.Sum(one => one.Operations.Succeeded), "successful operation")}, "
                 + $"{Counted.Of(records.Sum(one => one.Faults.Count), "fault")}, "
                 + $"{Counted.Of(records.Sum(one => one.Application?.Decisions.Count ?? 0), "decision")} of the resolver");
+            _tests.Row("no answer", $"{Counted.Of(records.Sum(one => one.Operations.Unanswered), "operation")}, "
+                + $"{records.Sum(one => one.Operations.CalmUnanswered):N0} of them while no fault was in force");
         }
 
         _tests.Row(

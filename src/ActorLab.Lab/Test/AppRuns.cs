@@ -36,6 +36,7 @@ internal static class AppRuns
         {
             Seed = request.Seed,
             Time = request.Time,
+            NeedsFault = request.NeedsFault(),
             Pace = new Pace(users, request.Rate ?? (users / workload.Think.TotalSeconds)),
             RecoversWithin = request.Recovery ?? RecoveryFor(patience),
         };

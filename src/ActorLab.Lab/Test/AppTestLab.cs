@@ -27,8 +27,9 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store) : ITestH
         string? labId = null;
         try
         {
-            await using var temporary = await TemporaryLab.Start(
-                AlgorithmIndex.Catalogue, options, _ => labId = app.LabId, stopped).ConfigureAwait(false);
+            await using var temporary = await TemporaryLab.StartOrSalvage(
+                AlgorithmIndex.Catalogue, options, _ => labId = app.LabId, parts => KeptLogs.Keep(parts, folder), stopped)
+                .ConfigureAwait(false);
             var lab = LabContext.Over(temporary.Parts);
             await using var live = lab.Live;
             return await Test(lab, app, workload, request, folder, progress, stopped)
@@ -59,7 +60,7 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store) : ITestH
         var run = request.Storm is { } storm
             ? AppRuns.Of(nodes, app.Application, app.Reports, storm, request.Recovery, patience, _ => { })
             : AppRuns.Of(nodes, workload, PlanFor(request, lab.Ids, patience), request, patience);
-        var result = await Runner.Do(run, progress, stopped).ConfigureAwait(false);
+        var result = await KeptLogs.UnlessDecided(lab.Parts, folder, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false);
         var record = AppRuns.RecordOf(request, app.Application, app.Reports, result) with { Folder = folder };
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
         return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null));

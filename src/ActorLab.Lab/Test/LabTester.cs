@@ -20,7 +20,9 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
         var plan = new ScenarioPlan(name, subject.Parameters);
         using var nodes = new LabRunNodes(lab, plan);
         var run = TestSetup.Of(subject, request, lab.Board, plan, lab.Ids, lab.Options.Shape).On(nodes);
-        var result = Excused(await WithClockBound(lab.Board.Build(plan).Clocks, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false));
+        var result = Excused(await WithClockBound(
+            lab.Board.Build(plan).Clocks,
+            () => KeptLogs.UnlessDecided(lab.Parts, folder, () => Runner.Do(run, progress, stopped))).ConfigureAwait(false));
         var record = TestRecord.Of(request, subject.Promise, lab.Ids.Count, result) with { Folder = folder };
         progress("writing the report");
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;

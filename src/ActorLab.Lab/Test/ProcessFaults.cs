@@ -20,9 +20,16 @@ internal static class ProcessFaults
     /// <summary>Simulated links take a random time. On loopback, messages would arrive in much the same order in every run.</summary>
     private static readonly MessageDelay Jitter = new(Wait.Millis(0, 40), HasTail: true);
 
+    /// <summary>Whether <c>--faults</c> and <c>--plan</c> ask for any fault. Null stands for a switch that was not given.</summary>
+    public static bool AreAsked(string? faults, string? plan) => faults?.Trim() != None || plan is not null;
+
+    /// <summary>The plan of a request's seed, with at least one fault if the options allow any.</summary>
+    public static FaultPlan Draw(Set<NodeId> nodes, FaultOptions faults, TestRequest request, TimeSpan clockError) =>
+        RealTimeNemesis.WithAFault(request.Seed, request.Time, seed => RealTimeNemesis.Draw(nodes, faults, seed, request.Time, clockError));
+
     /// <summary>Reads <c>--faults</c>, in which <c>all</c> is what the algorithm promises to survive.</summary>
     /// <exception cref="BadInput">It makes no sense, or names a fault that processes cannot be given.</exception>
-    public static FaultOptions Parse(string text, TestForm test, Scenario scenario, TimeSpan time)
+    public static FaultOptions Parse(string text, TestForm test, Scenario scenario, TimeSpan time, bool canPause)
     {
         if (text.Split(',').Select(part => part.Split('=')[0].Trim()).FirstOrDefault(FaultList.IsOfDisks) is { } disk)
         {
@@ -31,6 +38,7 @@ internal static class ProcessFaults
 
         var usual = UsualFor(time);
         var all = test.Within(test.ClockError > TimeSpan.Zero ? usual : usual with { ClockEvery = TimeSpan.Zero });
+        all = canPause ? all : all with { PauseEvery = TimeSpan.Zero };
         var faults = FaultList.Parse(text, scenario.Network.FifoPerLink, usual, all, hasDisks: false);
         return faults.Messages.Reorder > 0 && scenario.Network.FifoPerLink
             ? throw new BadInput($"{scenario.Name} needs links that keep order: leave reorder out.")

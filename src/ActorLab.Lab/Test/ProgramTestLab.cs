@@ -54,6 +54,8 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
             Rate = Rate ?? request.Rate ?? UsualRate,
             Latency = asked.Latency,
             Faults = plan,
+            NeedsFault = request.NeedsFault() || !Nemesis.Kinds.IsEmpty,
+            RecoversWithin = request.Recovery ?? ProgramTest.UsualRecovery,
             Warn = Warn,
             Watch = Watch,
         };
@@ -67,17 +69,10 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
                 "Messages were handed over late, because the machine was busy or the nodes read slowly: latencies are too high.");
         }
 
-        if (run.Result is { Faults.IsEmpty: true, Verdict: RunVerdict.Holds }
-            && (request.Faults is not (null or ProcessFaults.None) || !Nemesis.Kinds.IsEmpty))
-        {
-            warnings.Enqueue("No fault struck, so none was tested: choose a longer time, more nodes or another seed.");
-        }
-
         var record = TestRecord.Of(request, workload.Promise, asked.Options.Nodes.Count, run.Result) with
         {
             Folder = folder,
-            Recovery = new Dictionary<string, double?>(), // its clients stop with the faults
-            Program = new ProgramRecord(MessagesOf(run, results), RouterOf(run), [.. warnings], Told(run, story))
+            Program = new ProgramRecord(MessagesOf(run, results), RouterOf(run), [.. warnings, .. run.Remarks], Told(run, story))
             {
                 WasLate = wasLate,
                 MessagesPerOperation = results.ServerMessagesPerOperation,
@@ -115,12 +110,12 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         var given = request.Plan is { } path ? SimulateCommand.PlanIn(path) : FaultPlan.None;
         new FaultPlanCheck(nodes, "the test", null!, () => []) { IsOfProgram = true }.Require(given);
         var names = request.Faults ?? (request.Plan is null ? ProcessFaults.All : ProcessFaults.None);
-        var faults = ProcessFaults.Parse(names, new TestForm(), Unknown, request.Time);
+        var faults = ProcessFaults.Parse(names, new TestForm(), Unknown, request.Time, Posix.HasSignals);
         var plan = request.Merge(given, () => FaultPlan.None with
         {
             Schedule =
             [
-                .. RealTimeNemesis.Draw(nodes, faults, request.Seed, request.Time, TimeSpan.Zero).Schedule,
+                .. ProcessFaults.Draw(nodes, faults, request, TimeSpan.Zero).Schedule,
                 .. Nemesis.Kinds.SelectMany(kind => RealTimeNemesis.ByTurns(nodes, kind, request.Seed, request.Time, Nemesis.Interval))
                     .Take(FaultJson.MostScheduled + 1),
             ],

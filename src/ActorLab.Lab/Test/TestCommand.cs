@@ -26,7 +26,7 @@ internal static class TestCommand
     private static readonly Option<int?> Nodes = Switches.NumberIfGiven("--nodes", "How many nodes", 1, TestSubject.MaxNodes);
     private static readonly Option<int?> Rate = Switches.NumberIfGiven("--rate", "Operations a second, of all clients together", 1, 1_000_000);
     private static readonly Option<int?> Clients = Switches.NumberIfGiven("--clients", "How many clients, each with one operation under way", 1, 1_000);
-    private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon every node must serve once all is healed and restarted; for an application, by default from its resolver's settings; not with --bin", "TIME", "30s");
+    private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon every node must serve once all is healed and restarted; for an application, by default from its resolver's settings", "TIME", "30s");
     private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "The time limit for making a failing run short; 0 for not at all", "TIME", "2m");
     private static readonly Option<string> Out = Switches.Text("--out", "Where runs are kept", "DIR", TestFolder.Usual);
     private static readonly Option<string> JUnit = Switches.Text("--junit", "Also write the verdicts as JUnit XML", "FILE", "none");
@@ -47,7 +47,7 @@ internal static class TestCommand
             "Run an algorithm, your application with --app, or your program in any language with --bin, on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
             + "The faults have the names that lab simulate --help lists, except those of disks. all means all that the algorithm promises to survive. "
             + "An application also has journal.slow, journal.fail, crash.write and stop.\n\n"
-            + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, something could not be judged, the nodes did not start, or it was interrupted.");
+            + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, most operations had no answer, no fault struck, something could not be judged, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
             .. AppSwitches.All, Store, Settings, .. ProgramSwitches.OfNodes])
@@ -126,7 +126,7 @@ internal static class TestCommand
     private static TestRequest RequestOf(ParseResult parsed)
     {
         var nodes = Enumerable.Range(1, parsed.GetValue(Nodes) ?? new TestForm().Nodes).Select(number => new NodeId($"n{number}"));
-        var program = ProgramSwitches.Read(parsed, [.. nodes], [Set, Against, Data, Port, Store, Settings, Recovery, .. AppSwitches.All]);
+        var program = ProgramSwitches.Read(parsed, [.. nodes], [Set, Against, Data, Port, Store, Settings, .. AppSwitches.All]);
         if (program is not null && parsed.GetValue(Name) is { } word)
         {
             throw new BadInput($"lab test takes an algorithm or --bin, not both. If \"{SafeText.Shorten(word, 60)}\" is for the program, put -- before it.");

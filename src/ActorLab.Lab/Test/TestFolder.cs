@@ -50,9 +50,14 @@ internal static class TestFolder
     /// <returns>The record; with the reason in the place of its folder, if that cannot be written.</returns>
     public static TestRecord Keep(TestRecord record, FaultPlan plan, TestPage page)
     {
+        if (record is { Verdict: RunVerdict.Undecided, LastError: null })
+        {
+            record = record with { LastError = page.FindLastError() };
+        }
+
         try
         {
-            Write(record, plan, page);
+            Write(record, plan, page with { Record = record });
             return record;
         }
         catch (CommandFailed e)

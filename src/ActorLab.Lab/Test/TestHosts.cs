@@ -26,7 +26,7 @@ internal sealed class OwnTestLab : ITestHost
         var subject = TestSubject.Of(request);
         if (_lab is null)
         {
-            _lab = await Start(subject, request, progress, stopped).ConfigureAwait(false);
+            _lab = await Start(subject, request, folder, progress, stopped).ConfigureAwait(false);
             Lab = LabContext.Over(_lab.Parts);
             Lab.Supervisor.RestartFailed = true;
         }
@@ -51,7 +51,8 @@ internal sealed class OwnTestLab : ITestHost
         }
     }
 
-    private static async Task<TemporaryLab> Start(TestSubject subject, TestRequest request, Action<string> progress, CancellationToken stopped)
+    private static async Task<TemporaryLab> Start(
+        TestSubject subject, TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
         var options = new UpOptions
         {
@@ -63,7 +64,8 @@ internal sealed class OwnTestLab : ITestHost
         var isSensible = false;
         try
         {
-            return await TemporaryLab.Start(AlgorithmIndex.Catalogue, options, Prepare, stopped).ConfigureAwait(false);
+            return await TemporaryLab.StartOrSalvage(
+                AlgorithmIndex.Catalogue, options, Prepare, parts => KeptLogs.Keep(parts, folder), stopped).ConfigureAwait(false);
         }
         catch (BadInput e) when (isSensible)
         {

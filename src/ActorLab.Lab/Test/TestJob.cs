@@ -7,16 +7,15 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
 {
     private const int Undecided = 3;
 
-    private TestRequest? _pending;
+    private (TestRequest Request, string Folder)? _pending;
+    private TestRecord? _notMade;
 
     public bool StopsAtFailure { get; init; }
 
     public List<TestRecord> Records { get; } = [];
 
     /// <summary>For programs: with an undecided record for a run that could not be made, so that it is not simply missing.</summary>
-    public IReadOnlyList<TestRecord> Reported => _pending is { } request && Trouble is { } why
-        ? [.. Records, TestRecord.NotMade(request.Name, request.Seed, request.Command(), why)]
-        : Records;
+    public IReadOnlyList<TestRecord> Reported => _notMade is null ? Records : [.. Records, _notMade];
 
     /// <summary>Why not all was done, or not all is kept; null if it was.</summary>
     public string? Trouble { get; private set; }
@@ -29,6 +28,11 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
     public async Task Run(TestRequest first, int runs, TimeSpan shrinkTime)
     {
         await Noting(() => RunAll(first, runs)).ConfigureAwait(false);
+        if (Trouble is not null)
+        {
+            KeepPending(Trouble);
+        }
+
         if (Records.Count == 0)
         {
             return;
@@ -51,9 +55,10 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
         for (var run = 0; run < runs && Trouble is null && !(StopsAtFailure && Exit == ExitCode.Failed); run++)
         {
             stopped.ThrowIfCancellationRequested();
-            var request = first with { Seed = first.Seed + run };
-            _pending = request;
-            var record = await host.Test(request, TestFolder.For(root, request), view.Progress, stopped).ConfigureAwait(false);
+            var request = first with { Seed = first.Seed + run, MayLackFaults = run < runs - 1 || Records.Exists(one => one.WasStruck()) };
+            var folder = TestFolder.For(root, request);
+            _pending = (request, folder);
+            var record = await host.Test(request, folder, view.Progress, stopped).ConfigureAwait(false);
             _pending = null;
             Records.Add(record);
             Trouble = record.NotKept;
@@ -61,6 +66,22 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
             {
                 view.ShowBriefly(record);
             }
+        }
+    }
+
+    /// <summary>Reports the run that was about to begin, if there was one.</summary>
+    private void KeepPending(string why)
+    {
+        if (_pending is not var (request, folder))
+        {
+            return;
+        }
+
+        _notMade = FailedStart.Keep(request, folder, why);
+        if (_notMade.Folder is not null)
+        {
+            view.Tell($"{request.Name}, seed {request.Seed}: the run did not begin");
+            view.ShowKept(_notMade);
         }
     }
 
@@ -78,6 +99,11 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
         catch (Exception e) when (e is CommandFailed or IOException || (e is BadInput && Records.Count > 0))
         {
             Trouble = e.Message;
+        }
+        catch (BadInput e)
+        {
+            KeepPending(e.Message); // such as an application that exits at once
+            throw;
         }
     }
 }

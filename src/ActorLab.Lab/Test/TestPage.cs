@@ -25,11 +25,14 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     /// <summary>For a program: the messages and the lines of logs that led to the failure.</summary>
     public IReadOnlyList<StoryLine> Story { get; init; } = [];
 
+    private IEnumerable<LogLine> LogsOfRun => Logs.Where(line => line.At >= Result.Began - LogLeadMicros);
+
     public ReportPage ToPage() => new(
         $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
         Section("", Paragraph(Cell.Strong("Promise. "), Record.Promise), Paragraph(Cell.Strong("Operations. "), $"{TestView.OperationsOf(Record)}."),
             Paragraph(Cell.Strong("Faults. "), $"{TestView.FaultsOf(Record)}."),
             Record.Program is { } program ? Of(program) : Empty, Plots(TestPlots.Of(Result))),
+        LastErrorOf(Record),
         Story.Count > 0 ? Section("The messages that led to it, and what the nodes logged", StoryOf(Story)) : Empty,
         Record.Simulation is { Story.Count: > 0 } simulation ? Section("What happened", StoryOf(simulation.Story)) : Empty,
         Result.Failure is { } failure ? Around(failure) : Empty,
@@ -45,12 +48,20 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
                 "What the lab overrode",
                 Join([.. application.Warnings.Select(warning => Paragraph(Cell.Warn(warning)))]),
                 Table(new Output.Table(["setting", "value"], [.. application.Overrides.Select(pair => new Cell[] { pair.Key, pair.Value })])))),
-        Section("The nodes' logs", Logs.Where(line => line.At >= Result.Began - LogLeadMicros).GroupBy(line => line.Node).Select(LogOf)
+        Section("The nodes' logs", LogsOfRun.GroupBy(line => line.Node).Select(LogOf)
             .DefaultIfEmpty(Paragraph(Cell.Dim("No node wrote a line.")))))
     {
         Banner = BannerOf(Record),
         Command = Record.Command,
     };
+
+    /// <summary>The nodes of an algorithm serve many runs. All others were started for this one, so all that they wrote counts.</summary>
+    public string? FindLastError() => Record is { Application: null, Program: null }
+        ? LoggedErrors.LastIn(LogsOfRun)
+        : LoggedErrors.LastIn(KeptLogs.Read(Record.Folder!).Concat(Logs));
+
+    public static ReportPart LastErrorOf(TestRecord record) =>
+        record.LastError is { } error ? Section("The last error that a node logged", Paragraph(Cell.Warn(error))) : Empty;
 
     public static Banner BannerOf(TestRecord record) => new(
         record.Verdict switch { RunVerdict.Holds => HistoryStanding.Holds, RunVerdict.Broken => HistoryStanding.Broken, _ => HistoryStanding.Undecided },

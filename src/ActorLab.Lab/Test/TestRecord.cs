@@ -63,6 +63,10 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SimulationRecord? Simulation { get; init; }
 
+    /// <summary>Of an undecided run: the last error that a node logged, after the node's name. Null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? LastError { get; init; }
+
     public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
 
     /// <summary>For a run that could not be made, so that it is undecided and not simply missing.</summary>
@@ -79,12 +83,17 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
             Nodes = nodes,
             Promise = promise,
             Operations = OperationFigures.Of(result),
-            Faults = [.. result.Faults.Select(bite => new FaultRow(SecondsOf(bite.From), SecondsOf(bite.To), bite.Kind, bite.Fault, bite.Effect, bite.DidBite))],
+            Faults = [.. result.Faults.Select(RowOf)],
             Recovery = (result.Recovery?.Served ?? []).ToDictionary(one => one.Node.Name, one => one.After is { } micros ? SecondsOf(micros) : (double?)null),
             Judges = [.. result.Findings.Select(one => new JudgeRow(one.Name, one.Basis, one.Verdict, one.Sentence))],
         };
 
     public string ToJson() => JsonSerializer.Serialize(this, NodeJson.RequestOptions);
+
+    public bool WasStruck() => Faults.Any(fault => !fault.Missed);
+
+    private static FaultRow RowOf(Bite bite) =>
+        new(SecondsOf(bite.From), SecondsOf(bite.To), bite.Kind, bite.Fault, bite.Effect, bite.DidBite) { Missed = !bite.DidStrike };
 
     private static double SecondsOf(long micros) => Math.Round(micros / 1e6, 3);
 }
@@ -95,6 +104,15 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
     /// <summary>Those that succeeded before the faults ended. If they are few, the verdict says little about the faults.</summary>
     public int SucceededUnderFaults { get; init; }
 
+    /// <summary>Those of the unknown ones that had no answer.</summary>
+    public int Unanswered { get; init; }
+
+    /// <summary>How many <see cref="CalmOperations"/> there were.</summary>
+    public int Calm { get; init; }
+
+    /// <summary>Those of the calm ones that had no answer.</summary>
+    public int CalmUnanswered { get; init; }
+
     public static OperationFigures Of(RunResult result)
     {
         var micros = result.History.Operations.Where(one => one.Outcome == Outcome.Ok).Select(one => one.CompletedAt!.Value - one.InvokedAt).Order().ToList();
@@ -103,6 +121,9 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
             Millis(micros, 0.5), Millis(micros, 0.99))
         {
             SucceededUnderFaults = result.History.Operations.Count(one => one.Outcome == Outcome.Ok && one.CompletedAt <= result.HealedAt),
+            Unanswered = result.Unanswered,
+            Calm = result.Calm.Count,
+            CalmUnanswered = result.Calm.Count(Silence.IsUnanswered),
         };
     }
 
@@ -111,7 +132,12 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
 }
 
 /// <summary>A <see cref="Bite"/>, with its times in seconds.</summary>
-internal sealed record FaultRow(double From, double To, string Kind, string Fault, string Effect, bool DidBite);
+internal sealed record FaultRow(double From, double To, string Kind, string Fault, string Effect, bool DidBite)
+{
+    /// <summary>The opposite of <see cref="Bite.DidStrike"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Missed { get; init; }
+}
 
 internal sealed record ShorterRun(int Faults, string Folder);
 

@@ -48,6 +48,13 @@ internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, stri
     /// <summary>The command, if it is not <c>lab test</c>.</summary>
     public string? OtherCommand { get; init; }
 
+    /// <summary>Whether another run of the same command has had a fault, or may still get one.</summary>
+    [System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MayLackFaults { get; init; }
+
+    /// <inheritdoc cref="Run.NeedsFault"/>
+    public bool NeedsFault() => !MayLackFaults && ProcessFaults.AreAsked(Faults, Plan);
+
     /// <summary>A plan that the user gave, with the faults that the seed draws.</summary>
     /// <exception cref="BadInput">A fault comes after the end, or there are too many.</exception>
     public FaultPlan Merge(FaultPlan given, Func<FaultPlan> draw)

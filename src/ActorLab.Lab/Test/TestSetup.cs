@@ -38,10 +38,14 @@ internal sealed record TestSetup(Func<IRunNodes, Run> On)
 
         var users = request.Clients ?? Math.Max(1, workload.Clients.Count * UsersPerClient);
         var rate = request.Rate ?? Math.Min(subject.Mutant is null ? UsualRate : MutantRate, users / workload.Think.TotalSeconds);
+
+        // "All" may be none: an algorithm need not promise to survive any fault.
+        var promisesNone = request.Faults is null or ProcessFaults.All && FaultSpans.FaultsOf(faults).IsEmpty;
         return new(nodes => new Run(nodes, workload, faults, judges)
         {
             Seed = request.Seed,
             Time = request.Time,
+            NeedsFault = request.NeedsFault() && !promisesNone,
             Pace = new Pace(users, rate),
             RecoversWithin = request.Recovery ?? subject.Form.Test.RecoversWithin,
         });

@@ -67,10 +67,11 @@ internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<strin
         var isUsual = request is { Faults: null, Plan: null };
         var faults = isUsual && Mutant is not null
             ? Rules.IsEmpty ? ProcessFaults.Like(Mutant.Simulate.Faults, scenario) : FaultOptions.None
-            : ProcessFaults.Parse(request.Faults ?? (isUsual ? ProcessFaults.All : ProcessFaults.None), Form.Test, scenario, request.Time);
+            : ProcessFaults.Parse(
+                request.Faults ?? (isUsual ? ProcessFaults.All : ProcessFaults.None), Form.Test, scenario, request.Time, Posix.HasSignals);
         given = isUsual ? given with { Links = [.. Rules.Select((rule, i) => rule with { Id = $"l{i + 1}" })] } : given;
         var clockError = ProcessFaults.ClockErrorOf(Form.Test, scenario);
-        return request.Merge(given, () => RealTimeNemesis.Draw(nodes, faults, request.Seed, request.Time, clockError));
+        return request.Merge(given, () => ProcessFaults.Draw(nodes, faults, request, clockError));
     }
 
     /// <summary>The parameters with which <see cref="Family"/> has the same nodes; null if no single parameter gives it those.</summary>

@@ -8,7 +8,7 @@ namespace ActorLab.Lab;
 internal sealed class TestView(IRenderer renderer, bool isTerminal)
 {
     /// <summary>A broken invariant may list much of a state. The page has all of it.</summary>
-    private const int MaxLetters = 400;
+    private const int MaxLetters = 800;
 
     /// <summary>A log gets a sign of life now and then; a terminal overwrites its line.</summary>
     private readonly TimeSpan _between = TimeSpan.FromSeconds(isTerminal ? 0.2 : 10);
@@ -25,9 +25,9 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
     };
 
     public static string OperationsOf(TestRecord record) => record.Operations is var figures && figures.Succeeded == 0
-        ? $"none succeeded, {figures.Failed:N0} failed, {figures.Unknown:N0} unknown"
+        ? $"none succeeded, {figures.Failed:N0} failed, {UnknownOf(figures)}"
         : $"{figures.Succeeded:N0} succeeded ({figures.SucceededUnderFaults:N0} before the healing, {figures.PerSecond:#,0.#} a second), "
-          + $"{figures.Failed:N0} failed, {figures.Unknown:N0} unknown; "
+          + $"{figures.Failed:N0} failed, {UnknownOf(figures)}; "
           + $"median {figures.MedianMillis:0.#} ms, 99th percentile {figures.P99Millis:#,0.#} ms";
 
     public static string FaultsOf(TestRecord record) => record.Faults.Count == 0 ? "none"
@@ -64,7 +64,10 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
     /// <summary>One of several runs.</summary>
     public void ShowBriefly(TestRecord record) => _output.Line(
         $"seed {record.Seed}: ", WordOf(record.Verdict),
-        record.Verdict == RunVerdict.Holds ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}" : $". {SafeText.Shorten(record.Sentence, MaxLetters)}");
+        record.Verdict == RunVerdict.Holds
+            ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}"
+                + (record.Operations.Unanswered > 0 ? $"; {record.Operations.Unanswered:N0} more had no answer" : "")
+            : $". {SafeText.Shorten(record.Sentence, MaxLetters)}");
 
     public void Show(TestRecord record)
     {
@@ -78,7 +81,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         Row("promise", record.Promise);
         Row("operations", OperationsOf(record));
         Row("faults", FaultsOf(record));
-        if (record.Program is null)
+        if (record.Program is null || record.Recovery.Count > 0)
         {
             Row("recovery", record.Recovery.Count == 0 ? "not judged, because the run ended early"
                 : string.Join(", ", record.Recovery.Select(node => node.Value is { } seconds ? $"{node.Key} {seconds:0.0} s" : $"{node.Key} not in time")));
@@ -100,6 +103,22 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
             Row("messages", program.Messages);
             Row("router", program.Router);
             program.Warnings.ToList().ForEach(warning => Row("warning", warning));
+        }
+
+        ShowKept(record);
+    }
+
+    /// <summary>Where to look next.</summary>
+    public void ShowKept(TestRecord record)
+    {
+        if (record.LastError is { } error)
+        {
+            Row("last error", error);
+        }
+
+        if (record is { Verdict: RunVerdict.Undecided, Folder: { } folder } && Directory.Exists(KeptLogs.FolderIn(folder)))
+        {
+            Row("logs", Shown(KeptLogs.FolderIn(folder)));
         }
 
         Row("report", record.Folder is null ? "not written" : Shown(Path.Combine(record.Folder, TestFolder.Page)));
@@ -142,6 +161,9 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
     public static string Shown(string path) => Path.GetRelativePath(".", path) is var near && near.StartsWith("..", StringComparison.Ordinal) ? path : near;
 
     public void Row(string name, string text) => _output.Line(Cell.Dim(name.PadRight(12)), text);
+
+    private static string UnknownOf(OperationFigures figures) =>
+        $"{figures.Unknown:N0} unknown{(figures.Unanswered > 0 ? $" ({figures.Unanswered:N0} had no answer)" : "")}";
 }
 
 /// <summary>What became of the failures of one command over its runs.</summary>

@@ -8,6 +8,8 @@ namespace ActorLab.Programs;
 /// <summary>A program, and what is done to it.</summary>
 internal sealed record ProgramTest(UserProgram Program, ProgramWorkload Workload)
 {
+    public static readonly TimeSpan UsualRecovery = TimeSpan.FromSeconds(30);
+
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>Operations a second, of all clients together; 0 for none.</summary>
@@ -16,6 +18,12 @@ internal sealed record ProgramTest(UserProgram Program, ProgramWorkload Workload
     public Latency Latency { get; init; } = Latency.None;
 
     public FaultPlan Faults { get; init; } = FaultPlan.None;
+
+    /// <inheritdoc cref="Run.NeedsFault"/>
+    public bool NeedsFault { get; init; }
+
+    /// <inheritdoc cref="Run.RecoversWithin"/>
+    public TimeSpan RecoversWithin { get; init; } = UsualRecovery;
 
     /// <summary>The time between the healing and the final reads; null for the workload's own.</summary>
     public TimeSpan? Settle { get; init; }
@@ -35,6 +43,9 @@ internal sealed record ProgramResult(RunResult Result, NetCounts Net, Router Rou
 {
     /// <inheritdoc cref="ProgramRunNodes.Struck"/>
     public required IReadOnlyList<(long At, FaultAction Action)> Struck { get; init; }
+
+    /// <inheritdoc cref="ProgramVerdict.Remarks"/>
+    public IReadOnlyList<string> Remarks { get; init; } = [];
 
     /// <summary>The node that broke the protocol or exited; null if none did.</summary>
     public string? Culprit { get; init; }
@@ -80,14 +91,16 @@ internal static class ProgramRun
             Seed = workload.Options.Seed,
             Time = test.Time,
             Pace = test.Rate > 0 ? new Pace(workload.Clients.Count, test.Rate) { GapSeed = (int)workload.Options.Seed } : new Pace(0),
-            RecoversWithin = test.InitLimit,
-            Quiet = workload.End with { Settle = test.Settle ?? workload.End.Settle },
+            NeedsFault = test.NeedsFault,
+            RecoversWithin = test.RecoversWithin,
+            Quiet = workload.End with { Settle = test.Settle ?? workload.End.Settle, Probes = workload.Options.JudgesSilence },
         };
         var (cpu, watch) = (Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         var result = await Runner.Do(run, progress, stopped).ConfigureAwait(false);
         return new ProgramResult(ProgramVerdict.Of(result, workload), cluster.Router.Counts, cluster.Router)
         {
             Struck = [.. nodes.Struck],
+            Remarks = [.. ProgramVerdict.Remarks(result, workload)],
             Culprit = nodes.Failure?.Node,
             LastLines = nodes.Failure is { } failure ? [.. nodes.LastLines(failure.Node)] : [],
             Cores = (Environment.CpuUsage.TotalTime - cpu) / (watch.Elapsed - SettledFor(run, result)),

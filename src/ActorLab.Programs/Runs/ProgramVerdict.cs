@@ -10,6 +10,9 @@ internal static class ProgramVerdict
 
     public static RunResult Of(RunResult result, ProgramWorkload workload)
     {
+        // Without probes, the runner has only seen the processes answer init.
+        result = workload.Options.JudgesSilence ? result : result with { Recovery = null };
+
         // What the clients missed after a node had exited or garbled its output would only hide that cause.
         if (result.Findings.FirstOrDefault(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken, At: not null }) is { } cause)
         {
@@ -26,15 +29,49 @@ internal static class ProgramVerdict
             };
         }
 
-        // The runner's recovery has only seen the processes answer init.
+        var findings = workload.Options.JudgesSilence
+            ? result.Findings.Select(one => one.Name == Recovery.Name ? WithOnsets(one, result) : one)
+            : result.Findings.Where(one => one is not { Name: Recovery.Name, Verdict: RunVerdict.Holds } && !IsOfSilence(one));
         return result with
         {
-            Findings =
-            [
-                .. result.Findings.Where(one => one is not { Name: Recovery.Name, Verdict: RunVerdict.Holds }),
-                .. workload.Options.IsStrict ? [JudgeAnswers(result, workload)] : Seq<RunFinding>.Empty,
-            ],
+            Findings = [.. findings, .. workload.Options.IsStrict ? [JudgeAnswers(result, workload)] : Seq<RunFinding>.Empty],
         };
+    }
+
+    /// <summary>What the verdict leaves unsaid, a sentence or two each.</summary>
+    /// <param name="result">As the runner returned it.</param>
+    /// <param name="workload">Of the run.</param>
+    public static IEnumerable<string> Remarks(RunResult result, ProgramWorkload workload)
+    {
+        var judged = Of(result, workload);
+        var deciding = judged.Failure ?? judged.Findings.FirstOrDefault(one => one.Verdict == RunVerdict.Undecided);
+        if (deciding is not null && ProgramWorkload.IsBeyond(deciding.Name))
+        {
+            yield return "Maelstrom does not check this. Add --lenient to judge only what Maelstrom judges.";
+        }
+
+        if (workload.Options.JudgesSilence || judged.Failure?.Basis == Basis.Nodes)
+        {
+            yield break;
+        }
+
+        if (deciding?.Name != EveryNodeAnswers && Silence.Onsets(result.History) is { Count: > 0 } onsets)
+        {
+            yield return $"{Silence.Tell(onsets)} Maelstrom does not check that a node answers again; lab test --bin does.";
+        }
+
+        foreach (var finding in result.Findings.Where(IsOfSilence))
+        {
+            yield return finding.Sentence;
+        }
+    }
+
+    private static bool IsOfSilence(RunFinding finding) => finding.Name is Silence.MostAnswered or Silence.FaultsStrike;
+
+    private static RunFinding WithOnsets(RunFinding recovery, RunResult result)
+    {
+        var late = Silence.Onsets(result.History).FindAll(one => result.Recovery!.Served.Contains((one.Client.Node, null)));
+        return recovery with { Sentence = $"{recovery.Sentence} {Silence.Tell(late)}".TrimEnd() };
     }
 
     private static bool BrokeBefore(RunFinding finding, long? time) => finding.Verdict == RunVerdict.Broken && finding.At < time;
@@ -50,9 +87,10 @@ internal static class ProgramVerdict
         var silent = nodes.FirstOrDefault(asked => asked.Last() is var last
             && !asked.Any(one => one.CompletedAt >= last.InvokedAt && (one.Outcome == Outcome.Ok || one.Reply is not null)));
         var (verdict, sentence) = silent is not null
-            ? (RunVerdict.Undecided, $"{silent.Last().Reason} That was its last request, and no fault was in force, so it may be stuck.")
+            ? (RunVerdict.Undecided, $"{silent.Last().Reason} That was its last request, and no fault was in force, so it may be stuck. "
+                + Silence.Tell(Silence.Onsets(result.History)))
             : nodes.Count == 0 ? (RunVerdict.NotReached, "No request was sent while all was healthy.")
             : (RunVerdict.Holds, $"The last request to each of {Counted.Of(nodes.Count, "node")} was answered.");
-        return new RunFinding(EveryNodeAnswers, Basis.Nodes, verdict, sentence);
+        return new RunFinding(EveryNodeAnswers, Basis.Nodes, verdict, sentence.TrimEnd());
     }
 }

@@ -38,7 +38,8 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
 
     public override string Promise => "Every acknowledged message has one offset, and polls return the messages in order, skipping none.";
 
-    public override Claim Claim => Claim.Plain("Ordered Logs", "log", new() { Only = Violations, KeepsCases = true }) with
+    public override Claim Claim => Claim.Plain(
+        "Ordered Logs", "log", new() { Only = Violations, KeepsCases = true, UnconfirmedBreaks = !Options.JudgesSilence }) with
     {
         Early = Claim.Plain("Ordered Logs", "log", new() { Only = [.. Violations.Except(["unseen"])] }),
     };

@@ -54,6 +54,8 @@ internal abstract class ProgramWorkload(WorkloadOptions options) : IWorkload
     /// <summary>The name of a finding that Maelstrom would not have made.</summary>
     public static string Beyond(string name) => $"{name} (beyond Maelstrom)";
 
+    public static bool IsBeyond(string finding) => finding.EndsWith(Beyond(""), StringComparison.Ordinal);
+
     /// <summary>What a node gets after <c>init</c> and before any operation, at each of its starts; null for nothing.</summary>
     public virtual JsonObject? SetUpFor(NodeId node) => null;
 

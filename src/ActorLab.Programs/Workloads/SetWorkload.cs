@@ -22,7 +22,8 @@ internal class SetWorkload(WorkloadOptions options, string add = "add", string e
     public override string Promise => "Every acknowledged element reaches every node, and stays there.";
 
     public override Claim Claim => Claim.Plain(
-        "Nothing Lost", "set", new() { Only = ["lost"], LastReadDecides = true, KeepsCases = true },
+        "Nothing Lost", "set",
+        new() { Only = ["lost"], LastReadDecides = true, KeepsCases = true, UnconfirmedBreaks = !Options.JudgesSilence },
         "The last read lacks no known element.");
 
     public override Seq<Claim> Stricter =>

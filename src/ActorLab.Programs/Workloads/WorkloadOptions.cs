@@ -32,4 +32,10 @@ internal sealed record WorkloadOptions(string Name, Seq<NodeId> Nodes, int Concu
 
     /// <summary>Whether to judge what Maelstrom lets pass.</summary>
     public bool IsStrict { get; init; } = true;
+
+    /// <summary>Whether the run stands in for one of Maelstrom, which neither waits for recovery nor minds a run without faults.</summary>
+    public bool IsMaelstrom { get; init; }
+
+    /// <summary>Whether missing answers get the lab's verdict. Otherwise they get Maelstrom's, and a warning.</summary>
+    public bool JudgesSilence => IsStrict && !IsMaelstrom;
 }

@@ -1,0 +1,42 @@
+using ActorLab.Console;
+using ActorLab.Core;
+using static ActorLab.Lab.ReportPart;
+
+namespace ActorLab.Lab;
+
+/// <summary>The report of a run that never began, because its nodes did not come up or Ctrl-C came first.</summary>
+internal static class FailedStart
+{
+    private const int MaxLines = 300;
+    private const int MaxLetters = 1_000;
+
+    /// <returns>An undecided record. It has no folder if no node was started, or if nothing can be written.</returns>
+    public static TestRecord Keep(TestRequest request, string folder, string why)
+    {
+        var record = TestRecord.NotMade(request.Name, request.Seed, request.Command(), why);
+        if (!Directory.Exists(KeptLogs.FolderIn(folder)))
+        {
+            return record;
+        }
+
+        try
+        {
+            var lines = KeptLogs.Read(folder);
+            record = record with { Began = DateTimeOffset.Now, Folder = folder, LastError = LoggedErrors.LastIn(lines) };
+            var logs = lines.GroupBy(line => line.Node, line => SafeText.Shorten(line.Text, MaxLetters))
+                .Select(node => Log(node.Key, node.TakeLast(MaxLines))).DefaultIfEmpty(Paragraph(Cell.Dim("No node wrote a line.")));
+            var page = new ReportPage($"{record.Name}, seed {record.Seed}", TestPage.LastErrorOf(record), Section("The nodes' logs", logs))
+            {
+                Banner = TestPage.BannerOf(record),
+                Command = record.Command,
+            };
+            page.Save(Path.Combine(folder, TestFolder.Page));
+            TestFolder.WriteResult(record);
+            return record;
+        }
+        catch (Exception e) when (e is CommandFailed or IOException)
+        {
+            return record with { Folder = null, NotKept = e.Message };
+        }
+    }
+}
