@@ -87,15 +87,19 @@ public sealed class ReleasedLabSpecs
         }
 
         Assert.Empty(await new ReleasedApi(lab).LostCommands(Read("7a98b9e", "surface.json")["pbm"]!.AsObject()));
+        Assert.Empty(await new ReleasedApi(lab).LostCommands(Read("c8ecc64b", "surface.json")["pbm"]!.AsObject()));
     }
 
     private static JsonNode Read(params string[] path) => JsonNode.Parse(File.ReadAllText(Path.Combine([Released, .. path])))!;
 
     private static Task<LabProcess> Open(string name) => Open(Path.Combine(Released, "data", name), Expected[name]!);
 
-    private static async Task<LabProcess> Open(string from, JsonNode wanted)
+    private static Task<LabProcess> Open(string from, JsonNode wanted) =>
+        LabProcess.StartOn(Copy(from, LabProcess.NewFolder()), [.. wanted["up"]!.AsArray().Select(word => (string)word!)]);
+
+    /// <returns>The copy.</returns>
+    internal static string Copy(string from, string to)
     {
-        var to = LabProcess.NewFolder();
         foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
         {
             var copy = Path.Combine(to, Path.GetRelativePath(from, file));
@@ -103,7 +107,7 @@ public sealed class ReleasedLabSpecs
             File.Copy(file, copy);
         }
 
-        return await LabProcess.StartOn(to, [.. wanted["up"]!.AsArray().Select(word => (string)word!)]);
+        return to;
     }
 
     private static async Task HasData(LabProcess lab, JsonNode wanted)

@@ -28,6 +28,7 @@ public sealed partial class ReleasedSurfaceTests
     [Theory]
     [InlineData("surface")]
     [InlineData("7a98b9e")]
+    [InlineData("c8ecc64b")]
     public async Task Every_command_has_its_options_and_defaults(string folder)
     {
         var lost = new List<string>();

@@ -1,0 +1,1 @@
+return await Exercise.Run(args, "mutex", Solution.RoleAt);
