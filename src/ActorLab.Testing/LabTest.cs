@@ -90,6 +90,7 @@ public static class LabTest
         var root = Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..");
         using var process = Process.Start(new ProcessStartInfo(Path.GetFullPath(Path.Combine(root, "dotnet")), arguments)
         {
+            RedirectStandardInput = true, // nobody is there to be asked
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             StandardOutputEncoding = Encoding.UTF8,

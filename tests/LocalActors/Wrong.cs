@@ -37,7 +37,7 @@ public static class Wrong
 
     public static void Spin()
     {
-        for (var watch = Stopwatch.StartNew(); watch.ElapsedMilliseconds < 5;)
+        for (var watch = Stopwatch.StartNew(); watch.ElapsedMilliseconds < 5_000;)
         {
         }
     }

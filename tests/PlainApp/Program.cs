@@ -28,7 +28,7 @@ public sealed class Program
 
         using var listener = args is ["binds", var port] ? new TcpListener(IPAddress.Loopback, int.Parse(port)) : null;
         listener?.Start();
-        using var child = args is ["forks"] ? Process.Start("sleep", "600") : null;
+        using var child = args is ["forks"] ? Process.Start("setsid", "sleep 600") : null;
         var own = ConfigurationFactory.ParseString(args is ["hocon", var text] ? text : "");
         using var system = ActorSystem.Create("plain", own.WithFallback(Hocon));
         Console.WriteLine($"child {child?.Id}");

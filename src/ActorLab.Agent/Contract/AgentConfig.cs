@@ -38,6 +38,12 @@ internal sealed record AgentConfig
 
     public bool KeepsJournal { get; init; }
 
+    /// <summary>Whether connections to anything outside the lab fail.</summary>
+    public bool RefusesConnections { get; init; }
+
+    /// <summary>The nodes that run the same program as this one, in order, and with it.</summary>
+    public string[] SameProgram { get; init; } = [];
+
     public required string TokenFile { get; init; }
 
     public required int ParentPid { get; init; }

@@ -45,6 +45,9 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
     /// <summary>Stands before the JSON.</summary>
     public const string Mark = "\u001eactorlab ";
 
+    /// <summary>The subject of a warning about an address outside the lab.</summary>
+    public const string Outside = "outside";
+
     public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(400);
 
     private const int MaxText = 1_000;

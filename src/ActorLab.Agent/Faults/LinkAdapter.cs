@@ -27,7 +27,7 @@ internal sealed class LinkAdapter(Transport inner, PeerLinks links) : Transport
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
-        var peer = (remoteAddress.Host == "127.0.0.1" ? links.At(remoteAddress.Port) : null)
+        var peer = (ClusterOverrides.IsLoopback(remoteAddress) ? links.At(remoteAddress.Port) : null)
             ?? throw new InvalidAssociationException($"{remoteAddress} is not a node of the lab, so the lab does not connect to it.");
 
         // Refused at once. If the attempt waited, it could succeed after Akka has given it up for a connection from the peer. The peer

@@ -6,9 +6,12 @@ internal sealed class PeerLinks(AgentConfig config)
     private readonly Dictionary<int, PeerLink> _byPort =
         config.Ports.Where(node => node.Key != config.Node).ToDictionary(node => node.Value, node => new PeerLink(node.Key));
 
+    /// <summary>Between the actor systems of this process. No fault strikes it.</summary>
+    private readonly PeerLink _own = new(config.Node);
+
     public IEnumerable<PeerLink> All => _byPort.Values;
 
-    public PeerLink? At(int? port) => _byPort.GetValueOrDefault(port ?? 0);
+    public PeerLink? At(int? port) => port == config.Ports[config.Node] ? _own : _byPort.GetValueOrDefault(port ?? 0);
 }
 
 /// <summary>The faults of the link to one node, and what they did. Safe for any thread.</summary>

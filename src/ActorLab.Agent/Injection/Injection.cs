@@ -1,44 +1,54 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
+using Akka.Remote;
+using Akka.Serialization;
 
 namespace ActorLab.Agent;
 
 /// <summary>Makes a program a node, before its first line runs.</summary>
 internal static class Injection
 {
-    private static readonly Version Oldest = new(1, 5, 71);
-    private static readonly Version TooNew = new(1, 6);
+    private const string OwnRemoting =
+        "It starts remoting with a provider that the lab cannot configure: set akka.actor.provider = cluster.";
 
     public static void Begin(AgentConfig config)
     {
         Lifeline.Hold(config.ParentPid);
         AssemblyFallback.Install(config.Drivers);
-        RequireAkka(needsCluster: true);
+        AkkaVersion.Require(needsCluster: true);
         Attach(config);
     }
 
-    public static void RequireAkka(bool needsCluster)
-    {
-        if (AssemblyFallback.OfProgram("Akka")?.GetName().Version is not { } version)
-        {
-            AgentEvent.Refuse("It does not use Akka.NET: name the project that creates the actor system.");
-        }
-        else if (version < Oldest || version >= TooNew)
-        {
-            AgentEvent.Refuse($"It uses Akka.NET {version.ToString(3)}, and the lab needs {Oldest} or a later 1.5: update its packages.");
-        }
-        else if (needsCluster && AssemblyFallback.OfProgram("Akka.Cluster") is null)
-        {
-            AgentEvent.Refuse("It has no cluster: add the package Akka.Cluster, and set akka.actor.provider = cluster.");
-        }
-    }
-
-    public static void RedirectProviders()
+    /// <summary>From here on, every actor system of the program comes to the agent.</summary>
+    public static void MeetActorSystems()
     {
         PrivateMembers.Redirect(ProviderSelection.Cluster.Instance, typeof(LabProvider));
-        PrivateMembers.Redirect(ProviderSelection.Remote.Instance, typeof(RefusingProvider));
-        PrivateMembers.Redirect(ProviderSelection.Local.Instance, typeof(RefusingProvider));
+        PrivateMembers.Redirect(ProviderSelection.Remote.Instance, typeof(LabRemoteProvider));
+
+        // Akka's default provider cannot be renamed, but a system asks its setup for serializers before it starts any actor.
+        PrivateMembers.AddToEmptySetup(SerializationSetup.Create(system =>
+        {
+            if (system.Provider is IRemoteActorRefProvider and not (LabProvider or LabRemoteProvider))
+            {
+                AgentEvent.Refuse(OwnRemoting);
+            }
+
+            StoreGuard.Require(system.Settings, LabStores.Find());
+            return [];
+        }));
+        GuardPersistence();
+    }
+
+    public static void GuardPersistence()
+    {
+        if (AssemblyFallback.Has("Akka.Persistence"))
+        {
+            Install();
+        }
+
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        static void Install() => GuardedPersistence.Install();
     }
 
     /// <summary>A method of its own, because compiling it loads Akka.</summary>
@@ -47,18 +57,26 @@ internal static class Injection
     {
         var node = new ProcessAgent(config);
         NodeAgent.Find = () => node;
-        RedirectProviders();
+        LabStores.Find = () => node.Stores;
+        OutsideConnections.Watch(node.IsOfLab, config.RefusesConnections);
+        MeetActorSystems();
         HostHooks.Install();
-        AppDomain.CurrentDomain.AssemblyLoad += (_, load) => RefuseOwnRemoting(node, load.LoadedAssembly);
+        AppDomain.CurrentDomain.AssemblyLoad += (_, load) => Check(node, load.LoadedAssembly);
         ThreadPool.QueueUserWorkItem(_ => AgentPort.Open(node));
     }
 
-    /// <summary>Remoting is about to listen without the lab's provider, so the program's own addresses would be used.</summary>
-    private static void RefuseOwnRemoting(NodeAgent node, Assembly loaded)
+    private static void Check(NodeAgent node, Assembly loaded)
     {
-        if (!node.IsConfigured && loaded.GetName().Name == "DotNetty.Transport")
+        // Remoting is about to listen without the lab's provider, so the program's own addresses would be used.
+        if (!node.Systems.HasRemoting && loaded.GetName().Name == "DotNetty.Transport")
         {
-            AgentEvent.Refuse("It starts remoting with a provider that the lab cannot configure: set akka.actor.provider = cluster.");
+            AgentEvent.Refuse(OwnRemoting);
+        }
+
+        // The program's own was loaded when it was guarded.
+        if (loaded.GetName().Name == "Akka.Persistence" && !node.Config.KeepsJournal)
+        {
+            AgentEvent.Refuse($"It loads a second copy of Akka.Persistence, whose stores the lab cannot replace: {LabStores.UseOwn}.");
         }
     }
 }

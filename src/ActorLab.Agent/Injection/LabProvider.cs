@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Actor.Internal;
 using Akka.Cluster;
 using Akka.Event;
+using Akka.Remote;
 
 namespace ActorLab.Agent;
 
@@ -10,7 +11,8 @@ namespace ActorLab.Agent;
 /// listens or starts an actor, whether Akka.Hosting builds it or <c>ActorSystem.Create</c>.
 /// </summary>
 internal sealed class LabProvider(string systemName, Settings settings, EventStream eventStream)
-    : ClusterActorRefProvider(systemName, NodeAgent.Current.Configure(systemName, settings), eventStream)
+    : ClusterActorRefProvider(
+        systemName, NodeAgent.Current.Systems.Configure(systemName, settings, ProviderSelection.Cluster.Instance), eventStream)
 {
     public override void Init(ActorSystemImpl system)
     {
@@ -19,13 +21,7 @@ internal sealed class LabProvider(string systemName, Settings settings, EventStr
     }
 }
 
-/// <summary>Takes the place of the providers without a cluster.</summary>
-internal sealed class RefusingProvider(string systemName, Settings settings, EventStream eventStream)
-    : ClusterActorRefProvider(Refuse(systemName), settings, eventStream)
-{
-    private static string Refuse(string system)
-    {
-        AgentEvent.Refuse($"Its actor system {system} has no cluster: call WithClustering, or set akka.actor.provider = cluster.");
-        return system;
-    }
-}
+/// <summary>The same for an actor system that has remoting, but no cluster.</summary>
+internal sealed class LabRemoteProvider(string systemName, Settings settings, EventStream eventStream)
+    : RemoteActorRefProvider(
+        systemName, NodeAgent.Current.Systems.Configure(systemName, settings, ProviderSelection.Remote.Instance), eventStream);

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
+using Akka.Persistence;
 
 namespace ActorLab.Agent;
 
@@ -35,13 +37,39 @@ internal static class PrivateMembers
     {
         Setup.SetValue(settings, ActorSystemSetup.Create([.. setups]));
         UserConfig.SetValue(settings, config);
-        Telemetry.SetValue(settings, true);
-
-        // Akka takes a provider with another name for a custom one.
-        HasCluster.SetValue(settings, true);
-        Selection.SetValue(settings, ProviderSelection.Cluster.Instance);
         Rebuild.Invoke(settings, null);
     }
+
+    /// <summary>Akka takes a provider with another name for a custom one, so it is told which this is.</summary>
+    public static void Select(Settings settings, ProviderSelection provider)
+    {
+        Selection.SetValue(settings, provider);
+        if (provider is ProviderSelection.Cluster)
+        {
+            HasCluster.SetValue(settings, true);
+            Telemetry.SetValue(settings, true);
+        }
+    }
+
+    /// <summary>For every actor system that is created without a setup of its own.</summary>
+    public static void AddToEmptySetup(Setup setup) =>
+        Setups.SetValue(ActorSystemSetup.Empty, ImmutableDictionary<Type, Setup>.Empty.Add(setup.GetType(), setup));
+
+    /// <summary>Before any code has read <see cref="Persistence.Instance"/>.</summary>
+    public static void Replace(Persistence instance)
+    {
+        try
+        {
+            PersistenceInstance(null) = instance;
+        }
+        catch (MissingFieldException)
+        {
+            Missing<Persistence>("Persistence.Instance");
+        }
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "<Instance>k__BackingField")]
+    private static extern ref Persistence PersistenceInstance(Persistence? owner);
 
     private static FieldInfo Field<TOwner, TValue>(string name) =>
         typeof(TOwner).GetField(name, Private) is { } field && field.FieldType == typeof(TValue)
@@ -50,8 +78,7 @@ internal static class PrivateMembers
 
     private static T Missing<T>(string member)
     {
-        var version = typeof(Settings).Assembly.GetName().Version!.ToString(3);
-        AgentEvent.Refuse($"Its Akka.NET {version} lacks {member}, which the lab relies on: use 1.5.71 to 1.5.75, or a newer ActorLab.");
+        AgentEvent.Refuse(AkkaVersion.Lacks(member));
         return default!;
     }
 }

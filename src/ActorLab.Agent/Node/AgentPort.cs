@@ -82,6 +82,7 @@ internal sealed class AgentPort(NodeAgent node)
 
     private (int, object?)? Refuse(PortRequest request) =>
         request.Headers.ContainsKey("Origin") ? Refusal(403, "Requests from web pages (with an Origin header) are not served.")
+        : !request.IsForLoopback ? Refusal(403, "The Host header names another machine: use 127.0.0.1 or localhost.")
         : !CryptographicOperations.FixedTimeEquals(_token, Encoding.UTF8.GetBytes(request.Headers.GetValueOrDefault("Authorization", "")))
             ? Refusal(401, "The lab's token is missing or wrong: send \"Authorization: Bearer <token>\".")
         : request.Length is < 0 or > MaxBodyBytes ? Refusal(413, $"A request's body needs a length, of at most {MaxBodyBytes} bytes.")

@@ -19,9 +19,10 @@ internal abstract class NodeAgent
     private Func<bool> _isStarted = () => true;
     private TimeSpan? _endedAt;
 
-    protected NodeAgent(AgentConfig config)
+    protected NodeAgent(AgentConfig config, LabStores stores)
     {
         (Config, Links) = (config, new PeerLinks(config));
+        (Stores, Systems) = (stores, new ActorSystems(this));
         Obey(config.Faults);
         _ = Task.Delay(SystemWithin).ContinueWith(_ => RequireSystem(), TaskScheduler.Default);
     }
@@ -36,11 +37,13 @@ internal abstract class NodeAgent
 
     public PeerLinks Links { get; }
 
-    public JournalFaults Journal { get; } = new();
+    public LabStores Stores { get; }
+
+    public ActorSystems Systems { get; }
+
+    public JournalFaults Journal => Stores.Faults;
 
     public long FaultsVersion { get; private set; } = -1;
-
-    public bool IsConfigured { get; private set; }
 
     /// <summary>Null until the program has created it.</summary>
     public ExtendedActorSystem? System { get; private set; }
@@ -58,10 +61,8 @@ internal abstract class NodeAgent
     /// <param name="services">The host's <c>IServiceCollection</c>, a type that a program without a host does not have.</param>
     public abstract void Configure(object services);
 
-    public abstract HttpMessageHandler WayToOwnHttp();
-
-    /// <summary>Prepares a database that all nodes share.</summary>
-    public abstract (string Connection, string Shown) SqliteFor(string name);
+    /// <summary>A client of the program's own web server.</summary>
+    public abstract HttpClient NewHttpClient();
 
     public virtual void HasHost(IServiceProvider services, Func<bool> isStarted) => (Services, _isStarted) = (services, isStarted);
 
@@ -81,34 +82,14 @@ internal abstract class NodeAgent
         }
     }
 
-    public Settings Configure(string system, Settings settings)
-    {
-        if (IsConfigured)
-        {
-            AgentEvent.Refuse($"It creates a second actor system, {system}, and a node has one: start each in a program of its own.");
-        }
-
-        var own = PrivateMembers.UserConfigOf(settings);
-        foreach (var (key, value) in Config.Settings)
-        {
-            own = ConfigurationFactory.ParseString($"{key} = {value}").WithFallback(own);
-            SettingOverrides.Say(key, value);
-        }
-
-        var (hocon, setups) = (new SettingOverrides(own), PrivateMembers.SetupsOf(settings).ToList());
-        ClusterOverrides.Apply(hocon, Config, system);
-        Override(hocon);
-        new StoreOverrides(hocon, Config, setups.Exists(StoreOverrides.IsDataOptions), SqliteFor).Apply();
-        setups.RemoveAll(setup => ClusterOverrides.Replaces(setup) || (!Config.KeepsJournal && StoreOverrides.IsDataOptions(setup)));
-        PrivateMembers.Replace(settings, Finish(hocon.Result), setups);
-        SettingOverrides.Say("actor telemetry", "on, to see entities start and stop");
-        IsConfigured = true;
-        return settings;
-    }
-
     /// <summary>Before the program has started any actor.</summary>
     public void Attach(ExtendedActorSystem system)
     {
+        if (system.Settings != Systems.OfNode)
+        {
+            return;
+        }
+
         (Cluster, View) = (Cluster.Get(system), new AkkaView(system, NameOf));
         if (Cluster.Settings.MinNrOfMembers > Config.Ports.Count)
         {
@@ -123,8 +104,8 @@ internal abstract class NodeAgent
             AgentEvent.Tell(AgentEventKind.Ending, shutdown.ShutdownReason?.GetType().Name ?? "");
             return Task.FromResult(Done.Instance);
         });
-        System = system;
-        Repeat(AgentEvent.TickEvery, Tick);
+        (System, _endedAt) = (system, null);
+        Repeat(AgentEvent.TickEvery, () => System == system && Tick());
     }
 
     /// <returns>Null if the lab has no such node.</returns>
@@ -170,14 +151,20 @@ internal abstract class NodeAgent
             + cluster.GetTimeSpan(decides, TimeSpan.Zero);
     }
 
-    public string NameOf(Address address) =>
-        Config.Ports.FirstOrDefault(node => node.Value == address.Port && address.Host == "127.0.0.1").Key ?? address.ToString();
+    /// <returns>Such as <c>n2</c>, or <c>n2.2</c> for that node's second actor system.</returns>
+    public string NameOf(Address address) => NodeAt(address) is not { } node ? address.ToString()
+        : address.Host == ClusterOverrides.Loopback ? node
+        : $"{node}.{address.Host![ClusterOverrides.LoopbackNet.Length..]}";
+
+    /// <returns>Null if the address is not in any of the lab's processes.</returns>
+    public string? NodeAt(Address address) =>
+        Config.Ports.FirstOrDefault(node => node.Value == address.Port && ClusterOverrides.IsLoopback(address)).Key;
 
     /// <summary>What this kind of process needs beside addresses and stores.</summary>
-    protected abstract void Override(SettingOverrides hocon);
+    public abstract void Override(SettingOverrides hocon);
 
     /// <summary>The settings in the form in which Akka gets them.</summary>
-    protected virtual Config Finish(Config settings) => settings;
+    public virtual Config Finish(Config settings) => settings;
 
     /// <summary>Does the work now, and again until it returns false.</summary>
     protected abstract void Repeat(TimeSpan every, Func<bool> work);
@@ -200,10 +187,10 @@ internal abstract class NodeAgent
 
     private void RequireSystem()
     {
-        if (!IsConfigured)
+        if (Systems.OfNode is null)
         {
             AgentEvent.Refuse($"It created no clustered actor system within {SystemWithin.TotalSeconds} s: "
-                + "set akka.actor.provider = cluster, or pass what its start waits for with --arg and --env.");
+                + "call WithClustering or set akka.actor.provider = cluster, or pass what its start waits for with --arg and --env.");
         }
     }
 

@@ -11,10 +11,7 @@ internal sealed class OperationHost(NodeAgent node)
     public const string Membership = "";
 
     private readonly Lazy<ClusterApp> _app = new(() => Descriptions.Load(node.Config.Description));
-    private readonly Lazy<HttpClient> _http = new(() => new(node.WayToOwnHttp())
-    {
-        BaseAddress = new Uri($"http://127.0.0.1:{node.Config.HttpPort}/"),
-    });
+    private readonly Lazy<HttpClient> _http = new(node.NewHttpClient);
 
     public async Task<(int, object?)> Run(OperationOrder order)
     {

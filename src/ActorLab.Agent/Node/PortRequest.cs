@@ -15,6 +15,10 @@ internal sealed record PortRequest(string Method, Uri Url, Dictionary<string, st
     public int Length => Headers.ContainsKey("Transfer-Encoding") ? -1
         : int.TryParse(Headers.GetValueOrDefault("Content-Length", "0"), out var length) ? length : -1;
 
+    /// <summary>A web page whose name was made to resolve to loopback still sends that name.</summary>
+    public bool IsForLoopback => Headers.GetValueOrDefault("Host", "").Split(':') is ([_] or [_, _]) and [var host, ..]
+        && host.ToLowerInvariant() is "127.0.0.1" or "localhost";
+
     public string? Query(string name) => HttpUtility.ParseQueryString(Url.Query)[name];
 
     /// <returns>Null if the client has gone, or does not speak HTTP.</returns>

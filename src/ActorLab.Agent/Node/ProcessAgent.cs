@@ -1,35 +1,59 @@
 using System.Net;
-using System.Runtime.CompilerServices;
-using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorLab.Agent;
 
 /// <summary>The agent of a real process: it listens on loopback, and strikes the links itself.</summary>
-internal sealed class ProcessAgent(AgentConfig config) : NodeAgent(config)
+internal sealed class ProcessAgent(AgentConfig config) : NodeAgent(config, StoresOf(config))
 {
-    private int _listeners;
+    private readonly WebListeners _web = new(config.HttpPort);
+
+    private static bool HasWebServer => AssemblyFallback.Has("Microsoft.AspNetCore.Hosting");
 
     public override void Configure(object services)
     {
-        if (AssemblyFallback.OfProgram("Microsoft.AspNetCore.Hosting") is not null)
+        if (HasWebServer)
         {
-            KeepOnLoopback((IServiceCollection)services);
+            _web.Configure(services);
         }
     }
 
-    public override HttpMessageHandler WayToOwnHttp() => new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-
-    /// <summary>With a write-ahead log, the nodes' reads do not wait for each other's writes.</summary>
-    public override (string Connection, string Shown) SqliteFor(string name)
+    /// <summary>It trusts any certificate on loopback, where it talks to its own process.</summary>
+    public override HttpClient NewHttpClient()
     {
-        var file = Path.Combine(Config.Folder, $"{name}.db");
-        var connection = new System.Data.Common.DbConnectionStringBuilder { ["Data Source"] = file }.ConnectionString;
-        StoreOverrides.Open(StoreOverrides.SqliteDriver, connection, "pragma journal_mode = wal").Dispose();
-        return (connection, $"SQLite, {file}");
+        var handler = new HttpClientHandler
+        {
+            UseProxy = false,
+            AllowAutoRedirect = false,
+            ServerCertificateCustomValidationCallback = (request, _, _, errors) => errors == default || request.RequestUri!.IsLoopback,
+        };
+        var scheme = HasWebServer && Services is not null && WebListeners.IsSecure(Services) ? "https" : "http";
+        return new HttpClient(handler) { BaseAddress = new Uri($"{scheme}://127.0.0.1:{Config.HttpPort}/") };
     }
 
-    protected override void Override(SettingOverrides hocon) => ClusterOverrides.UseAdapter(hocon);
+    /// <summary>Whether it is a node's remoting, this node's web server or the lab's PostgreSQL.</summary>
+    /// <param name="target">An address.</param>
+    /// <param name="host">The name under which it was looked up, if it was.</param>
+    public bool IsOfLab(EndPoint target, string? host)
+    {
+        var ip = target as IPEndPoint;
+        var isLocal = ip is not null && IPAddress.IsLoopback(ip.Address);
+        if (isLocal && (Config.Ports.ContainsValue(ip!.Port) || ip.Port == Config.HttpPort || _web.Has(ip.Port)))
+        {
+            return true;
+        }
+
+        if (Stores.Postgres is not var (postgres, _))
+        {
+            return false;
+        }
+
+        var port = ConnectionStrings.Value(postgres, "port") ?? "5432";
+        string[] spellings = [$"{target}", $"{ip?.Address}:{ip?.Port}", $"{host}:{ip?.Port}"];
+        return $"{ConnectionStrings.ServerOf(postgres)}".Split(',', StringSplitOptions.TrimEntries)
+            .Any(server => spellings.Intersect([server, $"{server}:{port}", Path.Combine(server, $".s.PGSQL.{port}")]).Any());
+    }
+
+    public override void Override(SettingOverrides hocon) => ClusterOverrides.UseAdapter(hocon);
 
     /// <summary>On a thread of its own, so that a gap means that the whole process stood still.</summary>
     protected override void Repeat(TimeSpan every, Func<bool> work) => new Thread(() =>
@@ -41,23 +65,9 @@ internal sealed class ProcessAgent(AgentConfig config) : NodeAgent(config)
     })
     { IsBackground = true, Name = "actorlab" }.Start();
 
-    /// <summary>Kestrel has many ways to be told an address, and all of them end in this one call.</summary>
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void KeepOnLoopback(IServiceCollection services) => services.PostConfigure<SocketTransportOptions>(options =>
+    private static LabStores StoresOf(AgentConfig config) => new(config.Folder, config.Node)
     {
-        var bind = options.CreateBoundListenSocket;
-        options.CreateBoundListenSocket = wanted =>
-        {
-            if (wanted is not IPEndPoint { Port: var port })
-            {
-                return bind(wanted);
-            }
-
-            var isFirst = Interlocked.Increment(ref _listeners) == 1;
-            var socket = bind(new IPEndPoint(IPAddress.Loopback, isFirst ? Config.HttpPort : 0));
-            var was = port == Config.HttpPort ? "" : $"{wanted}";
-            SettingOverrides.Say(isFirst ? "HTTP" : $"HTTP listener {_listeners}", $"{socket.LocalEndPoint}", was);
-            return socket;
-        };
-    });
+        KeepsJournal = config.KeepsJournal,
+        Postgres = config.Schema is null ? null : (Environment.GetEnvironmentVariable(AgentConfig.PostgresVariable)!, config.Schema),
+    };
 }

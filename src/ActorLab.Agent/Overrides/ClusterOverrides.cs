@@ -10,15 +10,36 @@ namespace ActorLab.Agent;
 internal static class ClusterOverrides
 {
     public const string Tcp = "akka.remote.dot-netty.tcp";
-    private const string Loopback = "127.0.0.1";
+    public const string LoopbackNet = "127.0.0.";
+    public const string Loopback = $"{LoopbackNet}1";
 
     /// <summary>Whether it would undo these overrides.</summary>
     public static bool Replaces(Setup setup) => setup.GetType().Name is "DotNettySslSetup" || IsDiscovery(setup.GetType().FullName!);
 
     public static void Apply(SettingOverrides hocon, AgentConfig node, string system)
     {
-        Listen(hocon, node);
+        Listen(hocon, Loopback, node.Ports[node.Node], "remoting");
         Seed(hocon, node, system);
+        CloseManagement(hocon);
+        SetRoles(hocon, node);
+    }
+
+    /// <summary>For a further actor system of the process. One with a cluster of its own meets its like on the other nodes.</summary>
+    public static void ApplyToOther(SettingOverrides hocon, AgentConfig node, string system, string host, bool joinsNodes)
+    {
+        Listen(hocon, host, node.Ports[node.Node], $"remoting of actor system {host[LoopbackNet.Length..]}, {system}");
+        var seeds = joinsNodes
+            ? node.Ports.Values.Select(port => $"{Loopback}:{port}")
+            : node.SameProgram.Select(name => $"{host}:{node.Ports[name]}");
+        hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"akka.tcp://{system}@{seed}"));
+        CloseManagement(hocon);
+    }
+
+    public static bool IsLoopback(Address address) => address.Host?.StartsWith(LoopbackNet, StringComparison.Ordinal) == true
+        && byte.TryParse(address.Host.AsSpan(LoopbackNet.Length), out _);
+
+    private static void CloseManagement(SettingOverrides hocon)
+    {
         var extensions = hocon.ListAt("akka.extensions");
         if (extensions.Any(IsDiscovery))
         {
@@ -43,7 +64,10 @@ internal static class ClusterOverrides
             hocon.Set("petabridge.cmd", new { host = Loopback, port = 0 });
             Say("petabridge.cmd", "a free port on 127.0.0.1");
         }
+    }
 
+    private static void SetRoles(SettingOverrides hocon, AgentConfig node)
+    {
         if (node.Roles.Length > 0)
         {
             hocon.Set("akka.cluster.roles", node.Roles);
@@ -65,21 +89,20 @@ internal static class ClusterOverrides
     private static bool IsDiscovery(string type) =>
         type.StartsWith("Akka.Management.", StringComparison.Ordinal) || type.StartsWith("Akka.Discovery.", StringComparison.Ordinal);
 
-    private static void Listen(SettingOverrides hocon, AgentConfig node)
+    private static void Listen(SettingOverrides hocon, string host, int port, string title)
     {
-        var port = node.Ports[node.Node];
         hocon.Set("akka.remote.enabled-transports", new[] { Tcp });
         foreach (var tcp in Sections(hocon))
         {
-            hocon.Set($"{tcp}.hostname", Loopback);
-            hocon.Set($"{tcp}.public-hostname", Loopback);
+            hocon.Set($"{tcp}.hostname", host);
+            hocon.Set($"{tcp}.public-hostname", host);
             hocon.Set($"{tcp}.port", port);
             hocon.Set($"{tcp}.public-port", port);
             hocon.Set($"{tcp}.enable-ssl", false);
         }
 
         var was = hocon.Own.HasPath($"{Tcp}.port") ? $"{hocon.Own.GetString($"{Tcp}.hostname")}:{OwnPort(hocon)}" : "";
-        Say("remoting", $"{Loopback}:{port}", was);
+        Say(title, $"{host}:{port}", was);
         if (hocon.Own.GetBoolean($"{Tcp}.enable-ssl"))
         {
             Say("TLS between nodes", "off");

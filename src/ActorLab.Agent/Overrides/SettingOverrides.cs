@@ -13,7 +13,7 @@ internal sealed class SettingOverrides(Config own)
 
     public Config Own => own;
 
-    public Config Result => ConfigurationFactory.ParseString(string.Join('\n', _lines)).WithFallback(own);
+    public Config Result => _lines.Count == 0 ? own : ConfigurationFactory.ParseString(string.Join('\n', _lines)).WithFallback(own);
 
     public static void Say(string what, string how, string was = "") => AgentEvent.Tell(AgentEventKind.Override, what, $"{how}\n{was}");
 
@@ -25,6 +25,9 @@ internal sealed class SettingOverrides(Config own)
     /// <summary>Empty if the section has no such key, or an object under it.</summary>
     public static string TextAt(HoconObject section, string key) =>
         section.GetKey(key) is { } value && !value.IsObject() ? value.GetString() ?? "" : "";
+
+    /// <inheritdoc cref="TextAt(HoconObject, string)"/>
+    public static string TextAt(Config section, string key) => section.Root?.GetObject() is { } values ? TextAt(values, key) : "";
 
     /// <summary>All of the application's, since a plug-in or a dispatcher may stand anywhere.</summary>
     public IEnumerable<(string Path, HoconObject Section)> Sections() => _sections ??= [.. Below(own.Root?.GetObject(), "")];

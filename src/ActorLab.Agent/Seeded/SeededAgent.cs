@@ -11,15 +11,12 @@ internal sealed class SeededAgent : NodeAgent
 {
     private const int Terminated = 143;
 
-    /// <summary>A database in memory lives while any connection to it is open, so each run's has a name of its own.</summary>
-    private readonly string _run;
-
-    public SeededAgent(Guest guest)
-        : base(AgentJson.Read<AgentConfig>(guest.Orders))
+    public SeededAgent(Guest guest, AgentConfig config)
+        : base(config, new SeededStores(config.Folder, config.Node))
     {
         var (routes, dice) = (new AgentRoutes(this), new Dice((ulong)Random.Shared.NextInt64()));
         var latency = TimeSpan.FromMilliseconds(2 << (int)World.Current.DiceFor(3).Below(4));
-        (Guest, _run) = (guest, Path.GetFileName(Config.Folder));
+        Guest = guest;
         Journal.Latency = () => TimeSpan.FromMilliseconds(1) + dice.UpTo(latency);
         guest.Serve = (method, path, body) => routes.Answer(method, path, _ => $"{Config.Incarnation}", body);
         guest.Terminate = Terminate;
@@ -35,16 +32,9 @@ internal sealed class SeededAgent : NodeAgent
         SeededHost.ReleaseAfterRun(services);
     }
 
-    public override HttpMessageHandler WayToOwnHttp() => SeededHost.HandlerOf(Services);
+    public override HttpClient NewHttpClient() => new(SeededHost.HandlerOf(Services)) { BaseAddress = new Uri("http://127.0.0.1/") };
 
-    public override (string Connection, string Shown) SqliteFor(string name)
-    {
-        var connection = $"Data Source={_run}-{name};Mode=Memory;Cache=Shared";
-        World.Current.Finished += StoreOverrides.Open(StoreOverrides.SqliteDriver, connection, "select 1").Dispose;
-        return (connection, $"SQLite in memory, {name}");
-    }
-
-    protected override void Override(SettingOverrides hocon)
+    public override void Override(SettingOverrides hocon)
     {
         foreach (var (path, _) in SeededDefaults.DispatchersIn(hocon))
         {
@@ -57,7 +47,7 @@ internal sealed class SeededAgent : NodeAgent
         Say("transport, dispatchers and scheduler", "the simulation's");
     }
 
-    protected override Akka.Configuration.Config Finish(Akka.Configuration.Config settings) => new FlatConfig(settings);
+    public override Akka.Configuration.Config Finish(Akka.Configuration.Config settings) => new FlatConfig(settings);
 
     protected override void Repeat(TimeSpan every, Func<bool> work)
     {

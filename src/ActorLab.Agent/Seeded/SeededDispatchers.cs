@@ -4,6 +4,7 @@ using Akka.Actor.Internal;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 using Akka.Dispatch;
+using Akka.Dispatch.SysMsg;
 
 namespace ActorLab.Agent;
 
@@ -17,13 +18,18 @@ internal sealed class SeededDispatchers : MessageDispatcherConfigurator
     {
         _dispatcher = new OneAtATime(this, config.GetString("id"));
 
-        // A test's system has no agent that would override its own dispatchers. The default one is created before any of those.
-        if (_dispatcher.Id == Dispatchers.DefaultDispatcherId && World.Current.Process.Tenant is Guest)
+        // No provider of the lab configures a local system. Its default dispatcher is created before its own ones, and before any actor.
+        if (_dispatcher.Id == Dispatchers.DefaultDispatcherId && !prerequisites.Settings.ProviderClass.Contains("ActorLab.Agent"))
         {
             var own = new SettingOverrides(PrivateMembers.UserConfigOf(prerequisites.Settings));
             foreach (var (_, section) in SeededDefaults.DispatchersIn(own))
             {
                 section.GetKey("type").NewValue(new HoconLiteral { Value = SeededDefaults.Dispatcher });
+            }
+
+            if (AssemblyFallback.Has("Akka.Persistence"))
+            {
+                StoreGuard.Require(prerequisites.Settings, LabStores.Find());
             }
         }
     }
@@ -34,6 +40,7 @@ internal sealed class SeededDispatchers : MessageDispatcherConfigurator
     {
         private readonly World _world = World.Current;
         private readonly Guest _guest = SeededEntry.Guest;
+        private readonly RestartLoops _loops = new(World.Current);
 
         public OneAtATime(MessageDispatcherConfigurator owner, string id)
             : base(owner) => (Id, Throughput, ShutdownTimeout) = (id, 1, TimeSpan.FromSeconds(1));
@@ -50,6 +57,16 @@ internal sealed class SeededDispatchers : MessageDispatcherConfigurator
             }
 
             base.Dispatch(cell, envelope);
+        }
+
+        public override void SystemDispatch(ActorCell cell, SystemMessage message)
+        {
+            if (message is Failed failed)
+            {
+                _loops.Failed(failed.Child, failed.Cause);
+            }
+
+            base.SystemDispatch(cell, message);
         }
 
         protected override void ExecuteTask(IRunnable run) =>

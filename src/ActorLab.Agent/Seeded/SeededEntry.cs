@@ -15,7 +15,12 @@ internal static class SeededEntry
     private static bool _isInstalled;
 
     /// <summary>That of the process whose step is under way.</summary>
-    public static Guest Guest => World.Current.Process.Tenant is SeededAgent agent ? agent.Guest : (Guest)World.Current.Process.Tenant!;
+    public static Guest Guest => World.Current.Process.Tenant switch
+    {
+        TestProcess test => test.Guest,
+        Guest starting => starting,
+        var agent => ((SeededAgent)agent!).Guest,
+    };
 
     /// <summary>Before anything else of each run, at its time 0.</summary>
     public static void Reset()
@@ -42,6 +47,14 @@ internal static class SeededEntry
     public static Task Test(Guest guest)
     {
         Enter(guest, needsCluster: false);
+        guest.Process.Tenant = new TestProcess(guest, new SeededStores(guest.Folder, guest.Process.Name) { IsOfTest = true });
+        if (!_isInstalled)
+        {
+            LabStores.Find = () => ((TestProcess)World.Current.Process.Tenant!).Stores;
+            Injection.GuardPersistence();
+            _isInstalled = true;
+        }
+
         return SeededTest.Run(Context.Program, guest);
     }
 
@@ -51,8 +64,9 @@ internal static class SeededEntry
         guest.Process.ReadResource = (assembly, name, own) => SeededDefaults.Read(assembly, name, own, hasAgent: needsCluster);
         AgentEvent.Sink = (kind, subject, text) => Guest.Hear((int)kind, subject, text);
         Lifeline.Killer = () => throw World.Current.Process.Exit(SeededProcess.Killed);
+        guest.Process.Assemblies = Context;
         Context.Enter();
-        Injection.RequireAkka(needsCluster);
+        AkkaVersion.Require(needsCluster);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -60,11 +74,15 @@ internal static class SeededEntry
     {
         if (!_isInstalled)
         {
-            Injection.RedirectProviders();
+            LabStores.Find = () => NodeAgent.Current.Stores;
+            Injection.MeetActorSystems();
             HostHooks.Install();
             (NodeAgent.Find, _isInstalled) = (() => World.Current.Process.Tenant as NodeAgent, true);
         }
 
-        guest.Process.Tenant = new SeededAgent(guest);
+        guest.Process.Tenant = new SeededAgent(guest, AgentJson.Read<AgentConfig>(guest.Orders));
     }
 }
+
+/// <summary>The state of a simulated process that runs a test method.</summary>
+internal sealed record TestProcess(Guest Guest, LabStores Stores);

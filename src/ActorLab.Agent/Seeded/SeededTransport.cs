@@ -20,23 +20,26 @@ internal sealed class SeededTransport : Transport
 
     private SeededNetwork Network => _node.Guest.Network;
 
+    private Address Own => AddressOf(_node.Config.Node).WithHost(Config.GetString("hostname"));
+
     public override bool IsResponsibleFor(Address remote) => true;
 
     public override Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
     {
-        Network.Listen(async connection =>
+        Network.Listen(Own.Host!, async connection =>
         {
             var handle = HandleOf(connection, AddressOf(connection.Peer.Owner.Name));
             (await _listener.Task.ConfigureAwait(false)).Notify(new InboundAssociation(handle));
         });
-        return Task.FromResult((AddressOf(_node.Config.Node), _listener));
+        return Task.FromResult((Own, _listener));
     }
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
         try
         {
-            return HandleOf(await Network.Connect(_node.NameOf(remoteAddress)).ConfigureAwait(false), remoteAddress);
+            var node = _node.NodeAt(remoteAddress) ?? $"{remoteAddress}";
+            return HandleOf(await Network.Connect(node, remoteAddress.Host!).ConfigureAwait(false), remoteAddress);
         }
         catch (IOException e)
         {
@@ -46,7 +49,7 @@ internal sealed class SeededTransport : Transport
 
     public override Task<bool> Shutdown()
     {
-        Network.Listen(null);
+        Network.Listen(Own.Host!, null);
         _connections.ForEach(connection => connection.Close());
         return Task.FromResult(true);
     }
@@ -55,7 +58,7 @@ internal sealed class SeededTransport : Transport
 
     private Handle HandleOf(Connection connection, Address remote)
     {
-        var handle = new Handle(connection, AddressOf(_node.Config.Node), remote, Network);
+        var handle = new Handle(connection, Own, remote, Network);
         _connections.Add(connection);
         _ = handle.ReadHandlerSource.Task.ContinueWith(
             reader => connection.Read(bytes => reader.Result.Notify(

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
 using System.Security;
 using ActorLab.Agent;
 using ActorLab.Console;
@@ -9,10 +11,11 @@ namespace ActorLab.Applications;
 
 /// <summary>Makes a program of what a user names, with the user's own <c>dotnet build</c>.</summary>
 /// <param name="Library">The full path of the program's dll.</param>
-/// <param name="IsDescription">Whether it is a single file with a <see cref="ClusterApp"/> or a test, and no Main.</param>
+/// <param name="IsDescription">Whether it has a <see cref="ClusterApp"/> or a test, and no Main of its own.</param>
 internal sealed record AppBuild(string Library, bool IsDescription)
 {
     private const int MaxSourceBytes = 1 << 20;
+    private const int MaxOutputLetters = 1 << 20;
 
     private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan DescribeLimit = TimeSpan.FromSeconds(30);
@@ -33,7 +36,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
             return !IsProgram(dll) && new FileInfo(file).LinkTarget is { } target
                 ? throw new BadInput($"{SafeText.Shorten(path, 200)} is a link to {SafeText.Shorten(target, 200)}: "
                     + "--app needs a project, its folder, a built dll or a .cs file.")
-                : new(RequireProgram(dll), false);
+                : new(RequireProgram(dll), IsBuiltDescription(dll));
         }
 
         var source = extension == ".cs" ? Read(file) : "";
@@ -56,7 +59,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
             return exit != 0
                 ? throw new BadInput($"{path} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(path)} shows all.")
                 : lines.LastOrDefault(line => line.EndsWith(".dll", StringComparison.Ordinal)) is { } library
-                    ? new(RequireProgram(library), isDescription)
+                    ? new(RequireProgram(library), isDescription || IsBuiltDescription(library))
                 : throw new BadInput($"{path} has several target frameworks: build it, and name the dll of one.");
         }
         finally
@@ -85,9 +88,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     /// <exception cref="BadInput">There is no such description, or its constructor throws.</exception>
     public static async Task<AppManifest> Describe(string library, string? type, string shown, CancellationToken stopped)
     {
-        var start = WithAgent(library);
-        start.Environment[AppManifest.Variable] = type ?? "*";
-        var (exit, lines) = await Run(start, DescribeLimit, _ => { }, stopped).ConfigureAwait(false);
+        var (exit, lines) = await RunDescription(library, type, stopped).ConfigureAwait(false);
         var answer = lines.FirstOrDefault(line => line.StartsWith(AgentEvent.Mark, StringComparison.Ordinal))?[AgentEvent.Mark.Length..];
         return exit == 0 && answer is not null
             ? AgentJson.Read<AppManifest>(answer)
@@ -103,15 +104,59 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         return Run(start, TimeSpan.MaxValue, _ => { }, stopped);
     }
 
-    /// <summary>A start of a user's program with the agent in it, on the .NET that runs the lab or a later one.</summary>
-    public static ProcessStartInfo WithAgent(string library, params IEnumerable<string> arguments)
+    /// <summary>A start of a user's program with the agent in it. None of the user's variables can keep the agent out.</summary>
+    /// <param name="library">The program.</param>
+    /// <param name="folder">Gets its <see cref="RuntimeSettings"/>.</param>
+    /// <param name="arguments">For the program.</param>
+    /// <param name="variables">A later pair wins.</param>
+    /// <inheritdoc cref="RuntimeSettings.Of" path="/exception"/>
+    public static ProcessStartInfo WithAgent(
+        string library, string folder, IEnumerable<string> arguments, IEnumerable<KeyValuePair<string, string>> variables)
     {
-        var start = Dotnet([library, .. arguments]);
+        var settings = Path.Combine(folder, "agent.runtimeconfig.json");
+        File.WriteAllText(settings, RuntimeSettings.Of(library).Json);
+        var start = Dotnet(["exec", "--runtimeconfig", settings, "--roll-forward", "Major", library, .. arguments]);
         start.WorkingDirectory = Path.GetDirectoryName(library);
-        start.Environment["DOTNET_ROLL_FORWARD"] = "LatestMajor";
-        var hooks = start.Environment.TryGetValue("DOTNET_STARTUP_HOOKS", out var others) ? $"{Path.PathSeparator}{others}" : "";
-        start.Environment["DOTNET_STARTUP_HOOKS"] = AgentLibrary + hooks;
+        foreach (var (name, value) in variables)
+        {
+            start.Environment[name] = value;
+        }
+
+        start.Environment.TryGetValue("DOTNET_STARTUP_HOOKS", out var others);
+        start.Environment["DOTNET_STARTUP_HOOKS"] = $"{AgentLibrary}{Path.PathSeparator}{others}".TrimEnd(Path.PathSeparator);
         return start;
+    }
+
+    private static async Task<(int Exit, string[] Lines)> RunDescription(string library, string? type, CancellationToken stopped)
+    {
+        var folder = Directory.CreateTempSubdirectory("actorlab-build-");
+        try
+        {
+            var start = WithAgent(library, folder.FullName, [], [new(AppManifest.Variable, type ?? "*")]);
+            return await Run(start, DescribeLimit, _ => { }, stopped, Path.GetFileName(library)).ConfigureAwait(false);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    /// <summary>Whether it has a description, and is a test project or was built from a single file. Its Main does nothing then.</summary>
+    private static bool IsBuiltDescription(string library)
+    {
+        try
+        {
+            using var file = new PEReader(File.OpenRead(library));
+            var metadata = file.GetMetadataReader();
+            var isTestProject = metadata.TypeDefinitions.Select(type => metadata.GetString(metadata.GetTypeDefinition(type).Name))
+                .Any(name => name is "AutoGeneratedProgram" or "XunitAutoGeneratedEntryPoint");
+            return (isTestProject || library.EndsWith(".Description.dll", StringComparison.Ordinal))
+                && metadata.TypeReferences.Any(type => metadata.GetString(metadata.GetTypeReference(type).Name) == nameof(ClusterApp));
+        }
+        catch (Exception e) when (e is BadImageFormatException or InvalidOperationException or IOException)
+        {
+            return false; // its start will say what is wrong
+        }
     }
 
     private static ProcessStartInfo Dotnet(params IEnumerable<string> arguments) => new(OwnProgram.DotnetHost(), arguments)
@@ -177,28 +222,29 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     }
 
     private static async Task<(int Exit, string[] Lines)> Run(
-        ProcessStartInfo start, TimeSpan limit, Action<string> alive, CancellationToken stopped)
+        ProcessStartInfo start, TimeSpan limit, Action<string> alive, CancellationToken stopped, string name = "The build")
     {
-        using var process = Process.Start(start)!;
+        using var process = ChildProcesses.Start(start);
         var (watch, exited) = (Stopwatch.StartNew(), process.WaitForExitAsync(CancellationToken.None));
-        var texts = Task.WhenAll(new[] { process.StandardError, process.StandardOutput }.Select(pipe => pipe.ReadToEndAsync(stopped)));
+        var texts = Task.WhenAll(
+            ChildOutput.Ends(process.StandardError, MaxOutputLetters), ChildOutput.Ends(process.StandardOutput, MaxOutputLetters));
         try
         {
             for (var took = ""; !exited.IsCompleted; took = $" ({watch.Elapsed.TotalSeconds:0} s)")
             {
                 alive(watch.Elapsed < limit
                     ? took
-                    : throw new BadInput($"{start.ArgumentList[0]} took more than {Durations.Format(limit)}."));
+                    : throw new BadInput($"{name} took more than {Durations.Format(limit)}."));
                 await Task.WhenAny(exited, Task.Delay(SignOfLife, stopped)).ConfigureAwait(false);
                 stopped.ThrowIfCancellationRequested();
             }
 
-            return (process.ExitCode, string.Join('\n', await texts.ConfigureAwait(false))
-                .Split(['\n', '\r'], StringSplitOptions.RemoveEmptyEntries));
+            ChildProcesses.End(process); // what it has left running would keep the pipes open
+            return (process.ExitCode, [.. (await texts.WaitAsync(stopped).ConfigureAwait(false)).SelectMany(lines => lines)]);
         }
         finally
         {
-            process.Kill(entireProcessTree: true);
+            ChildProcesses.End(process);
         }
     }
 

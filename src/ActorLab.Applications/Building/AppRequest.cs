@@ -18,6 +18,9 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps)
 
     public bool KeepsJournal { get; init; }
 
+    /// <summary>Whether connections to anything outside the lab fail. In a simulation none is ever made.</summary>
+    public bool RefusesConnections { get; init; }
+
     /// <summary>A method with local actors, which is simulated in the place of a cluster; null for none.</summary>
     public string? Test { get; init; }
 
@@ -31,5 +34,6 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps)
         .. Settings.SelectMany(pair => new[] { "--settings", $"{pair.Key}={pair.Value}" }),
         .. KeepsSeeds ? new[] { "--seeds", AsConfigured } : [],
         .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
+        .. RefusesConnections ? new[] { "--refuse-connections" } : [],
     ];
 }

@@ -52,6 +52,11 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
                 described.Value.Manifest.Programs.Select(one => one with { Path = AppBuild.OriginalOf(one.Path, built.Library) }));
         }
 
+        foreach (var program in programs)
+        {
+            RuntimeSettings.Of(program.Path); // one that cannot get the agent is refused before any starts
+        }
+
         var name = request.Test ?? described?.Manifest.Type.Split('.', '+')[^1]
             ?? string.Join(" + ", programs.Select(program => Path.GetFileNameWithoutExtension(program.Path)).Distinct());
         return new Application(name, request, Spread(programs, nodes))
@@ -59,6 +64,14 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
         };
+    }
+
+    /// <summary>See <see cref="AgentConfig.SameProgram"/>.</summary>
+    public string[] NodesLike(string node)
+    {
+        var all = NodeId.Range(Nodes.Count).Zip(Nodes, (id, program) => (id.Name, program.Path)).ToList();
+        var own = all.Find(one => one.Name == node).Path;
+        return [.. all.Where(one => one.Path == own).Select(one => one.Name)];
     }
 
     /// <summary>What a node's environment has beside the lab's own. A later pair wins.</summary>

@@ -28,8 +28,11 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
     private readonly Queue<Decision> _decisions = new();
     private Map<string, long> _kills = [];
 
-    /// <summary>Told each warning once, and each decision of a resolver, as a sentence.</summary>
+    /// <summary>Told each decision of a resolver, and once each warning that <see cref="WentOutside"/> is not told.</summary>
     public event Action<string>? Noted;
+
+    /// <summary>Told each warning about an address outside the lab, once.</summary>
+    public event Action<string>? WentOutside;
 
     /// <summary>With the node where it happened.</summary>
     public event Action<Moment, string>? Happened;
@@ -43,8 +46,14 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
     public IReadOnlyList<string> Warnings => Locked(() => _warnings.ToList());
 
+    /// <summary>Those of the warnings that name an address outside the lab.</summary>
+    public IReadOnlyList<string> Outside { get; private set; } = [];
+
     /// <summary>The first error that is not remoting's, whose attempts fail until a peer listens; null if there has been none.</summary>
     public (long At, string Sentence)? FirstError { get; private set; }
+
+    /// <summary>Why an agent first ended its process; null if none has.</summary>
+    public string? Refusal { get; private set; }
 
     /// <summary>The latest ones, oldest first.</summary>
     public IReadOnlyList<Decision> Decisions => Locked(() => _decisions.ToList());
@@ -77,7 +86,19 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                     break;
                 case AgentEventKind.Warning when !_warnings.Contains(told.Text) && _warnings.Count < MaxKept:
                     _warnings.Add(told.Text);
-                    Noted?.Invoke(told.Text);
+                    if (told.Subject == AgentEvent.Outside)
+                    {
+                        Outside = [.. Outside, told.Text];
+                        WentOutside?.Invoke(told.Text);
+                    }
+                    else
+                    {
+                        Noted?.Invoke(told.Text);
+                    }
+
+                    break;
+                case AgentEventKind.Refusal:
+                    Refusal ??= $"The lab had to end {node}. {told.Text}";
                     break;
                 case AgentEventKind.Killed:
                     _kills = _kills.Set(node, _kills.FindOr(node, 0) + 1);

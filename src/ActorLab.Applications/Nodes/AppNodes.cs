@@ -15,6 +15,9 @@ internal sealed class AppNodes(Application application) : INodePrograms
     private Supervisor _supervisor = null!;
     private string? _postgres;
 
+    /// <summary>Told at once of each address outside the lab, as a sentence.</summary>
+    public Action<string>? WentOutside { get; set; }
+
     public Application Application => application;
 
     public ProcessOutput Output { get; private set; } = null!;
@@ -29,12 +32,18 @@ internal sealed class AppNodes(Application application) : INodePrograms
     {
         (_folder, _supervisor, _postgres) = (folder, supervisor, postgres);
         Output = new ProcessOutput(folder, supervisor, application.Nodes.Count);
+        Reports.WentOutside += sentence => WentOutside?.Invoke(sentence);
         supervisor.StopLimit = Application.StopLimit;
         supervisor.Ended += (node, _) => Reports.Residences.Ended(node);
     }
 
     /// <summary>The node runs this program from its next start on, with the same arguments and roles.</summary>
-    public void Replace(string node, string library) => _replaced[node] = library;
+    /// <inheritdoc cref="RuntimeSettings.Of" path="/exception"/>
+    public void Replace(string node, string library)
+    {
+        RuntimeSettings.Of(library);
+        _replaced[node] = library;
+    }
 
     public ProgramManifest ProgramOf(string node)
     {
@@ -61,20 +70,18 @@ internal sealed class AppNodes(Application application) : INodePrograms
             Folder = data,
             Schema = _postgres is null ? null : PostgresStore.SchemaOf(config.LabId, ""),
             KeepsJournal = application.Request.KeepsJournal,
+            RefusesConnections = application.Request.RefusesConnections,
+            SameProgram = application.NodesLike(node),
             TokenFile = config.TokenFile,
             ParentPid = config.ParentPid,
             Drivers = Drivers(),
             Description = application.Description,
             Faults = AppFaults.For(new NodeId(node), _supervisor.Names, plan),
         }));
-        var start = AppBuild.WithAgent(program.Path, [.. program.Arguments, .. application.Request.Arguments]);
+        var start = AppBuild.WithAgent(
+            program.Path, Path.Combine(data, node), [.. program.Arguments, .. application.Request.Arguments],
+            [new("ASPNETCORE_URLS", $"http://127.0.0.1:{config.ClientPort}"), .. application.VariablesOf(node, program)]);
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0"); // a killed process would leave the debugger's files behind
-        start.Environment["ASPNETCORE_URLS"] = $"http://127.0.0.1:{config.ClientPort}";
-        foreach (var (name, value) in application.VariablesOf(node, program))
-        {
-            start.Environment[name] = value;
-        }
-
         start.Environment[AgentConfig.Variable] = file;
         start.Environment[AgentConfig.PostgresVariable] = _postgres;
         Output.Starts(node);

@@ -130,6 +130,7 @@ internal sealed class SeededCluster
             : Nodes.All(other => other.Process.IsDead) ? [node.Name]
             : [.. _ports.Keys.Where(other => other != node.Name)],
         Roles = program.Roles,
+        SameProgram = Application.NodesLike(node.Name),
         Settings = new(Application.Request.Settings),
         Folder = _folder,
         TokenFile = "",

@@ -127,7 +127,8 @@ internal sealed class SeededRunNodes : IRunNodes
         FaultAction.Lose lose => With(FaultStriker.LoseId, new LinkRule.Drop { Probability = lose.Probability }),
         FaultAction.Slow slow => With(
             FaultStriker.SlowId(slow.Node), slow.By.Most > 0 ? LinkRule.Between(slow.By) with { From = slow.Node, BothWays = true } : null),
-        _ => _plan,
+        FaultAction.Pause or FaultAction.Duplicate { Probability: <= 0 } => _plan, // the node is not running, or the rule is off
+        _ => throw new CannotSimulate($"\"{FaultWords.Of(action)}\" cannot strike a simulated application."),
     };
 
     private FaultPlan With(string id, LinkRule? rule) =>

@@ -148,15 +148,16 @@ public sealed class NodeProcess : INodeProcess
 
     private async Task<int> Watch(StreamWriter output, Action<int> ended)
     {
-        var gate = new SemaphoreSlim(1);
-        if (_hears is not null && Posix.HasSignals)
+        if (_hears is not null)
         {
-            // Children of a user's program would keep the pipes open, and outlive the lab. They are in its process group.
-            _process.Exited += (_, _) => Posix.Send(-Pid, Signal.Kill);
+            // Children of a user's program would keep the pipes open.
+            _process.Exited += (_, _) => ChildProcesses.End(_process);
             _process.EnableRaisingEvents = true;
         }
 
-        await Task.WhenAll(Drain(_process.StandardOutput, output, gate), Drain(_process.StandardError, output, gate)).ConfigureAwait(false);
+        // A pipe that nobody reads fills up, and then whoever writes to it stands still.
+        StreamReader[] pipes = [_process.StandardOutput, _process.StandardError];
+        await Task.WhenAll(pipes.Select(pipe => ChildOutput.Follow(pipe, line => Keep(line, output)))).ConfigureAwait(false);
         try
         {
             await output.DisposeAsync().ConfigureAwait(false);
@@ -174,38 +175,29 @@ public sealed class NodeProcess : INodeProcess
         return code;
     }
 
-    /// <summary>A pipe that nobody reads fills up, and then whoever writes to it stands still.</summary>
-    private async Task Drain(StreamReader from, StreamWriter to, SemaphoreSlim gate)
+    private void Keep(string printed, StreamWriter output)
     {
-        while (await from.ReadLineAsync().ConfigureAwait(false) is { } printed)
+        if ((_hears is null ? printed : _hears(printed)) is not { } line)
         {
-            if ((_hears is null ? printed : _hears(printed)) is not { } line)
+            return;
+        }
+
+        lock (_last)
+        {
+            _lastWord = line.Contains(NodeProgram.RefusalWords, StringComparison.Ordinal) || IsDowning(line) ? line : _lastWord;
+            _last.Enqueue(line);
+            if (_last.Count > KeptLines)
             {
-                continue;
+                _last.Dequeue();
             }
 
-            lock (_last)
-            {
-                _lastWord = line.Contains(NodeProgram.RefusalWords, StringComparison.Ordinal) || IsDowning(line) ? line : _lastWord;
-                _last.Enqueue(line);
-                if (_last.Count > KeptLines)
-                {
-                    _last.Dequeue();
-                }
-            }
-
-            await gate.WaitAsync().ConfigureAwait(false);
             try
             {
-                await to.WriteLineAsync(line).ConfigureAwait(false);
+                output.WriteLine(line);
             }
             catch (IOException)
             {
                 // The disk is full: the node's own lines are lost here, and the pipe is still read.
-            }
-            finally
-            {
-                gate.Release();
             }
         }
     }

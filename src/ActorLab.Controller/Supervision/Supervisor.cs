@@ -208,7 +208,10 @@ public sealed partial class Supervisor : IAsyncDisposable
     {
         var info = _prepare(node, Nodes);
         var output = OpenOutput(node); // before there is a process, which would be in nobody's care if this failed
-        return new NodeProcess(await _spawner.Start(info).ConfigureAwait(false), output, code => HasEnded(node, code, TraceRing.Now),
+
+        // The lab's own nodes start no processes, and watch their parent themselves.
+        var process = await (Hears is null ? _spawner.Start(info) : ChildProcesses.Start(info, _spawner)).ConfigureAwait(false);
+        return new NodeProcess(process, output, code => HasEnded(node, code, TraceRing.Now),
             Hears is { } hears ? line => hears(node, line) : null);
     }
 

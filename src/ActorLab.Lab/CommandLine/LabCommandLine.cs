@@ -48,7 +48,7 @@ public static class LabCommandLine
         {
             if (arguments is [PbmCommand.Name, ..])
             {
-                return await PbmProgram.Run([.. arguments.Skip(1)]).ConfigureAwait(false);
+                return await PbmProgram.Run(PbmCommand.Addressed([.. arguments.Skip(1)])).ConfigureAwait(false);
             }
 
             if (arguments is [SeededHostProgram.Name])

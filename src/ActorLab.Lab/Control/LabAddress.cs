@@ -17,13 +17,13 @@ internal sealed record LabAddress(int Port, string TokenFile)
 
     public static Option<string> DataSwitch() => Switches.Text("--data", "The lab's data folder", "DIR", UpOptions.DefaultData);
 
-    public static Option<int> PortSwitch() => Switches.Number("--port", "The lab's console port, instead of its folder", 0, 1, 65535);
+    public static Option<int> PortSwitch() => Switches.Number("--port", "The lab's console port, instead of its folder", 0, 0, 65535);
 
     /// <exception cref="BadInput">Both switches were given.</exception>
     /// <exception cref="CommandFailed">No lab runs on the folder.</exception>
     public static LabAddress Find(ParseResult parsed, Option<string> data, Option<int> port)
     {
-        var byPort = parsed.IsGiven(port);
+        var byPort = parsed.GetRequiredValue(port) != 0;
         if (byPort && parsed.IsGiven(data))
         {
             throw new BadInput("--data and --port both name a lab: give one of them.");
@@ -35,7 +35,13 @@ internal sealed record LabAddress(int Port, string TokenFile)
             return new LabAddress(number, LabToken.DefaultPath(number));
         }
 
-        var folder = Path.GetFullPath(parsed.GetRequiredValue(data));
+        return In(parsed.GetRequiredValue(data));
+    }
+
+    /// <exception cref="CommandFailed">No lab runs on the folder.</exception>
+    public static LabAddress In(string data)
+    {
+        var folder = Path.GetFullPath(data);
         return DataFolder.IsHeld(folder) && RunFile.Read(folder) is { Port: > 0 } run
             ? new LabAddress(run.Port, run.TokenFile)
             : throw new CommandFailed($"No lab is running in the folder {folder}. Start one with \"lab up\", or name its folder with --data or its port with --port.");

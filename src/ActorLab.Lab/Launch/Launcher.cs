@@ -134,6 +134,7 @@ public static class Launcher
                 .Run(AlgorithmIndex.Known, console.Port, log, signals.Token).ConfigureAwait(false);
         }
 
+        lab.App?.WentOutside = sentence => Tell(view, log, sentence, Tone.Warn); // also if the launch fails
         var watch = Stopwatch.StartNew();
         var launch = new LaunchSequence(lab) { MajorityIsEnough = interactive, Meanwhile = nodesGoFirst ? OpenConsole : null };
         await (lab.Bin is { } bin
@@ -168,7 +169,7 @@ public static class Launcher
             view.Line($"  {what}: {how}", Tone.Dim);
         }
 
-        foreach (var warning in reports.Warnings.Concat(reports.FirstError is { } error ? [error.Sentence] : []))
+        foreach (var warning in reports.Warnings.Except(reports.Outside).Concat(reports.FirstError is { } error ? [error.Sentence] : []))
         {
             view.Line($"Warning: {warning}", Tone.Warn);
         }

@@ -47,7 +47,7 @@ internal sealed class SpreadLab(LabAddress lab)
     /// <exception cref="CommandFailed">No lab runs.</exception>
     public static SpreadLab? Of(ParseResult parsed, string? whyNot) =>
         parsed.GetRequiredValue(Spread) ? (whyNot is null ? new SpreadLab(LabAddress.Find(parsed, Data, Port)) : throw new BadInput(whyNot))
-        : Options.Skip(1).FirstOrDefault(parsed.IsGiven) is { } stray
+        : (parsed.IsGiven(Data) ? Data : parsed.GetRequiredValue(Port) != 0 ? (Option)Port : null) is { } stray
             ? throw new BadInput($"{stray.Name} names the lab whose machines share the work: add --spread.")
         : null;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -52,12 +51,13 @@ internal static class LabCommands
         start.WorkingDirectory = start.Environment["TMPDIR"] = folder.FullName;
         try
         {
-            using var process = Process.Start(start)!;
-            await using var kill = stopped.Register(() => process.Kill(entireProcessTree: true));
+            using var process = ChildProcesses.Start(start);
+            await using var kill = stopped.Register(() => ChildProcesses.End(process));
             process.StandardInput.Close();
             var errors = Lines(process.StandardError);
             var lines = await Lines(process.StandardOutput).ConfigureAwait(false);
             await process.WaitForExitAsync(CancellationToken.None).ConfigureAwait(false);
+            ChildProcesses.End(process);
             stopped.ThrowIfCancellationRequested();
             return
             [

@@ -146,6 +146,7 @@ internal sealed partial class LessonFile
             throw Refusal(entry, why);
         }
 
+        Require(words[0] != "node" || words.All(word => word.Split('=')[0] != "--app"), entry, "A lesson cannot build or run programs.");
         Require(words[0] != "pbm", entry, "Write the command without pbm.");
         Require(words[0] != LessonPalette.Name, entry, "A lesson cannot run the commands of lessons.");
         return new LessonCommand(entry.Value, entry.Line) { Repeats = entry.Key == "until" };

@@ -25,11 +25,14 @@ internal static class AppSwitches
     private static readonly Option<string> Journal =
         Switches.Choice("--journal", "Whose database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
 
+    private static readonly Option<bool> RefuseConnections =
+        Switches.Flag("--refuse-connections", "Refuse the application's connections to anything outside the lab");
+
     /// <summary>For commands that have no <c>--settings</c> of their own.</summary>
     public static Option<IReadOnlyDictionary<string, string>> Settings { get; } =
         Switches.Pairs("--settings", "HOCON settings that override the application's");
 
-    public static IEnumerable<Option> All => [App, Arg, Env, Seeds, Journal];
+    public static IEnumerable<Option> All => [App, Arg, Env, Seeds, Journal, RefuseConnections];
 
     /// <param name="parsed">The command line.</param>
     /// <param name="settings">What its <c>--settings</c> say.</param>
@@ -53,6 +56,7 @@ internal static class AppSwitches
                 Settings = settings,
                 KeepsSeeds = parsed.GetRequiredValue(Seeds) != Labs,
                 KeepsJournal = parsed.GetRequiredValue(Journal) != Labs,
+                RefusesConnections = parsed.GetRequiredValue(RefuseConnections),
             };
     }
 }

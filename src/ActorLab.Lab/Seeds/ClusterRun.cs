@@ -11,7 +11,7 @@ internal static class ClusterRun
     /// <param name="run">Its world.</param>
     /// <param name="storm">The faults and operations.</param>
     /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
-    /// <param name="scratch">For the nodes' files; deleted afterwards.</param>
+    /// <param name="scratch">For the nodes' files.</param>
     public static TestRecord Do(SeededRun run, Storm storm, TimeSpan patience, string scratch)
     {
         var (cluster, result, began) = (default(SeededCluster), default(RunResult), default(long?));
@@ -31,11 +31,6 @@ internal static class ClusterRun
             run.World.Log.Mix(result.Sentence);
             result = result with { CutShort = result.CutShort ?? run.Job.Doubt };
         });
-        if (Directory.Exists(scratch))
-        {
-            Directory.Delete(scratch, recursive: true);
-        }
-
         result = trouble is null ? result! : new RunResult(began ?? long.MaxValue, new History([]), [], 0, null, [])
         {
             CutShort = trouble is CannotSimulate or Escaped ? trouble.Message : $"The simulation itself failed: {trouble}",

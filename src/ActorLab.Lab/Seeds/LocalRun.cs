@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Core;
@@ -16,9 +17,10 @@ internal static class LocalRun
 
     /// <param name="application">Has the test.</param>
     /// <param name="test">Its name.</param>
+    /// <param name="scratch">For its stores.</param>
     /// <param name="recording">Is told what happens.</param>
     /// <returns>What the test threw; null if it returned.</returns>
-    public static Task<Exception?> Start(Application application, string test, RunRecording recording)
+    public static Task<Exception?> Start(Application application, string test, string scratch, RunRecording recording)
     {
         var (world, program) = (World.Current, SeededProgram.Of(application, application.Nodes[0]));
         var (process, ended) = (new SeededProcess(world, "test") { Title = Judge }, new TaskCompletionSource<Exception?>());
@@ -26,8 +28,8 @@ internal static class LocalRun
         {
             Orders = test,
             Sees = recording.Local,
-            Hear = (_, _, refusal) => world.End(
-                new Console.BadInput($"{Path.GetFileName(application.Nodes[0].Path)} cannot be simulated. {refusal}")),
+            Folder = scratch,
+            Hear = Hear,
         };
         application.Request.Environment.ToList().ForEach(pair => process.Variables[pair.Key] = pair.Value);
         process.Print = line => recording.Print(process, line);
@@ -45,16 +47,33 @@ internal static class LocalRun
         world.After(Limit, world.Host, () => ended.TrySetResult(
             new TimeoutException("After an hour of virtual time it is still waiting: something that it awaits never comes.")));
         return ended.Task;
+
+        void Hear(int kind, string subject, string text)
+        {
+            if ((AgentEventKind)kind == AgentEventKind.Refusal)
+            {
+                world.End(new Console.BadInput($"{Path.GetFileName(application.Nodes[0].Path)} cannot be simulated. {text}"));
+            }
+            else if ((AgentEventKind)kind == AgentEventKind.Warning && test.Length == 0)
+            {
+                using var outside = new Hooks.Off();
+                World.Remark?.Invoke(text); // of the warm-up, so it concerns all runs
+            }
+            else
+            {
+                recording.Print(process, subject.Length == 0 ? text : $"The lab overrides {subject}: {text.Split('\n')[0]}");
+            }
+        }
     }
 
-    public static TestRecord Do(SeededRun run)
+    public static TestRecord Do(SeededRun run, string scratch)
     {
         var (world, began, thrown) = (run.World, 0L, default(Exception));
         var trouble = world.Run(async () =>
         {
             began = TraceRing.Now;
             run.SetBreakpoint(() => "");
-            thrown = await Start(run.Application, run.Application.Request.Test!, run.Recording).ConfigureAwait(false);
+            thrown = await Start(run.Application, run.Application.Request.Test!, scratch, run.Recording).ConfigureAwait(false);
             world.Log.Mix(thrown?.GetType().Name ?? "");
         });
         if (trouble is Console.BadInput)

@@ -15,11 +15,14 @@ internal static class ReplayApp
     private static readonly Option<bool> Debug = Switches.Flag(
         "--debug", "Wait for a debugger before an application's run; with --until, break at that time");
 
+    private static readonly Option<bool> Yes = Switches.Flag("--yes", "Build and run the application that the file names without asking");
+
     public static Command AddTo(Command replay)
     {
         var ofRoles = (AsynchronousCommandLineAction)replay.Action!;
         replay.Options.Add(Until);
         replay.Options.Add(Debug);
+        replay.Options.Add(Yes);
         replay.Description += "\nThe run.json of lab simulate --app builds and runs the application that it names: 1 if it fails, 0 if it "
             + "holds, 3 if undecided.";
         replay.SetAction((parsed, stopped) =>
@@ -47,6 +50,7 @@ internal static class ReplayApp
                 "--on-cluster plays a cluster's faults in real time, so it takes no --until, --debug or test of local actors.");
         }
 
+        ReplayConsent.OfUser.Require(path, file.App, parsed.GetRequiredValue(Yes), io);
         var (renderer, root, exit) = (Renderers.For(io, json: false), Path.GetFullPath(TestFolder.Usual), JudgeCommand.Undecided);
         var request = new TestRequest("replay", new Dictionary<string, string>(), file.Seed, file.Storm?.Time ?? default)
         {
@@ -82,7 +86,14 @@ internal static class ReplayApp
     {
         using var pool = await SeedPool.Start(file.App, file.Nodes, view.Remark, stopped).ConfigureAwait(false);
         AppRuns.Checked(file.Storm?.Plan ?? FaultPlan.None, NodeId.Range(pool.Application.Nodes.Count).ToSet(), isSimulated: true);
-        var record = (await pool.DoFresh(job, stopped).ConfigureAwait(false)).Record;
+        var record = TestRecord.NotMade(pool.Application.Name, job.Seed, job.Command, "");
+        var trouble = await SimulateApp.TroubleOf(
+            async () => record = (await pool.DoFresh(job, stopped).ConfigureAwait(false)).Record, stopped).ConfigureAwait(false);
+        if (record.Verdict == RunVerdict.Undecided)
+        {
+            record = pool.Logs.Keep(record with { Sentence = trouble ?? record.Sentence }, job.Folder!);
+        }
+
         view.Show(record);
         view.ShowStory(record);
         if (record.TraceHash != file.TraceHash && record.Verdict != RunVerdict.Undecided)
@@ -104,7 +115,7 @@ internal static class ReplayApp
             view.Row("left out", "the clock faults, because processes share this machine's clock");
         }
 
-        await using var host = new AppTestLab(("sqlite", null));
+        await using var host = new AppTestLab(("sqlite", null), view);
         var job = new TestJob(host, view, root, stopped);
         await job.Run(request with { Storm = storm with { Plan = storm.Plan with { Schedule = [.. isOfClock[false]] } } }, 1, TimeSpan.Zero)
             .ConfigureAwait(false);

@@ -15,6 +15,7 @@ internal sealed class SeedPool : IDisposable
     private const int TwiceEvery = 40;
 
     private readonly ConcurrentQueue<SeedWorker> _idle = new();
+    private readonly ConcurrentDictionary<string, bool> _remarked = [];
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("actorlab-seeded-");
     private readonly string _dotnet;
     private readonly Action<string> _remark;
@@ -25,6 +26,8 @@ internal sealed class SeedPool : IDisposable
         (Application, _dotnet, _remark) = (application, dotnet, remark);
 
     public Application Application { get; }
+
+    public SeedLogs Logs => new(_scratch.FullName);
 
     /// <summary>How many seeds ran twice here, to the same hash.</summary>
     public int Repeated => _repeated;
@@ -43,12 +46,18 @@ internal sealed class SeedPool : IDisposable
         }
 
         var dotnet = Task.Run(
-            () => PrivateRuntime.Require(PrivateRuntime.UsualCache, folder => remark($"making a private copy of .NET, once, in {folder}")),
+            () => PrivateRuntime.Require(RuntimeCache.Usual, folder => remark($"making a private copy of .NET, once, in {folder}")),
             CancellationToken.None);
         try
         {
             var application = await Application.Of(request, nodes, remark, stopped).ConfigureAwait(false);
             AppRuns.RequireClients(application);
+            if (application.Nodes.Max(program => RuntimeSettings.Of(program.Path).Major) is var major && major > Environment.Version.Major)
+            {
+                throw new CannotSimulate($"{application.Name} is built for .NET {major}, and the simulation runs on the lab's "
+                    + $".NET {Environment.Version.Major}: build it for that one, or use lab test --app.");
+            }
+
             return new SeedPool(application, await dotnet.ConfigureAwait(false), remark);
         }
         finally
@@ -83,6 +92,11 @@ internal sealed class SeedPool : IDisposable
                 var difference = Repeats.Difference(outcome, again);
                 File.Delete(outcome.Steps!);
                 File.Delete(again.Steps ?? outcome.Steps!);
+                if (difference is null)
+                {
+                    Logs.Forget(seed);
+                }
+
                 Interlocked.Add(ref _repeated, difference is null ? 1 : 0);
                 outcome = difference is null ? outcome : new(Repeats.Undecided(outcome.Record, difference).ToJson());
             }
@@ -112,7 +126,7 @@ internal sealed class SeedPool : IDisposable
 
     /// <summary>A process that is the caller's alone.</summary>
     public SeedWorker Fresh(bool isDebugged = false, int processors = 1) =>
-        new(_dotnet, new HostSetup(Application, _scratch.FullName), _remark, isDebugged, processors);
+        new(_dotnet, new HostSetup(Application, _scratch.FullName), RemarkOnce, isDebugged, processors);
 
     public void Dispose()
     {
@@ -123,6 +137,14 @@ internal sealed class SeedPool : IDisposable
         }
 
         _scratch.Delete(recursive: true);
+    }
+
+    private void RemarkOnce(string text)
+    {
+        if (_remarked.TryAdd(text, true))
+        {
+            _remark(text);
+        }
     }
 
     private async Task<SeedOutcome> Do(SeedWorker worker, SeedJob job, CancellationToken stopped)

@@ -12,13 +12,31 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
 {
     private readonly SortedDictionary<long, TestRecord> _records = [];
     private readonly ConcurrentDictionary<long, SeedOutcome> _failures = [];
+    private readonly ConcurrentDictionary<long, TestRecord> _madeHere = [];
     private string? _doubt;
 
     /// <summary>In the order of their seeds.</summary>
     public IReadOnlyList<TestRecord> Records => [.. _records.Values];
 
     /// <param name="spread">Null to use only this machine.</param>
-    public async Task Search(SpreadLab? spread)
+    /// <exception cref="Console.CommandFailed">It was cut short. What there is has been shown and kept.</exception>
+    public async Task Run(SpreadLab? spread)
+    {
+        var trouble = await SimulateApp.TroubleOf(
+            async () =>
+            {
+                await Search(spread).ConfigureAwait(false);
+                await Explain().ConfigureAwait(false);
+            },
+            stopped).ConfigureAwait(false);
+        if (trouble is not null)
+        {
+            KeepAfter(trouble);
+            throw new Console.CommandFailed(trouble);
+        }
+    }
+
+    private async Task Search(SpreadLab? spread)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         var (watch, weather, build) = (Stopwatch.StartNew(), AgentJson.Write(request.Weather), spread is null ? "" : pool.Build);
@@ -28,6 +46,7 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
             {
                 var records = result.AppRuns!.Select(SeedOutcome.RecordIn).ToList();
                 records.ForEach(record => _records[record.Seed] = record with { Command = request.CommandFor(record.Seed) });
+                records.ForEach(record => _madeHere.TryRemove(record.Seed, out var _));
                 view.Progress(_records.Count, request.Runs, watch.Elapsed);
                 if (!request.GoesOn && records.Exists(record => record.Verdict != RunVerdict.Holds))
                 {
@@ -41,9 +60,23 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
             over.ThrowIfCancellationRequested();
             return new SpreadResult(null, null) { AppRuns = await pool.Do(job.App!, GoesOn, stopped).ConfigureAwait(false) };
         });
-        await (spread?.Share(work, "run", here, enough.Token)
-            ?? new WorkSharing(work, _ => { }).Run(_ => Task.FromResult<IReadOnlyList<SpreadWorker>>([here]), enough.Token))
-                .ConfigureAwait(false);
+        try
+        {
+            await (spread?.Share(work, "run", here, enough.Token)
+                ?? new WorkSharing(work, _ => { }).Run(_ => Task.FromResult<IReadOnlyList<SpreadWorker>>([here]), enough.Token))
+                    .ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (stopped.IsCancellationRequested)
+        {
+            // The sum is shown all the same.
+        }
+
+        // The runs of a job that was interrupted count too.
+        foreach (var (seed, record) in _madeHere.Where(_ => stopped.IsCancellationRequested))
+        {
+            _records[seed] = record with { Command = request.CommandFor(seed) };
+        }
+
         _doubt = SearchDoubt.Of(Records, ProcessFaults.AreAsked(request.Weather.Faults, request.Weather.Plan));
         foreach (var record in _doubt is null ? [] : Records)
         {
@@ -54,6 +87,7 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
 
         bool GoesOn(SeedOutcome outcome)
         {
+            _madeHere[outcome.Record.Seed] = outcome.Record;
             if (outcome.Record.Verdict == RunVerdict.Broken && !(_failures.Count < 10 && _failures.TryAdd(outcome.Record.Seed, outcome)))
             {
                 File.Delete(outcome.Steps!);
@@ -64,7 +98,7 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
     }
 
     /// <summary>Gives the worst run a report, and a run of its own even if it holds.</summary>
-    public async Task Explain()
+    private async Task Explain()
     {
         var worst = Records.MaxBy(record => record.Verdict);
         if (worst is null || (worst.Verdict == RunVerdict.Holds && request.Runs > 1))
@@ -76,19 +110,21 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
         {
             // What escaped or does not repeat would only do so again.
             var isJudged = worst.Verdict == RunVerdict.Holds || (worst.Judges.Count > 0 && !worst.Sentence.StartsWith(Repeats.Name));
-            view.Show(
-                _records[worst.Seed] = isJudged ? (await pool.Do(Reported(worst.Seed), stopped).ConfigureAwait(false)).Record : worst);
+            var reported = isJudged ? (await pool.Do(Reported(worst.Seed), stopped).ConfigureAwait(false)).Record : worst;
+            view.Show(_records[worst.Seed] = WithLogs(reported));
             return;
         }
 
         // Until one is confirmed, none counts: they may all come from what earlier runs left in a process.
         var failed = Records.Where(record => record.Verdict == RunVerdict.Broken).ToList();
-        failed.ForEach(record => _records[record.Seed] = Repeats.Undecided(record, "It failed, but was not confirmed in a fresh process."));
+        failed.ForEach(record => _records[record.Seed] = Repeats.Undecided(
+            record,
+            $"It failed ({record.Sentence}), but was not confirmed in a fresh process."));
         view.Remark($"seed {worst.Seed} fails; confirming it in a fresh process");
         var confirmed = await Confirm(_failures.GetValueOrDefault(worst.Seed) ?? new(worst.ToJson()), Reported(worst.Seed))
             .ConfigureAwait(false);
         failed.ForEach(record => _records[record.Seed] = confirmed.Record.Verdict == RunVerdict.Broken ? record : _records[record.Seed]);
-        view.Show(_records[worst.Seed] = Kept(confirmed));
+        view.Show(_records[worst.Seed] = WithLogs(Kept(confirmed)));
         if (confirmed is { Storm: { } storm, Record: { Verdict: RunVerdict.Broken, Folder: not null } }
             && request.ShrinkTime > TimeSpan.Zero)
         {
@@ -104,6 +140,34 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
             TestFolder.WriteResult(_records[worst.Seed]);
         }
     }
+
+    /// <summary>Keeps what there is of a search that was cut short: the run that did not hold, or else the one under way.</summary>
+    private void KeepAfter(string trouble)
+    {
+        var worst = Records.Where(record => record.Verdict != RunVerdict.Holds).MaxBy(record => record.Verdict);
+        if (worst is null)
+        {
+            var seed = request.Seed + Records.TakeWhile((record, at) => record.Seed == request.Seed + at).Count();
+            view.ShowKept(_records[seed] = WithLogs(TestRecord.NotMade(pool.Application.Name, seed, request.CommandFor(seed), trouble)));
+        }
+        else if (worst.Folder is null)
+        {
+            worst = WithLogs(worst);
+            worst = _failures.TryGetValue(worst.Seed, out var failure) ? Kept(new(worst.ToJson()) { Storm = failure.Storm }) : worst;
+            _records[worst.Seed] = worst;
+            view.Warn($"Seed {worst.Seed}: {worst.Sentence}");
+            view.ShowKept(worst);
+            view.ShowStory(worst);
+        }
+        else
+        {
+            TestFolder.WriteResult(worst);
+            view.ShowStory(worst);
+        }
+    }
+
+    private TestRecord WithLogs(TestRecord record) =>
+        record.Verdict == RunVerdict.Undecided ? pool.Logs.Keep(record, Reported(record.Seed).Folder!) : record;
 
     private SeedJob Reported(long seed) => new(seed, request.Weather)
     {

@@ -84,14 +84,15 @@ internal sealed class SeedView(IRenderer renderer, bool isTerminal)
         {
             _output.Line($"{record.Name}, seed {record.Seed}: ", TestView.WordOf(record.Verdict));
             _output.Line(record.Sentence, Tone.Strong);
-            RowIf("report", record.Folder is null ? null : TestView.Shown(Path.Combine(record.Folder, TestFolder.Page)));
-            _tests.Row("again", record.Command);
+            ShowKept(record);
         }
 
         RowIf("trace", record.Simulation is not { } simulation
             ? null
             : $"{record.TraceHash}: {Counted.Of(simulation.Steps, "step")}, {simulation.VirtualSeconds:0.#} s of virtual time");
     }
+
+    public void ShowKept(TestRecord record) => _tests.ShowKept(record);
 
     public void ShowShrunk(Storm whole, Storm smallest, bool isMinimal, TestRecord shrunk)
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Threading.Channels;
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -12,6 +13,9 @@ internal sealed class SeedWorker : IDisposable
     /// <summary>A process whose application keeps more than this in static fields is replaced.</summary>
     private const long MaxHeapBytes = 600 << 20;
 
+    /// <summary>An outcome is one line, with all operations of its storm.</summary>
+    private const int MaxLineBytes = 32 << 20;
+
     private static readonly (string Name, string Value)[] Variables =
     [
         ("TZ", "UTC"), ("DOTNET_gcServer", "0"), ("DOTNET_TC_DelaySingleProcMultiplier", "1"),
@@ -22,7 +26,8 @@ internal sealed class SeedWorker : IDisposable
     ];
 
     private readonly Process _process;
-    private readonly Task<string> _errors;
+    private readonly Channel<string> _lines = Channel.CreateUnbounded<string>();
+    private readonly Task<List<string>> _errors;
     private readonly Action<string> _remark;
 
     /// <param name="dotnet">See <see cref="PrivateRuntime.Require"/>.</param>
@@ -45,8 +50,10 @@ internal sealed class SeedWorker : IDisposable
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", isDebugged ? "1" : "0");
         start.Environment.TryAdd("DOTNET_GCgen0size", "2000000");
         start.Environment.TryAdd("DOTNET_TieredPGO", "0");
-        (_process, _remark) = (Process.Start(start)!, remark);
-        _errors = _process.StandardError.ReadToEndAsync();
+        (_process, _remark) = (ChildProcesses.Start(start), remark);
+        _errors = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
+        _ = ChildOutput.Follow(_process.StandardOutput, Hear, MaxLineBytes)
+            .ContinueWith(_ => _lines.Writer.Complete(), TaskScheduler.Default);
         Send(setup);
     }
 
@@ -58,8 +65,7 @@ internal sealed class SeedWorker : IDisposable
     {
         IsSpent = true;
         Send(job);
-        while (await _process.StandardOutput.ReadLineAsync(CancellationToken.None).AsTask().WaitAsync(stopped)
-            .ConfigureAwait(false) is { } line)
+        await foreach (var line in _lines.Reader.ReadAllAsync(stopped).ConfigureAwait(false))
         {
             if (After(SeededHostProgram.Outcome, line) is { } json)
             {
@@ -81,20 +87,34 @@ internal sealed class SeedWorker : IDisposable
 
         // Ctrl-C reaches the child too, and maybe first.
         await Task.Delay(200, stopped).ConfigureAwait(false);
-        var errors = (await _errors.ConfigureAwait(false))
-            .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var errors = (await _errors.ConfigureAwait(false)).Select(line => line.Trim()).ToArray();
         throw new CannotSimulate($"The simulation's process died in the run of seed {job.Seed}"
             + (errors.Length == 0 ? "." : $": {SafeText.Shorten(string.Join(' ', errors.Take(4)), 600)}"));
     }
 
     public void Dispose()
     {
-        _process.Kill();
+        if (IsSpent)
+        {
+            Send(SeededHostProgram.Quit);
+            _process.WaitForExit(TimeSpan.FromSeconds(2));
+        }
+
+        ChildProcesses.End(_process);
         _process.WaitForExit(TimeSpan.FromSeconds(5));
         _process.Dispose();
     }
 
     private static string? After(string mark, string line) => line.StartsWith(mark, StringComparison.Ordinal) ? line[mark.Length..] : null;
+
+    /// <summary>Other lines are the application's.</summary>
+    private void Hear(string line)
+    {
+        if (line[0] == SeededHostProgram.Outcome[0])
+        {
+            _lines.Writer.TryWrite(line);
+        }
+    }
 
     private void Send(object message)
     {

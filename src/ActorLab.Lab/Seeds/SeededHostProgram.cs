@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
@@ -20,17 +21,22 @@ internal static class SeededHostProgram
     /// <summary>Before an outcome, and before a sentence that ends the process. The application may write other lines.</summary>
     public const string Outcome = "\u001eoutcome ", Refusal = "\u001erefusal ", Remark = "\u001eremark ";
 
+    /// <summary>In the place of a job: leave the logs of the run that is under way, and end.</summary>
+    public const string Quit = "quit";
+
     public static int Run()
     {
         using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
-        using var lines = Input();
+        SeededRuns? runs = null;
+        using var lines = Input(quitting: () => runs?.LeaveLogs());
+        using var ctrlC = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true); // the lab gets it too
         try
         {
             Terminal.Install();
             Hooks.Install();
             AppContext.SetSwitch("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", true); // it compiles anew for each host
-            World.Slow = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
-            var runs = new SeededRuns(AgentJson.Read<HostSetup>(lines.Take()));
+            World.Remark = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
+            runs = new SeededRuns(AgentJson.Read<HostSetup>(lines.Take()));
             runs.WarmUp();
             while (true)
             {
@@ -46,6 +52,7 @@ internal static class SeededHostProgram
         }
         catch (Exception e) when (e is CannotSimulate or Escaped or BadInput)
         {
+            runs?.LeaveLogs();
             output.WriteLine(
                 $"\n{Refusal}{(e is BadInput ? ExitCode.BadInput : JudgeCommand.Undecided)} {e.Message.ReplaceLineEndings(" ")}");
             return ExitCode.Failed;
@@ -53,7 +60,7 @@ internal static class SeededHostProgram
     }
 
     /// <summary>The input ends when the lab does, however that ends, and then this process must not stay.</summary>
-    private static BlockingCollection<string> Input()
+    private static BlockingCollection<string> Input(Action quitting)
     {
         var lines = new BlockingCollection<string>();
         new Thread(() =>
@@ -61,6 +68,12 @@ internal static class SeededHostProgram
             using var input = new StreamReader(System.Console.OpenStandardInput());
             while (input.ReadLine() is { } line)
             {
+                if (line == $"\"{Quit}\"")
+                {
+                    quitting();
+                    break;
+                }
+
                 lines.Add(line);
             }
 

@@ -7,9 +7,24 @@ namespace ActorLab.Lab;
 /// <summary>Makes runs in a seeded host, one after the other.</summary>
 internal sealed class SeededRuns(HostSetup setup)
 {
+    /// <summary>Only the first seed that does not hold is reported.</summary>
+    private const int MaxLeftLogs = 20;
+
+    private readonly SeedLogs _logs = new(setup.Scratch);
     private readonly Application _application = setup.Application;
     private TimeSpan _patience;
     private int _runs;
+    private int _leftLogs;
+    private volatile RunRecording? _underWay;
+
+    /// <summary>Those of the run that is under way, if one is. Safe for any thread.</summary>
+    public void LeaveLogs()
+    {
+        if (_underWay is { } recording)
+        {
+            _logs.Leave(null, recording.Logs);
+        }
+    }
 
     /// <summary>
     /// Starts the application once, with no operation that writes. Code that runs only once in a process, such as a static
@@ -20,12 +35,13 @@ internal sealed class SeededRuns(HostSetup setup)
     public void WarmUp()
     {
         var (world, recording) = (new World(0), new RunRecording(isFull: false));
+        _underWay = recording;
         var trouble = world.Run(async () =>
         {
             _ = TraceRing.Now; // so that its clock is the simulation's
             if (_application.Request.Test is not null)
             {
-                await LocalRun.Start(_application, "", recording).ConfigureAwait(false);
+                await LocalRun.Start(_application, "", NextFolder(), recording).ConfigureAwait(false);
                 return;
             }
 
@@ -49,7 +65,21 @@ internal sealed class SeededRuns(HostSetup setup)
             : job.Storm is null ? job.Weather.StormOf(job.Seed, _application, _patience)
             : Storm.Read(job.Storm);
         var run = new SeededRun(_application, job, storm?.Time ?? default);
-        var (record, world) = (storm is null ? LocalRun.Do(run) : ClusterRun.Do(run, storm, _patience, NextFolder()), run.World);
+        var (world, folder) = (run.World, NextFolder());
+        _underWay = run.Recording;
+        var record = storm is null ? LocalRun.Do(run, folder) : ClusterRun.Do(run, storm, _patience, folder);
+        _underWay = null;
+        if (Directory.Exists(folder))
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+
+        // A run that holds is undecided all the same if it does not repeat.
+        if (job.Folder is not null || (record.Verdict == RunVerdict.Holds ? job.KeepsSteps : _leftLogs++ < MaxLeftLogs))
+        {
+            _logs.Leave(job.Seed, run.Recording.Logs);
+        }
+
         var steps = !world.IsStuck && (job.KeepsSteps || record.Verdict == RunVerdict.Broken) ? $"{NextFolder()}.steps" : null;
         if (steps is not null)
         {

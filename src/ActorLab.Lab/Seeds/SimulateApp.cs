@@ -109,8 +109,7 @@ internal static class SimulateApp
                 // Faults that make no sense are refused before any host starts.
                 (request.Weather with { Plan = null }).StormOf(request.Seed, pool.Application, patience: TimeSpan.FromSeconds(5));
                 search = new SeedSearch(pool, request, view, signals.Token);
-                await search.Search(spread).ConfigureAwait(false);
-                await search.Explain().ConfigureAwait(false);
+                await search.Run(spread).ConfigureAwait(false);
             },
             signals.Token).ConfigureAwait(false);
         List<TestRecord> records = [.. search?.Records ?? []];

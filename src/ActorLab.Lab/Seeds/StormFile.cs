@@ -32,9 +32,8 @@ internal sealed record StormFile(int SeededRun, AppRequest App, int? Nodes, long
                 return false;
             }
 
-            using var reader = new StreamReader(path);
-            var head = new char[200];
-            return new string(head, 0, reader.ReadBlock(head)).Contains("\"seededRun\"", StringComparison.Ordinal);
+            using var bytes = File.OpenRead(path);
+            return JsonFields.Find(bytes, "seededRun") is not null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -50,6 +49,7 @@ internal sealed record StormFile(int SeededRun, AppRequest App, int? Nodes, long
             Format, app with { Apps = [.. app.Apps.Select(one => Path.GetRelativePath(record.Folder!, one))] }, nodes, record.Seed,
             storm is null ? null : Storm.Read(storm), recovery, record.TraceHash);
         WholeFile.Write(path, "The run", JsonSerializer.Serialize(file, Options));
+        ReplayConsent.OfUser.Remember(path, app);
         return path;
     }
 
@@ -67,7 +67,8 @@ internal sealed record StormFile(int SeededRun, AppRequest App, int? Nodes, long
                 throw new BadInput($"{path} has format {file?.SeededRun}, and this version reads format {Format}: use a newer ActorLab.");
             }
 
-            if (file.App?.Apps is not { Count: > 0 } apps
+            if (file.App is not { Apps: { Count: > 0 } apps, Arguments: not null, Environment: not null, Settings: not null }
+                || apps.Any(one => string.IsNullOrEmpty(one) || one.Contains('\0'))
                 || (file.App.Test is null && file.Storm is not { Plan: not null, Time.TotalHours: > 0 and <= 6 })
                 || file.Storm?.Operations.Any(one => one is not { Client: >= 0, At.Ticks: >= 0 }) == true
                 || file.Storm?.Aims.Any(one => one is not { From.Ticks: >= 0, Delay.Ticks: >= 0, For.Ticks: >= 0 }) == true)

@@ -9,7 +9,8 @@ namespace ActorLab.Lab;
 /// Tests a user's application. Each run gets a lab of its own, because only that surely empties what the application keeps.
 /// </summary>
 /// <param name="store">What <c>--store</c> says: its kind, and PostgreSQL's connection string.</param>
-internal sealed class AppTestLab((string Kind, string? Postgres) store) : ITestHost
+/// <param name="view">Shows what cannot wait for the verdict.</param>
+internal sealed class AppTestLab((string Kind, string? Postgres) store, TestView view) : ITestHost
 {
     private Application? _application;
 
@@ -17,6 +18,7 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store) : ITestH
     {
         var application = _application ??= await Application.Of(request.App!, request.Nodes, progress, stopped).ConfigureAwait(false);
         var (app, workload) = (new AppNodes(application), new AppWorkload(application));
+        app.WentOutside = sentence => view.Tell(sentence);
         var ids = NodeId.Range(application.Nodes.Count).ToSet();
         PlanFor(request, ids, AppRuns.LeastRecovery); // what makes no sense is refused before any process starts
         AppRuns.RequireClients(application);
@@ -61,6 +63,13 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store) : ITestH
             ? AppRuns.Of(nodes, app.Application, app.Reports, storm, request.Recovery, patience, _ => { })
             : AppRuns.Of(nodes, workload, PlanFor(request, lab.Ids, patience), request, patience);
         var result = await KeptLogs.UnlessDecided(lab.Parts, folder, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false);
+        if (app.Reports.Refusal is { } refusal)
+        {
+            // The judges would take that node's end for the application's crash.
+            await KeptLogs.Keep(lab.Parts, folder).ConfigureAwait(false);
+            throw new CommandFailed(refusal);
+        }
+
         var record = AppRuns.RecordOf(request, app.Application, app.Reports, result) with { Folder = folder };
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
         return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null));

@@ -11,9 +11,12 @@ internal static class FailedStart
     private const int MaxLetters = 1_000;
 
     /// <returns>An undecided record. It has no folder if no node was started, or if nothing can be written.</returns>
-    public static TestRecord Keep(TestRequest request, string folder, string why)
+    public static TestRecord Keep(TestRequest request, string folder, string why) =>
+        Keep(TestRecord.NotMade(request.Name, request.Seed, request.Command(), why), folder);
+
+    /// <summary>The same report for a run that has left nothing but its logs.</summary>
+    public static TestRecord Keep(TestRecord record, string folder)
     {
-        var record = TestRecord.NotMade(request.Name, request.Seed, request.Command(), why);
         if (!Directory.Exists(KeptLogs.FolderIn(folder)))
         {
             return record;

@@ -74,7 +74,7 @@ internal static class TestCommand
         var shrinkTime = ShrinkTimeOf(parsed.GetRequiredValue(ShrinkTime));
         var retries = request is { App: null, Program: null } && TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => parsed.IsGiven(option));
         await using var host = request.Program is not null ? new ProgramTestLab(view)
-            : request.App is not null ? new AppTestLab(StoreOf(parsed))
+            : request.App is not null ? new AppTestLab(StoreOf(parsed), view)
             : HostOf(parsed);
         var reports = RunReports.Try(root, junit, parsed.GetRequiredValue(Json));
         using var signals = new StopSignals();

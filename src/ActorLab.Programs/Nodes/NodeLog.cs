@@ -19,7 +19,6 @@ internal sealed class NodeLog(Party node, string path, Journal journal, Action<M
     /// <summary>So much twice: in the present file and the one before.</summary>
     private const long MaxFileBytes = 32 << 20;
 
-    private const int MaxLineBytes = 64 << 10;
     private const int KeptLines = 32;
     private const int KeptBytes = 1_000;
 
@@ -47,7 +46,7 @@ internal sealed class NodeLog(Party node, string path, Journal journal, Action<M
         RotatingFile? file = null;
         Try(() => file = new RotatingFile(path, MaxFileBytes));
         var (second, reads, lastBytes) = (0L, 0, 0);
-        new LineReader(pipe, MaxLineBytes) { BeforeRead = Gather }.ReadAll(Keep, Keep, Save);
+        new LineReader(pipe, ChildOutput.MaxLineBytes) { BeforeRead = Gather }.ReadAll(Keep, Keep, Save);
         Try(() => file?.Dispose());
 
         void Gather()

@@ -19,7 +19,6 @@ internal sealed class ProgramCluster : IDisposable
 
     private readonly UserProgram _program;
     private readonly ProgramWorkload _workload;
-    private readonly ProcessGroups _groups = new();
     private readonly ConcurrentDictionary<string, (ProgramProcess Process, Task<bool> Ready, CancellationToken Gone)> _lives = [];
     private readonly ConcurrentDictionary<Party, bool> _overflowed = [], _misused = [];
 
@@ -67,7 +66,7 @@ internal sealed class ProgramCluster : IDisposable
         try
         {
             Directory.CreateDirectory(folder);
-            var started = _groups.Start(_program, folder);
+            var started = ProcessGroups.Start(_program, folder);
             var log = new NodeLog(node, LogOf(name), Router.Journal, Note) { Heard = Logged is { } tell ? line => tell(name, line) : null };
 
             // The request is the first in the inbox before anything is taken from there.
@@ -75,7 +74,7 @@ internal sealed class ProgramCluster : IDisposable
             Router.Open(node);
             var ready = Initialize(node, process.Task, gone.Token);
             process.SetResult(new ProgramProcess(
-                started, node, Router, new NodeOutput(node, Router, Clients, Note), log, () => _groups.Kill(started, folder), ended));
+                started, node, Router, new NodeOutput(node, Router, Clients, Note), log, () => Lab.ChildProcesses.End(started), ended));
             _lives[name] = (process.Task.Result, ready, gone.Token);
             _ = Watch(node, process.Task.Result, ready, gone);
             return Task.FromResult<INodeProcess>(process.Task.Result);
@@ -122,7 +121,6 @@ internal sealed class ProgramCluster : IDisposable
             Router.Close(party);
         }
 
-        _groups.Dispose();
     }
 
     private void Note(Mishap mishap) => Noted?.Invoke(mishap);

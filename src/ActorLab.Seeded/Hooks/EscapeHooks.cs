@@ -37,7 +37,7 @@ internal static class EscapeHooks
     internal static string LookUpAddress(IPAddress address, ref SocketError error, ref int code) =>
         throw World.Current.Escape($"looks up the address {address}", StandIn);
 
-    [Hook("System.Diagnostics.Process", "StartCore(ProcessStartInfo)", Assembly = "System.Diagnostics.Process")]
-    internal static bool StartProcess(object process, ProcessStartInfo start) =>
-        throw World.Current.Escape($"starts the program {start.FileName}", StandIn);
+    [Hook("System.Diagnostics.Process", "Start()", Assembly = "System.Diagnostics.Process")]
+    internal static bool StartProcess(object process) =>
+        throw World.Current.Escape($"starts the program {((Process)process).StartInfo.FileName}", StandIn);
 }

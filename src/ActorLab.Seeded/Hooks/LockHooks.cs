@@ -11,15 +11,20 @@ internal static class LockHooks
     private static readonly Kind Monitors = new(Monitor.TryEnter, Monitor.Exit);
     private static readonly Kind Locks = new((gate, millis) => ((Lock)gate).TryEnter(millis), gate => ((Lock)gate).Exit());
 
-    [Hook("System.Threading.Monitor", "Enter_Slowpath(Object)")]
+    [Hook("System.Threading.Monitor", "Enter_Slowpath(Object)", Until = 10)]
     internal static void EnterMonitor(object gate) => Monitors.Enter(gate, Timeout.Infinite);
 
-    [Hook("System.Threading.Monitor", "TryEnter_Slowpath(Object,Int32)")]
+    [Hook("System.Threading.Monitor", "TryEnter_Slowpath(Object,Int32)", Until = 10)]
     internal static bool TryEnterMonitor(object gate, int millis) => Monitors.Enter(gate, millis);
 
-    [Hook("System.Threading.Lock", "TryEnterSlow(Int32,ThreadId)")]
+    [Hook("System.Threading.Lock", "TryEnterSlow(Int32,ThreadId)", Until = 10)]
     internal static ThreadId TryEnterLock(object gate, int millis, ThreadId caller) =>
         Locks.Enter(gate, millis) ? new(OwnerOf((Lock)gate)) : default;
+
+    /// <summary>From .NET 11 on, a monitor that is not free is a <see cref="Lock"/> too.</summary>
+    [Hook("System.Threading.Lock", "TryEnterSlow(Int32,Int32)", Since = 11)]
+    internal static int TryEnterAnyLock(object gate, int millis, int caller) =>
+        Locks.Enter(gate, millis) ? Environment.CurrentManagedThreadId : 0;
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_owningThreadId")]
     private static extern ref uint OwnerOf(Lock gate);

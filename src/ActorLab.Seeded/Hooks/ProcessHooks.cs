@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using System.Runtime.Loader;
 
 namespace ActorLab.Seeded;
 
@@ -44,6 +45,11 @@ internal static class ProcessHooks
 
         return all;
     }
+
+    /// <summary>Otherwise .NET would look for the argument of a <c>List&lt;IActorRef&gt;</c> among the lab's assemblies.</summary>
+    [Hook("System.Runtime.Loader.AssemblyLoadContext", "get_CurrentContextualReflectionContext()")]
+    internal static AssemblyLoadContext? ReflectionContext() =>
+        Hooks.Outside(() => AssemblyLoadContext.CurrentContextualReflectionContext) ?? World.Current.Process.Assemblies;
 
     [Hook("System.Reflection.RuntimeAssembly", "GetManifestResourceStream(String)")]
     internal static Stream? Resource(object assembly, string name)

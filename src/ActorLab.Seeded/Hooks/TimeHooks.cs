@@ -51,9 +51,16 @@ internal static unsafe class TimeHooks
     [Hook("Interop", "GetRandomBytes(Byte*,Int32)")]
     internal static void RandomBytes(byte* buffer, int length) => World.Current.Fill(new Span<byte>(buffer, length));
 
-    /// <summary>This serves <see cref="Guid"/>. The cryptography library has a source of its own, which stays real.</summary>
-    [Hook("Interop", "GetCryptographicallySecureRandomBytes(Byte*,Int32)")]
-    internal static void GuidBytes(byte* buffer, int length) => RandomBytes(buffer, length);
+    /// <summary>Of version 4, as .NET's are. The cryptography library has a source of its own, which stays real.</summary>
+    [Hook("System.Guid", "NewGuid()")]
+    internal static Guid NewGuid()
+    {
+        Span<byte> bytes = stackalloc byte[16];
+        World.Current.Fill(bytes);
+        bytes[7] = (byte)((bytes[7] & 0x0F) | 0x40);
+        bytes[8] = (byte)((bytes[8] & 0x3F) | 0x80);
+        return new Guid(bytes);
+    }
 
     /// <summary>The real queue never sees these timers, so one of its fields is free to count their changes.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_startTicks")]

@@ -8,9 +8,12 @@ namespace ActorLab.Seeded;
 internal static partial class Caller
 {
     /// <returns>Such as <c> in Mailer.Send (Mailer.cs, line 12), through TcpClient.Connect</c>; empty if nothing is known.</returns>
-    public static string Here()
+    public static string Here() => In(new StackTrace(fNeedFileInfo: true));
+
+    /// <inheritdoc cref="Here"/>
+    public static string In(StackTrace stack)
     {
-        var frames = new StackTrace(fNeedFileInfo: true).GetFrames()
+        var frames = stack.GetFrames()
             .Where(frame => frame.GetMethod()?.DeclaringType is { } type && !IsOf(type, "ActorLab.")).ToList();
         var own = frames.FindIndex(
             frame => frame.GetMethod()!.DeclaringType! is var type && !IsOf(type, "System") && !IsOf(type, "Microsoft."));

@@ -35,6 +35,9 @@ internal sealed class SeededProcess(World world, string name)
     /// <summary>May return another stream for an assembly's resource.</summary>
     public Func<Assembly, string, Stream, Stream?>? ReadResource { get; set; }
 
+    /// <summary>Where its code finds an assembly by name; null for the lab's own process.</summary>
+    public System.Runtime.Loader.AssemblyLoadContext? Assemblies { get; set; }
+
     /// <summary>What its code keeps in the place of a static field.</summary>
     public object? Tenant { get; set; }
 

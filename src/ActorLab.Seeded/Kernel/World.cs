@@ -24,6 +24,9 @@ internal sealed partial class World
 
     private const long MaxRestlessSteps = 1_000_000, MaxClockReads = 1_000_000;
 
+    /// <summary>A step that reads the clock more often than this is waiting for it.</summary>
+    private const long FreeClockReads = 1_000;
+
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(15), StepLimit = TimeSpan.FromSeconds(30);
 
     private readonly List<(SeededProcess Owner, object Work)> _ready = [];
@@ -46,8 +49,8 @@ internal sealed partial class World
     /// <summary>After the run, for what must not outlive it.</summary>
     public event Action? Finished;
 
-    /// <summary>Told now and then where a run is that takes long in real time.</summary>
-    public static Action<string>? Slow { get; set; }
+    /// <summary>Told what the user must know at once, such as where a run is that takes long in real time.</summary>
+    public static Action<string>? Remark { get; set; }
 
     public static World Current { get; private set; } = null!;
 
@@ -60,6 +63,9 @@ internal sealed partial class World
     public TimeSpan Now => new(_now);
 
     public bool IsOver => _isOver;
+
+    /// <summary>The last step after which nothing was ready to run.</summary>
+    public long RestedAt => _restedAt;
 
     public StepLog Log { get; } = new();
 
@@ -92,7 +98,7 @@ internal sealed partial class World
                     + "loop, or for a wait in native code, and replace it.");
             }
 
-            Slow?.Invoke($"a long run is at step {Log.Count:N0}: {Log.Current}");
+            Remark?.Invoke($"a long run is at step {Log.Count:N0}: {Log.Current}");
         }
 
         Finished?.Invoke();
@@ -150,10 +156,24 @@ internal sealed partial class World
         return new ProcessEnded();
     }
 
-    /// <summary>The virtual time in ticks, for a program that asks.</summary>
-    public long ReadClock() => ++_inStep.ClockReads == MaxClockReads
-        ? throw Escape("waits for the clock in a loop", "use Task.Delay or Thread.Sleep")
-        : _now;
+    /// <summary>
+    /// The virtual time in ticks, for a program that asks. It moves for a step that keeps asking: a delay of less than a millisecond
+    /// ends at once, so correct code spins through the end of a time limit.
+    /// </summary>
+    public long ReadClock()
+    {
+        if (++_inStep.ClockReads == MaxClockReads)
+        {
+            throw Escape("waits for the clock in a loop", "use Task.Delay or Thread.Sleep");
+        }
+
+        if (_inStep.ClockReads > FreeClockReads)
+        {
+            _now += TimeSpan.TicksPerMicrosecond;
+        }
+
+        return _now;
+    }
 
     /// <summary>
     /// The bytes depend on the step, not on earlier draws. So what a static constructor draws, once in a real process, hardly ever

@@ -22,7 +22,7 @@ internal sealed class SeededNetwork
     public static readonly TimeSpan Retransmit = TimeSpan.FromMilliseconds(200);
 
     private readonly Dictionary<(string From, string To), Route> _routes = [];
-    private readonly Dictionary<string, (SeededProcess Owner, Action<Connection>? Accept)> _listeners = [];
+    private readonly Dictionary<(string Host, string Address), (SeededProcess Owner, Action<Connection>? Accept)> _listeners = [];
     private readonly TimeSpan _latency;
     private Dice _dice;
 
@@ -44,13 +44,14 @@ internal sealed class SeededNetwork
     /// <summary>Each seed has its own scale, from 0.2 to 6.4 ms.</summary>
     public TimeSpan Latency() => (_latency / 4) + _dice.UpTo(_latency);
 
+    /// <param name="address">Tells the listeners of one host apart.</param>
     /// <param name="accept">Runs in the calling process for each new connection; null to stop listening.</param>
-    public void Listen(Action<Connection>? accept) => _listeners[World.Process.Name] = (World.Process, accept);
+    public void Listen(string address, Action<Connection>? accept) => _listeners[(World.Process.Name, address)] = (World.Process, accept);
 
     /// <summary>During a cut it fails at once, as on the lab's processes, and is not tried again.</summary>
     /// <returns>The calling process's end.</returns>
     /// <exception cref="IOException">Nobody listens there, or the route is cut.</exception>
-    public async Task<Connection> Connect(string host)
+    public async Task<Connection> Connect(string host, string address)
     {
         var client = World.Process;
         await Task.Delay(TimeSpan.FromMilliseconds(1) + (2 * Latency())).ConfigureAwait(false);
@@ -60,7 +61,7 @@ internal sealed class SeededNetwork
             throw new IOException("No route to host");
         }
 
-        if (!_listeners.TryGetValue(host, out var server) || server.Accept is null || server.Owner.IsDead)
+        if (!_listeners.TryGetValue((host, address), out var server) || server.Accept is null || server.Owner.IsDead)
         {
             throw new IOException("Connection refused");
         }

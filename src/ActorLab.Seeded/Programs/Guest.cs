@@ -15,6 +15,9 @@ internal sealed class Guest(SeededProcess process, SeededNetwork network)
     /// <summary>The agent's settings, as JSON; or the test to run, as <c>Type.Method</c>.</summary>
     public required string Orders { get; init; }
 
+    /// <summary>For the stores of a test. No other run has its name.</summary>
+    public string Folder { get; init; } = "";
+
     public string[] Arguments { get; init; } = [];
 
     /// <summary>Gets the agent's events: kind, subject and text.</summary>

@@ -13,11 +13,14 @@ internal sealed class HookAttribute(string type, string method) : Attribute
     /// <summary>The class that patching adds to the core library: a switch for each thread, and a pointer for each hook.</summary>
     public const string Table = "System.SeededHooks";
 
-    public static IEnumerable<(MethodInfo Stand, HookAttribute Hook)> All =>
+    /// <summary>Those for the running .NET.</summary>
+    public static IEnumerable<(MethodInfo Stand, HookAttribute Hook)> All => For(Environment.Version);
+
+    public static IEnumerable<(MethodInfo Stand, HookAttribute Hook)> For(Version runtime) =>
         from owner in new[] { typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ProcessHooks), typeof(EscapeHooks) }
         from stand in owner.GetMethods(BindingFlags.Static | BindingFlags.NonPublic).OrderBy(one => one.Name, StringComparer.Ordinal)
         let hook = stand.GetCustomAttribute<HookAttribute>()
-        where hook is not null
+        where hook is not null && hook.Since <= runtime.Major && runtime.Major <= hook.Until
         select (stand, hook);
 
     public string Type => type;
@@ -25,6 +28,12 @@ internal sealed class HookAttribute(string type, string method) : Attribute
     public string Method => method;
 
     public string Assembly { get; init; } = CoreLibrary;
+
+    /// <summary>The first major version of .NET that has the method.</summary>
+    public int Since { get; init; }
+
+    /// <summary>The last one.</summary>
+    public int Until { get; init; } = int.MaxValue;
 
     public override string ToString() => $"{Type}.{Method}";
 }

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
+using static ActorLab.Seeded.RuntimeCache;
 
 namespace ActorLab.Seeded;
 
@@ -13,16 +14,7 @@ internal static class PrivateRuntime
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
     private const int Revision = 1;
 
-    /// <summary>Lists a copy's files, because a tool that cleans caches may take some of them.</summary>
-    private const string Contents = "contents.txt";
-
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
-
-    public static string UsualCache => Path.Combine(
-        Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } cache ? cache
-        : OperatingSystem.IsWindows() ? Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData)
-        : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
-        "actorlab");
 
     /// <summary>
     /// Makes the copy if it is missing or damaged. It gets its name only when it is whole, so several processes may do this at once.
@@ -40,10 +32,11 @@ internal static class PrivateRuntime
             .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == Path.GetFullPath("../..", core)).ToList();
         var identity = $"{Revision} {typeof(object).Module.ModuleVersionId} {string.Join(' ', frameworks)} {string.Join(' ', hooks)}";
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..12];
-        var folder = Path.GetFullPath(Path.Combine(cache, $"runtime-{Environment.Version}-{hash}"));
+        var folder = Path.GetFullPath(Path.Combine(cache, $"{Prefix}{Environment.Version}-{hash}"));
         try
         {
-            if (Directory.Exists(folder) && !IsWhole(folder))
+            MakePrivate(Directory.CreateDirectory(cache));
+            if (Directory.Exists(folder) && !(IsPrivate(new DirectoryInfo(folder)) && IsWhole(folder)))
             {
                 Discard(folder);
             }
@@ -54,6 +47,7 @@ internal static class PrivateRuntime
                 Make(folder, core, frameworks, hooks);
             }
 
+            UseOnly(folder);
             return Path.Combine(folder, Program);
         }
         catch (MissingMethodException e)
@@ -85,23 +79,9 @@ internal static class PrivateRuntime
         }
     }
 
-    private static void Discard(string folder)
-    {
-        try
-        {
-            var aside = $"{folder}.{Guid.NewGuid():N}.part";
-            Directory.Move(folder, aside);
-            Directory.Delete(aside, recursive: true);
-        }
-        catch (DirectoryNotFoundException)
-        {
-            // Another process saw the damage too.
-        }
-    }
-
     private static void Make(string folder, string core, List<string> frameworks, List<(string, HookAttribute)> hooks)
     {
-        var (root, draft) = (Path.GetFullPath("../../..", core), $"{folder}.{Guid.NewGuid():N}.part");
+        var (root, draft) = (Path.GetFullPath("../../..", core), DraftOf(folder));
         try
         {
             var files = frameworks.Append(Path.Combine(root, "host"))
@@ -116,6 +96,12 @@ internal static class PrivateRuntime
 
             Patcher.Patch(core, Path.Combine(draft, Path.GetRelativePath(root, core)), hooks);
             File.WriteAllLines(Path.Combine(draft, Contents), ContentsOf(draft).ToList());
+            var made = new DirectoryInfo(draft);
+            foreach (var entry in made.GetFileSystemInfos("*", SearchOption.AllDirectories).Append(made))
+            {
+                MakePrivate(entry);
+            }
+
             Directory.Move(draft, folder);
         }
         catch (IOException) when (Directory.Exists(folder))

@@ -69,7 +69,7 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
     {
         var fields = FieldsOf(head);
         return Has("format", "name", "ordinals") ? Counterexample
-            : Has("kind", "request") ? Run
+            : Has("kind", "request") || Has("seededRun") ? Run
             : Has("kind", "build", "scenario") ? Recording
             : Has("scenario", "steps") ? Schedule
             : Has("format", "version", "title") ? Picture

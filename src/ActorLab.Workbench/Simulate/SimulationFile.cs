@@ -74,9 +74,7 @@ public sealed record SimulationFile(
                 throw new BadInput($"{SafeText.Shorten(path, 200)} is a pipe or a terminal, but must be a file because it is read more than once.");
             }
 
-            using var reader = new StreamReader(new Utf8Stream(file));
-            var head = new char[200];
-            return new string(head, 0, reader.ReadBlock(head)).Contains($"\"{KindOfRun}\"", StringComparison.Ordinal);
+            return JsonFields.Find(file, "kind") == KindOfRun;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or FormatException)
         {

@@ -21,6 +21,10 @@ public sealed class AppUpSpecs
         Assert.Matches(@"/user/orders +n1\n", await lab.Succeeds("actor singletons"));
         Assert.Matches(@"/user/quotes +Quotes", await lab.Succeeds("actor hierarchy"));
         Assert.Equal(HttpStatusCode.Unauthorized, (await http.GetAsync(lab.NodeUri("n1", "status"))).StatusCode);
+        using var foreign = lab.Http(Apps.Limit);
+        foreign.DefaultRequestHeaders.Host = "other.example";
+        Assert.Equal(HttpStatusCode.Forbidden, (await foreign.GetAsync(lab.NodeUri("n1", "status"))).StatusCode);
+        Assert.Equal(0, (await LabProcess.RunToEnd(lab.Folder, "pbm", "cluster", "show")).Exit); // which names the lab with --data
 
         await lab.Succeeds("journal fail");
         Assert.False(await Adds("bob/1"));
@@ -87,14 +91,18 @@ public sealed class AppUpSpecs
         var child = int.Parse(Regex.Match(await File.ReadAllTextAsync($"{lab.Folder}/output/n2.log"), @"child (\d+)").Groups[1].Value);
         await lab.Succeeds($"cluster leave --address {address}");
         await lab.Until(() => !LabProcess.IsAlive(child), Apps.Limit, "the node's child is gone");
+
+        var other = int.Parse(Regex.Match(await File.ReadAllTextAsync($"{lab.Folder}/output/n3.log"), @"child (\d+)").Groups[1].Value);
+        Assert.True(LabProcess.IsAlive(other));
+        await lab.KillController();
+        await lab.Until(() => !LabProcess.IsAlive(other), Apps.Limit, "a child does not outlive a lab that is killed");
     }
 
     [Theory]
     [InlineData("exited with code 0 after printing \"usage: plain CONFIG\"", "exits")]
-    [InlineData("has no cluster: call WithClustering", "hocon", "akka.actor.provider=remote")]
+    [InlineData("no clustered actor system within 30 s: call WithClustering", "hocon", "akka.actor.provider=remote")]
     [InlineData(
         "provider that the lab cannot configure", "hocon", "akka.actor.provider=\"Akka.Cluster.ClusterActorRefProvider,Akka.Cluster\"")]
-    [InlineData("with --journal as-configured", "hocon", "akka.persistence.journal.mongo.connection-string=\"mongodb://db.invalid\"")]
     [InlineData("min-nr-of-members is 4: start that many", "hocon", "akka.cluster.min-nr-of-members=4")]
     [InlineData("binds a fixed port of its own", "binds", null)]
     public async Task A_program_that_cannot_be_a_node_gets_one_sentence(string sentence, params string?[] arguments)

@@ -14,6 +14,8 @@ internal static class Apps
 
     public static string Plain => Path.Combine(Root, "tests/PlainApp", Built, "PlainApp.dll");
 
+    public static string Stores => Path.Combine(Root, "tests/StoreApp", Built, "StoreApp.dll");
+
     public static string LocalActors => Path.Combine(Root, "tests/LocalActors", Built, "LocalActors.dll");
 
     public static string ProgramNodes => Path.Combine(Root, "tests/ProgramNodes", Built, "ProgramNodes");

@@ -15,6 +15,7 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("A_finalizer_with_a_monitor_changes_no_step")]
     [InlineData("A_finalizer_with_a_lock_changes_no_step")]
     [InlineData("WithTestKit.Expects")]
+    [InlineData("FalseAlarms.Generic_message")]
     public async Task Ordinary_code_holds_and_repeats(string test) =>
         Assert.Contains("2 seeds ran twice", await Simulate(0, test, "--runs", "45"), StringComparison.Ordinal);
 
@@ -25,6 +26,7 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Wrong.Program", "starts the program true")]
     [InlineData("Wrong.Spin", "waits for the clock in a loop")]
     [InlineData("Wrong.Restless", "has not come to rest .* continues Wrong.Restless")]
+    [InlineData("Restarts", @"(?s)loop of restarts.*/user/loader throws .*line \d+\): No prices.*last error .*No prices.*report.html")]
     [InlineData("Wrong.Static", "Two runs of seed 1 differ. They part at step 3")]
     [InlineData("Wrong.FailsLater", "was not confirmed")]
     public async Task What_escapes_or_does_not_repeat_is_undecided(string test, string sentence) =>
@@ -41,6 +43,7 @@ public sealed class LocalActorSpecs : IDisposable
 
     [Theory]
     [InlineData("Deadlock", "still waiting")]
+    [InlineData("Never_true", "Assert.Equal() Failure")]
     [InlineData("Exits", "exited with code 0")]
     public async Task A_test_that_never_returns_is_broken(string test, string sentence) =>
         Assert.Contains(sentence, await Simulate(1, test), StringComparison.Ordinal);

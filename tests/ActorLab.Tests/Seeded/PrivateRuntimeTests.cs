@@ -34,6 +34,20 @@ public sealed class PrivateRuntimeTests : IDisposable
     }
 
     [Fact]
+    public void A_copy_is_private_and_older_ones_go_unless_a_lab_is_using_them()
+    {
+        var (old, used) = (_cache.CreateSubdirectory("runtime-9.0.0-old"), _cache.CreateSubdirectory("runtime-9.0.1-used"));
+        var other = _cache.CreateSubdirectory("other");
+        File.WriteAllText(Path.Combine(used.FullName, RuntimeCache.Contents), "");
+        using var inUse = File.OpenRead(Path.Combine(used.FullName, RuntimeCache.Contents));
+
+        var copy = Directory.GetParent(PrivateRuntime.Require(_cache.FullName, _ => { }))!;
+
+        Assert.Equal([false, true, true], new[] { old, used, other }.Select(folder => Directory.Exists(folder.FullName)));
+        Assert.All(copy.GetFileSystemInfos("*", SearchOption.AllDirectories).Append(copy), one => Assert.True(RuntimeCache.IsPrivate(one)));
+    }
+
+    [Fact]
     public void A_runtime_that_lacks_a_hook_is_refused_by_name_and_version()
     {
         var refusal = Assert.Throws<CannotSimulate>(

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using ActorLab.Console;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
@@ -57,6 +58,11 @@ internal sealed class MachinePort(IPEndPoint at, X509Certificate2 certificate) :
         builder.Services.Configure<SocketTransportOptions>(options => options.CreateBoundListenSocket = _ => _socket);
         builder.Services.AddSingleton<IHostLifetime, NoLifetime>();
         _application = builder.Build();
+
+        // Machines call each other by address. A router between them may translate it, so any address will do.
+        _application.Use((context, next) => IPAddress.TryParse(context.Request.Host.Host, out _)
+            ? next(context)
+            : LabSecurity.RefuseWith(context, (int)HttpStatusCode.Forbidden, "This Host header is a name, and machines use addresses."));
         map(_application);
         await _application.StartAsync().ConfigureAwait(false);
     }

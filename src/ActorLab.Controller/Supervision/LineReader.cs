@@ -1,4 +1,4 @@
-namespace ActorLab.Programs;
+namespace ActorLab.Lab;
 
 /// <summary>Splits a program's output into lines, without their ends and without byte-order marks.</summary>
 internal sealed class LineReader(Stream pipe, int maxBytes)

@@ -1,8 +1,8 @@
 using System.Text;
-using ActorLab.Programs;
+using ActorLab.Lab;
 using CsCheck;
 
-namespace ActorLab.Tests.Programs;
+namespace ActorLab.Tests.Lab;
 
 public sealed class LineReaderTests
 {

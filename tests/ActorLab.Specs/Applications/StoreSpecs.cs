@@ -1,0 +1,65 @@
+using System.Net;
+using System.Net.Sockets;
+using ActorLab.Lab;
+using ActorLab.Specs.Processes;
+using ActorLab.Specs.Seeded;
+
+namespace ActorLab.Specs.Applications;
+
+/// <summary>What an application reaches outside the lab, with <c>tests/StoreApp</c>. It serves HTTPS, and has startup hooks off.</summary>
+[Trait("Length", "Long")]
+public sealed class StoreSpecs : IDisposable
+{
+    private static readonly string[] Short = ["--app", $"{Apps.Stores}#Program", "--faults=none", "--time=3s"];
+
+    private readonly Workplace _here = new();
+
+    [Theory]
+    [InlineData("test", "stores")]
+    [InlineData("simulate", "stores")]
+    [InlineData("test", "systems")]
+    [InlineData("simulate", "systems")]
+    public async Task Every_actor_system_runs_on_the_labs_stores_and_addresses(string command, string way) =>
+        Assert.DoesNotContain("outside the lab", await Lab(0, [command, .. Short, "--arg", way]), StringComparison.Ordinal);
+
+    [PostgresFact]
+    public async Task So_it_does_on_PostgreSQL_which_is_not_refused()
+    {
+        await using var database = await PostgresServer.Start();
+        await Lab(0, ["test", .. Short, "--arg=stores", $"--store=postgres={database.Connection}", "--refuse-connections"]);
+    }
+
+    [Fact]
+    public Task So_does_a_test_method() => Lab(0, ["simulate", "--app", Apps.Stores, "--test", "Ways.All"]);
+
+    [Fact]
+    public async Task A_store_that_gets_round_the_guard_is_stopped_before_its_constructor() =>
+        Assert.Contains("starts FileJournal before the lab can", await Lab(3, ["test", .. Short, "--arg=early"]), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(false, "connects to")]
+    [InlineData(true, "connection to")]
+    public async Task An_outside_address_is_named_and_can_be_refused(bool refuses, string words)
+    {
+        using var service = new TcpListener(IPAddress.Loopback, 0);
+        service.Start();
+        var port = ((IPEndPoint)service.LocalEndpoint).Port;
+        string[] switches = refuses ? ["--refuse-connections"] : [];
+
+        var output = await Lab(0, ["test", .. Short, "--arg=connects", $"--arg={port}", .. switches]);
+
+        var report = await File.ReadAllTextAsync(Directory.GetFiles(_here.Folder, "report.html", SearchOption.AllDirectories).Single());
+        Assert.All([output, report], text => Assert.Contains($"{words} localhost:{port}", text, StringComparison.Ordinal));
+        Assert.Equal(!refuses, service.Pending());
+    }
+
+    public void Dispose() => _here.Dispose();
+
+    private async Task<string> Lab(int exit, string[] arguments)
+    {
+        var real = Directory.CreateDirectory(Path.Combine(_here.Folder, "real"));
+        var output = await _here.Lab(exit, [.. arguments, "--env", $"REAL={real.FullName}", "--env", "DOTNET_STARTUP_HOOKS="]);
+        Assert.Empty(real.GetFileSystemInfos());
+        return output;
+    }
+}
