@@ -65,9 +65,17 @@ public sealed class IsolationChecker
         _ => true,
     };
 
+    /// <summary>Elle 0.2.2 looks for a read of a transaction's own later write in lists, but not in registers.</summary>
+    private static bool IsCheckedByElle(Anomaly anomaly) => anomaly.Name switch
+    {
+        Anomaly.GarbageRead => false,
+        KeyVersions.FutureRead => anomaly.Cited.Any(cited => cited.Step.Kind == TxnStepKind.Append),
+        _ => true,
+    };
+
     private void Infer()
     {
-        _evidence.Anomalies.FindAll(anomaly => !_options.OnlyInfers || anomaly.Name != Anomaly.GarbageRead).ForEach(Report);
+        _evidence.Anomalies.FindAll(anomaly => !_options.OnlyInfers || IsCheckedByElle(anomaly)).ForEach(Report);
 
         // The strictest graph contains all others, so one pass clears a correct history.
         var strictest = new Condensation(new DependencyGraph(_evidence, IsolationLevel.StrictSerializable, TxnOrder.RealTime));

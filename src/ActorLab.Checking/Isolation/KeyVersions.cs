@@ -6,6 +6,7 @@ namespace ActorLab.Checking;
 internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
 {
     public const string IntermediateRead = "G1b";
+    public const string FutureRead = "future-read";
     public const string LostUpdate = "lost-update";
 
     public bool IsWritten => Writes.Count > 0;
@@ -65,7 +66,7 @@ internal abstract class KeyVersions(Evidence evidence, List<KeyAccess> accesses)
     {
         if (write?.Txn == read.Txn && write.Number > read.Number)
         {
-            Report("future-read", IsolationLevel.ReadCommitted, $"{read.Cite(position)}, and only then {Again(write)}.");
+            Report(FutureRead, IsolationLevel.ReadCommitted, $"{read.Cite(position)}, and only then {Again(write)}.");
         }
     }
 

@@ -56,7 +56,8 @@ internal sealed class LogJudge() : PlainJudge(
         "No poll returned a message");
 
     /// <summary>
-    /// A client's position is forgotten when it may have moved: by an assign, a poll without an answer, or a subscription's rebalancing.
+    /// A client's position is forgotten when it may have moved: by an operation of unknown outcome, a poll that failed, a rewind, or a
+    /// subscription's rebalancing. An assign keeps the positions of the keys that stay assigned.
     /// </summary>
     private static void FollowClients(List<PlainOperation> operations, Dictionary<string, KeyLog> logs)
     {
@@ -65,7 +66,13 @@ internal sealed class LogJudge() : PlainJudge(
         foreach (var operation in operations)
         {
             var client = operation.Operation.Client;
-            if (operation.F != "send" && (isSubscribed || !operation.IsOk || operation.F == "assign"))
+            if (!isSubscribed && operation is { F: "assign", Call.IsFinal: false, Value: Edn.Vector keys }
+                && (operation.IsOk || operation.HasFailed))
+            {
+                var kept = keys.Items.Select(key => key.Text).ToHashSet();
+                polled[client] = new(polled.GetValueOrDefault(client, []).Where(one => operation.HasFailed || kept.Contains(one.Key)));
+            }
+            else if (operation.F != "send" && (isSubscribed || !operation.IsOk || operation.F == "assign"))
             {
                 polled.Remove(client);
             }

@@ -47,4 +47,9 @@ internal interface IWorkload
     /// <param name="seed">Decides what is left to chance.</param>
     /// <param name="users">How many ask at once, of all nodes together.</param>
     Call Next(Address client, long number, int seed, int users);
+
+    /// <summary>Told of each operation that has ended, before its client goes on.</summary>
+    void Note(HistoryOperation operation)
+    {
+    }
 }

@@ -67,6 +67,8 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
         return new Recovery(all, allUp ?? (served.Count == all.Count ? served.Values.Max() : null), run.RecoversWithin);
     }
 
+    public bool IsOfLateNode(HistoryOperation operation) => Served.Contains((operation.Client.Node, null));
+
     /// <summary>What never worked has not failed to recover, so that is undecided.</summary>
     /// <param name="history">Of the run.</param>
     /// <param name="canAlwaysSucceed">See <see cref="IWorkload.CanAlwaysSucceed"/>.</param>

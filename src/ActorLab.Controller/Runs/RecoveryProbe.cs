@@ -70,7 +70,7 @@ internal sealed class RecoveryProbe(Run run, RunClients clients, long healedAt)
             _reasons[operation.Client.Node] = operation.Reason;
         }
 
-        if (operation.Outcome == Outcome.Ok || operation.Reply is not null)
+        if (operation is { Outcome: Outcome.Ok } or { Outcome: Outcome.Failed, Reply: not null })
         {
             _answered.TryAdd(operation.Client.Node, at);
         }

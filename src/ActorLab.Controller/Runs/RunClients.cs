@@ -93,6 +93,7 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
         }
 
         Interlocked.Add(ref _succeeded, outcome == Outcome.Ok ? 1 : 0);
+        workload.Note(operation);
         Ended?.Invoke(operation);
         return operation;
     }

@@ -93,9 +93,9 @@ internal static class ProgramSwitches
             Latency = TimeSpan.FromMilliseconds(Number(parsed, Mean, 0, 3_600_000)!.Value),
             Topology = parsed.GetRequiredValue(Topology),
             ConsistencyModels = [.. parsed.GetRequiredValue(Models).Split(',', StringSplitOptions.TrimEntries)],
-            KeyCount = Whole(parsed, KeyCount, 1, 100_000),
+            KeyCount = Whole(parsed, KeyCount, 1, 10_000_000),
             MaxTxnLength = Whole(parsed, MaxTxnLength, 1, 1_000)!.Value,
-            MaxWritesPerKey = Whole(parsed, MaxWrites, 1, 1_000_000)!.Value,
+            MaxWritesPerKey = (int)Math.Min(int.MaxValue, Number(parsed, MaxWrites, 1, long.MaxValue, isWhole: true)!.Value),
             Availability = parsed.GetValue(Availability) == "total" ? 1 : Number(parsed, Availability, 0, 1),
             IsStrict = !parsed.GetRequiredValue(Lenient),
         };

@@ -47,11 +47,12 @@ internal sealed class ProgramTestLab(TestView view) : ITestHost
         var (asked, warnings) = (request.Program!, new ConcurrentQueue<string>(Warnings));
         var plan = PlanFor(request);
         var stops = plan.Schedule.Any(fault => fault.Action is FaultAction.Crash or FaultAction.PowerCut or FaultAction.Pause);
-        var workload = (asked with { Options = asked.Options with { StopsNodes = stops } }).Workload(request.Seed);
+        var rate = Rate ?? request.Rate ?? UsualRate;
+        var workload = (asked with { Options = asked.Options with { StopsNodes = stops, Rate = rate } }).Workload(request.Seed);
         var test = new ProgramTest(await Build(request, progress, stopped).ConfigureAwait(false), workload)
         {
             Time = request.Time,
-            Rate = Rate ?? request.Rate ?? UsualRate,
+            Rate = rate,
             Latency = asked.Latency,
             Faults = plan,
             NeedsFault = request.NeedsFault() || !Nemesis.Kinds.IsEmpty,

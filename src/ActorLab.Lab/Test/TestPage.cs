@@ -107,7 +107,8 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         value switch
         {
             null => "",
-            PlainCall call => $"{call.F} {call.Key} {call.Value}",
+            PlainCall call => $"{call.F} {call.Key} {(call.Value is Edn ? TextOf(call.Value) : call.Value)}",
+            Edn or PackedSet => PlainValue.Of(value).Brief(),
             JsonArray or JsonObject => ((JsonNode)value).ToJsonString(),
             string or Txn or JsonNode => $"{value}",
             _ => Canonical.Text(value),

@@ -17,9 +17,10 @@ internal sealed class JepsenHistory
         (_processes, _completions) = (new long[Operations.Count], new int[Operations.Count]);
 
         // What is of unknown outcome stays open for good, so its client goes on as another process.
-        var processes = workload.Clients.Index().ToDictionary(one => one.Item, one => (long)one.Index);
+        var processes = new Dictionary<Address, long>();
         foreach (var (place, operation) in Operations.Index())
         {
+            processes.TryAdd(operation.Client, workload.Roster.ProcessOf(operation.Client));
             _processes[place] = processes[operation.Client];
             processes[operation.Client] += workload.OutcomeOf(operation) == Outcome.Unknown ? workload.Clients.Count : 0;
         }

@@ -53,7 +53,7 @@ internal sealed class FailureStory
 
         var until = _began + (proof.Count > 0 ? proof[^1].InvokedAt : failure.At ?? 0);
         var node = proof.Count > 0 ? proof[^1].Client.Node.Name : run.Culprit;
-        var before = _all.Where(one => one.At <= until + (one.Kind == TraceKind.Note ? LogMicros : 0))
+        var before = _all.Where(one => node is not null && one.At <= until + (one.Kind == TraceKind.Note ? LogMicros : 0))
             .Where(one => one.From.Name == node || one.To?.Name == node);
         Pick(proof.Count > 0
             ? before.Where(one => IsOfServers(one) && one.To!.Name == node).TakeLast(followsValues ? 0 : LastMessages / 2)
@@ -95,6 +95,7 @@ internal sealed class FailureStory
     private static List<HistoryOperation> ProofOf(RunFinding failure, ProgramResult run) =>
         failure.Evidence is { Verdict.Proof.IsEmpty: false } evidence
             ? [.. evidence.Verdict.Proof.TakeLast(MaxOperations).Select(place => evidence.History.Operations[place])]
+        : failure.Name == Recovery.Name ? [.. Silence.Onsets(run.Result.History).Where(run.Result.Recovery!.IsOfLateNode).Take(1)]
         : failure.Basis == Basis.Nodes ? []
         : [.. run.Result.History.Operations.Where(one => one.Outcome != Outcome.Ok && !(one.CompletedAt < failure.At)).Take(1)];
 

@@ -73,7 +73,7 @@ internal static partial class ProgramPicture
     public static string TextOf(JournalEntry sending) =>
         SafeText.Escape(sending.Text) is var text && text.StartsWith(' ')
             ? $"message{text}"
-            : TypeField().Replace(text, "", 1).Replace(" {}", "");
+            : EmptyBody().Replace(TypeField().Replace(text, "", 1), "");
 
     /// <summary>A client is drawn beside the node that it talks to.</summary>
     private static Dictionary<Party, string> HomesOf(IEnumerable<JournalEntry> entries) => entries
@@ -104,4 +104,7 @@ internal static partial class ProgramPicture
 
     [GeneratedRegex("""(?<=\{)\s*"type"\s*:\s*"[^"]*"\s*,?\s*|,\s*"type"\s*:\s*"[^"]*"(?=[^{}]*\}$)""")]
     private static partial Regex TypeField();
+
+    [GeneratedRegex(@"(?<=^[^{]*) \{\}$")]
+    private static partial Regex EmptyBody();
 }

@@ -70,7 +70,7 @@ internal static class ProgramVerdict
 
     private static RunFinding WithOnsets(RunFinding recovery, RunResult result)
     {
-        var late = Silence.Onsets(result.History).FindAll(one => result.Recovery!.Served.Contains((one.Client.Node, null)));
+        var late = Silence.Onsets(result.History).FindAll(result.Recovery!.IsOfLateNode);
         return recovery with { Sentence = $"{recovery.Sentence} {Silence.Tell(late)}".TrimEnd() };
     }
 

@@ -12,6 +12,9 @@ internal sealed record Claim(string Name, Func<History, CancellationToken, Exami
     /// <summary>Whether a history can be judged without its final reads, in a workload that has such.</summary>
     public bool IsOfAnyMoment { get; init; }
 
+    /// <summary>Whether a correct node may break it after a restart, while it catches up.</summary>
+    public bool AssumesNoRestart { get; init; }
+
     /// <summary>The part of it that can break before the final reads; null if there is none, or all of it can.</summary>
     public Claim? Early { get; init; }
 

@@ -9,13 +9,19 @@ internal sealed class CounterWorkload(WorkloadOptions options, bool mayShrink) :
 {
     private static readonly AnswerField Value = new("value", "7");
 
+    private static readonly Claim Monotonic =
+        new(MonotonicReads.Name, (history, _) => MonotonicReads.Examine(history)) { AssumesNoRestart = true };
+
     public override string Promise => "Once the nodes have settled, each returns the sum of the acknowledged adds.";
 
     public override Claim Claim =>
         Claim.Plain("Final Sum", "counter", new() { Only = [], KeepsCases = true }, "Each final read counts every acknowledged add.");
 
     public override Seq<Claim> Stricter =>
-        [Claim.Plain("Possible Reads", "counter", new(), "No read is beyond what the adds before it can sum to.")];
+    [
+        Claim.Plain("Possible Reads", "counter", new(), "No read is beyond what the adds before it can sum to."),
+        .. mayShrink || Options.StopsNodes ? [] : Seq.Of(Monotonic),
+    ];
 
     public override QuietEnd End => FinalReads(client => Read(client, isFinal: true));
 

@@ -9,11 +9,21 @@ namespace ActorLab.Programs;
 
 /// <summary>
 /// Logs in the manner of Kafka. A client sends to any key, and polls those that are assigned to it, each from its own position. At the end
-/// every client reads all logs from the beginning.
+/// new clients read all logs from the beginning.
 /// </summary>
 internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(options)
 {
-    private const int OperationsPerAssign = 64;
+    /// <summary>As in Maelstrom 0.2.3, which the challenges name. In 0.2.4 it is 64, and most polls then find nothing.</summary>
+    private const int OperationsPerAssign = 8;
+
+    /// <summary>One assign in so many also takes every key with messages that nobody has polled.</summary>
+    private const int AssignsPerCatchUp = 3;
+
+    /// <summary>The largest share of operations that begin with a new client, at a very low rate.</summary>
+    private const double MaxReplaced = 0.25;
+
+    /// <summary>On average. It is converted to a number of operations, so that the seed decides it.</summary>
+    private static readonly TimeSpan ClientLife = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan FinalPolls = TimeSpan.FromSeconds(10), BetweenEmptyPolls = TimeSpan.FromMilliseconds(100);
     private static readonly Edn SendWord = new Edn.Atom("send", IsKeyword: true), PollWord = new Edn.Atom("poll", IsKeyword: true);
@@ -36,6 +46,9 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
     /// <summary>For each key that was sent to, the highest offset that was acknowledged, or -1.</summary>
     private readonly Dictionary<string, long> _ends = [];
 
+    /// <summary>The keys whose last acknowledged message has not been polled since.</summary>
+    private readonly HashSet<string> _unpolled = [];
+
     public override string Promise => "Every acknowledged message has one offset, and polls return the messages in order, skipping none.";
 
     public override Claim Claim => Claim.Plain(
@@ -57,13 +70,29 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
 
     protected override Call Draw(Address client, Random dice)
     {
-        var (assigns, sends) = (dice.Next(OperationsPerAssign) == 0, dice.Next(2) == 0);
-        return assigns || (!sends && !_positions.ContainsKey(client)) ? Assign(client, $"{_keys.ToRead(dice)}")
-            : sends ? Send(client, _keys.ToWrite(dice))
-            : Poll(client, isFinal: false);
+        if (dice.NextDouble() < Math.Min(MaxReplaced, Clients.Count / (ClientLife.TotalSeconds * Options.Rate)))
+        {
+            client = Roster.Replace(client);
+        }
+
+        // A new client has no keys, and polls all the same. A run begins with such a poll, so that none is without one.
+        if (_positions.TryAdd(client, []) && _positions.Count == 1)
+        {
+            return Poll(client, isFinal: false);
+        }
+
+        if (dice.Next(OperationsPerAssign) == 0)
+        {
+            IEnumerable<string> behind = dice.Next(AssignsPerCatchUp) == 0 ? _unpolled : [];
+            return Assign(client, [.. behind.Prepend($"{_keys.AnyKey(dice)}").Distinct()]);
+        }
+
+        return _keys.NextStep(dice) is (var key, { } value) ? Send(client, (key, value)) : Poll(client, isFinal: false);
     }
 
     private static Edn.Vector Step(params Edn[] parts) => new([new Edn.Vector(parts)]);
+
+    private static PlainCall AssignOf(string[] keys) => new("assign", Value: new Edn.Vector([.. keys.Select(key => new Edn.Atom(key))]));
 
     private static JsonObject Offsets(IEnumerable<KeyValuePair<string, long>> offsets) =>
         new(offsets.Select(one => KeyValuePair.Create<string, JsonNode?>(one.Key, one.Value)));
@@ -81,6 +110,7 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
             lock (Gate)
             {
                 _ends[key.Value] = Math.Max(_ends[key.Value], offset.Whole());
+                _unpolled.Add(key.Value);
             }
 
             return new(Outcome.Ok, Step(SendWord, key, new Edn.Vector([new Edn.Whole(offset.Whole()), message])));
@@ -115,21 +145,25 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
             foreach (var (key, offset) in polled)
             {
                 _positions[client][key] = Math.Max(_positions[client].GetValueOrDefault(key), Math.Min(offset, long.MaxValue - 1) + 1);
+                if (offset >= _ends.GetValueOrDefault(key))
+                {
+                    _unpolled.Remove(key);
+                }
             }
         }
     }
 
     /// <summary>Maelstrom asks for the committed offset and then does not use it, and programs are written against that.</summary>
-    private Call Assign(Address client, string key) => List(client, new("assign", Value: new Edn.Vector([new Edn.Atom(key)])), key, () =>
+    private Call Assign(Address client, string[] keys) => List(client, AssignOf(keys), keys, () =>
     {
         lock (Gate)
         {
-            _positions[client] = new() { [key] = _positions.GetValueOrDefault(client)?.GetValueOrDefault(key) ?? 0 };
+            _positions[client] = keys.ToDictionary(key => key, _positions[client].GetValueOrDefault);
         }
     });
 
-    private Call List(Address client, PlainCall assign, string key, Action done) =>
-        Ask(client, assign, new() { ["type"] = "list_committed_offsets", ["keys"] = new JsonArray(key) }, Committed, offsets =>
+    private Call List(Address client, PlainCall assign, string[] keys, Action done) =>
+        Ask(client, assign, new() { ["type"] = "list_committed_offsets", ["keys"] = new JsonArray([.. keys]) }, Committed, offsets =>
         {
             foreach (var offset in offsets.Fields())
             {
@@ -148,8 +182,7 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
             return;
         }
 
-        var all = new PlainCall("assign", Value: new Edn.Vector([.. keys.Select(key => new Edn.Atom(key))])) { IsFinal = true };
-        await send(List(client, all, keys[0], () => { })).ConfigureAwait(false);
+        await send(List(client, AssignOf(keys) with { IsFinal = true }, keys[..1], () => { })).ConfigureAwait(false);
         var (poll, missing) = Look();
         do
         {
@@ -164,6 +197,8 @@ internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(o
         {
             lock (Gate)
             {
+                client = Roster.Replace(client);
+                Roster.Replace(client); // a load that goes on afterwards must not inherit these positions
                 _positions[client] = _ends.Keys.ToDictionary(key => key, _ => 0L);
                 return [.. _ends.Keys];
             }

@@ -11,13 +11,23 @@ internal sealed class KeyPool(WorkloadOptions options)
     private readonly (int Key, int Writes)[] _slots = [.. Enumerable.Range(0, options.KeyCount ?? UsualKeys).Select(key => (key, 0))];
     private int _retired;
 
-    public int ToRead(Random dice) => _slots[Slot(dice)].Key;
+    public int AnyKey(Random dice) => _slots[Slot(dice)].Key;
 
-    public (int Key, int Value) ToWrite(Random dice)
+    /// <summary>A read, which has no value, or a write. A write to a full key is drawn again, so a new key may be read first.</summary>
+    public (int Key, int? Value) NextStep(Random dice)
     {
-        ref var slot = ref _slots[Slot(dice)];
-        slot = slot.Writes < options.MaxWritesPerKey ? (slot.Key, slot.Writes + 1) : (_slots.Length + _retired++, 1);
-        return slot;
+        while (dice.Next(2) == 1)
+        {
+            ref var slot = ref _slots[Slot(dice)];
+            if (slot.Writes < options.MaxWritesPerKey)
+            {
+                return (slot.Key, ++slot.Writes);
+            }
+
+            slot = (_slots.Length + _retired++, 0);
+        }
+
+        return (AnyKey(dice), null);
     }
 
     private int Slot(Random dice)

@@ -40,6 +40,8 @@ internal sealed class LinKvWorkload(WorkloadOptions options) : ProgramWorkload(o
 
     protected override bool IsHarmless(string function) => function == "read";
 
+    protected override bool ReplacesClients => false;
+
     protected override Call Draw(Address client, Random dice)
     {
         var (place, size) = (Clients.Span.IndexOf(client), 2 * Options.Nodes.Count);

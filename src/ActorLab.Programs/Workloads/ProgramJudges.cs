@@ -43,11 +43,12 @@ internal static class ProgramJudges
         ? 1
         : (float)((double)history.Operations.Count(one => one.Outcome == Outcome.Ok) / history.Operations.Count);
 
-    /// <summary>The workload's own claims, under the names of their findings.</summary>
+    /// <summary>The workload's own claims for a live lab, whose user may kill any node, under the names of their findings.</summary>
     public static Seq<Claim> ClaimsOf(ProgramWorkload workload) =>
     [
         workload.Claim,
-        .. workload.Stricter.Where(_ => workload.Options.IsStrict).Select(one => one with { Name = ProgramWorkload.Beyond(one.Name) }),
+        .. workload.Stricter.Where(one => workload.Options.IsStrict && !one.AssumesNoRestart)
+            .Select(one => one with { Name = ProgramWorkload.Beyond(one.Name) }),
     ];
 
     public static RunFinding Judge(Claim claim, History history, CancellationToken stopped)

@@ -19,12 +19,11 @@ internal abstract class ProgramWorkload(WorkloadOptions options) : IWorkload
 
     public WorkloadOptions Options => options;
 
-    /// <summary>One for each client, such as <c>n0/c3</c>. The first numbers are those of the clients that send <c>init</c>.</summary>
-    public Seq<Address> Clients { get; } =
-    [
-        .. Enumerable.Range(0, options.Concurrency)
-            .Select(i => new Address(options.Nodes[i % options.Nodes.Count], $"c{options.Nodes.Count + i}")),
-    ];
+    /// <summary>Guarded by <see cref="Gate"/>.</summary>
+    public ClientRoster Roster { get; } = new(options);
+
+    /// <summary>One for each client, such as <c>n0/c3</c>. It also stands for that client's successors.</summary>
+    public Seq<Address> Clients => Roster.First;
 
     public TimeSpan Think => TimeSpan.Zero;
 
@@ -71,7 +70,18 @@ internal abstract class ProgramWorkload(WorkloadOptions options) : IWorkload
     {
         lock (Gate)
         {
-            return Draw(client, _dice);
+            return Draw(Roster.Current(client), _dice);
+        }
+    }
+
+    public void Note(HistoryOperation operation)
+    {
+        if (ReplacesClients && OutcomeOf(operation) == Outcome.Unknown)
+        {
+            lock (Gate)
+            {
+                Roster.Replace(operation.Client);
+            }
         }
     }
 
@@ -91,6 +101,9 @@ internal abstract class ProgramWorkload(WorkloadOptions options) : IWorkload
 
     /// <summary>Whether an error's code can say that nothing happened.</summary>
     protected virtual bool TrustsErrors => true;
+
+    /// <summary>Whether a client gives way to a new one after an operation of unknown outcome.</summary>
+    protected virtual bool ReplacesClients => true;
 
     protected void Complain(string sentence) => Malformed?.Invoke(sentence);
 
@@ -129,5 +142,13 @@ internal abstract class ProgramWorkload(WorkloadOptions options) : IWorkload
 
     /// <summary>A final phase in which each client reads once more.</summary>
     protected QuietEnd FinalReads(Func<Address, Call> read) =>
-        new(Patience, UsualSettle, (send, _) => Task.WhenAll(Clients.Select(client => send(read(client)))));
+        new(Patience, UsualSettle, (send, _) => Task.WhenAll(Clients.Select(client => send(read(Current(client))))));
+
+    private Address Current(Address client)
+    {
+        lock (Gate)
+        {
+            return Roster.Current(client);
+        }
+    }
 }

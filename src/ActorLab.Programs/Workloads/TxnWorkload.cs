@@ -33,6 +33,7 @@ internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) :
 
     public override Seq<Claim> Stricter =>
     [
+        new(OwnWrites.Name, (history, _) => OwnWrites.Examine(history)),
         .. writes == TxnStepKind.Write ? [new("No Write Cycles", FindWriteCycles)] : Seq<Claim>.Empty,
         new("Some Version Order", (history, stopped) => _levels.Select(level => level.Weaker).Distinct()
             .Select(level => Examine(level, history, usual => usual with { TimeLimit = TimeToSearch }, stopped))
@@ -43,12 +44,14 @@ internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) :
 
     public override string FunctionOf(object command) => "txn";
 
+    protected override bool ReplacesClients => false;
+
     protected override Call Draw(Address client, Random dice)
     {
         var (steps, request) = (new TxnStep[dice.Next(Options.MaxTxnLength) + 1], new JsonArray());
         for (var i = 0; i < steps.Length; i++)
         {
-            var (key, value) = dice.Next(2) == 0 ? (_keys.ToRead(dice), default(int?)) : _keys.ToWrite(dice);
+            var (key, value) = _keys.NextStep(dice);
             var kind = value is null ? TxnStepKind.Read : writes;
             steps[i] = new(kind, key.ToString(CultureInfo.InvariantCulture), value?.ToString(CultureInfo.InvariantCulture), default);
             request.Add(new JsonArray(NameOf(kind), key, value));

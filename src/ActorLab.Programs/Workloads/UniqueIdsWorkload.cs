@@ -13,6 +13,8 @@ internal sealed class UniqueIdsWorkload(WorkloadOptions options) : ProgramWorklo
 
     public override Claim Claim => Claim.Plain("Unique Ids", "unique-ids", new());
 
+    protected override bool ReplacesClients => false;
+
     protected override Call Draw(Address client, Random dice) =>
         Ask(client, Generate, new() { ["type"] = "generate" }, Id, id => new(Outcome.Ok, id.Value()));
 }

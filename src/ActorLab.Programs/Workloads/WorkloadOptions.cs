@@ -10,6 +10,9 @@ internal sealed record WorkloadOptions(string Name, Seq<NodeId> Nodes, int Concu
 {
     public long Seed { get; init; } = 1;
 
+    /// <summary>The operations a second that the clients aim at together.</summary>
+    public double Rate { get; init; } = 50;
+
     /// <summary>The mean of <c>--latency</c>.</summary>
     public TimeSpan Latency { get; init; }
 

@@ -91,6 +91,7 @@ public sealed class LabTestSpecs : IDisposable
             var record = JsonNode.Parse(output.TrimEnd().Split('\n')[^1])!;
             Assert.Equal((3, "undecided"), (test.ExitCode, (string?)record["verdict"]));
             Assert.True(File.Exists(Path.Combine((string)record["folder"]!, "report.html")));
+            Assert.True(File.Exists(Path.Combine((string)record["folder"]!, "node-logs", "n1.out")));
             Assert.Equal(3, nodes.Count);
             Assert.DoesNotContain(nodes, LabProcess.IsAlive);
             Assert.Empty(Directory.GetDirectories(temporary));

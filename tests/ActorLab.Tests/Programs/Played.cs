@@ -14,11 +14,13 @@ internal sealed class Played(WorkloadOptions options)
 
     public ProgramWorkload Workload { get; } = ProgramWorkloads.Of(options);
 
+    public History History => new([.. _operations]);
+
     public RunResult Result
     {
         get
         {
-            var history = new History([.. _operations]);
+            var history = History;
             return new(0, history, [], 0, null, [.. Workload.Judges.Select(judge => judge(history, default))]);
         }
     }
@@ -55,6 +57,7 @@ internal sealed class Played(WorkloadOptions options)
 
             var at = 1_000L * _operations.Count;
             _operations.Add(new(call.Client, _operations.Count + 1, call.Command, at, at + 500, end.Outcome, end.Reply, end.Reason));
+            Workload.Note(_operations[^1]);
             return Task.FromResult(_operations[^1]);
         }
     }
@@ -64,6 +67,14 @@ internal sealed class Played(WorkloadOptions options)
     {
         var at = (long)(millis * 1_000);
         _operations.Add(new(Workload.Clients[client], _operations.Count + 1, command, at, at + 100, Outcome.Ok, reply));
+        return this;
+    }
+
+    /// <summary>An operation that times out.</summary>
+    public Played Unanswered(int client, double millis, object command)
+    {
+        Add(client, millis, command, null);
+        _operations[^1] = _operations[^1] with { Outcome = Outcome.Unknown, Reason = "No answer." };
         return this;
     }
 

@@ -64,12 +64,6 @@ public sealed class WorkloadTests
     {
         var (played, complaints) = (new Played(Options(workload, nodes: 1) with { MaxTxnLength = 1 }), new List<string>());
         played.Workload.Malformed += complaints.Add;
-        if (workload == "kafka")
-        {
-            // A client polls only once it has a key.
-            Played.Answer(played.Next("list_committed_offsets"), """{"type":"list_committed_offsets_ok","offsets":{}}""");
-        }
-
         var end = Played.Answer(played.Next(type), body);
         Assert.Equal(what is null ? Outcome.Ok : Outcome.Unknown, end.Outcome);
         Assert.Equal(what is null ? [] : [end.Reason], complaints);
@@ -164,6 +158,9 @@ public sealed class WorkloadTests
     [InlineData("read-committed", "w1; r9", "Some Version Order (beyond Maelstrom)")]
     [InlineData("serializable", "w1 W1; w2 W2; r1 R2; r2 R1", "Some Version Order (beyond Maelstrom)")]
     [InlineData("read-committed", "w1 W1; w2 W2; r1 R2; r2 R1", null)]
+    [InlineData("read-committed", "r1 w1", "Some Version Order (beyond Maelstrom)")]
+    [InlineData("read-committed", "w1 w2 r1", "Reads Own Writes (beyond Maelstrom)")]
+    [InlineData("read-committed", "w1 r2; w2", null)]
     public void Only_what_Elle_infers_is_judged_in_Maelstroms_name(string models, string transactions, string? finding)
     {
         var played = new Played(Options("txn-rw-register", clients: 4) with { ConsistencyModels = [models] });

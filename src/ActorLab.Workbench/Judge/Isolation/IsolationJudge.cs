@@ -75,7 +75,7 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         {
             Standing = HistoryStanding.Broken,
             Sentence = $"Transaction {last.Number} of {last.Client} ({Anomaly.NameOf(proof[^1])}) shows {anomaly.Name}"
-                + $"{(anomaly.CommonName is { } name ? $" ({name})" : "")}, which {level} forbids. {anomaly.Summary}",
+                + $"{(anomaly.CommonName is { } name ? $" ({name})" : "")}, which {level} forbids. {Explanation(anomaly)}",
             At = last.CompletedAt ?? last.InvokedAt,
             Proof = [.. proof.Select(txn => places[txn])],
             Cases =

@@ -72,7 +72,8 @@ public sealed class SmallHistoryTests : IDisposable
     [InlineData("log", SendBoth + "7 poll [[:poll]] = [[:poll {a [[0 1]]}]]; 7 poll [[:poll]] = [[:poll {a [[0 1]]}]]",
         "broken: The messages of key a are reordered")]
     [InlineData(
-        "log", SendBoth + "7 poll [[:poll]] = [[:poll {a [[0 1]]}]]; 7 assign [a]; 7 poll [[:poll]] = [[:poll {a [[0 1]]}]]", "holds")]
+        "log", SendBoth + "7 poll [[:poll]] = [[:poll {a [[0 1]]}]]; 7 assign [a]; 7 poll [[:poll]] = [[:poll {a [[0 1]]}]]",
+        "broken: The messages of key a are reordered")]
     [InlineData("log", SendBoth + "poll [[:poll]] = [[:poll {a [[0 1]]}]]; 7 final assign [a]; 7 poll [[:poll]]", "holds")]
     [InlineData("log", "7 send [[:send a 1]] = [[:send a [3 1]]]; 7 send [[:send a 2]] = [[:send a [2 2]]]",
         "broken: The sends by process 7 to key a are reordered")]

@@ -21,6 +21,9 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
     /// <summary>Which nodes refuse everything, though they run.</summary>
     public Func<NodeId, bool> Refuses { get; init; } = _ => false;
 
+    /// <summary>Which nodes let a request time out, though they run.</summary>
+    public Func<NodeId, bool> Ignores { get; init; } = _ => false;
+
     /// <summary>Whether a message is lost whenever somebody looks at a cut.</summary>
     public bool TalksOverCuts { get; init; } = true;
 
@@ -47,6 +50,7 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
     {
         Asked();
         return _down.ContainsKey(node) ? throw new NodeSilent($"{node} is down.") { NeverAsked = true }
+            : Ignores(node) ? throw new NodeSilent($"{node} did not answer.")
             : Task.FromResult(Refuses(node)
                 ? new NodeAnswer(node.Name, NodeAnswer.SurelyNotDone, new JsonObject { ["error"] = "No leader is known." })
                 : new NodeAnswer(node.Name, NodeAnswer.Done, (int)request.Body!));

@@ -41,6 +41,30 @@ public sealed class RunnerTests
         Assert.Equal(RunVerdict.Holds, result.Verdict);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task After_a_quiet_end_every_node_is_asked_again(bool isSilent)
+    {
+        var nodes = new FakeNodes { Ignores = node => isSilent && node == n2 };
+        var quiet = new QuietEnd(TimeSpan.Zero, TimeSpan.Zero, (send, _) => send(nodes.Next(nodes.Clients[0], 0, 0, 1))) { Probes = true };
+
+        var result = await Do(nodes.Run(CutOffN1) with { Quiet = quiet, RecoversWithin = TimeSpan.FromSeconds(isSilent ? 2 : 20) });
+
+        Assert.Equal(isSilent ? RunVerdict.Broken : RunVerdict.Holds, result.Verdict);
+        Assert.Matches(isSilent ? @"^Recovery: n2 did not serve .* n2 did not answer\.$" : "Recovery held", result.Sentence);
+    }
+
+    [Fact]
+    public async Task A_run_that_needs_a_fault_holds_only_if_one_strikes()
+    {
+        var spared = await Do(new FakeNodes().Run() with { NeedsFault = true });
+        var cut = await Do(new FakeNodes { TalksOverCuts = false }.Run(CutOffN1) with { NeedsFault = true });
+
+        Assert.Equal((RunVerdict.Undecided, RunVerdict.Holds), (spared.Verdict, cut.Verdict));
+        Assert.StartsWith("Faults Strike: No fault struck", spared.Sentence);
+    }
+
     [Fact]
     public void A_process_that_never_starts_is_no_verdict_on_the_algorithm()
     {

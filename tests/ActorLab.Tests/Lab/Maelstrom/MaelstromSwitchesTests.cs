@@ -33,6 +33,12 @@ public sealed class MaelstromSwitchesTests
         Assert.EndsWith("--nemesis kill,pause --seed 4 -- first --help '' @file", order.Run(1).Command().Replace("'@file'", "@file"));
     }
 
+    [Theory]
+    [InlineData("10000000", 10_000_000)]
+    [InlineData("9223372036854775807", int.MaxValue)]
+    public void A_key_may_take_any_number_of_writes(string given, int used) =>
+        Assert.Equal(used, Read($"--bin x --max-writes-per-key {given}").Request.Program!.Options.MaxWritesPerKey);
+
     [Fact]
     public void A_flag_with_an_en_dash_goes_to_the_nodes_with_a_warning()
     {

@@ -41,6 +41,32 @@ public sealed class ProgramVerdictTests
         Assert.Equal(verdict, $"{ProgramVerdict.Of(result with { CutShort = "Interrupted." }, workload).Verdict}");
     }
 
+    [Fact]
+    public void In_Maelstroms_name_silence_is_told_and_not_judged()
+    {
+        var workload = WorkloadOf("unique-ids", options => options with { IsMaelstrom = true });
+        var result = Judged(
+            workload, Operation("generate", "n1", 1, 1), Operation("generate", "n2", 2, 2), Operation("generate", "n2", 300_000));
+        var noFault = ActorLab.Lab.Silence.NoFault;
+        result = result with { Faults = [new Bite(0, 9, "pause", "", "", DidBite: false)], Findings = result.Findings.Add(noFault) };
+
+        Assert.Equal(RunVerdict.Holds, ProgramVerdict.Of(result, workload).Verdict);
+        Assert.Collection(
+            ProgramVerdict.Remarks(result, workload),
+            remark => Assert.StartsWith("n2 fell silent at 3.0 s.", remark),
+            remark => Assert.Equal(noFault.Sentence, remark));
+    }
+
+    [Fact]
+    public void A_failure_beyond_Maelstrom_names_the_switch_that_turns_it_off()
+    {
+        var read = new PlainCall("read");
+        var played = new Played(TestNodes.Options("g-counter")).Add(0, 0, new PlainCall("add", Value: 1), 1).Add(0, 1, read, 7L)
+            .Add(0, 2, read with { IsFinal = true }, 1L);
+
+        Assert.Contains("--lenient", Assert.Single(ProgramVerdict.Remarks(played.Result, played.Workload)));
+    }
+
     private static ProgramWorkload WorkloadOf(string name, Func<WorkloadOptions, WorkloadOptions> change) =>
         ProgramWorkloads.Of(change(new WorkloadOptions(name, [.. NodeId.Range(2)], 2)));
 

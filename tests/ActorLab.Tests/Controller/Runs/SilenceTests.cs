@@ -1,0 +1,68 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+using static ActorLab.Testing.Names;
+
+namespace ActorLab.Tests.Runs;
+
+/// <summary>Histories have a letter for each second: <c>+</c> succeeded, <c>-</c> was refused, <c>?</c> had no answer.</summary>
+public sealed class SilenceTests
+{
+    private const long Second = 1_000_000;
+
+    [Theory]
+    [InlineData("+??+?", 0, "3 of 5 operations")]
+    [InlineData("+??+", 0, null)]
+    [InlineData("+----", 0, null)]
+    [InlineData("+????????????+", 13, null)] // under the fault
+    [InlineData("+????????????+", 2, null)] // while it recovers
+    [InlineData("+?+????????????+", 2, "12 of 14 operations")]
+    [InlineData("+?+????+", 2, null)] // too few to tell
+    [InlineData("+????????????????????????????????+", 2, "10 of 12 operations")] // after the time for recovery
+    public void Only_missing_answers_that_no_fault_explains_leave_a_run_undecided(string history, int faultUntil, string? count) =>
+        Assert.Equal(
+            count is null ? null : $"While no fault was in force, {count} had no answer, so too little was judged.",
+            Silence.Judge(ResultOf(history, faultUntil), needsFault: false).SingleOrDefault()?.Sentence);
+
+    [Fact]
+    public void The_summaries_count_the_missing_answers()
+    {
+        Assert.EndsWith("2 of 5 operations had no answer.", ResultOf("+??-+", 3).Sentence);
+        Assert.Contains("2 unknown (2 had no answer)", TestView.OperationsOf(RecordOf("+??-+", 3)));
+    }
+
+    [Theory]
+    [InlineData("+?+??", "n1 fell silent at 3.0 s.")]
+    [InlineData("+??+", "")]
+    public void A_node_fell_silent_at_the_first_request_after_its_last_answer(string history, string sentence) =>
+        Assert.Equal(sentence, Silence.Tell(Silence.Onsets(ResultOf(history, 0).History)));
+
+    [Fact]
+    public void A_search_needs_a_fault_in_only_one_of_its_seeds()
+    {
+        Assert.Null(SearchDoubt.Of([RecordOf("+++", 0), RecordOf("+++", 2)], needsFault: true));
+        Assert.Null(SearchDoubt.Of([RecordOf("+++", 0)], needsFault: false));
+        Assert.StartsWith("Faults Strike, over 2 seeds", SearchDoubt.Of([RecordOf("+++", 0), RecordOf("+++", 0)], needsFault: true));
+    }
+
+    [Fact]
+    public void A_search_adds_up_the_missing_answers_of_its_seeds() => Assert.Contains(
+        "12 of 18 operations had no answer", SearchDoubt.Of([.. Enumerable.Repeat(RecordOf("+?+????+", 2), 3)], needsFault: true));
+
+    private static TestRecord RecordOf(string history, int faultUntil) =>
+        TestRecord.Of(new TestRequest("app", new Dictionary<string, string>(), 1, default), "", 1, ResultOf(history, faultUntil)) with
+        {
+            Application = new AppRecord(new Dictionary<string, string>(), [], []),
+        };
+
+    /// <summary>The fault begins at second 1. There is none if it ends at 0.</summary>
+    private static RunResult ResultOf(string history, int faultUntil)
+    {
+        var operations = history.Select((letter, at) => new HistoryOperation(
+            new Address(n1, "client"), at, "get", at * Second, (at * Second) + 10,
+            letter switch { '+' => Outcome.Ok, '-' => Outcome.Failed, _ => Outcome.Unknown }, null));
+        Seq<Bite> faults = faultUntil == 0 ? [] : [new Bite(Second, faultUntil * Second, "pause", "", "", DidBite: true)];
+        var result = new RunResult(
+            0, new History([.. operations]), faults, history.Length * Second, null, [new("Own", Basis.Clients, RunVerdict.Holds, "")]);
+        return result with { Calm = CalmOperations.Of(result, TimeSpan.FromSeconds(20)) };
+    }
+}
