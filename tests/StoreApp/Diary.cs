@@ -28,7 +28,7 @@ public sealed class Diary : ReceivePersistentActor
     public override string PersistenceId { get; }
 
     /// <returns>All numbers so far, from an actor that has just recovered them.</returns>
-    public static Task<long[]> Write(ActorSystem system, string id, Entry entry, string journal = "") =>
+    public static Task<long[]> Write(IActorRefFactory system, string id, Entry entry, string journal = "") =>
         system.ActorOf(Props.Create(() => new Diary(id, journal))).Ask<long[]>(entry, Limit);
 
     private void Stored(Entry entry)

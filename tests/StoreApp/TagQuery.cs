@@ -34,7 +34,7 @@ public sealed class TagQuery : ReceiveActor
             .Tell(new ReplayTaggedMessages(_offset, long.MaxValue, Page, tag, Self));
     }
 
-    public static Task<List<long>> Read(ActorSystem system, string tag)
+    public static Task<List<long>> Read(IActorRefFactory system, string tag)
     {
         var done = new TaskCompletionSource<List<long>>(TaskCreationOptions.RunContinuationsAsynchronously);
         system.ActorOf(Props.Create(() => new TagQuery(tag, done)));

@@ -16,11 +16,11 @@ public sealed partial class ReleasedSurfaceTests
     public void Every_assembly_in_the_packages_lists_its_public_types_and_withdraws_none()
     {
         var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*").Where(project => !project.EndsWith("PetabridgeCmd", StringComparison.Ordinal));
-        string[] unreleased = ["ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded"];
+        string[] allInternal = ["ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded"];
         Assert.All(projects, project =>
         {
             var hasShipped = File.ReadLines(Path.Combine(project, "PublicAPI.Shipped.txt")).Count() > 1;
-            Assert.Equal(!unreleased.Contains(Path.GetFileName(project)), hasShipped);
+            Assert.Equal(!allInternal.Contains(Path.GetFileName(project)), hasShipped);
             Assert.DoesNotContain("*REMOVED*", File.ReadAllText(Path.Combine(project, "PublicAPI.Unshipped.txt")), StringComparison.Ordinal);
         });
     }
