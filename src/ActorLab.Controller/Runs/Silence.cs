@@ -26,7 +26,11 @@ internal static class Silence
     public static IEnumerable<RunFinding> Judge(RunResult result, bool needsFault)
     {
         var unanswered = result.Calm.Where(IsUnanswered).ToList();
-        if (JudgeAnswers(result.Calm.Count, unanswered.Count, CalmOperations.Disturbances(result.Faults).Any()) is { } finding)
+        var hadFaults = CalmOperations.Disturbances(result.Faults).Any();
+
+        // The calm part of a storm may be short, and does not outweigh a run that mostly succeeded.
+        var succeeded = result.History.Operations.Count(one => one.Outcome == Outcome.Ok && one.InvokedAt < result.HealedAt);
+        if (succeeded < result.Unanswered && JudgeAnswers(result.Calm.Count, unanswered.Count, hadFaults) is { } finding)
         {
             yield return finding with { Sentence = $"{finding.Sentence} {unanswered[^1].Reason}".TrimEnd() };
         }

@@ -36,9 +36,9 @@ internal sealed class RunReports(string? junit, bool json)
         }
 
         io.Out.Flush();
-        if (trouble is not null)
+        foreach (var line in trouble?.Split('\n') ?? [])
         {
-            Renderers.For(io, json: false).Show(new Output.Error(trouble));
+            Renderers.For(io, json: false).Show(new Output.Error(line));
         }
     }
 }
