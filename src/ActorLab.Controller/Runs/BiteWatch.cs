@@ -13,7 +13,7 @@ namespace ActorLab.Lab;
 /// <param name="DidBite">False if nothing was seen to come of it.</param>
 internal sealed record Bite(long From, long To, string Kind, string Fault, string Effect, bool DidBite)
 {
-    /// <summary>False if it met no process or no write. A cut has struck even if the nodes sent nothing across it.</summary>
+    /// <summary>False if it failed, or stopped no process. A fault of a link or a journal has struck even if nobody used that.</summary>
     public bool DidStrike { get; init; } = true;
 }
 
@@ -104,7 +104,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
             ? new Bite(start.At, end.At, kind, WordsOf(action), $"could not strike: {trouble}", DidBite: false) { DidStrike = false }
             : new Bite(start.At, end.At, kind, WordsOf(action), effect + meanwhile, didBite)
             {
-                DidStrike = didBite || kind is "partition" or "slow" or "messages" or "clock" or "other",
+                DidStrike = didBite || kind is not ("crash" or "graceful stop" or "pause" or "power cut"),
             };
 
         (string, string, bool) Stopping(string kind, string verb, NodeId node) => before.Running.Contains(node)
