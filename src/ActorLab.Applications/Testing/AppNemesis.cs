@@ -21,14 +21,17 @@ internal static class AppNemesis
     /// <param name="seed">Decides them.</param>
     /// <param name="time">None strikes after this.</param>
     /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
+    /// <param name="canPause">Whether <c>all</c> includes pauses, which the processes of Windows cannot be given.</param>
     /// <exception cref="BadInput">The list makes no sense for an application.</exception>
-    public static FaultPlan Draw(string faults, Set<NodeId> nodes, long seed, TimeSpan time, TimeSpan patience) => faults == "none"
-        ? FaultPlan.None
-        : RealTimeNemesis.WithAFault(seed, time, derived => DrawOnce(faults, nodes, derived, time, patience));
+    public static FaultPlan Draw(string faults, Set<NodeId> nodes, long seed, TimeSpan time, TimeSpan patience, bool canPause = true) =>
+        faults == "none"
+            ? FaultPlan.None
+            : RealTimeNemesis.WithAFault(seed, time, derived => DrawOnce(faults, nodes, derived, time, patience, canPause));
 
-    private static FaultPlan DrawOnce(string faults, Set<NodeId> nodes, long seed, TimeSpan time, TimeSpan patience)
+    private static FaultPlan DrawOnce(string faults, Set<NodeId> nodes, long seed, TimeSpan time, TimeSpan patience, bool canPause)
     {
         var usual = UsualFor(time, patience);
+        var all = canPause ? usual : usual with { PauseEvery = TimeSpan.Zero };
         var parts = faults.Split(',').Select(part => part.Trim())
             .ToLookup(part => part.Split('=')[0] is Journal or Slow or Fail or AtWrite or Stop);
         if (parts[false].Select(part => part.Split('=')[0]).FirstOrDefault(name => !Shared.Contains(name.Split('.')[0])) is { } unknown)
@@ -40,7 +43,7 @@ internal static class AppNemesis
 
         var others = string.Join(',', parts[false].DefaultIfEmpty("none"));
         var options = FaultList.Parse(
-            others, keepsOrder: true, usual with { Messages = FaultOptions.All.Messages }, usual, hasDisks: false);
+            others, keepsOrder: true, usual with { Messages = FaultOptions.All.Messages }, all, hasDisks: false);
         options = options with
         {
             Downtime = usual.Downtime,

@@ -98,6 +98,24 @@ internal sealed class AppWorkload(Application application) : IWorkload
         ];
     }
 
+    public IEnumerable<Func<int, Call>> WritesLike(History history)
+    {
+        const long firstNumber = 100_000_000; // beyond those of the run, so that every element is new
+        var written = history.Operations.Where(one => one.Outcome == Outcome.Ok).Select(one => one.Command switch
+        {
+            PlainCall("add" or "transfer" or "enqueue", var key, _) => key,
+            ObjectCommand.Write write => write.Key,
+            _ => null,
+        }).ToHashSet();
+        foreach (var (place, _) in _drawn.Index().Where(one => KeysOf(one.Item).Any(written.Contains)))
+        {
+            foreach (var client in Clients)
+            {
+                yield return attempt => Draw(client, firstNumber + attempt, attempt, onlyReads: false, writes: place);
+            }
+        }
+    }
+
     /// <summary>A read of every key through every node.</summary>
     public IEnumerable<Call> Reads(bool isFinal)
     {

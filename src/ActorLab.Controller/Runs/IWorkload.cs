@@ -42,6 +42,9 @@ internal interface IWorkload
     /// <param name="isFinal">Whether they are sent for the last time, so that their answers count.</param>
     Seq<Call> Last(bool isFinal) => [];
 
+    /// <summary>For the <see cref="WriteProbe"/>: each kind of write that has succeeded, at each client, by the attempt's number.</summary>
+    IEnumerable<Func<int, Call>> WritesLike(History history) => [];
+
     /// <param name="client">One of <see cref="Clients"/>.</param>
     /// <param name="number">Counts that client's operations from 0.</param>
     /// <param name="seed">Decides what is left to chance.</param>

@@ -85,6 +85,11 @@ internal sealed class Runner
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
         };
         result = result with { Calm = CalmOperations.Of(result, _run.RecoversWithin) };
+        if (result.Verdict == RunVerdict.Holds && await WriteProbe.Judge(_run, history, stopped).ConfigureAwait(false) is { } silent)
+        {
+            return result with { Findings = [.. findings.Where(one => one.Name != silent.Name), silent] };
+        }
+
         return isWhole && result.Failure is null
             ? result with { Findings = [.. findings, .. Silence.Judge(result, _run.NeedsFault)] }
             : result;

@@ -79,6 +79,6 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store, TestView
     {
         var given = AppRuns.Checked(request.Plan is { } path ? SimulateCommand.PlanIn(path) : FaultPlan.None, nodes, isSimulated: false);
         var faults = request.Faults ?? (request.Plan is null ? ProcessFaults.All : ProcessFaults.None);
-        return request.Merge(given, () => AppNemesis.Draw(faults, nodes, request.Seed, request.Time, patience));
+        return request.Merge(given, () => AppNemesis.Draw(faults, nodes, request.Seed, request.Time, patience, Posix.HasSignals));
     }
 }

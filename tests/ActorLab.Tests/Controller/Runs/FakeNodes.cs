@@ -29,6 +29,9 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
 
     public Seq<RunFinding> Findings { get; init; } = [new("Own", Basis.Turns, RunVerdict.Holds, "It held.")];
 
+    /// <summary>How each attempt to write after the run ends; null for a workload without writes.</summary>
+    public Func<int, CallEnd>? WriteEnds { get; init; }
+
     public Action Asked { get; set; } = () => { };
 
     public bool IsTakenBack { get; private set; }
@@ -45,6 +48,9 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
 
     public Call Next(Address client, long number, int seed, int users) =>
         new(client, seed, new NodeRequest("echo", seed, TimeSpan.FromSeconds(1)), answer => new CallEnd(Outcome.Ok, (int)answer.Body!));
+
+    public IEnumerable<Func<int, Call>> WritesLike(History history) =>
+        WriteEnds is { } end ? [attempt => Next(Clients[0], attempt, 0, 1) with { Read = _ => end(attempt) }] : [];
 
     public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped)
     {

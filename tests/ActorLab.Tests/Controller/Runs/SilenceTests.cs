@@ -24,6 +24,17 @@ public sealed class SilenceTests
             count is null ? null : $"While no fault was in force, {count} had no answer, so too little was judged.",
             Silence.Judge(ResultOf(history, faultUntil), needsFault: false).SingleOrDefault()?.Sentence);
 
+    [Theory]
+    [InlineData(Outcome.Unknown, "AskTimeoutException", "Broken")]
+    [InlineData(Outcome.Unknown, "InvalidOperationException", "Undecided")]
+    [InlineData(Outcome.Failed, "The basket is full.", null)]
+    [InlineData(Outcome.Ok, "", null)]
+    public async Task A_node_that_answers_only_reads_has_not_recovered(Outcome outcome, string reason, string? verdict)
+    {
+        var run = new FakeNodes { WriteEnds = _ => new CallEnd(outcome, null, reason) }.Run() with { RecoversWithin = TimeSpan.Zero };
+        Assert.Equal(verdict, (await WriteProbe.Judge(run, new History([]), CancellationToken.None))?.Verdict.ToString());
+    }
+
     [Fact]
     public void The_summaries_count_the_missing_answers()
     {

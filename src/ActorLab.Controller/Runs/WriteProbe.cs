@@ -1,0 +1,50 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Finds out whether the nodes answer writes again: one that only answers reads has not recovered. The writes follow the final reads and
+/// stay out of the history, so they cannot cover up a lost one.
+/// </summary>
+internal static class WriteProbe
+{
+    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
+
+    /// <returns>A finding in the place of that of <see cref="Recovery"/>; null if every write was answered in time.</returns>
+    public static async Task<RunFinding?> Judge(Run run, History history, CancellationToken stopped)
+    {
+        var probes = new RunClients(run.Nodes.Ask, run.Workload, run.Seed) { KeepsHistory = false };
+        var last = await Task.WhenAll(run.Workload.WritesLike(history).Select(Repeat)).ConfigureAwait(false);
+        if (last.Where(one => one.Outcome == Outcome.Unknown).ToList() is not [var first, ..] silent)
+        {
+            return null;
+        }
+
+        if (stopped.IsCancellationRequested)
+        {
+            return new(Recovery.Name, Basis.Nodes, RunVerdict.Undecided, "The run was interrupted before every node had answered a write.");
+        }
+
+        // Another exception may be the application's way to say no.
+        var isTimeout = first.Reason.Contains("Timeout", StringComparison.Ordinal);
+        return new RunFinding(
+            Recovery.Name, Basis.Nodes, isTimeout ? RunVerdict.Broken : RunVerdict.Undecided,
+            $"{string.Join(", ", silent.Select(one => one.Client.Node).Distinct())} answered reads, but took no write within "
+            + $"{Durations.Format(run.RecoversWithin)}, though all was healed. {first.Reason}");
+
+        async Task<HistoryOperation> Repeat(Func<int, Call> write)
+        {
+            for (var attempt = 0; ; attempt++)
+            {
+                var sent = await probes.Send(write(attempt), stopped).ConfigureAwait(false);
+                if (sent.Outcome != Outcome.Unknown || probes.Now > run.RecoversWithin.TotalMicroseconds || stopped.IsCancellationRequested)
+                {
+                    return sent;
+                }
+
+                await Task.Delay(Between, CancellationToken.None).ConfigureAwait(false);
+            }
+        }
+    }
+}
