@@ -27,10 +27,10 @@ public sealed class Program : ClusterApp
 
     private static async Task Main(string[] args)
     {
-        var system = ActorSystem.Create("stores", Clustered + Ways.Foreign + Ways.Unused);
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel => kestrel.ListenLocalhost(7443, one => one.UseHttps()));
         var web = builder.Build();
+        var system = ActorSystem.Create("stores", Clustered + Ways.Foreign + Ways.Unused);
         web.MapPost("/{key}/{number}", (string key, long number) => Diary.Write(system, $"{key}-{number}", new Entry(key, number)));
         web.MapGet("/{key}", (string key) => TagQuery.Read(system, key));
         await (args switch

@@ -35,7 +35,7 @@ internal sealed class FolderOverrides(LabStores stores, bool isNode)
             }
         }
 
-        if (AssemblyFallback.Has("Akka.Persistence") || AssemblyFallback.Has("Akka.DistributedData"))
+        if (!stores.IsOfTest && (AssemblyFallback.Has("Akka.Persistence") || AssemblyFallback.Has("Akka.DistributedData")))
         {
             Say("local snapshots and durable data", Path.Combine(stores.Folder, "NODE"));
         }
@@ -49,6 +49,10 @@ internal sealed class FolderOverrides(LabStores stores, bool isNode)
         if (plugin.HasFolder)
         {
             section.Set("dir", FolderFor(path, TextAt(section.Own, "dir")));
+            if (stores.IsOfTest)
+            {
+                Say(path, "a folder of this run");
+            }
         }
     }
 

@@ -23,7 +23,7 @@ internal sealed class GuardedPersistence : Persistence, IExtensionId
         if (!stores.KeepsJournal && (UnguardedStore(system, guard) ?? (guard is null ? UnguardedQuery() : null)) is { } plugin)
         {
             AgentEvent.Refuse($"Its actor system {system.Name} starts {plugin.Name} before the lab can keep it out of the real database: "
-                + $"call Persistence.Instance.Apply(system) before that, or {LabStores.UseOwn}.");
+                + $"start it after a call of Persistence.Instance.Apply(system), or {LabStores.UseOwn}.");
         }
 
         if (guard is null)

@@ -45,6 +45,9 @@ internal sealed class RunRecording(bool isFull)
 
     public IReadOnlyList<RunEvent> Events => _events;
 
+    /// <summary>The sections of a test's stores that the lab has moved or replaced.</summary>
+    public SortedSet<string> MovedStores { get; } = new(StringComparer.Ordinal);
+
     /// <summary>For <see cref="Guest.Sees"/>.</summary>
     public Action<string?, string, object>? Local => !isFull ? null : (from, to, message) =>
     {

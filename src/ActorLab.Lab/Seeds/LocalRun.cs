@@ -59,9 +59,9 @@ internal static class LocalRun
                 using var outside = new Hooks.Off();
                 World.Remark?.Invoke(text); // of the warm-up, so it concerns all runs
             }
-            else
+            else if ((AgentEventKind)kind == AgentEventKind.Override)
             {
-                recording.Print(process, subject.Length == 0 ? text : $"The lab overrides {subject}: {text.Split('\n')[0]}");
+                recording.MovedStores.Add(subject);
             }
         }
     }
@@ -91,6 +91,12 @@ internal static class LocalRun
                 FailedAtSeconds = Math.Round(world.Now.TotalSeconds, 3),
                 Sentence = $"{Judge} threw {thrown.GetType().Name}: {SafeText.Shorten(thrown.Message.ReplaceLineEndings(" "), 600)}",
             };
+        if (thrown is not null && run.Recording.MovedStores is { Count: > 0 } moved)
+        {
+            var note = $"The lab has moved the data of {string.Join(", ", moved)}, so a test that looks for it itself does not find it.";
+            record = record with { Sentence = $"{record.Sentence.TrimEnd('.', ' ')}. {note}" };
+        }
+
         return record.Folder is null || world.IsStuck ? record with { Folder = null } : Keep(record, run.Recording, began, thrown);
     }
 

@@ -34,7 +34,7 @@ public sealed class StoreSpecs : IDisposable
 
     [Fact]
     public async Task A_store_that_gets_round_the_guard_is_stopped_before_its_constructor() =>
-        Assert.Contains("starts FileJournal before the lab can", await Lab(3, ["test", .. Short, "--arg=early"]), StringComparison.Ordinal);
+        Assert.Contains("starts FileJournal before the lab can", await Lab(2, ["test", .. Short, "--arg=early"]), StringComparison.Ordinal);
 
     [Theory]
     [InlineData(false, "connects to")]

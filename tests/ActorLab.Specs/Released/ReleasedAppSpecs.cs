@@ -18,7 +18,9 @@ public sealed class ReleasedAppSpecs
         ReleasedLabSpecs.Copy($"{Release}/files", place.Folder);
         foreach (var (command, wanted) in JsonNode.Parse(await File.ReadAllTextAsync($"{Release}/expected.json"))!.AsObject())
         {
-            Assert.Contains((string)wanted![1]!, await place.Lab((int)wanted[0]!, command.Split(' ')), StringComparison.Ordinal);
+            var words = command.Split(' ');
+            words = words[0] == "simulate" ? [.. words, "--shrink-time=0", "--threads=1"] : words;
+            Assert.Contains((string)wanted![1]!, await place.Lab((int)wanted[0]!, words), StringComparison.Ordinal);
         }
 
         var data = ReleasedLabSpecs.Copy($"{Release}/data/views", LabProcess.NewFolder());

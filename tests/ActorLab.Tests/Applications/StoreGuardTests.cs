@@ -43,6 +43,15 @@ public sealed class StoreGuardTests : IDisposable
     }
 
     [Fact]
+    public void A_store_gets_plain_settings_which_it_can_send_in_a_message()
+    {
+        for (var config = Started(Guarded(keepsJournal: false), "my.mongo"); config is not null; config = config.Fallback)
+        {
+            Assert.IsType<Config>(config);
+        }
+    }
+
+    [Fact]
     public void Unless_the_user_asks_for_their_own()
     {
         var config = Guarded(keepsJournal: true);
