@@ -17,6 +17,8 @@ internal abstract class ExerciseTask(string name, string summary, Seq<string> ro
     /// <summary>The faults of the tasks whose nodes have disks.</summary>
     protected const string Storm = "drop=0.1,duplicate=0.1,reorder,delay=100ms,partition=1s,crash=1s";
 
+    protected const string LateMessages = "drop=0.2,duplicate=0.3,reorder=1,delay=2s";
+
     public string Name => name;
 
     public string Summary => summary;
@@ -46,7 +48,7 @@ internal abstract class ExerciseTask(string name, string summary, Seq<string> ro
     public virtual HistoryGuarantee? Guarantee => null;
 
     /// <summary>What must come true in a simulation once the faults have ended, besides that operations are answered.</summary>
-    public virtual Seq<Property> Promises => [];
+    public virtual Seq<Property> Promises(Func<IWorld, object> facts) => [];
 
     public Address At(int node) => Nodes[node - 1];
 
@@ -68,6 +70,25 @@ internal abstract class ExerciseTask(string name, string summary, Seq<string> ro
     /// <summary>The first part of every task. A solution that fails it earns nothing for being safe.</summary>
     protected static Part.Simulated Calm(params Seq<int> users) =>
         new("calm", users.Count == 1 ? "one user, no faults" : "no faults", 20, "none") { Users = users, Runs = 3 };
+
+    /// <summary>
+    /// A further scenario of many short runs. Messages take longer than usual timeouts, so that old ones meet later attempts.
+    /// </summary>
+    protected static Part.Simulated Late(int runs, string faults = LateMessages) =>
+        new("late", "short runs in which messages outlast timeouts", 0, faults)
+        {
+            Runs = runs,
+            Time = TimeSpan.FromSeconds(4),
+            Quiet = TimeSpan.Zero,
+        };
+
+    /// <summary>A further scenario. Simulated users wait for their answers, so only here does a busy node get another operation.</summary>
+    protected static Part.Checked Busy(params Seq<(int Node, object Command)> operations) =>
+        new("busy", "a node is asked again before it has answered", operations) { Timeouts = 0, MustFinish = true };
+
+    /// <summary>A further scenario with one user, whose node cannot rely on the operations of others to get it going again.</summary>
+    protected static Part.Simulated Alone(int user) =>
+        new("alone", $"only n{user} is asked; half of all messages are lost", 0, "drop=0.5,crash=2s") { Users = [user] };
 
     /// <summary>A command of the console that takes a whole number.</summary>
     protected OperationKind WithNumber(string name, string summary, string parameter, long max, Func<int, object> build) => new(

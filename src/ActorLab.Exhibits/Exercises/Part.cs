@@ -11,6 +11,12 @@ internal abstract record Part(string Name, string Summary, int Points)
     /// <summary>The goals of the task that some run must reach. Without them, doing nothing would be safe.</summary>
     public Seq<string> Goals { get; init; }
 
+    /// <summary>Further scenarios for the same host, which must hold too. They have no points of their own.</summary>
+    public Seq<Part> Further { get; init; }
+
+    /// <summary>Whether this is a further scenario. It need not see its users answered, because its part has seen that.</summary>
+    public bool IsFurther => Points == 0;
+
     /// <summary>The model checker tries every order of events.</summary>
     /// <param name="Name">Unique in its task.</param>
     /// <param name="Summary">What happens in it.</param>
@@ -19,8 +25,20 @@ internal abstract record Part(string Name, string Summary, int Points)
     public sealed record Checked(string Name, string Summary, int Points, Seq<(int Node, object Command)> Operations)
         : Part(Name, Summary, Points)
     {
-        /// <summary>A message may be late forever, which is as bad as lost. Retransmissions add no worlds.</summary>
+        /// <summary>
+        /// A message may be late forever, which is as bad as lost. Retransmissions add no worlds. A message vanishes as soon as its
+        /// receiver would ignore it, so an old reply is rarely left to be mistaken for a new one.
+        /// </summary>
         public static readonly Network Unordered = new(OneCopy: true, NoOpDeliversVanish: true);
+
+        /// <summary>Every message that was ever sent may arrive at any later time, and any number of times.</summary>
+        public static readonly Network Echoing = new(Duplicating: true, OneCopy: true);
+
+        /// <summary>A further scenario.</summary>
+        public Checked(string name, string summary, Seq<(int Node, object Command)> operations)
+            : this(name, summary, 0, operations)
+        {
+        }
 
         public Network Network { get; init; } = Unordered;
 
@@ -29,11 +47,26 @@ internal abstract record Part(string Name, string Summary, int Points)
         /// <summary>How often timers may expire in one run; null for no limit.</summary>
         public int? Timeouts { get; init; }
 
-        /// <summary>Whether n1 and n3 never hear from each other, so that their majorities meet only in n2.</summary>
-        public bool IsBridged { get; init; }
+        /// <summary>The pairs of nodes that never hear from each other. Their majorities meet only in the third node.</summary>
+        public Seq<(int One, int Other)> Apart { get; init; }
 
         /// <summary>If set, operations begin in the order of the list, and no more than this many are open at once.</summary>
         public int? MaxOpen { get; init; }
+
+        /// <summary>
+        /// If not empty, the only crashes, in order: a node, and how many operations have begun while it is down. It needs
+        /// <see cref="MaxOpen"/>, and replaces <see cref="Faults"/>. Long runs have too many worlds if any node may crash at any time.
+        /// </summary>
+        public Seq<(int Node, int Begun)> Crashes { get; init; }
+
+        /// <summary>
+        /// A node, and how many operations have begun while it receives nothing. What it has sent still arrives. This picks the majority
+        /// for each operation, and needs <see cref="MaxOpen"/>.
+        /// </summary>
+        public Seq<(int Node, int Begun)> Deaf { get; init; }
+
+        /// <summary>If set, timers expire only while this many operations have begun. It needs <see cref="MaxOpen"/>.</summary>
+        public int? TimeoutsAt { get; init; }
 
         /// <summary>Whether every fair run must answer all operations.</summary>
         public bool MustFinish { get; init; }
@@ -47,6 +80,11 @@ internal abstract record Part(string Name, string Summary, int Points)
     public sealed record Simulated(string Name, string Summary, int Points, string Faults) : Part(Name, Summary, Points)
     {
         public int Runs { get; init; } = 30;
+
+        public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(15);
+
+        /// <summary>The end of a run that has no faults. If it is zero, only safety is judged.</summary>
+        public TimeSpan Quiet { get; init; } = TimeSpan.FromSeconds(10);
 
         /// <summary>The numbers of the nodes that have a user; empty for those of the task.</summary>
         public Seq<int> Users { get; init; }

@@ -29,7 +29,8 @@ internal sealed record Submission(ExerciseTask Task, Func<Address, Seq<Address>,
             Inspectors = Task.Nodes.Select(node => node.Role).Distinct().ToMap(role => role, _ => (Inspector)Inspect),
             Test = new TestForm { Family = family, Nodes = Task.Nodes.Count, Promise = Task.Summary },
         };
-        return new(Task.Name, Task.Summary) { Families = [.. Task.Parts.Select(FamilyOf)], OnCluster = [form] };
+        var scenarios = Task.Parts.SelectMany(part => part.Further.Prepend(part));
+        return new(Task.Name, Task.Summary) { Families = [.. scenarios.Select(FamilyOf)], OnCluster = [form] };
     }
 
     public string NameOf(Part part) => part is Part.OnProcesses ? Task.Name : $"{Task.Name}-{part.Name}";
@@ -59,10 +60,18 @@ internal sealed record Submission(ExerciseTask Task, Func<Address, Seq<Address>,
     private ScenarioFamily FamilyOf(Part part) => part switch
     {
         Part.Checked check => new(NameOf(part), part.Summary, [], _ => Checked(check)),
-        Part.Simulated { Users: var some, Command: var command } when (some.IsEmpty ? Task.Users : some) is var users =>
-            Loaded(part, users, command, _ => Plain(part, users)) with { Promises = _ => Task.Promises.Add(Referee.Finishes) },
+        Part.Simulated simulated => Simulated(simulated),
         _ => Loaded(part, Task.Users, null, _ => Task.HasReliableLinks ? Plain(part, []).OverReliableLinks() : Plain(part, [])),
     };
+
+    private ScenarioFamily Simulated(Part.Simulated part)
+    {
+        var users = part.Users.IsEmpty ? Task.Users : part.Users;
+        var promises = part.Quiet == TimeSpan.Zero ? [] : Task.Promises(FactsIn).Add(Referee.Finishes);
+        return Loaded(part, users, part.Command, _ => Plain(part, users)) with { Promises = _ => promises };
+    }
+
+    private object FactsIn(IWorld world) => world.Observed(Referee.Observer).Facts;
 
     private ScenarioFamily Loaded(Part part, Seq<int> users, Func<Address, object>? command, Func<ScenarioArguments, Scenario> build) =>
         new(NameOf(part), part is Part.OnProcesses ? Task.Summary : part.Summary, [], build)
@@ -86,40 +95,30 @@ internal sealed record Submission(ExerciseTask Task, Func<Address, Seq<Address>,
         Properties =
         [
             .. Referee.Rules,
-            .. users.Distinct().Select(user => Referee.Answering(Task.At(user).Node)).Concat(part.Goals).Select(Referee.Goal),
+            .. (part.IsFurther ? [] : users).Distinct().Select(user => Referee.Answering(Task.At(user).Node))
+                .Concat(part.Goals).Select(Referee.Goal),
         ],
     };
 
     private Scenario Checked(Part.Checked part)
     {
         var plain = Plain(part, part.Operations.Select(one => one.Node));
-        var spent = new Observer<Spent>("bounds", new Spent(0, 0, false), (before, turn) => before.After(turn, part));
+
+        // As in the simulator, each node numbers its own operations: a number alone does not tell two writers apart.
+        var workload = part.Operations.Select((one, i) => new PlannedOperation(
+            Task.At(one.Node), new Invoke(part.Operations.Take(i + 1).Count(other => other.Node == one.Node), one.Command)));
+        var bounds = new PartBounds(Task, part, Referee);
         Seq<Property> promises = part.MustFinish ? [Referee.Finishes] : [];
         return plain with
         {
-            Workload = [.. part.Operations.Select((one, i) => new PlannedOperation(Task.At(one.Node), new Invoke(i + 1, one.Command)))],
+            Workload = [.. workload],
             Network = part.Network,
-            Faults = part.Faults,
-            Observers = plain.Observers.Add(spent),
-            Properties = [.. plain.Properties, .. Task.InTheChecker(world => world.Observed(Referee.Observer).Facts), .. promises],
-            Constraint = world => !world.Observed(spent).IsOver
-                && (part.MaxOpen is not { } max || world.Observed(Referee.Observer).Open.Count <= max),
+            Faults = part.Crashes.IsEmpty ? part.Faults : new(Crashes: part.Crashes.Count),
+            Observers = plain.Observers.Add(bounds.Observer),
+            Properties = [.. plain.Properties, .. Task.InTheChecker(FactsIn), .. promises],
+            Constraint = bounds.Allow,
             ValidEnd = ValidEnds.Fulfilling(promises),
             Fairness = [Fairness.EveryDelivery, Fairness.EveryTimer, Fairness.EveryOperation, Fairness.EveryRestart],
-        };
-    }
-
-    /// <summary>What a run has used of the bounds of a part. They hold for any solution, whatever counters it has.</summary>
-    private sealed record Spent(int Timeouts, long Begun, bool IsOver)
-    {
-        public Spent After(Happening turn, Part.Checked part) => turn.Input switch
-        {
-            Input.Expire when part.Timeouts is { } max => this with { Timeouts = Timeouts + 1, IsOver = IsOver || Timeouts == max },
-            Input.Deliver { Message: Invoke invoke } when part.MaxOpen is not null =>
-                this with { Begun = invoke.Operation, IsOver = IsOver || invoke.Operation != Begun + 1 },
-            Input.Deliver deliver when part.IsBridged && (deliver.Sender.Node.Name, turn.Where.Node.Name) is ("n1", "n3") or ("n3", "n1") =>
-                this with { IsOver = true },
-            _ => this,
         };
     }
 }

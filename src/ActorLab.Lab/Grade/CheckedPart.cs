@@ -10,13 +10,17 @@ internal static class CheckedPart
     /// <summary>A number rather than a time, so that a grade does not depend on the machine.</summary>
     public const int MaxWorlds = 1_000_000;
 
+    /// <summary>A task has several further scenarios, and a solution whose worlds never end must still be graded in time.</summary>
+    private const int MaxFurtherWorlds = 250_000;
+
     public static PartGrade Grade(AlgorithmSet algorithms, Submission submission, Part part, PartGrade blank, CancellationToken late)
     {
         var name = submission.NameOf(part);
         var target = CheckFamily.Of(algorithms.Family(name)).With(new Dictionary<string, int>(), new CheckWorld());
-        var result = target.Check(new CheckOptions { MaxStates = MaxWorlds, Cancellation = late });
+        var maxWorlds = part.IsFurther ? MaxFurtherWorlds : MaxWorlds;
+        var result = target.Check(new CheckOptions { MaxStates = maxWorlds, Cancellation = late });
         var words = new StoryWords(name, target, []);
-        blank = blank with { Again = $"check {name} --max-states {MaxWorlds}" };
+        blank = blank with { Again = $"check {name} --max-states {maxWorlds}" };
         if (result.Failure is { } failure)
         {
             return Told(blank.As(RunVerdict.Broken, failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}"),
@@ -50,5 +54,6 @@ internal static class CheckedPart
 
     private static string BoundsOf(Part.Checked part) => string.Concat(
         part.Timeouts is { } timeouts ? $", with at most {Counted.Of(timeouts, "timeout")}" : "",
-        part.IsBridged ? ", while n1 and n3 cannot reach each other" : "");
+        part.Apart.IsEmpty ? ""
+            : $", while {string.Join(", and ", part.Apart.Select(pair => $"n{pair.One} and n{pair.Other}"))} cannot reach each other");
 }

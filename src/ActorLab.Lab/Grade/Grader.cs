@@ -17,6 +17,9 @@ internal sealed class Grader(Submission submission, TimeSpan limit)
 
     public TurnWatch Watch { get; init; } = new();
 
+    /// <summary>Whether a failed simulation is shrunk to a story. That takes seconds, and changes no verdict.</summary>
+    public bool Shrinks { get; init; } = true;
+
     /// <summary>The grade before the first part and after each. A caller who has seen enough stops asking.</summary>
     public async IAsyncEnumerable<Grade> Grades()
     {
@@ -55,8 +58,9 @@ internal sealed class Grader(Submission submission, TimeSpan limit)
             var watched = submission with { RoleAt = (self, nodes) => Watch.Around(submission.RoleAt(self, nodes)) };
             var algorithms = new AlgorithmSet(() => [watched.ToAlgorithm()]);
             return submission.Misfit() is { } misfit ? blank.As(RunVerdict.Broken, misfit)
-                : part is Part.Simulated simulated ? SimulatedPart.Grade(algorithms, watched, simulated, blank, late)
-                : CheckedPart.Grade(algorithms, watched, part, blank, late);
+                : AllScenarios(part, scenario => scenario is Part.Simulated simulated
+                    ? SimulatedPart.Grade(algorithms, watched, simulated, blank, Shrinks, late)
+                    : CheckedPart.Grade(algorithms, watched, scenario, blank, late));
         }
         catch (Exception error)
         {
@@ -66,6 +70,29 @@ internal sealed class Grader(Submission submission, TimeSpan limit)
                 ? cause.Message
                 : $"The solution threw {cause.GetType().Name}: {cause.Message}");
         }
+    }
+
+    /// <summary>The first scenario that does not hold decides. If all hold, the sentence says how much each has judged.</summary>
+    private static PartGrade AllScenarios(Part part, Func<Part, PartGrade> gradeOf)
+    {
+        var grade = gradeOf(part);
+        if (grade.Verdict != RunVerdict.Holds)
+        {
+            return grade;
+        }
+
+        foreach (var scenario in part.Further)
+        {
+            var further = gradeOf(scenario);
+            if (further.Verdict != RunVerdict.Holds)
+            {
+                return further;
+            }
+
+            grade = grade with { Sentence = $"{grade.Sentence} Scenario {scenario.Name}: {further.Sentence}" };
+        }
+
+        return grade;
     }
 
     private async Task<PartGrade> OnProcesses(PartGrade blank, CancellationToken late)

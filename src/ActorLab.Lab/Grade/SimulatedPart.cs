@@ -14,16 +14,15 @@ internal static class SimulatedPart
     /// <summary>A run in which something never happens goes on with timers until its time is up. In others the end matters.</summary>
     private const int MaxStepsOfWaiting = 25, MaxSteps = 300;
 
-    private static readonly TimeSpan Time = TimeSpan.FromSeconds(15), Quiet = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ShrinkTime = TimeSpan.FromSeconds(5);
 
     public static PartGrade Grade(
-        AlgorithmSet algorithms, Submission submission, Part.Simulated part, PartGrade blank, CancellationToken late)
+        AlgorithmSet algorithms, Submission submission, Part.Simulated part, PartGrade blank, bool shrinks, CancellationToken late)
     {
         var name = submission.NameOf(part);
         var (scenario, options) =
-            new SimulationRequest(name, new Dictionary<string, int>(), 1, Time, Quiet, part.Faults, null).Build(algorithms);
-        var again = $"simulate {name} --faults {part.Faults} --time {Time.TotalSeconds}s --quiet {Quiet.TotalSeconds}s";
+            new SimulationRequest(name, new Dictionary<string, int>(), 1, part.Time, part.Quiet, part.Faults, null).Build(algorithms);
+        var again = $"simulate {name} --faults {part.Faults} --time {part.Time.TotalSeconds}s --quiet {part.Quiet.TotalSeconds}s";
         var goals = scenario.Properties.OfType<Property.Sometimes>().Select(goal => goal.Name).ToList();
         var answered = 0;
         for (var seed = 1; seed <= part.Runs; seed++)
@@ -35,7 +34,7 @@ internal static class SimulatedPart
                 case null:
                     return blank.As(RunVerdict.Undecided, Grader.OutOfTime);
                 case { Violation: not null } failed:
-                    return Shortened(submission, scenario, options, failed, blank, late);
+                    return Shortened(submission, scenario, options, failed, blank, shrinks, late);
                 case { Ending: Ending.TurnsAreUp } flood:
                     return blank.As(RunVerdict.Broken, $"The nodes took {MaxTurns:N0} turns in {flood.VirtualTime.TotalSeconds:0.0} s: "
                         + "look for messages or timers that cause each other without end.");
@@ -51,14 +50,14 @@ internal static class SimulatedPart
         blank = blank with { Again = $"{again} --runs {part.Runs}" };
         return goals is [var missed, ..]
             ? blank.As(RunVerdict.Broken, $"None of {part.Runs} runs is one in which {missed}.")
-            : blank.As(RunVerdict.Holds, $"No violation in {part.Runs} runs with {Counted.Of(answered, "operation")}.");
+            : blank.As(RunVerdict.Holds, $"No violation in {part.Runs:N0} runs with {Counted.Of(answered, "operation")}.");
     }
 
     private static PartGrade Shortened(
         Submission submission, Scenario scenario, SimulationOptions options, SimulationResult failed, PartGrade blank,
-        CancellationToken late)
+        bool shrinks, CancellationToken late)
     {
-        var shrunk = failed.Violation!.Property == SimulationRun.Determinism ? null
+        var shrunk = failed.Violation!.Property == SimulationRun.Determinism || !shrinks ? null
             : Shrinker.Shrink(scenario, options, new ShrinkOptions { Limit = ShrinkTime, Cancellation = late });
         var turns = new List<TurnSeen>();
         var result = shrunk is null ? failed

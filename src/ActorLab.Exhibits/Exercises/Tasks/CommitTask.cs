@@ -26,13 +26,23 @@ internal sealed class CommitTask() : ExerciseTask<CommitTask.Facts>(
         new Part.Checked("veto", "n3 votes no; messages arrive twice", 20, [(2, new Vote(true)), (3, new Vote(false))])
         {
             Timeouts = 2, Faults = new(Duplicates: 1),
+            Further = [Busy((2, new Vote(true)), (2, new Vote(true)), (3, new Vote(false)))],
         },
         new Part.Checked("crash", "both vote yes; timeouts, and any node crashes", 30, [(2, new Vote(true)), (3, new Vote(true))])
         {
             Timeouts = 3, Faults = new(Crashes: 1), Goals = [Commits],
         },
-        new Part.Simulated("faults", "both vote yes; crashes, partitions and lost messages", 10, Storm) { Goals = [Commits] },
-        new Part.Simulated("faults-veto", "the same faults, and n3 votes no", 10, Storm) { Command = node => new Vote(node != At(3)) },
+        new Part.Simulated("faults", "both vote yes; crashes, partitions and lost messages", 10, Storm)
+        {
+            Goals = [Commits], Further = [Late(1_000, $"{LateMessages},crash=1s")],
+        },
+        new Part.Simulated("faults-veto", "the same faults, and n3 votes no", 10, Storm)
+        {
+            Command = node => new Vote(node != At(3)),
+
+            // The others cannot tell this from a crash that took n3's vote, after which its user need not ask again.
+            Further = [Alone(2)],
+        },
         new Part.OnProcesses(),
     ];
 

@@ -26,13 +26,17 @@ internal sealed class DeliveryTask() : ExerciseTask<DeliveryTask.Facts>(
         new Part.Checked("disorder", "three values; messages overtake each other and arrive twice", 25, Three)
         {
             Network = new(OneCopy: true), Faults = new(Duplicates: 1), Timeouts = 1,
+            Further = [new Part.Checked("echoes", "old messages return", Three) { Timeouts = 1, Network = Part.Checked.Echoing }],
         },
         new Part.Checked("losses", "two values; any two messages are lost", 25, Three.Take(2))
         {
             Network = new(OneCopy: true), Faults = new(Drops: 2), MustFinish = true,
         },
         new Part.Simulated(
-            "faults", "messages are lost, repeated and late; partitions", 20, "drop=0.2,duplicate=0.2,reorder,delay,partition"),
+            "faults", "messages are lost, repeated and late; partitions", 20, "drop=0.2,duplicate=0.2,reorder,delay,partition")
+        {
+            Further = [Late(500)],
+        },
         new Part.OnProcesses(),
     ];
 

@@ -21,26 +21,47 @@ internal sealed class ElectionTask() : ExerciseTask<ElectionTask.Facts>(
         (Named, "An answer names a server that has been leader."),
     ];
 
-    public override Seq<Property> Promises =>
+    public override Seq<Property> Promises(Func<IWorld, object> facts) =>
     [
-        new Property.Temporal("A Stable Leader", "Once the faults have ended, exactly one server leads, and goes on leading.",
-            Formula.EventuallyAlways(new Formula.Now(
-                "one server leads", world => world.Running<IElectionState>().Count(server => server.State.IsLeader) == 1))),
+        new Property.Temporal(
+            "A Stable Leader", "Once the faults have ended, exactly one server leads, in the highest term, and goes on leading.",
+            Formula.EventuallyAlways(new Formula.Now("one server leads", HasOneLeader))),
+        new Property.Temporal(
+            "A Known Leader", "Once the faults have ended, every server comes to name the one that leads.",
+            Formula.EventuallyAlways(new Formula.Now("all name the leader", world => ((Facts)facts(world)).Unaware.IsEmpty))),
     ];
 
     public override Seq<Part> Parts =>
     [
         Calm(1) with { Goals = [Elected] },
-        new Part.Checked("rivals", "any three timeouts, in every order", 25, []) { Timeouts = 3, Goals = [Replaced] },
+        new Part.Checked("rivals", "any three timeouts, in every order", 25, [])
+        {
+            Timeouts = 3, Goals = [Replaced], Further = MoreElections,
+        },
         new Part.Checked("crash", "any two timeouts; any node crashes and restarts", 25, [])
         {
             Timeouts = 2, Faults = new(Crashes: 1), Goals = [Elected],
         },
-        new Part.Simulated("faults", "crashes, partitions; messages are lost, repeated and late", 20, Storm) { Goals = [Replaced] },
+        new Part.Simulated("faults", "crashes, partitions; messages are lost, repeated and late", 20, Storm)
+        {
+            Goals = [Replaced], Further = [Late(500, $"{LateMessages},crash=1s")],
+        },
         new Part.OnProcesses(),
     ];
 
     public override Seq<OperationKind> Operations => [new("who-leads", "Names the leader.", [], Role, _ => new WhoLeads())];
+
+    private static Seq<Part> MoreElections =>
+    [
+        new Part.Checked("majority", "n1 and n2 elect a leader without n3", [])
+        {
+            Timeouts = 3, Apart = [(1, 3), (2, 3)], Goals = [Elected],
+        },
+        new Part.Checked("echoes", "any two timeouts; old messages return", [])
+        {
+            Timeouts = 2, Network = Part.Checked.Echoing,
+        },
+    ];
 
     public override Type StateAt(Address address) => typeof(IElectionState);
 
@@ -72,13 +93,36 @@ internal sealed class ElectionTask() : ExerciseTask<ElectionTask.Facts>(
             facts = facts with { Leaders = facts.Leaders.Set(server.Term, move.Node) };
         }
 
-        foreach (var named in move.RepliesTo<WhoLeads, Address>().Where(named => !facts.Leaders.Values.Contains(named.Node)))
-        {
-            move.Break(Named, $"{move.Node} named {named.Node}, which has never been leader");
-        }
-
-        return facts;
+        return JudgeAnswers(facts, move);
     }
 
-    internal sealed record Facts(Map<NodeId, long> Terms, Map<long, NodeId> Leaders);
+    private static Facts JudgeAnswers(Facts facts, Move move)
+    {
+        var hasRefused = move is { Turn.Received: Invoke, Asked: null };
+        var unaware = hasRefused ? facts.Unaware.Add(move.Node) : facts.Unaware;
+        foreach (var named in move.RepliesTo<WhoLeads, Address>())
+        {
+            if (!facts.Leaders.Values.Contains(named.Node))
+            {
+                move.Break(Named, $"{move.Node} named {named.Node}, which has never been leader");
+                return facts;
+            }
+
+            unaware = named.Node == facts.Leaders[facts.Leaders.Keys.Max()] ? unaware.Remove(move.Node) : unaware.Add(move.Node);
+        }
+
+        return facts with { Unaware = unaware };
+    }
+
+    private static bool HasOneLeader(IWorld world)
+    {
+        var servers = world.Running<IElectionState>().Select(server => server.State).ToList();
+        return servers.FindAll(server => server.IsLeader) is [var leader] && servers.TrueForAll(server => server.Term <= leader.Term);
+    }
+
+    internal sealed record Facts(Map<NodeId, long> Terms, Map<long, NodeId> Leaders)
+    {
+        /// <summary>The servers that did not name the latest leader when they were last asked.</summary>
+        public Set<NodeId> Unaware { get; init; }
+    }
 }

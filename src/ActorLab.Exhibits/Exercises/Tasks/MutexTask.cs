@@ -28,7 +28,10 @@ internal sealed class MutexTask() : ExerciseTask<MutexTask.Facts>(
         {
             Network = new(), MustFinish = true,
         },
-        new Part.Simulated("faults", "messages are late and overtake each other; nodes pause", 20, "reorder,delay=100ms,pause=1s,slow=1s"),
+        new Part.Simulated("faults", "messages are late and overtake each other; nodes pause", 20, "reorder,delay=100ms,pause=1s,slow=1s")
+        {
+            Further = [Late(300, "reorder=1,delay=1s")],
+        },
         new Part.OnProcesses(),
     ];
 

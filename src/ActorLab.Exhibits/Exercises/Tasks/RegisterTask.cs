@@ -18,17 +18,21 @@ internal sealed class RegisterTask() : ExerciseTask<Seq<HistoryOperation>>(
         Calm(1),
         new Part.Checked("reads", "two reads during a write", 20, [(1, new Write(1)), (2, new Read()), (3, new Read())])
         {
-            Timeouts = 0, IsBridged = true, MaxOpen = 2,
+            Timeouts = 0, Apart = [(1, 3)], MaxOpen = 2, Further = [Busy((1, new Write(1)), (1, new Read())), OldReads],
         },
         new Part.Checked("writers", "two nodes write, and then one reads", 15, [(3, new Write(1)), (1, new Write(2)), (3, new Read())])
         {
-            Timeouts = 0, IsBridged = true, MaxOpen = 2,
+            Timeouts = 0, Apart = [(1, 3)], MaxOpen = 2, Further = [OldWrites],
         },
         new Part.Checked("crash", "a write and a read; any node crashes and restarts", 15, [(1, new Write(1)), (3, new Read())])
         {
-            Timeouts = 0, IsBridged = true, MaxOpen = 1, Faults = new(Crashes: 1),
+            Timeouts = 0, Apart = [(1, 3)], MaxOpen = 1, Faults = new(Crashes: 1),
+            Further = [Interrupted("same-writer", 1), Interrupted("other-writer", 3)],
         },
-        new Part.Simulated("faults", "crashes, partitions; messages are lost, repeated and late", 20, Storm),
+        new Part.Simulated("faults", "crashes, partitions; messages are lost, repeated and late", 20, Storm)
+        {
+            Further = [Alone(1), Late(500, $"{LateMessages},crash=2s")],
+        },
         new Part.OnProcesses(),
     ];
 
@@ -37,6 +41,12 @@ internal sealed class RegisterTask() : ExerciseTask<Seq<HistoryOperation>>(
         WithNumber("write", "Writes a value.", "value", 999, value => new Write(value)),
         new("read", "Reads the value.", [], Role, _ => new Read()),
     ];
+
+    private static Part.Checked OldReads => InTurn(
+        "old-reads", "a read, a write and a read; old messages return", (1, new Read()), (3, new Write(1)), (1, new Read()));
+
+    private static Part.Checked OldWrites => InTurn(
+        "old-writes", "two writes and a read; old messages return", (1, new Write(1)), (1, new Write(2)), (3, new Read()));
 
     public override object Next(IChoices dice, Address node, long number) =>
         dice.Next(2) == 0 ? new Read() : new Write((int)(number * 10) + Nodes.TakeWhile(other => other != node).Count() + 1);
@@ -77,6 +87,24 @@ internal sealed class RegisterTask() : ExerciseTask<Seq<HistoryOperation>>(
 
         return facts;
     }
+
+    /// <summary>One operation after another, each of which may get the replies to an earlier one.</summary>
+    private static Part.Checked InTurn(string name, string summary, params Seq<(int, object)> operations) =>
+        new(name, summary, operations) { Timeouts = 0, Apart = [(1, 3)], MaxOpen = 1, Network = Part.Checked.Echoing };
+
+    /// <summary>
+    /// The second write may miss the first, which a crash has interrupted. Unless their tags differ, and still do after n2 has restarted,
+    /// the two reads disagree about their order.
+    /// </summary>
+    private static Part.Checked Interrupted(string name, int writer) => new(
+        name, $"n1 crashes in a write, n{writer} writes, n2 crashes, and two nodes read",
+        [(1, new Write(1)), (writer, new Write(2)), (writer == 1 ? 3 : 1, new Read()), (writer, new Read())])
+    {
+        Timeouts = 0,
+        Apart = [(1, 3)],
+        MaxOpen = 1,
+        Crashes = [(1, 1), (2, 2)],
+    };
 
     private static long Now(Seq<HistoryOperation> history) => history.Count + history.Count(one => one.CompletedAt is not null);
 

@@ -40,7 +40,10 @@ internal sealed class SnapshotTask() : ExerciseTask<SnapshotTask.Facts>(
         {
             Network = new(FifoPerLink: true), Timeouts = 1, MustFinish = true, Goals = [Arrives, Caught],
         },
-        new Part.Simulated("faults", "messages are late; nodes pause", 20, "delay=100ms,pause=1s,slow=1s") { Goals = [Caught] },
+        new Part.Simulated("faults", "messages are late; nodes pause", 20, "delay=100ms,pause=1s,slow=1s")
+        {
+            Goals = [Caught], Further = [Late(300, "delay=1s")],
+        },
         new Part.OnProcesses(),
     ];
 
