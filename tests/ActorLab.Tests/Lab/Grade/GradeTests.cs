@@ -9,8 +9,6 @@ namespace ActorLab.Tests.Lab;
 /// <summary>The proof that <c>lab grade</c> grades. The part on processes needs a student's program: see <c>.ci/packages</c>.</summary>
 public sealed class GradeTests(ITestOutputHelper output)
 {
-    private static readonly TimeSpan NoHurry = TimeSpan.FromMinutes(10);
-
     public static TheoryData<string> Tasks => [.. Submission.Tasks.Select(task => task.Name)];
 
     public static TheoryData<string> Mistakes => [.. Mistake.Plausible.Select(one => one.Name)];
@@ -19,20 +17,38 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     public static TheoryData<string> Variants => [.. Mistake.Harmless.Select(one => one.Name)];
 
+    public static TheoryData<string> Alternatives => [.. Solutions.TasksWithAlternative];
+
     [Fact]
-    public void There_are_eight_tasks_of_100_points_with_three_mistakes_each()
+    public void There_are_eight_tasks_of_100_points_with_at_least_three_mistakes_each()
     {
         Assert.Equal(8, Submission.Tasks.Count);
-        Assert.All(Submission.Tasks, task => Assert.Equal(
-            (100, 3), (task.Parts.Sum(part => part.Points), Mistake.Plausible.Count(one => one.Task == task.Name))));
+        Assert.All(Submission.Tasks, task => Assert.Equal(100, task.Parts.Sum(part => part.Points)));
+        Assert.All(Submission.Tasks, task => Assert.True(Mistake.Plausible.Count(one => one.Task == task.Name) >= 3));
     }
 
     [Theory]
     [MemberData(nameof(Tasks))]
+    [Trait("Length", "Long")]
     public async Task The_reference_solution_passes(string task) => AssertPasses(await GradeOf(task, Solutions.Reference));
+
+    [Fact]
+    public async Task A_part_that_holds_says_how_much_each_scenario_judged()
+    {
+        var grade = await GradeOf("reliable-delivery", Solutions.Reference);
+        AssertPasses(grade);
+        Assert.Equal(
+            "No violation in any of the 65 worlds. Scenario echoes: No violation in any of the 31 worlds.", grade.Parts[1].Sentence);
+    }
+
+    [Theory]
+    [MemberData(nameof(Alternatives))]
+    [Trait("Length", "Long")]
+    public async Task A_solution_of_another_design_passes(string task) => AssertPasses(await GradeOf(task, Solutions.Alternative));
 
     [Theory]
     [MemberData(nameof(Variants))]
+    [Trait("Length", "Long")]
     public async Task Another_right_solution_passes(string name) =>
         AssertPasses(await GradeOf(Mistake.Harmless.Single(one => one.Name == name).Task, name));
 
@@ -42,7 +58,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     public async Task The_skeleton_does_nothing_and_gets_no_points(string task)
     {
         Grade? last = null;
-        await foreach (var grade in new Grader(Solutions.Of(task, Solutions.Skeleton), NoHurry).Grades())
+        await foreach (var grade in new Grader(Solutions.Of(task, Solutions.Skeleton), Grading.NoHurry).Grades())
         {
             last = grade;
         }
@@ -145,19 +161,6 @@ public sealed class GradeTests(ITestOutputHelper output)
     private static void AssertPasses(Grade grade) =>
         Assert.All(grade.Parts.SkipLast(1), part => Assert.True(part.Verdict == RunVerdict.Holds, $"{part.Name}: {part.Sentence}"));
 
-    /// <summary>Up to the first part that is broken, and without the one on processes.</summary>
-    private static async Task<Grade> GradeOf(string task, string name, TurnWatch? watch = null)
-    {
-        Grade? last = null;
-        await foreach (var grade in new Grader(Solutions.Of(task, name), NoHurry) { Watch = watch ?? new(patience: 600) }.Grades())
-        {
-            last = grade;
-            if (grade.Verdict == RunVerdict.Broken || grade.Parts[^2].Verdict != RunVerdict.NotReached)
-            {
-                break;
-            }
-        }
-
-        return last!;
-    }
+    private static Task<Grade> GradeOf(string task, string name, TurnWatch? watch = null) =>
+        Grading.UntilBroken(Solutions.Of(task, name), shrinks: true, watch);
 }

@@ -45,6 +45,7 @@ internal sealed record Mistake(string Task, string Name, string? Breaks, string 
         new(Paxos, "adopts the first reported value, not the highest", "Agreement",
             "last?.Ballot > (attempt.Best?.Ballot ?? 0) ? last : attempt.Best", "attempt.Best ?? last"),
         new(Paxos, "forgets its promise in a crash", "Agreement", "=> new(disk, null", "=> new(disk with { Promised = 0 }, null"),
+        new(Paxos, "accepts without raising its promise", "Agreement", "Promised = proposal.Ballot, ", ""),
         new(Raft, "counts votes of an earlier term", "Elected By A Majority",
             "VoteGranted when message.Term == state.Term &&", "VoteGranted when"),
         new(Raft, "a heartbeat clears the vote", "Election Safety", "Follow(state.Disk, sender,", "Follow(new(state.Term, null), sender,"),

@@ -1,0 +1,26 @@
+using ActorLab.Exercises;
+using ActorLab.Lab;
+
+namespace ActorLab.Tests.Lab;
+
+/// <summary>Runs the grader inside a test.</summary>
+internal static class Grading
+{
+    public static readonly TimeSpan NoHurry = TimeSpan.FromMinutes(10);
+
+    /// <summary>Up to the first part that is broken, and without the one on processes.</summary>
+    public static async Task<Grade> UntilBroken(Submission solution, bool shrinks, TurnWatch? watch = null)
+    {
+        Grade? last = null;
+        await foreach (var grade in new Grader(solution, NoHurry) { Watch = watch ?? new(patience: 600), Shrinks = shrinks }.Grades())
+        {
+            last = grade;
+            if (grade.Verdict == RunVerdict.Broken || grade.Parts[^2].Verdict != RunVerdict.NotReached)
+            {
+                break;
+            }
+        }
+
+        return last!;
+    }
+}
