@@ -42,7 +42,7 @@ internal interface IWorkload
     /// <param name="isFinal">Whether they are sent for the last time, so that their answers count.</param>
     Seq<Call> Last(bool isFinal) => [];
 
-    /// <summary>For the <see cref="WriteProbe"/>: each kind of write that has succeeded, at each client, by the attempt's number.</summary>
+    /// <summary>For the <see cref="WriteProbe"/>: each kind of write that has succeeded, at each client, by attempt.</summary>
     IEnumerable<Func<int, Call>> WritesLike(History history) => [];
 
     /// <param name="client">One of <see cref="Clients"/>.</param>
