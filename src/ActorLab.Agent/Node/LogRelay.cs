@@ -26,7 +26,9 @@ internal sealed class LogRelay
         else if (count <= MaxLinesPerSecond)
         {
             var level = line switch { Error => "error", Warning => "warn", Info => "info", _ => "debug" };
-            AgentEvent.Tell(AgentEventKind.Log, level, TextOf(line) + (line.Cause is { } cause ? $" ({cause.Message})" : ""));
+            var text = TextOf(line);
+            var cause = line.Cause?.Message == text ? $"{line.Cause.GetType().Name} in {line.LogSource}" : line.Cause?.Message;
+            AgentEvent.Tell(AgentEventKind.Log, level, cause is null ? text : $"{text} ({cause})");
         }
     }
 

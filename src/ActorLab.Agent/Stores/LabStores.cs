@@ -45,10 +45,11 @@ internal class LabStores(string folder, string node)
         }
     }
 
-    public LabDatabase InPlaceOf(string connection)
+    /// <param name="connection">The program's own.</param>
+    /// <param name="olderKey">What the database is named after in a data folder of version 0.2.0.</param>
+    public LabDatabase InPlaceOf(string connection, string olderKey)
     {
-        // Data folders of version 0.2.0 name a database after its whole connection string.
-        var older = $"db{ConnectionStrings.Hash(connection)[..4]}";
+        var older = $"db{ConnectionStrings.Hash(olderKey)[..4]}";
         return Named(Exists(older) ? older : $"db{ConnectionStrings.Hash(ConnectionStrings.DatabaseOf(connection))}", _ => { });
     }
 

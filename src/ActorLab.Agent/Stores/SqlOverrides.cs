@@ -5,8 +5,8 @@ namespace ActorLab.Agent;
 
 /// <summary>Points the plug-ins of Akka.Persistence.Sql at the lab's databases. Those that shared one still do, and no others.</summary>
 /// <param name="stores">Has the databases.</param>
-/// <param name="hasDataOptions">Whether the program gave its connections in code. They all become one database.</param>
-internal sealed class SqlOverrides(LabStores stores, bool hasDataOptions)
+/// <param name="coded">They win over the settings.</param>
+internal sealed class SqlOverrides(LabStores stores, CodedConnections coded)
 {
     private const string Connection = "connection-string";
     private const string UsualJournal = "akka.persistence.journal.sql";
@@ -36,7 +36,7 @@ internal sealed class SqlOverrides(LabStores stores, bool hasDataOptions)
             var isSql = type.Length > 0
                 ? type.StartsWith("Akka.Persistence.Sql.", StringComparison.Ordinal)
                 : path.StartsWith("akka.persistence.", StringComparison.Ordinal) && TextAt(section, "provider-name").Length > 0;
-            if (!isSql || (TextAt(section, Connection).Length == 0 && !hasDataOptions))
+            if (!isSql || (TextAt(section, Connection).Length == 0 && !coded.AreGiven))
             {
                 continue;
             }
@@ -60,9 +60,10 @@ internal sealed class SqlOverrides(LabStores stores, bool hasDataOptions)
     {
         var owner = journal ?? section;
         var original = TextAt(owner, Connection);
+        var inCode = coded.Of(TextAt(owner, "plugin-id") is { Length: > 0 } id ? id : UsualJournal);
         var database = stores.WithConnection(original);
-        if (database is null && ConnectionStrings.IsInMemory(original) && TextAt(owner, "provider-name") is var provider
-            && provider.StartsWith("SQLite", StringComparison.OrdinalIgnoreCase))
+        if (database is null && inCode is null && ConnectionStrings.IsInMemory(original)
+            && TextAt(owner, "provider-name") is var provider && provider.StartsWith("SQLite", StringComparison.OrdinalIgnoreCase))
         {
             hocon.Set(prefix + Connection, original);
             hocon.Set($"{prefix}provider-name", provider);
@@ -70,7 +71,7 @@ internal sealed class SqlOverrides(LabStores stores, bool hasDataOptions)
             return;
         }
 
-        database ??= stores.InPlaceOf(hasDataOptions ? "" : original);
+        database ??= stores.InPlaceOf(inCode ?? original, olderKey: coded.AreGiven ? "" : original);
         string[] mappings = [TextAt(section, "table-compatibility-mode"), TextAt(section, "table-mapping"), "default"];
         hocon.Set(prefix + Connection, database.Connection);
         hocon.Set($"{prefix}provider-name", database.Schema is null ? "SQLite.MS" : "PostgreSQL.15");

@@ -27,13 +27,13 @@ internal sealed class StoreGuard
     {
         _settings = settings;
         _stores = stores;
-        _sql = new SqlOverrides(stores, PrivateMembers.SetupsOf(settings).Any(IsDataOptions));
+        _sql = new SqlOverrides(stores, new CodedConnections(PrivateMembers.SetupsOf(settings)));
         _folders = new FolderOverrides(stores, isNode);
     }
 
     /// <returns>Null if the system has none yet. It may have been created with the guarded settings of another.</returns>
     public static StoreGuard? Of(Settings settings) =>
-        PrivateMembers.UserConfigOf(settings) is GuardedConfig { Guard: var guard } && guard._settings == settings ? guard : null;
+        PrivateMembers.UserConfigOf(settings) is GuardedConfig { Guard: { } guard } && guard._settings == settings ? guard : null;
 
     /// <summary>Guards an actor system that the lab's providers did not configure. Does nothing if it is guarded.</summary>
     public static StoreGuard Require(Settings settings, LabStores stores)
@@ -63,7 +63,7 @@ internal sealed class StoreGuard
     }
 
     public void Install(Config config, IEnumerable<Setup> setups) => PrivateMembers.Replace(
-        _settings, new GuardedConfig(config, this), setups.Where(setup => _stores.KeepsJournal || !IsDataOptions(setup)));
+        _settings, new GuardedConfig(config, this), setups.Where(setup => _stores.KeepsJournal || !CodedConnections.IsOne(setup)));
 
     public bool HasStarted(string path) => _started.ContainsKey(path);
 
@@ -136,9 +136,6 @@ internal sealed class StoreGuard
 
         return hocon.Result;
     }
-
-    /// <summary>Whether it gives Akka.Persistence.Sql its connections in code.</summary>
-    private static bool IsDataOptions(Setup setup) => setup.GetType().Name is "DataOptionsSetup" or "MultiDataOptionsSetup";
 }
 
 /// <summary>Takes the place of a query plug-in that would read the real database. So only a program that starts it is refused.</summary>

@@ -103,6 +103,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
         const long firstNumber = 100_000_000; // beyond those of the run, so that every element is new
         var written = history.Operations.Where(one => one.Outcome == Outcome.Ok).Select(one => one.Command switch
         {
+            PlainCall(var own, null, _) => own,
             PlainCall("add" or "transfer" or "enqueue", var key, _) => key,
             ObjectCommand.Write write => write.Key,
             _ => null,

@@ -1,7 +1,10 @@
 using ActorLab.Agent;
 using Akka.Actor;
+using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Persistence.Sql;
+using Akka.Persistence.Sql.Config;
+using LinqToDB;
 
 namespace ActorLab.Tests.Applications;
 
@@ -12,6 +15,7 @@ public sealed class StoreGuardTests : IDisposable
         akka.persistence.journal.sql { connection-string = "Server=one", provider-name = SqlServer.2019, table-mapping = sql-server }
         akka.persistence.query.journal.sql { connection-string = "Server=replica", provider-name = SqlServer.2019 }
         my.store { class = "Akka.Persistence.Sql.Journal.SqlWriteJournal, Akka.Persistence.Sql", connection-string = "Server=two" }
+        my.store.plugin-id = my.store
         my.mongo { class = "Mongo.Journal, Mongo", connection-string = "mongodb://db/shop" }
         my.mailer { class = "My.Mailer, My", connection-string = "smtp" }
         my.replicator.durable.lmdb.dir = /real
@@ -51,6 +55,18 @@ public sealed class StoreGuardTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("Data Source=a;Pooling=false", true)]
+    [InlineData("Data Source=b", false)]
+    public void Connections_that_are_given_in_code_share_what_they_shared(string second, bool isShared)
+    {
+        var setup = new MultiDataOptionsSetup();
+        setup.AddDataOptions(Stores[0], new DataOptions().UseConnectionString("Data Source=a"));
+        setup.AddDataOptions(Stores[2], new DataOptions().UseConnectionString(second));
+        var config = Guarded(keepsJournal: false, setup);
+        Assert.Equal(isShared ? 1 : 2, Stores.Select(path => config.GetString($"{path}.connection-string")).Distinct().Count());
+    }
+
     [Fact]
     public void Unless_the_user_asks_for_their_own()
     {
@@ -88,9 +104,9 @@ public sealed class StoreGuardTests : IDisposable
     private static Config Started(Config config, string path) =>
         config.GetConfig(path).WithFallback(config.GetConfig("akka.persistence.journal-plugin-fallback"));
 
-    private Config Guarded(bool keepsJournal)
+    private Config Guarded(bool keepsJournal, params Setup[] setups)
     {
-        var settings = new Settings(null, Own);
+        var settings = new Settings(null, Own, ActorSystemSetup.Create(setups));
         StoreGuard.Require(settings, new LabStores(_folder.FullName, "n1") { KeepsJournal = keepsJournal });
         settings.InjectTopLevelFallback(SqlPersistence.DefaultConfiguration.WithFallback(Akka.Persistence.Persistence.DefaultConfig()));
         return settings.Config;
