@@ -53,6 +53,13 @@ public static class Ways
         Require([3, 4], await events.Select(one => ((Entry)one.Event).Number).RunWith(Sink.Seq<long>(), queried.Materializer()));
     }
 
+    /// <summary>A test that passes only on its real store.</summary>
+    public static async Task Looks_into_its_folder()
+    {
+        await RoundTrip(ActorSystem.Create("looks", Sql("looks.db")));
+        Require([1], [Directory.GetFiles($"{Real}/snapshots").Length]);
+    }
+
     /// <summary>With a setup of its own, a local system starts its journal before anything has asked the agent.</summary>
     public static Task Before_the_guard() =>
         ActorSystem.Create("early", ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(Eager))).WhenTerminated;

@@ -48,8 +48,11 @@ internal sealed class FolderOverrides(LabStores stores, bool isNode)
     {
         if (plugin.HasFolder)
         {
-            section.Set("dir", FolderFor(path, TextAt(section.Own, "dir")));
-            if (stores.IsOfTest)
+            var folder = FolderFor(path, TextAt(section.Own, "dir"));
+            section.Set("dir", folder);
+
+            // A test that has named no folder does not look into one.
+            if (stores.IsOfTest && folder != FolderFor(path, ""))
             {
                 Say(path, "a folder of this run");
             }

@@ -10,6 +10,9 @@ namespace ActorLab.Lab;
 /// <summary>One schedule of a test method with local actors. It holds if the method returns.</summary>
 internal static class LocalRun
 {
+    /// <summary>In the sentence of a failure that may be the lab's doing.</summary>
+    public const string MovedStores = "The lab has moved the data of";
+
     private const string Judge = "The test";
     private const int MaxLogLines = 300;
 
@@ -93,7 +96,7 @@ internal static class LocalRun
             };
         if (thrown is not null && run.Recording.MovedStores is { Count: > 0 } moved)
         {
-            var note = $"The lab has moved the data of {string.Join(", ", moved)}, so a test that looks for it itself does not find it.";
+            var note = $"{MovedStores} {string.Join(", ", moved)}, so a test that looks for it itself does not find it.";
             record = record with { Sentence = $"{record.Sentence.TrimEnd('.', ' ')}. {note}" };
         }
 

@@ -100,6 +100,7 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
     /// <summary>Gives the worst run a report, and a run of its own even if it holds.</summary>
     private async Task Explain()
     {
+        await DoubtMovedStores().ConfigureAwait(false);
         var worst = Records.MaxBy(record => record.Verdict);
         if (worst is null || (worst.Verdict == RunVerdict.Holds && request.Runs > 1))
         {
@@ -138,6 +139,31 @@ internal sealed class SeedSearch(SeedPool pool, SeedRequest request, SeedView vi
         if (_records[worst.Seed].Folder is not null)
         {
             TestFolder.WriteResult(_records[worst.Seed]);
+        }
+    }
+
+    /// <summary>A test whose store was moved may fail for that alone. A schedule under which it passes shows that it does not.</summary>
+    private async Task DoubtMovedStores()
+    {
+        const int trials = 20;
+        if (Records.Count == 0 || !Records.All(record => record.Sentence.Contains(LocalRun.MovedStores, StringComparison.Ordinal)))
+        {
+            return;
+        }
+
+        for (var trial = 1; trial <= trials; trial++)
+        {
+            var other = await pool.Do(new SeedJob(Records[^1].Seed + trial, request.Weather), stopped).ConfigureAwait(false);
+            if (other.Record.Verdict == RunVerdict.Holds)
+            {
+                return;
+            }
+        }
+
+        foreach (var record in Records)
+        {
+            var sentence = $"{record.Sentence} It fails under {trials} more schedules too: see whether it passes with dotnet test.";
+            _records[record.Seed] = record with { Verdict = RunVerdict.Undecided, Failure = null, Sentence = sentence };
         }
     }
 

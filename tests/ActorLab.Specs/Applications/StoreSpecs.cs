@@ -33,6 +33,10 @@ public sealed class StoreSpecs : IDisposable
     public Task So_does_a_test_method() => Lab(0, ["simulate", "--app", Apps.Stores, "--test", "Ways.All"]);
 
     [Fact]
+    public async Task A_test_that_misses_its_real_store_is_not_called_broken() => Assert.Contains(
+        "has moved the data", await Lab(3, ["simulate", "--app", Apps.Stores, "--test=Looks_into_its_folder"]), StringComparison.Ordinal);
+
+    [Fact]
     public async Task A_store_that_gets_round_the_guard_is_stopped_before_its_constructor() =>
         Assert.Contains("starts FileJournal before the lab can", await Lab(2, ["test", .. Short, "--arg=early"]), StringComparison.Ordinal);
 
