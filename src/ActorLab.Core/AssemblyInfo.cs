@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Tests")]
 [assembly: InternalsVisibleTo("ActorLab.Checking")]
 [assembly: InternalsVisibleTo("ActorLab.Models")]
+[assembly: InternalsVisibleTo("ActorLab.Simulation")]
 [assembly: InternalsVisibleTo("ActorLab.Cluster")]
 [assembly: InternalsVisibleTo("ActorLab.Workbench")]
 [assembly: InternalsVisibleTo("ActorLab.Controller")]

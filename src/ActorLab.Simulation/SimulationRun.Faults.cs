@@ -64,6 +64,8 @@ public sealed partial class SimulationRun
                 _counts.ClockChanges++;
                 _places.NodeAt(clock.Node).Clock.Set(_timeline.Now, clock.Offset.Micros(), clock.DriftPerSecond.Micros());
                 break;
+            default:
+                throw new ArgumentException($"The simulator of roles cannot strike {action.GetType().Name}.", nameof(action));
         }
 
         _recorder.Add(

@@ -119,7 +119,7 @@ internal static class ClusterOverrides
         var seeds = node.Seeds ?? InOwnOrder([.. isSelf], node.Node, [.. node.Ports.Keys]);
         if (seeds.Length == 0)
         {
-            AgentEvent.Refuse("It has no akka.cluster.seed-nodes to keep: leave --seeds as-configured out.");
+            AgentEvent.Refuse("It has no akka.cluster.seed-nodes to keep: leave --seed-nodes as-configured out.");
         }
 
         hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"akka.tcp://{system}@{Loopback}:{node.Ports[seed]}"));

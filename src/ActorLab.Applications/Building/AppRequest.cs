@@ -1,8 +1,10 @@
+using ActorLab.Lab;
+
 namespace ActorLab.Applications;
 
 /// <summary>An application as a command line names it.</summary>
 /// <param name="Apps">Each is a project, a folder, a built program or a description, as <c>PATH[#TYPE][:COUNT[:ROLE,ROLE]]</c>.</param>
-internal sealed record AppRequest(IReadOnlyList<string> Apps)
+internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
 {
     public const string AsConfigured = "as-configured";
 
@@ -24,6 +26,8 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps)
     /// <summary>A method with local actors, which is simulated in the place of a cluster; null for none.</summary>
     public string? Test { get; init; }
 
+    public IEnumerable<string> Around(IEnumerable<string> others) => [.. Words(), .. others];
+
     /// <summary>The switches that say the same.</summary>
     public IEnumerable<string> Words() =>
     [
@@ -32,7 +36,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps)
         .. Arguments.Select(argument => $"--arg={argument}"),
         .. Environment.SelectMany(pair => new[] { "--env", $"{pair.Key}={pair.Value}" }),
         .. Settings.SelectMany(pair => new[] { "--settings", $"{pair.Key}={pair.Value}" }),
-        .. KeepsSeeds ? new[] { "--seeds", AsConfigured } : [],
+        .. KeepsSeeds ? new[] { "--seed-nodes", AsConfigured } : [],
         .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
         .. RefusesConnections ? new[] { "--refuse-connections" } : [],
     ];

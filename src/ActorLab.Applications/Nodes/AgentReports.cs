@@ -39,7 +39,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
     public event Action<LogLine>? Logged;
 
-    public Residences Residences { get; } = new();
+    public SingleInstanceJudge SingleInstanceJudge { get; } = new();
 
     /// <summary>How often each node was killed at a write.</summary>
     public Map<string, long> Kills => Locked(() => _kills);
@@ -75,7 +75,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
     public void Hear(string node, AgentEvent told)
     {
-        Residences.Hear(node, told);
+        SingleInstanceJudge.Hear(node, told);
         lock (_gate)
         {
             switch (told.Kind)

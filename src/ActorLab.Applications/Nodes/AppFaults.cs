@@ -8,8 +8,34 @@ namespace ActorLab.Applications;
 /// <summary>The lab's faults as they apply to an application, whose messages the lab sees only as packets.</summary>
 internal static class AppFaults
 {
-    public const string OneClock = "The processes of an application share this machine's clock: only lab simulate has clock faults.";
+    /// <summary>
+    /// Faults go at the pace of the application's own cluster. About half of the cuts and pauses last long enough for its resolver to
+    /// decide. A cluster needs several times that long to recover, so more frequent faults would leave it no time to serve.
+    /// </summary>
+    /// <param name="time">How long the faults go on.</param>
+    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
+    public static FaultPace PaceFor(TimeSpan time, TimeSpan patience)
+    {
+        var every = time < 6 * patience ? time : 6 * patience;
+        var decides = patience.TotalMilliseconds;
+        var all = FaultOptions.None with
+        {
+            CrashEvery = every,
+            Downtime = Wait.Millis(100, decides),
+            PartitionEvery = every / 2,
+            PartitionFor = Wait.Millis(decides / 10, 2 * decides),
+            Shapes = FaultOptions.All.Shapes,
+            FlapPeriod = Wait.Millis(
+                FaultPlans.ShortestPeriod.TotalMilliseconds, FaultPlans.ShortestPeriod.TotalMilliseconds + (decides / 2)),
+            PauseEvery = every,
+            PauseFor = Wait.Millis(decides / 10, 2 * decides),
+            SlowEvery = every,
+            SlowFor = Wait.Millis(decides / 10, decides),
+        };
+        return new FaultPace(all with { Messages = FaultOptions.All.Messages }, all);
+    }
 
+    /// <summary>The part of the faults in force that one node's agent must apply.</summary>
     public static AgentFaults For(NodeId node, IReadOnlyList<string> all, FaultPlan plan)
     {
         var peers = all.Select(name => new NodeId(name)).Where(peer => peer != node).ToList();
@@ -43,23 +69,24 @@ internal static class AppFaults
     }
 
     /// <inheritdoc cref="Require(LinkRule)"/>
-    public static void Require(FaultPlan plan, bool isSimulated)
+    public static void Require(FaultPlan plan, Set<NodeId> nodes, FaultHosts host)
     {
         foreach (var (_, action) in FaultPlayer.ScheduleOf(plan))
         {
             IEnumerable<LinkRule> rules = action switch
             {
-                FaultAction.Clock when !isSimulated => throw new BadInput(OneClock),
                 FaultAction.SetLinks links => links.Rules,
                 FaultAction.Messages messages => messages.Rules.SelectMany(rule => LinkRule.Of(rule.Faults)),
                 FaultAction.Duplicate { Probability: > 0 } => [new LinkRule.Duplicate()],
                 _ => [],
             };
-            rules.ToList().ForEach(Require);
-            if (FaultStriker.Obstacle(action, forgets: false) is { } obstacle)
+            foreach (var rule in rules)
             {
-                throw new BadInput($"\"{FaultWords.Of(action)}\" cannot strike: {obstacle}");
+                Require(rule);
             }
         }
+
+        new FaultPlanCheck(nodes, "the application", null!, () => []) { Host = host }.Require(plan);
+        FaultStriker.RequirePossible(plan);
     }
 }

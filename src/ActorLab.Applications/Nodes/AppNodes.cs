@@ -34,7 +34,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
         Output = new ProcessOutput(folder, supervisor, application.Nodes.Count);
         Reports.WentOutside += sentence => WentOutside?.Invoke(sentence);
         supervisor.StopLimit = Application.StopLimit;
-        supervisor.Ended += (node, _) => Reports.Residences.Ended(node);
+        supervisor.Ended += (node, _) => Reports.SingleInstanceJudge.Ended(node);
     }
 
     /// <summary>The node runs this program from its next start on, with the same arguments and roles.</summary>

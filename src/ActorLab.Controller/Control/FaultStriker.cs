@@ -18,9 +18,6 @@ internal interface IFaultTarget
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFaultTarget
 {
-    internal const string LoseId = "plan.lose";
-    internal const string DuplicateId = "plan.duplicate";
-
     private readonly HashSet<string> _paused = new(StringComparer.Ordinal);
     private readonly HashSet<string> _down = new(StringComparer.Ordinal);
     private Set<string> _listed = [];
@@ -71,13 +68,8 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
         FaultAction.Flap flap => Flap(flap, stopped),
         FaultAction.Messages messages => Rates(messages.Rules, stopped),
         FaultAction.SetLinks links => Obey(action, links.Rules, stopped),
-        FaultAction.Lose lose => Other(
-            action, LoseId, lose.Probability > 0 ? new LinkRule.Drop { Probability = lose.Probability } : null, stopped),
-        FaultAction.Duplicate twice => Other(
-            action, DuplicateId, twice.Probability > 0 ? new LinkRule.Duplicate { Probability = twice.Probability } : null, stopped),
-        FaultAction.Slow slow => Other(
-            action, SlowId(slow.Node), slow.By.Most > 0 ? LinkRule.Between(slow.By) with { From = slow.Node, BothWays = true } : null, stopped),
-        _ => throw new CommandFailed($"A lab does not do that: {FaultWords.Of(action)}."),
+        _ when FaultsInForce.RuleOf(action) is var (id, rule) => Other(action, id, rule, stopped),
+        _ => throw new CommandFailed($"A lab cannot strike \"{FaultWords.Of(action)}\"."),
     };
 
     /// <summary>Takes cuts, rates, rules and wrong clocks of a plan out of force, and lets nodes go on that it paused.</summary>
@@ -118,32 +110,28 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
         return down;
     }
 
-    internal static string SlowId(NodeId node) => $"plan.slow.{node}";
-
-    /// <summary>A plan in which a fault of a node's journal replaces the last one of its kind.</summary>
-    internal static FaultPlan With(FaultPlan plan, FaultAction fault) => plan with
+    /// <exception cref="BadInput">A fault of the plan has an <see cref="Obstacle"/>.</exception>
+    internal static void RequirePossible(FaultPlan plan, bool forgets = false)
     {
-        OfJournals =
-        [
-            .. plan.OfJournals.Where(one => one.GetType() != fault.GetType() || NodeOf(one) != NodeOf(fault)),
-            .. fault is FaultAction.Journal { Delay.Ticks: 0, Fails: false } ? [] : Seq.Of(fault),
-        ],
-    };
-
-    /// <summary>Takes back the crash that waits for a node's next write.</summary>
-    internal static Task Disarm(FaultPlans faults, NodeId node, CancellationToken stopped)
-    {
-        bool IsArmed(FaultAction fault) => fault is FaultAction.CrashAtWrite crash && crash.Node == node;
-        return !faults.Current.OfJournals.Any(IsArmed) ? Task.CompletedTask : faults.Change(
-            $"no crash of {node} at a write", plan => plan with { OfJournals = [.. plan.OfJournals.Where(one => !IsArmed(one))] }, stopped);
+        foreach (var (_, action) in FaultPlayer.ScheduleOf(plan))
+        {
+            if (Obstacle(action, forgets) is { } obstacle)
+            {
+                throw new BadInput($"The test cannot strike \"{FaultWords.Of(action)}\": {obstacle}");
+            }
+        }
     }
 
-    private static NodeId NodeOf(FaultAction fault) => (fault as FaultAction.Journal)?.Node ?? ((FaultAction.CrashAtWrite)fault).Node;
+    /// <inheritdoc cref="FaultsInForce.WithoutCrashAtWrite"/>
+    internal static Task Disarm(FaultPlans faults, NodeId node, CancellationToken stopped) =>
+        faults.Current.OfJournals.OfType<FaultAction.CrashAtWrite>().Any(crash => crash.Node == node)
+            ? faults.Change($"no crash of {node} at a write", plan => plan.WithoutCrashAtWrite(node), stopped)
+            : Task.CompletedTask;
 
     private Task StrikeJournal(FaultAction fault, CancellationToken stopped)
     {
         _hasJournals = true;
-        return faults.Change($"fault plan: {FaultWords.Of(fault)}", plan => With(plan, fault), stopped);
+        return faults.Change($"fault plan: {FaultWords.Of(fault)}", plan => plan.WithJournalFault(fault), stopped);
     }
 
     private bool IsDown(string node) => supervisor[node].Life is NodeLife.Stopped or NodeLife.Failed;
@@ -211,42 +199,9 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     private Task Other(FaultAction action, string id, LinkRule? rule, CancellationToken stopped)
     {
         _others = rule is null ? _others.Remove(id) : _others.Add(id);
-        return faults.Change(
-            $"fault plan: {FaultWords.Of(action)}",
-            plan => plan with { Links = [.. Without(plan, [id]), .. rule is null ? [] : Seq.Of(rule with { Id = id })] },
-            stopped);
+        return faults.Change($"fault plan: {FaultWords.Of(action)}", plan => plan.WithRule(id, rule), stopped);
     }
 
     private static Seq<LinkRule> Without(FaultPlan plan, Set<string> ids) =>
         [.. plan.Links.Where(rule => !ids.Contains(rule.Id))];
-}
-
-/// <summary>Faults in words.</summary>
-internal static class FaultWords
-{
-    public static string Of(FaultAction action) => action switch
-    {
-        FaultAction.Crash crash => $"crash {crash.Node}",
-        FaultAction.Stop stop => $"stop {stop.Node}",
-        FaultAction.PowerCut => "power cut",
-        FaultAction.Restart restart => $"restart {restart.Node}",
-        FaultAction.RestartAll => "restart all",
-        FaultAction.Pause pause => $"pause {pause.Node}",
-        FaultAction.Resume resume => $"resume {resume.Node}",
-        FaultAction.Cut cut => $"cut {string.Join(",", cut.Links)}",
-        FaultAction.Flap flap => $"flap {string.Join(",", flap.Links)} every {Durations.Format(flap.Period)}",
-        FaultAction.Heal => "heal",
-        FaultAction.Clock clock => $"clock of {clock.Node} {ClockText.Offset((long)clock.Offset.TotalMicroseconds)}"
-            + (clock.DriftPerSecond == TimeSpan.Zero ? "" : $", drifting by {(long)clock.DriftPerSecond.TotalMicroseconds} ppm"),
-        FaultAction.Lose lose => FormattableString.Invariant($"lose {lose.Probability}"),
-        FaultAction.Duplicate twice => FormattableString.Invariant($"duplicate {twice.Probability}"),
-        FaultAction.Messages messages => messages.Rules.IsEmpty ? "no rates for messages" : $"{Counted.Of(messages.Rules.Count, "rate", "rates")} for messages",
-        FaultAction.SetLinks links => links.Rules.IsEmpty ? "no link rules" : string.Join("; ", links.Rules),
-        FaultAction.Slow slow => slow.By.Most == 0 ? $"{slow.Node} is no longer slow" : $"{slow.Node} slow by {slow.By}",
-        FaultAction.Journal { Fails: true } journal => $"the journal of {journal.Node} fails",
-        FaultAction.Journal { Delay.Ticks: 0 } journal => $"the journal of {journal.Node} is healthy",
-        FaultAction.Journal journal => $"the journal of {journal.Node} is slow by {Durations.Format(journal.Delay)}",
-        FaultAction.CrashAtWrite crash => $"crash {crash.Node} {(crash.IsStored ? "after" : "before")} its next write",
-        _ => action.GetType().Name,
-    };
 }

@@ -86,9 +86,9 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
             FaultAction.PowerCut => ("power cut", $"killed {Counted.Of(before.Running.Count, "node")}", !before.Running.IsEmpty),
             FaultAction.Cut cut => Cutting(cut.Links),
             FaultAction.Flap flap => Cutting(flap.Links),
-            FaultAction.Slow slow => Striking("slow", (FaultStriker.SlowId(slow.Node), "delayed")),
-            FaultAction.Lose => Striking("messages", (FaultStriker.LoseId, "lost")),
-            FaultAction.Duplicate => Striking("messages", (FaultStriker.DuplicateId, "duplicated")),
+            FaultAction.Slow slow => Striking("slow", (FaultsInForce.SlowId(slow.Node), "delayed")),
+            FaultAction.Lose => Striking("messages", (FaultsInForce.LoseId, "lost")),
+            FaultAction.Duplicate => Striking("messages", (FaultsInForce.DuplicateId, "duplicated")),
             FaultAction.Messages messages => Ruling(messages.Rules.SelectMany(rule => LinkRule.Of(rule.Faults))),
             FaultAction.SetLinks links => Ruling(links.Rules),
             FaultAction.Journal journal when hits.FindOr(NodeFacts.JournalOf(journal.Node), 0) is var calls =>
@@ -97,7 +97,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
                 ? ("crash", $"killed {crash.Node} at a write", true)
                 : ("crash", $"{crash.Node} wrote nothing meanwhile", false),
             FaultAction.Clock clock => Skewing(clock.Node),
-            _ => ("other", "", false),
+            _ => ("other fault", "its effect is not measured", true),
         };
         var meanwhile = didBite && failed > 0 && kind is ("crash" or "power cut" or "pause" or "partition") ? $"; {Counted.Of(failed, "operation")} failed meanwhile" : "";
         return start.Trouble is { } trouble

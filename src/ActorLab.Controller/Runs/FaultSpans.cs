@@ -13,15 +13,14 @@ internal static class FaultSpans
 
     public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
     {
-        (Crash crash, Restart restart) => crash.Node == restart.Node,
         (Crash, RestartAll) or (PowerCut, Restart or RestartAll) or (Pause, PowerCut) or (Cut or Flap, Cut or Flap or Heal) => true,
         (Pause pause, Resume resume) => pause.Node == resume.Node,
         (Pause pause, Crash crash) => pause.Node == crash.Node,
-        (Slow slow, Slow other) => slow.Node == other.Node,
-        (Journal journal, Journal other) => journal.Node == other.Node,
-        (CrashAtWrite crash, Restart restart) => crash.Node == restart.Node,
-        (Stop stop, Restart restart) => stop.Node == restart.Node,
-        (Clock clock, Clock other) => clock.Node == other.Node,
+        (Slow, Slow) or (Journal, Journal) or (Clock, Clock) => ((IOfNode)fault).Node == ((IOfNode)later).Node,
+
+        // These outlast a restart of their node. Every other fault of a node ends there.
+        (Slow or Journal or Clock or BitRot or Pause, _) => false,
+        (IOfNode struck, Restart restart) => struck.Node == restart.Node,
         (Lose, Lose) or (Duplicate, Duplicate) or (Messages, Messages) or (SetLinks, SetLinks) => true,
         _ => false,
     };

@@ -1,18 +1,40 @@
+using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
 namespace ActorLab.Lab;
 
 /// <summary>
-/// The simulator's nemesis, for real processes. It strikes idle nodes in virtual time, and what it did there is the plan that a run
-/// plays in real time. So the same seed gives the same plan on any machine, and the simulator can play that plan too.
+/// Draws the faults of a run beforehand, as a plan, for every host but the simulator of roles. The faults that the simulator has are
+/// drawn by its own nemesis, on idle nodes. So a seed gives the same plan on any machine, and the simulator can play that plan too.
 /// </summary>
 internal static class RealTimeNemesis
 {
     private const int MaxDraws = 100;
 
-    public static readonly Seq<string> KindsByTurns = ["partition", "kill", "pause"];
+    /// <summary>The plan of a seed, with at least one fault if the list allows any.</summary>
+    /// <param name="faults">What was asked for.</param>
+    /// <param name="pace">The host's rates and durations.</param>
+    /// <param name="nodes">Whom the faults strike.</param>
+    /// <param name="seed">Decides them.</param>
+    /// <param name="time">None strikes after this.</param>
+    /// <param name="scenario">The roles that are struck; null for other nodes.</param>
+    /// <param name="clockError">How far a clock may be set off.</param>
+    /// <inheritdoc cref="FaultList.OptionsAt" path="/exception"/>
+    public static FaultPlan Draw(
+        FaultList faults, FaultPace pace, Set<NodeId> nodes, long seed, TimeSpan time,
+        Scenario? scenario = null, TimeSpan clockError = default)
+    {
+        var options = faults.OptionsAt(pace, scenario);
+        return faults.IsEmpty ? FaultPlan.None : WithAFault(seed, time, derived =>
+        {
+            var episodes = faults.EpisodesAt(pace).SelectMany(one => Episodes(one.Fault, one.Every, pace, nodes, derived, time));
+            var schedule = Draw(nodes, options, derived, time, clockError).Schedule.Concat(episodes);
+            return FaultPlan.None with { Schedule = [.. schedule.Where(fault => fault.At < time).OrderBy(fault => fault.At)] };
+        });
+    }
 
+    /// <summary>What the simulator's nemesis does under these options.</summary>
     /// <param name="nodes">Whom the faults strike.</param>
     /// <param name="faults">Which, and how often. Those of disks are ignored.</param>
     /// <param name="seed">Decides them.</param>
@@ -56,9 +78,29 @@ internal static class RealTimeNemesis
             .FirstOrDefault(plan => FaultSpans.FaultsOf(plan).Any(fault => fault.At < latest)) ?? draw(seed);
     }
 
+    /// <summary>Adds drawn faults to the plan that the user gave, for a run whose faults end at this time.</summary>
+    /// <exception cref="BadInput">A fault comes after the end, or there are too many.</exception>
+    public static FaultPlan Merge(FaultPlan given, IEnumerable<ScriptedFault> drawn, TimeSpan time)
+    {
+        if (given.Schedule.FirstOrDefault(fault => fault.At > time) is { } late)
+        {
+            throw new BadInput($"The fault plan has a fault at {Durations.Format(late.At)}, "
+                + $"but the faults end at {Durations.Format(time)}: choose a longer --time.");
+        }
+
+        var plan = given with { Schedule = [.. given.Schedule.Concat(drawn).OrderBy(fault => fault.At)] };
+        if (plan.Schedule.Count > FaultJson.MostScheduled)
+        {
+            throw new BadInput($"That would be {plan.Schedule.Count:N0} faults, and a plan holds {FaultJson.MostScheduled:N0}: "
+                + "choose a shorter --time, or rarer faults.");
+        }
+
+        return plan;
+    }
+
     /// <summary>One kind of fault and its repair by turns, as Jepsen schedules them. The first strikes in the first half of the time.</summary>
     /// <param name="nodes">Whom the faults strike.</param>
-    /// <param name="kind">One of <see cref="KindsByTurns"/>.</param>
+    /// <param name="kind">A fault's <see cref="Fault.MaelstromName"/>.</param>
     /// <param name="seed">Decides them.</param>
     /// <param name="time">None strikes after this.</param>
     /// <param name="interval">The mean time from a fault to its repair, and from that to the next fault.</param>
@@ -86,6 +128,26 @@ internal static class RealTimeNemesis
         }
 
         TimeSpan Gap(TimeSpan mean) => TimeSpan.FromMilliseconds(1 + (long)(2 * mean.TotalMilliseconds * dice.NextDouble()));
+    }
+
+    /// <summary>Each fault has its own random stream, so that switching one off leaves the others where they were.</summary>
+    private static IEnumerable<ScriptedFault> Episodes(
+        Fault fault, TimeSpan every, FaultPace pace, Set<NodeId> nodes, long seed, TimeSpan time)
+    {
+        var random = RandomStream.Named(seed, $"faults/{fault.Name}");
+        var heldUntil = new Dictionary<NodeId, long>();
+        var maxGap = Math.Max(1, 2 * (long)every.TotalMilliseconds);
+        for (var millis = random.Between(1, maxGap); millis < time.TotalMilliseconds; millis += random.Between(1, maxGap))
+        {
+            var node = nodes[random.Next(nodes.Count)];
+            if (millis > heldUntil.GetValueOrDefault(node))
+            {
+                var episode = fault.Episode!(node, random, pace.Usual);
+                heldUntil[node] = millis + (random.Between(episode.Lasts.Least, episode.Lasts.Most) / 1_000);
+                yield return new ScriptedFault(TimeSpan.FromMilliseconds(millis), episode.Begin);
+                yield return new ScriptedFault(TimeSpan.FromMilliseconds(heldUntil[node]), episode.End);
+            }
+        }
     }
 
     /// <summary>One node, less than a third, two halves, or a ring. Few nodes have no ring that cuts anything.</summary>

@@ -54,7 +54,7 @@ public abstract partial record FaultAction
 
     /// <summary>Crashes a node, which loses everything not yet synced to disk. A node that is already down stays down.</summary>
     [MemoryPackable]
-    public sealed partial record Crash(NodeId Node) : FaultAction
+    public sealed partial record Crash(NodeId Node) : FaultAction, IOfNode
     {
         /// <summary>
         /// What happens to the writes in progress at the crash. For roles that are not listed, the host decides at random.
@@ -74,7 +74,7 @@ public abstract partial record FaultAction
     /// Restarts a crashed node from its disk. The node stays down if the disk's checksum does not match. A running node is unaffected.
     /// </summary>
     [MemoryPackable]
-    public sealed partial record Restart(NodeId Node) : FaultAction;
+    public sealed partial record Restart(NodeId Node) : FaultAction, IOfNode;
 
     [MemoryPackable]
     public sealed partial record RestartAll : FaultAction;
@@ -108,46 +108,52 @@ public abstract partial record FaultAction
 
     /// <summary>Sets an extra delay for every message to or from a node.</summary>
     [MemoryPackable]
-    public sealed partial record Slow(NodeId Node, Wait By) : FaultAction;
+    public sealed partial record Slow(NodeId Node, Wait By) : FaultAction, IOfNode;
 
     /// <summary>Pauses a node. Its messages and timers queue up in order until it resumes.</summary>
     [MemoryPackable]
-    public sealed partial record Pause(NodeId Node) : FaultAction;
+    public sealed partial record Pause(NodeId Node) : FaultAction, IOfNode;
 
     /// <summary>Resumes a paused node, which first handles its queued messages and timers in order.</summary>
     [MemoryPackable]
-    public sealed partial record Resume(NodeId Node) : FaultAction;
+    public sealed partial record Resume(NodeId Node) : FaultAction, IOfNode;
 
     /// <summary>Flips a bit on a node's disk. The next boot detects the damage, and the node stays down until it is repaired.</summary>
     [MemoryPackable]
-    public sealed partial record BitRot(NodeId Node) : FaultAction;
+    public sealed partial record BitRot(NodeId Node) : FaultAction, IOfNode;
 
     /// <summary>Restores a node's damaged disk, as if from a mirror, so that its next boot finds the data as it was written.</summary>
     [MemoryPackable]
-    public sealed partial record Repair(NodeId Node) : FaultAction;
+    public sealed partial record Repair(NodeId Node) : FaultAction, IOfNode;
 
     /// <summary>
     /// Sets a node's clock <see cref="Offset"/> away from true time, and makes it gain a further <see cref="DriftPerSecond"/> every second.
     /// </summary>
     [MemoryPackable]
-    public sealed partial record Clock(NodeId Node, TimeSpan Offset, TimeSpan DriftPerSecond) : FaultAction;
+    public sealed partial record Clock(NodeId Node, TimeSpan Offset, TimeSpan DriftPerSecond) : FaultAction, IOfNode;
 
     /// <summary>Sets the health of an application's journal on one node. With no delay and no failure, it is healthy again.</summary>
     /// <param name="Node">Whose calls to the journal are struck.</param>
     /// <param name="Delay">How much later writes are acknowledged.</param>
     /// <param name="Fails">Whether writes and recoveries fail.</param>
     [MemoryPackable]
-    public sealed partial record Journal(NodeId Node, TimeSpan Delay = default, bool Fails = false) : FaultAction;
+    public sealed partial record Journal(NodeId Node, TimeSpan Delay = default, bool Fails = false) : FaultAction, IOfNode;
 
     /// <summary>An application's node crashes at its next write to the journal, unless a <see cref="Restart"/> comes first.</summary>
     /// <param name="Node">Which one.</param>
     /// <param name="IsStored">Whether that write is stored. It is never acknowledged.</param>
     [MemoryPackable]
-    public sealed partial record CrashAtWrite(NodeId Node, bool IsStored = false) : FaultAction;
+    public sealed partial record CrashAtWrite(NodeId Node, bool IsStored = false) : FaultAction, IOfNode;
 
     /// <summary>An application's node is asked to end, as by SIGTERM, and stays down until a <see cref="Restart"/>.</summary>
     [MemoryPackable]
-    public sealed partial record Stop(NodeId Node) : FaultAction;
+    public sealed partial record Stop(NodeId Node) : FaultAction, IOfNode;
+}
+
+/// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>
+internal interface IOfNode
+{
+    NodeId Node { get; }
 }
 
 /// <summary>What a crash did to one role's writes in progress.</summary>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Net;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
@@ -62,11 +63,11 @@ internal static class JoinCommand
         void Say(string sentence) => view.Line(sentence);
     }
 
-    private static async Task<SeedPool?> PoolOf(ParseResult parsed, Action<string> say, CancellationToken stopped)
+    private static async Task<WorkerPool?> PoolOf(ParseResult parsed, Action<string> say, CancellationToken stopped)
     {
-        var (pool, subject) = (default(SeedPool), SimulateApp.SubjectOf(parsed, SimulateApp.Subject));
+        var (pool, subject) = (default(WorkerPool), SimulateApp.SubjectOf(parsed, SimulateApp.Subject));
         return subject is var (app, nodes)
-            && await SimulateApp.TroubleOf(async () => pool = await SeedPool.Start(app, nodes, say, stopped).ConfigureAwait(false), stopped).ConfigureAwait(false) is { } trouble
+            && await SimulationTrouble.Of(async () => pool = await WorkerPool.Start(app, nodes, say, stopped).ConfigureAwait(false), stopped).ConfigureAwait(false) is { } trouble
             ? throw new CommandFailed(trouble)
             : pool;
     }

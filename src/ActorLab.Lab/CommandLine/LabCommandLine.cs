@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.Text.Json;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
@@ -31,7 +32,7 @@ public static class LabCommandLine
         ["diagram"] = _ => DiagramCommand.Build(),
         ["judge"] = _ => JudgeCommand.Build(),
         ["grade"] = GradeCommand.Build,
-        ["bench"] = known => SeedBench.AddTo(BenchCommand.Build(known, TemporaryPage.Start)),
+        ["bench"] = known => AppBench.AddTo(BenchCommand.Build(known, TemporaryPage.Start)),
         ["experiment"] = known => Experiment.ExperimentCommand.Build(known, TemporaryPage.Start, PbmIo.OfProcess),
         ["node"] = _ => NodeCommand.Build(),
     };
@@ -51,9 +52,9 @@ public static class LabCommandLine
                 return await PbmProgram.Run(PbmCommand.Addressed([.. arguments.Skip(1)])).ConfigureAwait(false);
             }
 
-            if (arguments is [SeededHostProgram.Name])
+            if (arguments is [WorkerMain.Name])
             {
-                return SeededHostProgram.Run();
+                return WorkerMain.Run();
             }
 
             parsed = Parse(arguments);

@@ -79,8 +79,7 @@ public sealed class LabContext : IAsyncDisposable
         .. Board.Current.Scenarios.Select(plan => plan.Name).Union(AlgorithmIndex.FormNames).Select(Board.BuildOrNull).OfType<Scenario>(),
     ])
     {
-        IsOfApplication = App is not null,
-        IsOfProgram = Bin is not null,
+        Host = App is not null ? FaultHosts.ApplicationProcesses : Bin is not null ? FaultHosts.ProgramProcesses : FaultHosts.RoleProcesses,
     };
 
     /// <inheritdoc cref="NodeSurvey.Ids" />

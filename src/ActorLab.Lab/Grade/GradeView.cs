@@ -23,7 +23,7 @@ internal sealed class GradeView(OutputWriter output)
             grade.Parts.Select(part => new Cell[]
             {
                 Cell.Strong(part.Name), part.Host,
-                part.Verdict == RunVerdict.NotReached ? Cell.Dim("not run") : TestView.WordOf(part.Verdict),
+                part.Verdict == RunVerdict.NotReached ? Cell.Dim("not run") : TestWords.WordOf(part.Verdict),
                 $"{part.Points}/{part.MaxPoints}", part.Summary,
             }));
         foreach (var part in grade.Parts.Where(part => part.Verdict != RunVerdict.NotReached))

@@ -107,8 +107,8 @@ internal sealed class Grader(Submission submission, TimeSpan limit)
         var folder = Directory.CreateTempSubdirectory("actorlab-grade-");
         try
         {
-            await using var host = new OwnTestLab();
-            var record = await host.Test(request, TestFolder.For(folder.FullName, request), _ => { }, late).ConfigureAwait(false);
+            await using var host = new TemporaryLabTester();
+            var record = await host.Test(request, TestFolder.For(folder.FullName, request.Name, request.Seed), _ => { }, late).ConfigureAwait(false);
             var sentence = record.Verdict switch
             {
                 RunVerdict.Holds => $"No violation in {Counted.Of(record.Operations.Succeeded, "operation")} on {record.Nodes} processes.",

@@ -88,7 +88,7 @@ internal static class GlomersCommand
         foreach (var flags in challenge.Runs)
         {
             var order = MaelstromSwitches.Read(MaelstromSwitches.AddTo(new Command("test")).Parse([.. flags.Split(' '), .. given]), view);
-            await order.Lab.Build(order.Request, view.Progress, stopped).ConfigureAwait(false);
+            await order.Lab.Build(view.Progress, stopped).ConfigureAwait(false);
             view.Tell($"Challenge {challenge.Name}, {challenge.Title}: {flags}", Tone.Strong);
             order.Lab.Warnings.ToList().ForEach(warning => view.Tell(warning));
             TestRecord record;

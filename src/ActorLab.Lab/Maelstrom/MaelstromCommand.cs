@@ -39,7 +39,7 @@ internal static class MaelstromCommand
         try
         {
             var request = order.Run(number);
-            await order.Lab.Build(request, view.Progress, stopped).ConfigureAwait(false);
+            await order.Lab.Build(view.Progress, stopped).ConfigureAwait(false);
             var record = await order.Lab.Test(request, MaelstromStore.Begin(order.Store, request.Name), view.Progress, stopped)
                 .ConfigureAwait(false);
             return record.NotKept is { } why ? throw new CommandFailed(why) : record;

@@ -12,7 +12,7 @@ namespace ActorLab.Lab;
 /// <param name="Lab">Does the runs.</param>
 /// <param name="Count">How many.</param>
 /// <param name="Store">Where they are kept.</param>
-internal sealed record MaelstromOrder(TestRequest Request, ProgramTestLab Lab, int Count, string Store)
+internal sealed record MaelstromOrder(TestRequest Request, ProgramTester Lab, int Count, string Store)
 {
     /// <summary>The words of the command line, without the seed.</summary>
     public required IReadOnlyList<string> Words { get; init; }
@@ -22,7 +22,7 @@ internal sealed record MaelstromOrder(TestRequest Request, ProgramTestLab Lab, i
     {
         Seed = Request.Seed + number,
         OtherCommand = "lab maelstrom test "
-            + string.Join(' ', Request.Program!.Around([.. Words, "--seed", $"{Request.Seed + number}"]).Select(ShellWord.Of)),
+            + string.Join(' ', Request.UserCode!.Around([.. Words, "--seed", $"{Request.Seed + number}"]).Select(ShellWord.Of)),
     };
 }
 
@@ -101,14 +101,14 @@ internal static partial class MaelstromSwitches
         var time = TimeSpan.FromSeconds(ProgramSwitches.Whole(parsed, TimeLimit, 1, MaxSeconds)!.Value);
         var request = new TestRequest(program.Options.Name, new Dictionary<string, string>(), seed, time)
         {
-            Program = program,
-            Faults = parsed.GetValue(Faults) ?? ProcessFaults.None,
+            UserCode = program,
+            Faults = parsed.GetValue(Faults) ?? FaultList.None,
             Plan = parsed.GetValue(Plan) is { } plan ? Path.GetFullPath(plan) : null,
         };
-        var lab = new ProgramTestLab(view)
+        var lab = new ProgramTester(program.Options, program.Latency, program.Build, view.Warn)
         {
             Rate = ProgramSwitches.Number(parsed, Rate, 0, 1_000_000) is var rate && rate is > 0 and < 0.001 ? 0 : rate,
-            Nemesis = (KindsOf(parsed.GetValue(Nemesis)),
+            Nemesis = (FaultList.ParseMaelstrom(parsed.GetValue(Nemesis) ?? ""),
                 TimeSpan.FromSeconds(ProgramSwitches.Number(parsed, Interval, 0.01, MaxSeconds)!.Value)),
             Warnings = [.. program.Arguments.Select(WarningOf).OfType<string>()],
             Watch = cluster => Print(cluster, parsed, view),
@@ -133,13 +133,6 @@ internal static partial class MaelstromSwitches
             + $"argument, "
             + $"as in Maelstrom. You probably mean --{SafeText.Shorten(dashed.Groups[1].Value, 60)}."
         : null;
-
-    private static Seq<string> KindsOf(string? text) =>
-        (text ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) is var kinds
-        && kinds.Except(RealTimeNemesis.KindsByTurns).FirstOrDefault() is { } unknown
-            ? throw new BadInput(
-                $"{Suggest.Unknown("nemesis", unknown, RealTimeNemesis.KindsByTurns)} --faults has the lab's other faults.")
-            : [.. kinds.Distinct()];
 
     private static Seq<NodeId> NodesOf(ParseResult parsed)
     {

@@ -55,12 +55,7 @@ internal static class FaultPalette
 
         if (lab.App is not null)
         {
-            AppFaults.Require(plan, isSimulated: false);
-        }
-
-        if (lab.Bin is not null && FaultPlayer.ScheduleOf(plan).Any(fault => fault.Action is FaultAction.Clock))
-        {
-            throw new BadInput("The fault plan sets a clock, but programs read this machine's own: leave that fault out.");
+            AppFaults.Require(plan, lab.Ids, FaultHosts.ApplicationProcesses);
         }
 
         lab.PlanCheck.Require(plan);

@@ -60,7 +60,7 @@ internal static class JournalPalette
     {
         var faults = (c.Has("nodes") ? c.Nodes("nodes") : lab.Supervisor.Names).Select(node => faultOf(new NodeId(node))).ToList();
         var what = string.Join("; ", faults.Select(FaultWords.Of));
-        var (_, missing) = await lab.Faults.Change(what, plan => faults.Aggregate(plan, FaultStriker.With), stopped).ConfigureAwait(false);
+        var (_, missing) = await lab.Faults.Change(what, plan => faults.Aggregate(plan, FaultsInForce.WithJournalFault), stopped).ConfigureAwait(false);
         c.Line(what);
         PartitionPalette.Tell(c, missing);
     }

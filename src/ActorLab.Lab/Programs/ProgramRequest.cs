@@ -10,7 +10,7 @@ namespace ActorLab.Lab;
 /// <param name="Arguments">For each of its processes.</param>
 /// <param name="Options">Its seed is set for each run.</param>
 /// <param name="Latency">Of messages between nodes.</param>
-internal sealed record ProgramRequest(string Bin, IReadOnlyList<string> Arguments, WorkloadOptions Options, Latency Latency)
+internal sealed record ProgramRequest(string Bin, IReadOnlyList<string> Arguments, WorkloadOptions Options, Latency Latency) : IUserCode
 {
     /// <summary>Those of <see cref="ProgramSwitches.OfNodes"/> that were given, but for the program and its arguments.</summary>
     public IReadOnlyList<string> Switches { get; init; } = [];

@@ -19,8 +19,7 @@ internal static class AppSwitches
     private static readonly Option<string[]> Arg =
         new("--arg") { Description = "An argument for the application; repeatable", HelpName = "TEXT" };
     private static readonly Option<IReadOnlyDictionary<string, string>> Env = Switches.Pairs("--env", "The application's environment");
-    private static readonly Option<string> Seeds =
-        Switches.Choice("--seeds", "Whose order of seed nodes the application gets", Labs, Labs, AppRequest.AsConfigured);
+    private static readonly Option<string> SeedNodes = SeedNodesSwitch();
 
     private static readonly Option<string> Journal =
         Switches.Choice("--journal", "Whose database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
@@ -32,7 +31,7 @@ internal static class AppSwitches
     public static Option<IReadOnlyDictionary<string, string>> Settings { get; } =
         Switches.Pairs("--settings", "HOCON settings that override the application's");
 
-    public static IEnumerable<Option> All => [App, Arg, Env, Seeds, Journal, RefuseConnections];
+    public static IEnumerable<Option> All => [App, Arg, Env, SeedNodes, Journal, RefuseConnections];
 
     /// <param name="parsed">The command line.</param>
     /// <param name="settings">What its <c>--settings</c> say.</param>
@@ -54,9 +53,17 @@ internal static class AppSwitches
                 Arguments = parsed.GetValue(Arg) ?? [],
                 Environment = parsed.GetRequiredValue(Env),
                 Settings = settings,
-                KeepsSeeds = parsed.GetRequiredValue(Seeds) != Labs,
+                KeepsSeeds = parsed.GetRequiredValue(SeedNodes) != Labs,
                 KeepsJournal = parsed.GetRequiredValue(Journal) != Labs,
                 RefusesConnections = parsed.GetRequiredValue(RefuseConnections),
             };
+    }
+
+    private static Option<string> SeedNodesSwitch()
+    {
+        var option = Switches.Choice(
+            "--seed-nodes", "Whose order of Akka's seed nodes the application gets", Labs, Labs, AppRequest.AsConfigured);
+        option.Aliases.Add("--seeds"); // its released name
+        return option;
     }
 }

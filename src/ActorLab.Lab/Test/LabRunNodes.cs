@@ -6,7 +6,7 @@ namespace ActorLab.Lab;
 /// <summary>The processes of a lab, with one scenario on them, as the runner sees them.</summary>
 /// <param name="lab">Whose processes.</param>
 /// <param name="first">What <see cref="Begin"/> starts.</param>
-internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProcesses(lab)
+internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : ProcessRunNodes(lab.Parts)
 {
     private readonly bool _hasRoles = !lab.Board.Build(first).Placements.IsEmpty;
 
@@ -23,7 +23,7 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
 
         if (!Lab.Board.Runs(Plan.Name))
         {
-            await ScenarioPalette.Start(Lab, Plan.Name, Plan.Parameters, fresh: true, new OutputWriter(_ => { }), stopped).ConfigureAwait(false);
+            await ScenarioPalette.Start(lab, Plan.Name, Plan.Parameters, fresh: true, new OutputWriter(_ => { }), stopped).ConfigureAwait(false);
         }
 
         Plan = Lab.Board.PlanOf(Plan.Name);
@@ -32,14 +32,14 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
     public override async Task<Seq<RunFinding>> Judge(CancellationToken stopped)
     {
         var asked = TraceRing.Now;
-        var roles = (await Lab.Statuses(stopped).ConfigureAwait(false)).SelectMany(one => one.Answer?.Roles ?? []).Where(role => role.Scenario == Plan.Name).ToList();
+        var roles = (await Lab.Survey.Statuses(stopped).ConfigureAwait(false)).SelectMany(one => one.Answer?.Roles ?? []).Where(role => role.Scenario == Plan.Name).ToList();
         if (roles.FirstOrDefault(role => role.Halted || role.Broke is not null) is { } failed)
         {
             Mishaps.Enqueue(new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{failed.Address} failed: {failed.HaltReason ?? failed.Broke}") { At = asked });
         }
 
-        await Lab.Live.Judge.CatchUp(Plan.Name).WaitAsync(stopped).ConfigureAwait(false);
-        var verdicts = Lab.Live.Judge.Find(Plan)?.Verdicts(asked, roles.Select(role => role.FeedGap).FirstOrDefault(gap => gap is not null)) ?? [];
+        await lab.Live.Judge.CatchUp(Plan.Name).WaitAsync(stopped).ConfigureAwait(false);
+        var verdicts = lab.Live.Judge.Find(Plan)?.Verdicts(asked, roles.Select(role => role.FeedGap).FirstOrDefault(gap => gap is not null)) ?? [];
         return [.. verdicts.Select(FindingOf), .. Mishaps.OrderByDescending(one => one.Verdict).Take(1)];
     }
 
@@ -48,7 +48,7 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
 
     protected override async Task<NodeFacts> Look(NodeFacts facts, CancellationToken glance)
     {
-        var leader = OrNull(Lab.Leader(Plan.Name, glance));
+        var leader = OrNull(Lab.Survey.Leader(Plan.Name, glance));
         var unheard = _hasRoles ? [] : await Task.WhenAll(facts.Running.Select(node => Unheard(node.Name, glance))).ConfigureAwait(false);
         return facts with
         {

@@ -1,7 +1,9 @@
 using System.CommandLine;
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Programs;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -20,7 +22,7 @@ internal static class TestCommand
     private static readonly Option<IReadOnlyDictionary<string, string>> Set = Switches.Pairs("--set", "Parameters, such as ranges=4");
     private static readonly Option<string> Seed = Switches.Text("--seed", "Determines the faults and the operations", "N", "1");
     private static readonly Option<string> Time = Switches.Text("--time", "How long the faults go on", "TIME", "1m");
-    private static readonly Option<string> Faults = Switches.Text("--faults", "all, none, or names with optional rates such as drop=0.05,crash=5s", "LIST", ProcessFaults.All);
+    private static readonly Option<string> Faults = Switches.Text("--faults", "all, none, or names with optional rates such as drop=0.05,crash=5s", "LIST", FaultList.All);
     private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON; random faults are added only if --faults is given", "FILE", "none");
     private static readonly Option<int> Runs = Switches.Number("--runs", "How many runs, one after the other, starting from this seed", 1, 1, 10_000);
     private static readonly Option<int?> Nodes = Switches.NumberIfGiven("--nodes", "How many nodes", 1, TestSubject.MaxNodes);
@@ -45,8 +47,7 @@ internal static class TestCommand
         var command = new Command(
             "test",
             "Run an algorithm, your application with --app, or your program in any language with --bin, on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
-            + "The faults have the names that lab simulate --help lists, except those of disks. all means all that the algorithm promises to survive. "
-            + "An application also has journal.slow, journal.fail, crash.write and stop.\n\n"
+            + $"Faults, of which all means all that the algorithm promises to survive:\n{FaultHelp.For(FaultHosts.Processes)}\n\n"
             + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, most operations had no answer, no fault struck, something could not be judged, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
@@ -72,24 +73,32 @@ internal static class TestCommand
 
         var (request, junit) = (RequestOf(parsed), parsed.Given(JUnit));
         var shrinkTime = ShrinkTimeOf(parsed.GetRequiredValue(ShrinkTime));
-        var retries = request is { App: null, Program: null } && TestSubject.Of(request).ActsOnce && !new Option[] { Time, Runs, Plan }.Any(option => parsed.IsGiven(option));
-        await using var host = request.Program is not null ? new ProgramTestLab(view)
-            : request.App is not null ? new AppTestLab(StoreOf(parsed), view)
-            : HostOf(parsed);
+        var subject = request.UserCode is null ? TestSubjects.Of(request) : null;
+        var retries = subject is { ActsOnce: true } && !new Option[] { Time, Runs, Plan }.Any(option => parsed.IsGiven(option));
+        await using var tester = request.UserCode switch
+        {
+            ProgramRequest program => new ProgramTester(program.Options, program.Latency, program.Build, view.Warn),
+            AppRequest app => new AppTester(app, AlgorithmIndex.Catalogue, StoreOf(parsed), view.Warn),
+            _ => RoleTesterOf(parsed),
+        };
         var reports = RunReports.Try(root, junit, parsed.GetRequiredValue(Json));
         using var signals = new StopSignals();
-        var job = new TestJob(host, view, root, signals.Token) { StopsAtFailure = retries };
+        var job = new TestSeries(tester, view, root, signals.Token)
+        {
+            StopsAtFailure = retries,
+            InSimulator = subject is null ? null : new SimulatedRepeat(AlgorithmIndex.Known, subject, view.Progress),
+        };
         await job.Run(retries ? request with { Time = ShortTime } : request, retries ? ShortRuns : parsed.GetRequiredValue(Runs), shrinkTime).ConfigureAwait(false);
         reports.Write(job.Reported, job.Trouble, io);
         return job.Exit;
     }
 
-    private static ITestHost HostOf(ParseResult parsed) =>
+    private static ITester RoleTesterOf(ParseResult parsed) =>
         !parsed.GetRequiredValue(Against) ? new Option[] { Data, Port }.FirstOrDefault(option => parsed.IsGiven(option)) is { } stray
             ? throw new BadInput($"{stray.Name} names a running lab: add --against.")
-            : new OwnTestLab()
+            : new TemporaryLabTester()
         : parsed.IsGiven(Nodes) ? throw new BadInput("--against uses all nodes of the running lab: leave --nodes out.")
-        : new RunningTestLab(RunningLab(parsed));
+        : new RunningLabTester(RunningLab(parsed));
 
     private static (string, string?) StoreOf(ParseResult parsed)
     {
@@ -144,8 +153,7 @@ internal static class TestCommand
         var seed = GivenSwitches.SeedOf(parsed.GetRequiredValue(Seed));
         return new TestRequest(name, parsed.GetRequiredValue(Set), seed, TimeOf(Time.Name, parsed.GetRequiredValue(Time)))
         {
-            App = app,
-            Program = program is null ? null
+            UserCode = program is null ? app
                 : program with { Options = program.Options with { Concurrency = parsed.GetValue(Clients) ?? program.Options.Concurrency } },
             Faults = parsed.Given(Faults),
             Plan = parsed.Given(Plan) is { } plan ? Path.GetFullPath(plan) : null,

@@ -63,7 +63,7 @@ internal sealed class TestDesk(LabContext lab)
 
     private async Task<TestRecord> Test(TestRequest request, string folder, CancellationToken stopped)
     {
-        var subject = TestSubject.Of(request);
+        var subject = TestSubjects.Of(request);
         if (subject.Form.Name.StartsWith(AlgorithmIndex.AsChecked, StringComparison.Ordinal) && subject.Nodes > lab.Ids.Count)
         {
             throw new BadInput($"{request.Name} needs {subject.Nodes} nodes, and that lab has {lab.Ids.Count}: leave --against out.");
@@ -104,7 +104,7 @@ internal sealed class TestDesk(LabContext lab)
 }
 
 /// <summary>The command's side of <c>lab test --against</c>.</summary>
-internal sealed class RunningTestLab(LabAddress lab) : ITestHost
+internal sealed class RunningLabTester(LabAddress lab) : ITester
 {
     private static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(30);

@@ -4,18 +4,8 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>Where the runs of <c>lab test</c> take place.</summary>
-internal interface ITestHost : IAsyncDisposable
-{
-    /// <summary>Does one run, and keeps it in the folder. If it is stopped, what has happened is judged and kept.</summary>
-    /// <exception cref="BadInput">The request makes no sense.</exception>
-    /// <exception cref="CommandFailed">The nodes did not start.</exception>
-    /// <exception cref="OperationCanceledException">It was stopped before the run began.</exception>
-    Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped);
-}
-
 /// <summary>A temporary lab. It serves the next run too, with empty disks, unless the last one left it in doubt.</summary>
-internal sealed class OwnTestLab : ITestHost
+internal sealed class TemporaryLabTester : ITester
 {
     private TemporaryLab? _lab;
 
@@ -23,7 +13,7 @@ internal sealed class OwnTestLab : ITestHost
 
     public async Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
-        var subject = TestSubject.Of(request);
+        var subject = TestSubjects.Of(request);
         if (_lab is null)
         {
             _lab = await Start(subject, request, folder, progress, stopped).ConfigureAwait(false);

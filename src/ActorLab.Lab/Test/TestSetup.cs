@@ -27,20 +27,14 @@ internal sealed record TestSetup(Func<IRunNodes, Run> On)
         }
 
         var faults = subject.PlanFor(request, scenario, ids);
-        new FaultPlanCheck(ids, "the lab", board.Build, () => [scenario]).Require(faults);
-        foreach (var (_, action) in faults.Schedule)
-        {
-            if (FaultStriker.Obstacle(action, forgets: shape.Store == "memory") is { } obstacle)
-            {
-                throw new BadInput($"The test cannot strike \"{FaultWords.Of(action)}\": {obstacle}");
-            }
-        }
+        new FaultPlanCheck(ids, "the lab", board.Build, () => [scenario]) { Host = FaultHosts.RoleProcesses }.Require(faults);
+        FaultStriker.RequirePossible(faults, forgets: shape.Store == "memory");
 
         var users = request.Clients ?? Math.Max(1, workload.Clients.Count * UsersPerClient);
         var rate = request.Rate ?? Math.Min(subject.Mutant is null ? UsualRate : MutantRate, users / workload.Think.TotalSeconds);
 
         // "All" may be none: an algorithm need not promise to survive any fault.
-        var promisesNone = request.Faults is null or ProcessFaults.All && FaultSpans.FaultsOf(faults).IsEmpty;
+        var promisesNone = request.Faults is null or FaultList.All && FaultSpans.FaultsOf(faults).IsEmpty;
         return new(nodes => new Run(nodes, workload, faults, judges)
         {
             Seed = request.Seed,

@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using ActorLab.Console;
 using ActorLab.Core;
+using static ActorLab.Lab.TestWords;
 
 namespace ActorLab.Lab;
 
 /// <summary>What <c>lab test</c> shows in the terminal.</summary>
-internal sealed class TestView(IRenderer renderer, bool isTerminal)
+internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
 {
     /// <summary>A broken invariant may list much of a state. The page has all of it.</summary>
     private const int MaxLetters = 800;
@@ -15,30 +16,6 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
 
     private readonly Stopwatch _since = new();
     private readonly OutputWriter _output = new(renderer.Show);
-
-    public static Cell WordOf(RunVerdict verdict) => verdict switch
-    {
-        RunVerdict.Holds => Cell.Good("holds"),
-        RunVerdict.Broken => Cell.Bad("broken"),
-        RunVerdict.Undecided => Cell.Warn("undecided"),
-        _ => Cell.Dim("not judged"),
-    };
-
-    public static string OperationsOf(TestRecord record) => record.Operations is var figures && figures.Succeeded == 0
-        ? $"none succeeded, {figures.Failed:N0} failed, {UnknownOf(figures)}"
-        : $"{figures.Succeeded:N0} succeeded ({figures.SucceededUnderFaults:N0} before the healing, {figures.PerSecond:#,0.#} a second), "
-          + $"{figures.Failed:N0} failed, {UnknownOf(figures)}; "
-          + $"median {figures.MedianMillis:0.#} ms, 99th percentile {figures.P99Millis:#,0.#} ms";
-
-    public static string FaultsOf(TestRecord record) => record.Faults.Count == 0 ? "none"
-        : string.Join(", ", record.Faults.CountBy(fault => fault.Kind).Select(kind => kind.Key switch
-        {
-            "crash" => Counted.Of(kind.Value, "crash", "crashes"),
-            "slow" => Counted.Of(kind.Value, "slow spell"),
-            "clock" => Counted.Of(kind.Value, "clock jump"),
-            "messages" => "message faults",
-            _ => Counted.Of(kind.Value, kind.Key),
-        })) + (record.Faults.Count(fault => !fault.DidBite) is > 0 and var idle ? $"; {idle} did nothing" : "; each had an effect");
 
     public void Progress(string text)
     {
@@ -61,7 +38,8 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         }
     }
 
-    /// <summary>One of several runs.</summary>
+    public void Warn(string text) => Tell(text);
+
     public void ShowBriefly(TestRecord record) => _output.Line(
         $"seed {record.Seed}: ", WordOf(record.Verdict),
         record.Verdict == RunVerdict.Holds
@@ -108,7 +86,6 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
         ShowKept(record);
     }
 
-    /// <summary>Where to look next.</summary>
     public void ShowKept(TestRecord record)
     {
         if (record.LastError is { } error)
@@ -152,18 +129,16 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
 
         _output.Table(
             ["test", Column.Right("runs"), "last", "failure", "report"],
-            runs.GroupBy(run => run.Command).Select(same => new Cell[]
+            runs.GroupBy(CurrentCommandOf).Select(same => new Cell[]
             {
                 same.Key[(same.Key.StartsWith("lab test ", StringComparison.Ordinal) ? "lab test " : "lab ").Length..], same.Count(), WordOf(same.Last().Verdict), TestTrend.Of([.. same]), Shown(Path.Combine(same.Last().Folder!, TestFolder.Page)),
             }));
     }
 
-    public static string Shown(string path) => Path.GetRelativePath(".", path) is var near && near.StartsWith("..", StringComparison.Ordinal) ? path : near;
-
     public void Row(string name, string text) => _output.Line(Cell.Dim(name.PadRight(12)), text);
 
-    private static string UnknownOf(OperationFigures figures) =>
-        $"{figures.Unknown:N0} unknown{(figures.Unanswered > 0 ? $" ({figures.Unanswered:N0} had no answer)" : "")}";
+    /// <summary>Runs that were kept with the earlier name of a switch belong to the same test.</summary>
+    private static string CurrentCommandOf(TestRecord run) => run.Command.Replace(" --seeds ", " --seed-nodes ", StringComparison.Ordinal);
 }
 
 /// <summary>What became of the failures of one command over its runs.</summary>

@@ -5,23 +5,6 @@ using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
-/// <summary>One line of a story. Its time is in microseconds of the run.</summary>
-internal sealed record StoryLine(long At, string Who, string What, StoryMark Mark);
-
-/// <summary>From the most telling to the least.</summary>
-internal enum StoryMark
-{
-    /// <summary>The answer that is impossible.</summary>
-    Culprit,
-
-    /// <summary>Another request or answer of a client.</summary>
-    Operation,
-    Fault,
-    Lost,
-    Message,
-    Log,
-}
-
 /// <summary>
 /// The few messages and lines of logs that led to a failure. Nobody knows why a program sends what it does, so they are picked by time and
 /// place: what the nodes did during the operations that prove the failure, and where a lost value went.

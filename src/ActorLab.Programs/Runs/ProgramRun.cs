@@ -60,7 +60,7 @@ internal sealed record ProgramResult(RunResult Result, NetCounts Net, Router Rou
 /// <summary>Starts a program's nodes, has the runner take them through a run, and ends them.</summary>
 internal static class ProgramRun
 {
-    public const string Logs = "node-logs";
+    public const string Logs = KeptLogs.Name;
     public const string Disks = "node-data";
 
     private const int MaxComplaints = 3;

@@ -4,8 +4,8 @@ using ActorLab.Core;
 namespace ActorLab.Simulation;
 
 /// <summary>
-/// Makes the schedule of a violation as small as it gets: Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
-/// Input", 2002 (ddmin), over operations, faults and messages. What is removed does not happen, and a message that is removed
+/// Makes the schedule of a violation as small as it gets, by delta debugging
+/// over operations, faults and messages. What is removed does not happen, and a message that is removed
 /// is lost. A smaller schedule counts when the same property is violated in it, no later than before.
 /// A long run is made shorter first: see the other parts of this class.
 /// </summary>
@@ -98,60 +98,16 @@ public sealed partial class Shrinker
     /// <summary>ddmin over some of the items. It ends when not one of them can go, or when the time is up.</summary>
     private void Minimise(Func<Item, bool> which)
     {
-        var parts = 1;
-        while (!IsTimeUp)
+        var attempts = DeltaDebugging.Attempts(() => _best.Items.Where(which).ToArray(), _how.Threads);
+        foreach (var attempt in attempts.TakeWhile(_ => !IsTimeUp))
         {
-            var items = _best.Items.Where(which).ToArray();
-            parts = Math.Min(parts, items.Length);
-            if (parts == 0)
-            {
-                return;
-            }
-
-            if (RemovePart(items, parts))
-            {
-                parts = Math.Max(parts - 1, 1);
-            }
-            else if (parts == items.Length)
-            {
-                return;
-            }
-            else
-            {
-                parts = Math.Min(parts * 2, items.Length);
-            }
+            attempt.Removed = Try([.. attempt.Parts.Select(Without)]);
         }
     }
 
-    /// <summary>
-    /// Leaves out each of so many parts of the items by turns, the last first, and keeps every removal after which the
-    /// property is violated still. Several are tried at once, and the first of those in order counts: the result is the same
-    /// on any number of threads.
-    /// </summary>
-    private bool RemovePart(Item[] items, int parts)
+    private Schedule Without(Item[] part)
     {
-        var hasShrunk = false;
-        for (var part = parts - 1; part >= 0 && !IsTimeUp;)
-        {
-            var found = Try([.. Enumerable.Range(0, Math.Min(_how.Threads, part + 1)).Select(i => Without(items, part - i, parts))]);
-            if (found is { } place)
-            {
-                hasShrunk = true;
-                part -= place + 1;
-            }
-            else
-            {
-                part -= Math.Min(_how.Threads, part + 1);
-            }
-        }
-
-        return hasShrunk;
-    }
-
-    private Schedule Without(Item[] items, int part, int parts)
-    {
-        var (from, to) = ((int)((long)items.Length * part / parts), (int)((long)items.Length * (part + 1) / parts));
-        var removed = items.AsSpan(from, to - from).ToArray().ToHashSet();
+        var removed = part.ToHashSet();
         return _best.With([.. _best.Items.Where(item => !removed.Contains(item))]);
     }
 

@@ -18,7 +18,7 @@ public static class FamilyRuns
             Quiet = quiet,
             MaxTurns = long.MaxValue,
             Faults = faults,
-            ClockError = FaultList.ClockErrorOf(faults),
+            ClockError = faults.ClockEvery > TimeSpan.Zero ? FaultList.UsualClockError : TimeSpan.Zero,
             Properties = HistoryJudge.Of(family, arguments) is { } judge ? properties.Add(judge.Property) : properties,
             Clients = family.Load(scenario) is { } load ? load with { Users = users, Until = time - (quiet / 4) } : null,
         };

@@ -34,7 +34,7 @@ internal static class SimulateCommand
         var command = new Command(
             "simulate",
             "Run a scenario in virtual time, from a seed, under faults. A violation is shrunk and kept; lab replay shows it again.\n\n"
-            + $"Faults, with their default rates:\n{FaultList.Help}\n\n"
+            + $"Faults, with their default rates:\n{FaultHelp.For(FaultHosts.Simulations)}\n\n"
             + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be judged, or it was interrupted before anything was found.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json,

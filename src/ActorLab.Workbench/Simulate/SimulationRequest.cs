@@ -40,12 +40,7 @@ public sealed record SimulationRequest(
 
     private SimulationOptions OptionsFor(AlgorithmSet algorithms, ScenarioFamily family, Scenario scenario, ScenarioArguments arguments)
     {
-        var faults = FaultList.Parse(Faults, scenario.Network.FifoPerLink);
-        if (faults.Messages.Reorder > 0 && scenario.Network.FifoPerLink)
-        {
-            throw new BadInput($"{Name} needs links that keep order: leave reorder out.");
-        }
-
+        var faults = FaultList.Parse(Faults, FaultHosts.SimulatedRoles).OptionsAt(FaultPace.OfSimulator, scenario);
         var options = family.OptionsFor(scenario, arguments, faults, Time, Quiet) with { Seed = Seed };
         return Plan is null ? options : options with { Script = ScriptOf(algorithms, Plan, scenario, faults) };
     }
@@ -54,7 +49,9 @@ public sealed record SimulationRequest(
     private Seq<ScriptedFault> ScriptOf(AlgorithmSet algorithms, FaultPlan plan, Scenario scenario, FaultOptions faults)
     {
         new FaultPlanCheck(scenario.Nodes, scenario.Name, name => ScenarioNamed(algorithms, name, scenario), () => [scenario])
-            .Require(plan);
+        {
+            Host = FaultHosts.SimulatedRoles,
+        }.Require(plan);
         if (scenario.Network.FifoPerLink && plan.Links.Concat(plan.Schedule.SelectMany(fault => (fault.Action as FaultAction.SetLinks)?.Rules ?? []))
                 .FirstOrDefault(rule => rule is LinkRule.Reorder && rule.IsOf(scenario.Name)) is { } reorder)
         {

@@ -38,7 +38,7 @@ public sealed class AppTestSpecs
     public async Task Without_a_description_a_cluster_that_stays_split_is_broken()
     {
         var seeds = "akka.cluster.seed-nodes=[\"akka.tcp://plain@0.0.0.0:4053\"]";
-        var run = await Test(Apps.Plain, [.. Briefly, "--nodes", "2", "--seeds", "as-configured", "--settings", seeds]);
+        var run = await Test(Apps.Plain, [.. Briefly, "--nodes", "2", "--seed-nodes", "as-configured", "--settings", seeds]);
         Assert.Equal("Whole Cluster", run.Failure);
     }
 

@@ -4,19 +4,20 @@ using ActorLab.Specs.Applications;
 
 namespace ActorLab.Specs.Seeded;
 
-/// <summary><c>lab simulate --app</c> with whole clusters.</summary>
-[Trait("Length", "Long")]
+/// <summary><c>lab simulate --app</c> with whole clusters. The bare program runs in every <c>dotnet test</c>.</summary>
 public sealed class SeededClusterSpecs : IDisposable
 {
     private readonly Workplace _here = new();
 
     /// <summary>Which seeds meet a gap of Akka's resolver depends on the build, so one or two may fail.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Twenty_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
         "(?s)runs that held +(18|19|20) of 20.*equal trace hashes in both processes +20 of 20",
         await _here.Lab(0, "bench", "seeded", "--app", Apps.Example("shop.cs"), "--runs", "20"));
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_lost_write_is_shrunk_told_and_replayed()
     {
         var output = await _here.Lab(
@@ -45,6 +46,7 @@ public sealed class SeededClusterSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task From_xunit_each_node_has_its_own_clock()
     {
         (await LabTest.Simulate<Clocks>("--faults", "stop,pause", "--runs", "3", "--threads", "1")).RequireHolds();
@@ -53,10 +55,11 @@ public sealed class SeededClusterSpecs : IDisposable
     }
 
     [Theory]
-    [InlineData("--faults", "disk", "fault of an application")]
-    [InlineData("--faults", "clock=soon", "how far a clock may be off")]
+    [InlineData("--faults", "disk", "cannot strike disk")]
+    [InlineData("--faults", "clock=soon", "is not a time")]
     [InlineData("--quiet", "1s", "does not apply to an application")]
     [InlineData("--journal", "as-configured", "reaches no real database")]
+    [Trait("Length", "Long")]
     public async Task Bad_input_gets_a_sentence(string name, string value, string sentence) =>
         Assert.Contains(sentence, await _here.Lab(2, "simulate", "--app", Apps.Plain, name, value), StringComparison.Ordinal);
 

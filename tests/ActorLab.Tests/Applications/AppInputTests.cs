@@ -2,6 +2,7 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Lab;
 using CsCheck;
 using Google.Protobuf;
 
@@ -55,7 +56,9 @@ public sealed class AppInputTests
     [Fact]
     public void A_seed_gives_one_plan_with_every_kind_of_fault()
     {
-        FaultPlan Draw(long seed) => AppNemesis.Draw("all", Nodes, seed, TimeSpan.FromMinutes(20), Patience);
+        var time = TimeSpan.FromMinutes(20);
+        var all = FaultList.Parse("all", FaultHosts.ApplicationProcesses);
+        FaultPlan Draw(long seed) => RealTimeNemesis.Draw(all, AppFaults.PaceFor(time, Patience), Nodes, seed, time);
         Assert.Equal(Draw(1), Draw(1));
         Assert.NotEqual(Draw(1), Draw(2));
         var actions = Draw(1).Schedule.Select(fault => fault.Action).ToList();
@@ -68,9 +71,9 @@ public sealed class AppInputTests
 
     [Theory]
     [InlineData("clock", "share this machine's clock")]
-    [InlineData("duplicate", "Unknown fault of an application")]
+    [InlineData("duplicate", "only delay or drop packets")]
     [InlineData("journal=often", "needs the mean time")]
     [InlineData("journal.slw", "Did you mean journal.slow")]
     public void A_fault_that_cannot_strike_is_refused(string faults, string words) => Assert.Contains(
-        words, Assert.Throws<BadInput>(() => AppNemesis.Draw(faults, Nodes, 1, Patience, Patience)).Message, StringComparison.Ordinal);
+        words, Assert.Throws<BadInput>(() => FaultList.Parse(faults, FaultHosts.ApplicationProcesses)).Message, StringComparison.Ordinal);
 }

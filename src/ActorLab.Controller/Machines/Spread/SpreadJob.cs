@@ -24,7 +24,7 @@ internal sealed record SpreadResult(SummaryPart? Runs, IReadOnlyDictionary<Instr
 
 /// <summary>Consecutive seeds of an application. It names no file and no type: a machine runs only what its own user has named.</summary>
 /// <param name="Build">Tells that application from any other.</param>
-/// <param name="Weather">What is drawn from each seed, as JSON.</param>
+/// <param name="StormOptions">What is drawn from each seed, as JSON.</param>
 /// <param name="First">The first seed.</param>
 /// <param name="Count">How many.</param>
-internal sealed record AppSeeds(string Build, string Weather, long First, int Count);
+internal sealed record AppSeeds(string Build, string StormOptions, long First, int Count);

@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Lab;
 using static ActorLab.Testing.Names;
@@ -39,7 +40,7 @@ public sealed class SilenceTests
     public void The_summaries_count_the_missing_answers()
     {
         Assert.EndsWith("2 of 5 operations had no answer.", ResultOf("+??-+", 3).Sentence);
-        Assert.Contains("2 unknown (2 had no answer)", TestView.OperationsOf(RecordOf("+??-+", 3)));
+        Assert.Contains("2 unknown (2 had no answer)", TestWords.OperationsOf(RecordOf("+??-+", 3)));
     }
 
     [Theory]
@@ -51,14 +52,14 @@ public sealed class SilenceTests
     [Fact]
     public void A_search_needs_a_fault_in_only_one_of_its_seeds()
     {
-        Assert.Null(SearchDoubt.Of([RecordOf("+++", 0), RecordOf("+++", 2)], needsFault: true));
-        Assert.Null(SearchDoubt.Of([RecordOf("+++", 0)], needsFault: false));
-        Assert.StartsWith("Faults Strike, over 2 seeds", SearchDoubt.Of([RecordOf("+++", 0), RecordOf("+++", 0)], needsFault: true));
+        Assert.Null(SearchJudge.Of([RecordOf("+++", 0), RecordOf("+++", 2)], needsFault: true));
+        Assert.Null(SearchJudge.Of([RecordOf("+++", 0)], needsFault: false));
+        Assert.StartsWith("Faults Strike, over 2 seeds", SearchJudge.Of([RecordOf("+++", 0), RecordOf("+++", 0)], needsFault: true));
     }
 
     [Fact]
     public void A_search_adds_up_the_missing_answers_of_its_seeds() => Assert.Contains(
-        "12 of 18 operations had no answer", SearchDoubt.Of([.. Enumerable.Repeat(RecordOf("+?+????+", 2), 3)], needsFault: true));
+        "12 of 18 operations had no answer", SearchJudge.Of([.. Enumerable.Repeat(RecordOf("+?+????+", 2), 3)], needsFault: true));
 
     private static TestRecord RecordOf(string history, int faultUntil) =>
         TestRecord.Of(new TestRequest("app", new Dictionary<string, string>(), 1, default), "", 1, ResultOf(history, faultUntil)) with

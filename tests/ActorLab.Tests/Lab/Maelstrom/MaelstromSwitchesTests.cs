@@ -12,7 +12,7 @@ public sealed class MaelstromSwitchesTests
     public void The_defaults_are_those_of_Maelstrom()
     {
         var order = Read("--bin x");
-        var options = order.Request.Program!.Options;
+        var options = ProgramOf(order).Options;
 
         Assert.Equal(("lin-kv", "n1 n2 n3 n4 n5", 5), (options.Name, string.Join(' ', options.Nodes), options.Concurrency));
         Assert.Equal((60, 5, 1), (order.Request.Time.TotalSeconds, order.Lab.Rate, order.Count));
@@ -24,7 +24,7 @@ public sealed class MaelstromSwitchesTests
     {
         var order = Read("-w echo --workload=broadcast --bin=x first --nodes a,b --node-count=11 --concurrency 2n --rate 0.5 --latency 7 "
             + "--latency-dist exponential --no-ssh --username me --seed 3 --nemesis kill,pause -- --help  @file");
-        var program = order.Request.Program!;
+        var program = ProgramOf(order);
 
         Assert.Equal(("broadcast", "n10", 22), (program.Options.Name, program.Options.Nodes[^1].Name, program.Options.Concurrency));
         Assert.Equal(new Latency(TimeSpan.FromMilliseconds(7), LatencyShape.Exponential), program.Latency);
@@ -37,14 +37,14 @@ public sealed class MaelstromSwitchesTests
     [InlineData("10000000", 10_000_000)]
     [InlineData("9223372036854775807", int.MaxValue)]
     public void A_key_may_take_any_number_of_writes(string given, int used) =>
-        Assert.Equal(used, Read($"--bin x --max-writes-per-key {given}").Request.Program!.Options.MaxWritesPerKey);
+        Assert.Equal(used, ProgramOf(Read($"--bin x --max-writes-per-key {given}")).Options.MaxWritesPerKey);
 
     [Fact]
     public void A_flag_with_an_en_dash_goes_to_the_nodes_with_a_warning()
     {
         var order = Read("-w echo --bin x \u2013-nemesis partition");
 
-        Assert.Equal(["\u2013-nemesis", "partition"], order.Request.Program!.Arguments);
+        Assert.Equal(["\u2013-nemesis", "partition"], ProgramOf(order).Arguments);
         Assert.Empty(order.Lab.PlanFor(order.Request).Schedule);
         Assert.Contains("You probably mean --nemesis.", Assert.Single(order.Lab.Warnings));
     }
@@ -57,7 +57,7 @@ public sealed class MaelstromSwitchesTests
     [InlineData("--bin x --rate NaN", "--rate needs a number")]
     [InlineData("--bin x --concurrency n", "--concurrency needs")]
     [InlineData("--bin x --nemesis clock", "Unknown nemesis")]
-    [InlineData("--bin x --faults clock", "the machine's own clock")]
+    [InlineData("--bin x --faults clock", "share this machine's clock")]
     [InlineData("--bin x --nodes a,../b", "cannot name a node")]
     [InlineData("--bin x -n a -n a", "named twice")]
     [InlineData("--bin x --latency", "--latency needs a value")]
@@ -72,7 +72,7 @@ public sealed class MaelstromSwitchesTests
     [Fact]
     public void The_flags_of_each_challenge_are_accepted() =>
         Assert.All(Challenge.All.SelectMany(challenge => challenge.Runs),
-            flags => Assert.Empty(Read($"{flags} --bin x").Request.Program!.Arguments));
+            flags => Assert.Empty(ProgramOf(Read($"{flags} --bin x")).Arguments));
 
     [Theory]
     [InlineData(29.9, 399L, 599L, 3)]
@@ -84,6 +84,8 @@ public sealed class MaelstromSwitchesTests
 
         Assert.Equal(met, Challenge.All.Single(one => one.Name == "3d").Check(run).Count(limit => limit.IsMet));
     }
+
+    private static ProgramRequest ProgramOf(MaelstromOrder order) => Assert.IsType<ProgramRequest>(order.Request.UserCode);
 
     private static MaelstromOrder Read(string line)
     {

@@ -68,7 +68,7 @@ public sealed class TestCommandTests
     private static HashSet<string> KindsOf(string name, string faults)
     {
         var request = new TestRequest(name, new Dictionary<string, string>(), 1, TimeSpan.FromMinutes(5)) { Faults = faults };
-        var plan = TestSubject.Of(request).PlanFor(request, new Scenario { Name = name, Placements = [] }, NodeId.Range(3).ToSet());
+        var plan = TestSubjects.Of(request).PlanFor(request, new Scenario { Name = name, Placements = [] }, NodeId.Range(3).ToSet());
         return [.. FaultSpans.FaultsOf(plan).Select(fault => fault.Action.GetType().Name)];
     }
 }

@@ -152,7 +152,7 @@ public sealed class SimulateCommandTests
     [InlineData("all,crash=1s", 0.1)]
     public void Crashes_take_one_node_unless_power_cuts_are_asked_for(string faults, double powerCuts)
     {
-        var parsed = FaultList.Parse(faults, keepsOrder: false);
+        var parsed = FaultList.Parse(faults, FaultHosts.SimulatedRoles).OptionsAt(FaultPace.OfSimulator);
         Assert.Equal(powerCuts, parsed.PowerCut);
         Assert.True(parsed.CrashEvery > TimeSpan.Zero && parsed.SendsInCrash > 0);
     }

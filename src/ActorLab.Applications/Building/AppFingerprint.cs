@@ -1,0 +1,52 @@
+using System.Reflection.Metadata;
+using System.Reflection.Metadata.Ecma335;
+using System.Reflection.PortableExecutable;
+using System.Security.Cryptography;
+using System.Text;
+using ActorLab.Agent;
+
+namespace ActorLab.Applications;
+
+/// <summary>Equal for two builds of the same code with the same switches, in whichever folder and on whichever machine.</summary>
+internal static class AppFingerprint
+{
+    private static readonly string[] Patterns = ["*.dll", "appsettings*.json"];
+
+    public static string Of(Application application)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var nodes = application.Nodes.Select(node => node with { Path = Path.GetFileName(node.Path) });
+        hash.AppendData(
+            Encoding.UTF8.GetBytes(AgentJson.Write(new { application.Name, Request = application.Request with { Apps = [] }, nodes })));
+        var files = application.Nodes.Select(node => Path.GetDirectoryName(node.Path)!).Distinct()
+            .SelectMany(folder => Patterns.SelectMany(pattern => Directory.GetFiles(folder, pattern).Order(StringComparer.Ordinal)))
+            .Concat(application.Description is { } description ? [description[..description.LastIndexOf('#')]] : []);
+        foreach (var file in files)
+        {
+            Append(hash, file);
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset())[..16];
+    }
+
+    /// <summary>Of an assembly, only the code and its strings: the rest has paths.</summary>
+    private static void Append(IncrementalHash hash, string file)
+    {
+        using var image = new PEReader(File.OpenRead(file));
+        if (!file.EndsWith(".dll", StringComparison.Ordinal) || !image.HasMetadata)
+        {
+            hash.AppendData(File.ReadAllBytes(file));
+            return;
+        }
+
+        var metadata = image.GetMetadataReader();
+        var start = metadata.GetHeapMetadataOffset(HeapIndex.UserString);
+        var length = metadata.GetHeapSize(HeapIndex.UserString);
+        hash.AppendData(image.GetMetadata().GetContent(start, length).AsSpan());
+        var bodies = metadata.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).RelativeVirtualAddress);
+        foreach (var address in bodies.Where(at => at != 0))
+        {
+            hash.AppendData(image.GetMethodBody(address).GetILContent().AsSpan());
+        }
+    }
+}

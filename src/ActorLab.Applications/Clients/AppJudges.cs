@@ -1,0 +1,111 @@
+using ActorLab.Agent;
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// The judges of an application's history: the lab's own for each workload of its description, and two for every application.
+/// </summary>
+internal static class AppJudges
+{
+    public const string WholeCluster = "Whole Cluster";
+    public const string EveryKey = "Every Key Answers";
+    public const string KeepRunning = ProcessRunNodes.KeepRunning;
+
+    public static readonly RunFinding KeptRunning = new(KeepRunning, Basis.Nodes, RunVerdict.Holds, "No process ended by itself.");
+
+    public static Seq<JudgeOfRun> Of(AppWorkload workload) =>
+    [
+        .. workload.Application.Workloads.Where(one => one.Kind != WorkloadKind.Operation)
+            .Select<WorkloadManifest, JudgeOfRun>(one => (history, stopped) => Judge(workload, one, Only(one, history), stopped)),
+        (history, _) => JudgeWhole(workload, history),
+        .. workload.Reads(isFinal: false).Any() ? [(history, _) => JudgeAnswers(workload, history)] : Seq<JudgeOfRun>.Empty,
+    ];
+
+    private static History Only(WorkloadManifest workload, History history)
+    {
+        var keys = AppWorkload.KeysOf(workload).ToHashSet();
+        return new([.. history.Operations.Where(one => keys.Contains(KeyOf(one) ?? ""))]);
+    }
+
+    private static string? KeyOf(HistoryOperation operation) =>
+        operation.Command is ObjectCommand command ? command.Key : ((PlainCall)operation.Command).Key;
+
+    private static RunFinding Judge(AppWorkload all, WorkloadManifest workload, History history, CancellationToken stopped)
+    {
+        var name = $"{workload.Kind} {workload.Name}";
+        var judge = $"{workload.Kind}".ToLowerInvariant();
+        if (workload.Kind == WorkloadKind.Check)
+        {
+            return JudgeCheck(all, workload.Name, history);
+        }
+
+        if (!history.Operations.Any(one =>
+            one is { Outcome: Outcome.Ok, Command: not (PlainCall { F: "read" or "drain" } or ObjectCommand.Read) }))
+        {
+            var reason = history.Operations.LastOrDefault(one => one.Outcome != Outcome.Ok && one.Reason != RunClients.Abandoned)?.Reason;
+            return new(name, Basis.Clients, RunVerdict.Undecided, $"No write was acknowledged, so none could be lost. {reason}".TrimEnd());
+        }
+
+        try
+        {
+            return RunFinding.Of(name, workload.Kind == WorkloadKind.Register
+                ? new LinearizabilityJudge(ValueModel.Register, typeof(ObjectCommand)).Examine(history, stopped)
+                : Examined.By(PlainJudges.Named(judge), history, workload.Kind == WorkloadKind.Bank
+                    ? new PlainOptions { Total = workload.Total }
+                    : new PlainOptions { Strict = false }));
+        }
+        catch (UnjudgeableHistory e)
+        {
+            return new(name, Basis.Clients, RunVerdict.Undecided, e.Message);
+        }
+    }
+
+    private static RunFinding JudgeCheck(AppWorkload all, string claim, History history)
+    {
+        var last = history.Operations.Where(one => ((PlainCall)one.Command).IsFinal).ToList();
+        var hasOperations = all.Application.Workloads.Any(one => one.Kind == WorkloadKind.Operation);
+        return last.Find(one => one.Reply is string) is { } wrong
+                ? new(claim, Basis.Clients, RunVerdict.Broken, $"On {wrong.Client.Node}: {wrong.Reply}") { At = wrong.CompletedAt }
+            : last.Find(one => one.Outcome != Outcome.Ok) is { } silent
+                ? new(claim, Basis.Clients, RunVerdict.Undecided, $"The check did not finish on {silent.Client.Node}. {silent.Reason}")
+            : last.Count == 0 || (hasOperations && all.OwnAcknowledged == 0)
+                ? new(claim, Basis.Clients, RunVerdict.Undecided, "No operation was acknowledged, so the check had nothing to judge.")
+            : new(claim, Basis.Clients, RunVerdict.Holds,
+                $"It held on {Counted.Of(last.Count, "node")}, "
+                    + $"over {Counted.Of(all.OwnAcknowledged, "acknowledged operation")} of your own.");
+    }
+
+    private static RunFinding JudgeWhole(AppWorkload workload, History history)
+    {
+        var last = history.Operations.LastOrDefault(one => one is { Outcome: not Outcome.Ok, Command: PlainCall { F: AppWorkload.Whole } });
+        return workload.WasWhole
+            ? new(WholeCluster, Basis.Clients, RunVerdict.Holds,
+                $"After the healing, each of {Counted.Of(workload.Application.Nodes.Count, "node")} saw all as up and reachable.")
+            : new(WholeCluster, Basis.Clients, RunVerdict.Broken, $"The cluster did not become whole after the healing: {last?.Reason}")
+            {
+                At = last?.CompletedAt,
+            };
+    }
+
+    /// <summary>What never answered has not fallen silent: the description may be wrong, which the workload's own judge says.</summary>
+    private static RunFinding JudgeAnswers(AppWorkload workload, History history)
+    {
+        if (workload.Silent.Count == 0)
+        {
+            return new(EveryKey, Basis.Clients, RunVerdict.Holds, $"All {workload.LastReads:N0} last reads were answered.");
+        }
+
+        var answered = history.Operations.Where(one => one.Outcome == Outcome.Ok).Select(KeyOf).ToHashSet();
+        var (client, key) = workload.Silent.OrderByDescending(one => answered.Contains(one.Key)).ThenBy(one => one.Key).First();
+        var last = history.Operations.Last(one => one.Client == client && KeyOf(one) == key);
+        return new(
+            EveryKey, Basis.Clients, answered.Contains(key) ? RunVerdict.Broken : RunVerdict.Undecided,
+            $"After the healing, {key} could never be read through {client.Node}. {last.Reason}")
+        {
+            At = answered.Contains(key) ? last.CompletedAt : null,
+        };
+    }
+}

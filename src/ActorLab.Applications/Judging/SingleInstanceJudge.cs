@@ -1,0 +1,169 @@
+using ActorLab.Agent;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// Judges that no entity or singleton lives in two running processes at once. It goes only by what the agents report, on one machine's
+/// clock: an actor lives until it stops or its process's last sign of life, and a gap between two signs is a pause.
+/// </summary>
+internal sealed class SingleInstanceJudge
+{
+    public const string Name = "One Instance";
+    public const string Claim = "No entity or singleton is alive on two running nodes at once.";
+
+    /// <summary>Akka reports an actor's end after it has told its watchers, who may start the next one first.</summary>
+    private const long ToleranceMicros = 500_000;
+    private const long PauseMicros = 1_500_000;
+
+    /// <summary>A stay is forgotten this long after its end, when every report that it could overlap has arrived.</summary>
+    private const long KeptMicros = 30_000_000;
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, Life> _lives = [];
+    private readonly Dictionary<string, List<Stay>> _stays = [];
+    private readonly Dictionary<string, long> _downedAt = [];
+    private readonly HashSet<string> _leftovers = [];
+    private (long At, string Sentence)? _overlap;
+    private long _starts;
+    private long _settledAt;
+
+    /// <summary>Events of one node come in order; those of different nodes need not.</summary>
+    public void Hear(string node, AgentEvent told)
+    {
+        lock (_gate)
+        {
+            var life = _lives.GetValueOrDefault(node) ?? (_lives[node] = new Life(node) { SeenAt = told.At });
+            if (life.Uid is not null && told.At - life.SeenAt > PauseMicros)
+            {
+                life.Pauses.Add((life.SeenAt, told.At));
+            }
+
+            life.SeenAt = Math.Max(life.SeenAt, told.At);
+            switch (told.Kind)
+            {
+                case AgentEventKind.Tick:
+                    life.Uid = told.Subject;
+                    break;
+                case AgentEventKind.Downed:
+                    _downedAt[told.Subject] = Math.Min(told.At, _downedAt.GetValueOrDefault(told.Subject, long.MaxValue));
+                    break;
+                case AgentEventKind.Started:
+                    (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At));
+                    _starts++;
+                    break;
+                case AgentEventKind.Stopped:
+                    // The oldest, because an actor's successor on the same node may be reported first.
+                    _stays.GetValueOrDefault(told.Subject)?.Find(stay => stay.Life == life && stay.StoppedAt is null)?.StoppedAt = told.At;
+                    break;
+                default:
+                    break; // only a sign of life
+            }
+
+            if (told.At - _settledAt > KeptMicros)
+            {
+                Settle(_settledAt = told.At);
+            }
+        }
+    }
+
+    /// <summary>The node's process has ended, and all its events were heard.</summary>
+    public void Ended(string node)
+    {
+        lock (_gate)
+        {
+            _lives.Remove(node, out var life);
+            life?.HasEnded = true;
+        }
+    }
+
+    public RunFinding Judge()
+    {
+        lock (_gate)
+        {
+            Settle(_settledAt);
+            var leftovers = _leftovers.Count == 0 ? "" : $" Not counted: {Counted.Of(_leftovers.Count, "leftover")} of a node that was "
+                + $"paused while the others marked it as down, such as {_leftovers.Min(StringComparer.Ordinal)}.";
+            return _overlap is var (at, sentence) ? new(Name, Basis.Actors, RunVerdict.Broken, sentence) { At = at }
+                : _starts == 0 ? new(Name, Basis.Actors, RunVerdict.NotReached, "No entity or singleton has started.")
+                : new(Name, Basis.Actors, RunVerdict.Holds, $"{Counted.Of(_starts, "start")} of entities and singletons, and none "
+                    + $"while another running node had the same one.{leftovers}");
+        }
+    }
+
+    private void Settle(long now)
+    {
+        foreach (var (name, stays) in _stays)
+        {
+            stays.Sort((one, other) => one.From.CompareTo(other.From));
+            for (var i = 0; i < stays.Count; i++)
+            {
+                for (var later = i + 1; later < stays.Count && stays[later].From < stays[i].To; later++)
+                {
+                    Compare(name, stays[i], stays[later]);
+                }
+            }
+
+            stays.RemoveAll(stay => (stay.StoppedAt is not null || stay.Life.HasEnded) && now - stay.To > KeptMicros);
+            if (stays.Count == 0)
+            {
+                _stays.Remove(name);
+            }
+        }
+    }
+
+    private void Compare(string name, Stay first, Stay second)
+    {
+        var from = second.From;
+        var to = Math.Min(first.To, second.To);
+        if (first.Life == second.Life)
+        {
+            return;
+        }
+
+        if (SleptThroughDowning(first.Life, from) || SleptThroughDowning(second.Life, from))
+        {
+            _leftovers.Add(name);
+        }
+        else if (to - from - first.Life.PausedBetween(from, to) - second.Life.PausedBetween(from, to) is > ToleranceMicros and var both
+            && !(_overlap?.At < from))
+        {
+            _overlap = (from, $"The {name} was alive on {first.Life.Node} and {second.Life.Node} for at least {both / 1e6:0.0} s, "
+                + "while both were running.");
+        }
+    }
+
+    /// <summary>No resolver can make such a node end in time: it goes on for a moment as if nothing had happened.</summary>
+    private bool SleptThroughDowning(Life life, long before) => _downedAt.TryGetValue(life.Uid ?? "", out var downedAt)
+        && life.Pauses.Exists(pause => pause.To >= downedAt && pause.From <= before);
+
+    /// <summary>One process of a node.</summary>
+    private sealed class Life(string node)
+    {
+        public string Node => node;
+
+        /// <summary>Of its member; null before its first tick.</summary>
+        public string? Uid { get; set; }
+
+        public long SeenAt { get; set; }
+
+        public bool HasEnded { get; set; }
+
+        public List<(long From, long To)> Pauses { get; } = [];
+
+        public long PausedBetween(long from, long to) =>
+            Pauses.Sum(pause => Math.Max(0, Math.Min(to, pause.To) - Math.Max(from, pause.From)));
+    }
+
+    private sealed class Stay(Life life, long from)
+    {
+        public Life Life => life;
+
+        public long From => from;
+
+        public long? StoppedAt { get; set; }
+
+        public long To => StoppedAt ?? life.SeenAt;
+    }
+}

@@ -1,0 +1,28 @@
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Shows a <see cref="SeedSearch"/> to the user while it runs.</summary>
+internal interface ISearchView
+{
+    void Progress(string text);
+
+    void Progress(int done, int runs, TimeSpan took);
+
+    /// <summary>Like progress, but never skipped.</summary>
+    void Remark(string text);
+
+    void Warn(string sentence);
+
+    /// <summary>Sums up all seeds, of which <paramref name="repeated"/> ran twice.</summary>
+    void ShowSum(IReadOnlyList<TestRecord> records, int runs, int repeated, TimeSpan took);
+
+    void Show(TestRecord record);
+
+    /// <inheritdoc cref="ITestView.ShowKept"/>
+    void ShowKept(TestRecord record);
+
+    void ShowShrunk(Storm whole, Storm smallest, bool isMinimal, TestRecord shrunk);
+
+    void ShowStory(TestRecord record);
+}

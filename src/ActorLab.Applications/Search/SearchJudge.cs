@@ -1,0 +1,26 @@
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// Applies the rules of <see cref="Silence"/> to all seeds of a search together. One seed may well be without a fault, or have too few
+/// operations to tell.
+/// </summary>
+internal static class SearchJudge
+{
+    /// <returns>Why runs that all held are undecided together; null if they are not, or if they had no cluster.</returns>
+    public static string? Of(IReadOnlyList<TestRecord> records, bool needsFault)
+    {
+        if (records.Count == 0 || records.Any(record => record.Verdict != RunVerdict.Holds || record.Application is null))
+        {
+            return null;
+        }
+
+        var hadFaults = records.Any(record => record.WasStruck());
+        var calm = records.Sum(record => (long)record.Operations.Calm);
+        var unanswered = records.Sum(record => (long)record.Operations.CalmUnanswered);
+        var finding = needsFault && !hadFaults ? Silence.NoFault : Silence.JudgeAnswers(calm, unanswered, hadFaults);
+        var scope = records.Count > 1 ? $", over {records.Count:N0} seeds" : "";
+        return finding is null ? null : $"{finding.Name}{scope}: {finding.Sentence}";
+    }
+}

@@ -1,0 +1,182 @@
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <content>What follows the search: confirming a failure, shrinking it, and keeping its report.</content>
+internal sealed partial class SeedSearch
+{
+    /// <summary>Confirms, shrinks and reports the worst run. A search of one seed gets a report even if it holds.</summary>
+    private async Task Explain()
+    {
+        await DoubtMovedStores().ConfigureAwait(false);
+        var worst = Records.MaxBy(record => record.Verdict);
+        if (worst is null || (worst.Verdict == RunVerdict.Holds && request.Runs > 1))
+        {
+            return;
+        }
+
+        if (worst.Verdict != RunVerdict.Broken)
+        {
+            // What escaped or does not repeat would only do so again.
+            var isJudged = worst.Verdict == RunVerdict.Holds || (worst.Judges.Count > 0 && !worst.Sentence.StartsWith(Repeatability.Name));
+            var reported = isJudged ? (await pool.Do(Reported(worst.Seed), stopped).ConfigureAwait(false)).Record : worst;
+            _records[worst.Seed] = WithLogs(reported);
+            view.Show(_records[worst.Seed]);
+            return;
+        }
+
+        // Until one is confirmed, none counts: they may all come from what earlier runs left in a process.
+        var failed = Records.Where(record => record.Verdict == RunVerdict.Broken).ToList();
+        foreach (var record in failed)
+        {
+            var why = $"It failed ({record.Sentence}), but was not confirmed in a fresh process.";
+            _records[record.Seed] = Repeatability.Undecided(record, why);
+        }
+
+        view.Remark($"seed {worst.Seed} fails; confirming it in a fresh process");
+        var confirmed = await Confirm(_failures.GetValueOrDefault(worst.Seed) ?? new(worst.ToJson()), Reported(worst.Seed))
+            .ConfigureAwait(false);
+        if (confirmed.Record.Verdict == RunVerdict.Broken)
+        {
+            foreach (var record in failed)
+            {
+                _records[record.Seed] = record;
+            }
+        }
+
+        _records[worst.Seed] = WithLogs(Kept(confirmed));
+        view.Show(_records[worst.Seed]);
+        if (confirmed is { Storm: { } storm, Record: { Verdict: RunVerdict.Broken, Folder: not null } }
+            && request.ShrinkTime > TimeSpan.Zero)
+        {
+            _records[worst.Seed] = await Shrink(_records[worst.Seed], Storm.Read(storm)).ConfigureAwait(false);
+        }
+        else
+        {
+            view.ShowStory(_records[worst.Seed]);
+        }
+
+        if (_records[worst.Seed].Folder is not null)
+        {
+            TestFolder.WriteResult(_records[worst.Seed]);
+        }
+    }
+
+    /// <summary>A test whose store was moved may fail for that alone. A schedule under which it passes shows that it does not.</summary>
+    private async Task DoubtMovedStores()
+    {
+        const int trials = 20;
+        if (Records.Count == 0 || !Records.All(record => record.Sentence.Contains(TestMethodRun.MovedStores, StringComparison.Ordinal)))
+        {
+            return;
+        }
+
+        for (var trial = 1; trial <= trials; trial++)
+        {
+            var other = await pool.Do(new SimulationJob(Records[^1].Seed + trial, request.StormOptions), stopped).ConfigureAwait(false);
+            if (other.Record.Verdict == RunVerdict.Holds)
+            {
+                return;
+            }
+        }
+
+        foreach (var record in Records)
+        {
+            var sentence = $"{record.Sentence} It fails under {trials} more schedules too: see whether it passes with dotnet test.";
+            _records[record.Seed] = record with { Verdict = RunVerdict.Undecided, Failure = null, Sentence = sentence };
+        }
+    }
+
+    /// <summary>Keeps what there is of a search that was cut short: the run that did not hold, or else the one under way.</summary>
+    private void KeepAfter(string trouble)
+    {
+        var worst = Records.Where(record => record.Verdict != RunVerdict.Holds).MaxBy(record => record.Verdict);
+        if (worst is null)
+        {
+            var seed = request.Seed + Records.TakeWhile((record, at) => record.Seed == request.Seed + at).Count();
+            _records[seed] = WithLogs(TestRecord.NotMade(pool.Application.Name, seed, request.CommandFor(seed), trouble));
+            view.ShowKept(_records[seed]);
+        }
+        else if (worst.Folder is null)
+        {
+            worst = WithLogs(worst);
+            worst = _failures.TryGetValue(worst.Seed, out var failure) ? Kept(new(worst.ToJson()) { Storm = failure.Storm }) : worst;
+            _records[worst.Seed] = worst;
+            view.Warn($"Seed {worst.Seed}: {worst.Sentence}");
+            view.ShowKept(worst);
+            view.ShowStory(worst);
+        }
+        else
+        {
+            TestFolder.WriteResult(worst);
+            view.ShowStory(worst);
+        }
+    }
+
+    private TestRecord WithLogs(TestRecord record) =>
+        record.Verdict == RunVerdict.Undecided ? pool.Logs.Keep(record, Reported(record.Seed).Folder!) : record;
+
+    private SimulationJob Reported(long seed) => new(seed, request.StormOptions)
+    {
+        Folder = TestFolder.For(request.Root, pool.Application.Name, seed),
+        Command = request.CommandFor(seed),
+        Doubt = _doubt,
+    };
+
+    /// <summary>
+    /// Runs a failure again in a fresh process, as its replay will. If the steps differ, earlier runs may have left something in the
+    /// first process. The failure then counts if two fresh processes agree.
+    /// </summary>
+    private async Task<SimulationOutcome> Confirm(SimulationOutcome found, SimulationJob job)
+    {
+        var fresh = await pool.DoFresh(job with { KeepsSteps = true }, stopped).ConfigureAwait(false);
+        var difference = Repeatability.Difference(found, fresh);
+        if (difference is not null && fresh.Record.Verdict == RunVerdict.Broken)
+        {
+            view.Remark(difference);
+            difference = Repeatability.Difference(fresh, await pool.DoFresh(job with { Folder = null }, stopped).ConfigureAwait(false));
+        }
+
+        if (difference is not null && fresh.Record.Folder is { } folder)
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+
+        return difference is null ? fresh : new(Repeatability.Undecided(
+            found.Record with { Command = job.Command }, $"A failure ({found.Record.Sentence}) was not confirmed. {difference}").ToJson());
+    }
+
+    private TestRecord Kept(SimulationOutcome outcome) => outcome.Record.Folder is null ? outcome.Record : outcome.Record with
+    {
+        Replay = StormFile.Save(outcome.Record, request.App, request.Nodes, outcome.Storm, request.StormOptions.Recovery),
+    };
+
+    private async Task<TestRecord> Shrink(TestRecord whole, Storm storm)
+    {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        over.CancelAfter(request.ShrinkTime);
+        SimulationJob JobOf(Storm trial) => new(trial.Seed, request.StormOptions) { Storm = trial.ToJson() };
+        var outcomes = new Dictionary<Storm, SimulationOutcome>(ReferenceEqualityComparer.Instance);
+        var shrinker = new StormShrinker(
+            storm, whole, async trial => (outcomes[trial] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,
+            smaller => view.Progress($"shrinking: it fails with {smaller.Size()}"));
+        var smallest = await shrinker.Shrink(over.Token).ConfigureAwait(false);
+        var folder = Path.Combine(whole.Folder!, RunShrinker.ShortFolder);
+        var file = TestWords.Shown(Path.Combine(folder, StormFile.Name));
+        var job = JobOf(smallest) with { Folder = folder, Command = $"lab replay {ShellWord.Of(file)}" };
+        if (!outcomes.TryGetValue(smallest, out var found)
+            || Kept(await Confirm(found, job).ConfigureAwait(false)) is not { Verdict: RunVerdict.Broken, Folder: not null } shrunk)
+        {
+            view.ShowStory(whole);
+            return whole;
+        }
+
+        view.ShowShrunk(storm, smallest, shrinker.IsMinimal, shrunk);
+        return whole with
+        {
+            Shorter = new(smallest.CountFaults(), folder),
+            Replay = shrunk.Replay,
+            Simulation = whole.Simulation! with { Story = shrunk.Simulation!.Story },
+        };
+    }
+}

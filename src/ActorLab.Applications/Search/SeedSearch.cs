@@ -1,0 +1,108 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorLab.Agent;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Shares work between this machine and those that have joined a lab. The unit names one piece of it, for messages.</summary>
+internal delegate Task ShareWork(SpreadWork work, string unit, SpreadWorker here, CancellationToken stopped);
+
+/// <summary>
+/// One call of <c>lab simulate --app</c>: many seeds, and then the confirmation, shrinking and report of one that failed.
+/// </summary>
+internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request, ISearchView view, CancellationToken stopped)
+{
+    private readonly SortedDictionary<long, TestRecord> _records = [];
+    private readonly ConcurrentDictionary<long, SimulationOutcome> _failures = [];
+    private readonly ConcurrentDictionary<long, TestRecord> _madeHere = [];
+    private string? _doubt;
+
+    /// <summary>The runs so far, in the order of their seeds.</summary>
+    public IReadOnlyList<TestRecord> Records => [.. _records.Values];
+
+    /// <param name="spread">Null to use only this machine.</param>
+    /// <exception cref="Console.CommandFailed">It was cut short. What there is has been shown and kept.</exception>
+    public async Task Run(ShareWork? spread)
+    {
+        var trouble = await SimulationTrouble.Of(
+            async () =>
+            {
+                await Search(spread).ConfigureAwait(false);
+                await Explain().ConfigureAwait(false);
+            },
+            stopped).ConfigureAwait(false);
+        if (trouble is not null)
+        {
+            KeepAfter(trouble);
+            throw new Console.CommandFailed(trouble);
+        }
+    }
+
+    private async Task Search(ShareWork? spread)
+    {
+        using var enough = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        var watch = Stopwatch.StartNew();
+        var stormOptions = AgentJson.Write(request.StormOptions);
+        var build = spread is null ? "" : pool.Build;
+        var work = new SpreadWork(
+            request.Runs, WorkerPool.MaxSeedsPerJob, (first, count) => new SpreadJob(App: new(build, stormOptions, request.Seed + first, count)),
+            (_, result) =>
+            {
+                var records = result.AppRuns!.Select(SimulationOutcome.RecordIn).ToList();
+                foreach (var record in records)
+                {
+                    _records[record.Seed] = record with { Command = request.CommandFor(record.Seed) };
+                    _madeHere.TryRemove(record.Seed, out var _);
+                }
+
+                view.Progress(_records.Count, request.Runs, watch.Elapsed);
+                if (!request.GoesOn && records.Exists(record => record.Verdict != RunVerdict.Holds))
+                {
+                    enough.Cancel();
+                }
+            });
+
+        // A run that is under way when another fails is finished, because its warm process is wanted for the shrinking.
+        var here = new SpreadWorker(MachineIdentity.ConsoleName, Math.Min(request.Threads, request.Runs), async (job, over) =>
+        {
+            over.ThrowIfCancellationRequested();
+            return new SpreadResult(null, null) { AppRuns = await pool.Do(job.App!, GoesOn, stopped).ConfigureAwait(false) };
+        });
+        try
+        {
+            await (spread?.Invoke(work, "run", here, enough.Token)
+                ?? new WorkSharing(work, _ => { }).Run(_ => Task.FromResult<IReadOnlyList<SpreadWorker>>([here]), enough.Token))
+                    .ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (stopped.IsCancellationRequested)
+        {
+            // The sum is shown all the same.
+        }
+
+        // The runs of a job that was interrupted count too.
+        foreach (var (seed, record) in _madeHere.Where(_ => stopped.IsCancellationRequested))
+        {
+            _records[seed] = record with { Command = request.CommandFor(seed) };
+        }
+
+        _doubt = SearchJudge.Of(Records, FaultList.AreAsked(request.StormOptions.Faults, request.StormOptions.Plan));
+        foreach (var record in _doubt is null ? [] : Records)
+        {
+            _records[record.Seed] = record with { Verdict = RunVerdict.Undecided, Sentence = _doubt! };
+        }
+
+        view.ShowSum(Records, request.Runs, pool.Repeated, watch.Elapsed);
+
+        bool GoesOn(SimulationOutcome outcome)
+        {
+            _madeHere[outcome.Record.Seed] = outcome.Record;
+            if (outcome.Record.Verdict == RunVerdict.Broken && !(_failures.Count < 10 && _failures.TryAdd(outcome.Record.Seed, outcome)))
+            {
+                File.Delete(outcome.Steps!);
+            }
+
+            return (request.GoesOn || outcome.Record.Verdict == RunVerdict.Holds) && !enough.IsCancellationRequested;
+        }
+    }
+}

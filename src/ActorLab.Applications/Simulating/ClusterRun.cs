@@ -1,0 +1,61 @@
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>One storm on the simulated nodes of an application, run and judged by the same runner as on processes.</summary>
+internal static class ClusterRun
+{
+    /// <param name="run">Its world.</param>
+    /// <param name="storm">The faults and operations.</param>
+    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
+    /// <param name="scratch">For the nodes' files.</param>
+    public static TestRecord Do(SimulatedRun run, Storm storm, TimeSpan patience, string scratch)
+    {
+        SimulatedCluster? cluster = null;
+        RunResult? result = null;
+        long? began = null;
+        var trouble = run.World.Run(async () =>
+        {
+            cluster = new SimulatedCluster(run.Application, scratch, run.Recording);
+            var nodes = new SimulatedRunNodes(cluster);
+            nodes.Began += () =>
+            {
+                began = TraceRing.Now;
+                run.SetBreakpoint(cluster.Describe);
+            };
+            await cluster.Start().ConfigureAwait(false);
+            var plan = AppRuns.Of(nodes, run.Application, cluster.Reports, storm, run.Job.StormOptions.Recovery, patience, run.Recording.Aims);
+            Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
+            result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
+            run.World.Log.Mix(result.Sentence);
+            result = result with { CutShort = result.CutShort ?? run.Job.Doubt };
+        });
+        result = trouble is null ? result! : new RunResult(began ?? long.MaxValue, new History([]), [], 0, null, [])
+        {
+            CutShort = trouble is CannotSimulate or Escaped ? trouble.Message : $"The simulation itself failed: {trouble}",
+        };
+        if (run.World.IsStuck || began is null)
+        {
+            return run.Undecided(result.Sentence) with { Folder = null };
+        }
+
+        var record = run.Measured(AppRuns.RecordOf(run.Request, run.Application, cluster!.Reports, result));
+        return record.Folder is null ? record : Keep(record, result, storm, run.Recording, began.Value);
+    }
+
+    /// <summary>Runs a judge outside the simulation, because it may use threads and real time limits.</summary>
+    private static JudgeOfRun Outside(JudgeOfRun judge) => (history, stopped) => Hooks.Outside(() => judge(history, stopped));
+
+    private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, RunRecording recording, long began)
+    {
+        var story = new RecordedStory(recording, began);
+        record = record with { Simulation = record.Simulation! with { Story = [.. story.Story(result, storm.Time)] } };
+        var picture = story.PictureOf(
+            $"{record.Name}, seed {record.Seed}", result.Failure?.At, (long)storm.Time.TotalMicroseconds,
+            node => new Address(new NodeId(node), "app"), result.History.Operations);
+        return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture));
+    }
+}

@@ -1,0 +1,98 @@
+using System.Text.Json.Nodes;
+using ActorLab.Agent;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>One simulated process of a node, as the lab sees it.</summary>
+internal sealed class SimulatedNode
+{
+    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2);
+
+    private readonly World _world = World.Current;
+    private readonly List<TaskCompletionSource<NodeAnswer>> _asked = [];
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public SimulatedNode(Guest guest, int incarnation)
+    {
+        (Guest, Incarnation) = (guest, incarnation);
+        Process.Ended += (_, _) =>
+        {
+            _asked.ToList().ForEach(asked => _world.Post(_world.Host, () => asked.TrySetException(new NodeSilent($"{Name} ended."))));
+            _ended.SetResult();
+        };
+    }
+
+    public Guest Guest { get; }
+
+    public SeededProcess Process => Guest.Process;
+
+    public string Name => Process.Name;
+
+    public int Incarnation { get; }
+
+    /// <summary>Neither dead nor paused.</summary>
+    public bool IsRunning => Process is { IsDead: false, Held: null };
+
+    /// <summary>Whether the lab has killed or stopped it, so that it stays down.</summary>
+    public bool IsOrdered { get; set; }
+
+    /// <summary>Why the cluster ends it; null unless it does.</summary>
+    public string? Cause { get; set; }
+
+    /// <summary>Whether it has been seen in a cluster.</summary>
+    public bool HasJoined { get; set; }
+
+    public string LastLine { get; set; } = "";
+
+    public Task Ended => _ended.Task;
+
+    /// <exception cref="NodeSilent">It does not answer.</exception>
+    public async Task<NodeAnswer> Ask(NodeRequest request, CancellationToken stopped)
+    {
+        if (Process.IsDead || Guest.Serve is not { } serve)
+        {
+            throw new NodeSilent($"{Name} is not running.") { NeverAsked = true };
+        }
+
+        var answer = new TaskCompletionSource<NodeAnswer>();
+        var body = request.Body is null ? "" : AgentJson.Write(request.Body);
+        _asked.Add(answer);
+        _world.Post(Process, async () =>
+        {
+            var (status, json) = await serve(request.Body is null ? "GET" : "POST", request.Path, body).ConfigureAwait(false);
+            _world.Log.Mix(status == NodeAnswer.Done && request.Body is not null ? json : "");
+            _world.Post(_world.Host, () => answer.TrySetResult(new NodeAnswer(Name, status, JsonNode.Parse(json))));
+        });
+        try
+        {
+            return await answer.Task.WaitAsync(request.Limit + Slack, stopped).ConfigureAwait(false);
+        }
+        catch (TimeoutException)
+        {
+            throw new NodeSilent($"{Name} did not answer in time.");
+        }
+        finally
+        {
+            _asked.Remove(answer);
+        }
+    }
+
+    /// <summary>Calls a route that answers at once, without a step, so also during a pause.</summary>
+    /// <returns>Null if the node is dead, or has no actor system yet.</returns>
+    public JsonNode? Peek(string method, string path, object? body = null)
+    {
+        var answer = (Status: 0, Json: "");
+        if (!Process.IsDead && Guest.Serve is { } serve)
+        {
+            _world.As(Process, () => answer = serve(method, path, AgentJson.Write(body)).Result);
+        }
+
+        return answer.Status is >= 200 and < 300 ? JsonNode.Parse(answer.Json) : null;
+    }
+
+    /// <summary>Its member's status, or null; and whether its host has started.</summary>
+    public (string? Member, bool HasStarted) Status() =>
+        Peek("GET", "status") is { } status ? ((string?)status["clusterStatus"], (bool)status["roles"]![0]!["running"]!) : (null, false);
+}

@@ -1,0 +1,61 @@
+using System.Diagnostics;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>One job in a simulated world of its own: what a <see cref="ClusterRun"/> and a <see cref="TestMethodRun"/> have in common.</summary>
+/// <param name="application">What runs.</param>
+/// <param name="job">What was asked for.</param>
+/// <param name="time">How long the faults go on.</param>
+internal sealed class SimulatedRun(Application application, SimulationJob job, TimeSpan time)
+{
+    private readonly TimeSpan _cpuAtStart = Environment.CpuUsage.TotalTime;
+
+    public Application Application => application;
+
+    public SimulationJob Job => job;
+
+    public World World { get; } = new(job.Seed);
+
+    public RunRecording Recording { get; } = new(isFull: job.Folder is not null);
+
+    public TestRequest Request { get; } = new(application.Name, new Dictionary<string, string>(), job.Seed, time)
+    {
+        OtherCommand = job.Command,
+    };
+
+    /// <summary>Adds what the run has cost so far, and the hash of its steps.</summary>
+    public TestRecord Measured(TestRecord record) => record with
+    {
+        Began = DateTimeOffset.Now,
+        Folder = job.Folder,
+        TraceHash = $"{World.Log.Hash:x16}",
+        Simulation = new(
+            World.Log.Count,
+            Math.Round(World.Now.TotalSeconds, 3),
+            Math.Round((Environment.CpuUsage.TotalTime - _cpuAtStart).TotalSeconds, 4)),
+    };
+
+    /// <summary>The record of a run that no judge has seen.</summary>
+    public TestRecord Undecided(string why) => Measured(TestRecord.NotMade(Request.Name, Request.Seed, Request.Command(), why));
+
+    /// <summary>Breaks into the debugger at the job's time, counted from now. Without a debugger, it ends the run there.</summary>
+    public void SetBreakpoint(Func<string> describe)
+    {
+        World.Breakpoint = job.Until is not { } until ? null : (World.Now + until, Reached);
+
+        void Reached()
+        {
+            if (job.WaitsForDebugger)
+            {
+                Debugger.Break();
+            }
+            else
+            {
+                World.End(new CannotSimulate(
+                    $"Stopped at {job.Until!.Value.TotalSeconds:0.###} s, after step {World.Log.Count:N0}. {describe()}".TrimEnd()));
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+using System.Text.Json;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>One run for a worker process to make.</summary>
+internal sealed record SimulationJob(long Seed, StormOptions StormOptions)
+{
+    /// <summary>The storm as JSON; null to draw it from the seed.</summary>
+    public string? Storm { get; init; }
+
+    /// <summary>Where the report goes; null for none.</summary>
+    public string? Folder { get; init; }
+
+    /// <summary>The command that runs it again, for the report.</summary>
+    public string Command { get; init; } = "";
+
+    /// <summary>Whether the steps are written down even if the run holds.</summary>
+    public bool KeepsSteps { get; init; }
+
+    /// <summary>When to stop, or to break into the debugger, counted from the start of the storm.</summary>
+    public TimeSpan? Until { get; init; }
+
+    public bool WaitsForDebugger { get; init; }
+
+    /// <summary>Why the search as a whole is undecided, for the report; null if it is not.</summary>
+    public string? Doubt { get; init; }
+
+    /// <summary>Whether garbage is collected afterwards, so that <see cref="SimulationOutcome.HeapBytes"/> is current.</summary>
+    public bool Collects { get; init; }
+}
+
+/// <summary>What came of a <see cref="SimulationJob"/>.</summary>
+/// <param name="Json">Its <see cref="TestRecord"/>.</param>
+internal sealed record SimulationOutcome(string Json)
+{
+    /// <summary>The storm as JSON; null for a run that held, and for a test of local actors.</summary>
+    public string? Storm { get; init; }
+
+    /// <summary>A file with a line for each step; null if none was written.</summary>
+    public string? Steps { get; init; }
+
+    /// <summary>The live heap of the worker, as of its last full collection.</summary>
+    public long HeapBytes { get; init; }
+
+    /// <summary>Whether the worker is stuck, and must be replaced.</summary>
+    public bool IsLast { get; init; }
+
+    [System.Text.Json.Serialization.JsonIgnore]
+    public TestRecord Record => field ??= RecordIn(Json);
+
+    public static TestRecord RecordIn(string json) =>
+        JsonSerializer.Deserialize<TestRecord>(json, JsonCalls.Options) ?? throw new JsonException();
+}

@@ -1,0 +1,24 @@
+using System.Text.Json;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>All that happens to an application in one run. Any part can be taken out, and the rest still makes sense.</summary>
+/// <param name="Seed">In a simulation, it decides the order of steps, the latencies and the random numbers.</param>
+/// <param name="Time">When all faults are healed.</param>
+/// <param name="Plan">The faults that strike at a time.</param>
+/// <param name="Aims">The faults that wait for a moment.</param>
+/// <param name="Operations">What the clients ask until the healing.</param>
+internal sealed record Storm(long Seed, TimeSpan Time, FaultPlan Plan, Seq<AimedFault> Aims, Seq<ScheduledOperation> Operations)
+{
+    /// <exception cref="JsonException">The JSON is not a storm.</exception>
+    public static Storm Read(string json) => JsonSerializer.Deserialize<Storm>(json, FaultJson.Options) ?? throw new JsonException();
+
+    public int CountFaults() => FaultSpans.FaultsOf(Plan).Count + Aims.Count;
+
+    /// <summary>Such as "2 faults and 5 operations".</summary>
+    public string Size() => $"{Counted.Of(CountFaults(), "fault")} and {Counted.Of(Operations.Count, "operation")}";
+
+    public string ToJson() => JsonSerializer.Serialize(this, FaultJson.Options);
+}

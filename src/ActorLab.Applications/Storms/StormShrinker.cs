@@ -1,0 +1,82 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Takes faults and operations out of a storm for as long as the same judge finds it broken.</summary>
+/// <param name="storm">The one that failed.</param>
+/// <param name="failed">Its record.</param>
+/// <param name="run">Simulates a storm.</param>
+/// <param name="progress">Told of each smaller one.</param>
+internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, Task<TestRecord>> run, Action<Storm> progress)
+{
+    /// <summary>Any change gives another order of steps, which may miss the mistake by chance. So other seeds get a try.</summary>
+    private const int SeedsPerTrial = 3;
+
+    private static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
+
+    private Storm _smallest = storm;
+    private TestRecord _record = failed;
+
+    /// <summary>Whether no single fault or operation could be taken out, in the time there was.</summary>
+    public bool IsMinimal { get; private set; }
+
+    /// <param name="over">No trial begins after it.</param>
+    public async Task<Storm> Shrink(CancellationToken over)
+    {
+        foreach (var seeds in new[] { 1, SeedsPerTrial })
+        {
+            for (var before = default(Storm); !ReferenceEquals(before, _smallest) && !over.IsCancellationRequested;)
+            {
+                before = _smallest;
+                await Shorten(seeds).ConfigureAwait(false);
+                var plan = _smallest.Plan;
+                List<object> faults = [.. FaultSpans.FaultsOf(plan), .. _smallest.Aims];
+                await PlanShrinker.Fewest(faults, kept => Fails(seeds, _smallest with
+                {
+                    Plan = FaultSpans.Keeping(plan, [.. kept.OfType<ScriptedFault>()]),
+                    Aims = [.. kept.OfType<AimedFault>()],
+                }), over).ConfigureAwait(false);
+                await PlanShrinker.Fewest([.. _smallest.Operations], kept => Fails(seeds, _smallest with { Operations = [.. kept] }), over)
+                    .ConfigureAwait(false);
+            }
+        }
+
+        IsMinimal = !over.IsCancellationRequested;
+        return _smallest;
+    }
+
+    /// <summary>Ends the storm soon after the failure, or else after the last thing that it does. Shorter runs are faster, too.</summary>
+    private async Task Shorten(int seeds)
+    {
+        var last = _smallest.Aims.IsEmpty
+            ? _smallest.Plan.Schedule.Select(fault => fault.At).Concat(_smallest.Operations.Select(one => one.At)).DefaultIfEmpty().Max()
+            : _smallest.Time;
+        var failedAt = TimeSpan.FromSeconds(Math.Ceiling(_record.FailedAtSeconds ?? _smallest.Time.TotalSeconds));
+        var end = TimeSpan.FromSeconds(Math.Ceiling(Math.Min(last.TotalSeconds, failedAt.TotalSeconds))) + Margin;
+        if (end < _smallest.Time)
+        {
+            await Fails(seeds, _smallest with
+            {
+                Time = end,
+                Plan = _smallest.Plan with { Schedule = [.. _smallest.Plan.Schedule.Where(fault => fault.At <= end)] },
+                Operations = [.. _smallest.Operations.Where(one => one.At <= end)],
+            }).ConfigureAwait(false);
+        }
+    }
+
+    private async Task<bool> Fails(int seeds, Storm trial)
+    {
+        foreach (var again in Enumerable.Range(0, seeds).Select(more => trial with { Seed = trial.Seed + more }))
+        {
+            if (await run(again).ConfigureAwait(false) is { Verdict: RunVerdict.Broken } record && record.Failure == _record.Failure)
+            {
+                (_smallest, _record) = (again, record);
+                progress(again);
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

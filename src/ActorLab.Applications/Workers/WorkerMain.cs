@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>The first line that a worker reads.</summary>
+/// <param name="Application">What it runs.</param>
+/// <param name="Scratch">A folder for its files, which the lab removes.</param>
+internal sealed record WorkerSetup(Application Application, string Scratch);
+
+/// <summary>The entry point of a worker process. It reads a job from each line of its input, and answers with a line.</summary>
+internal static class WorkerMain
+{
+    public const string Name = "simulation-worker";
+
+    /// <summary>The prefixes of the worker's own lines. The application writes to the same output.</summary>
+    public const string Outcome = "\u001eoutcome ", Refusal = "\u001erefusal ", Remark = "\u001eremark ";
+
+    /// <summary>Sent instead of a job: save the logs of the run that is under way, and end.</summary>
+    public const string Quit = "quit";
+
+    public static int Run()
+    {
+        using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
+        JobRunner? runs = null;
+        using var lines = Input(quitting: () => runs?.LeaveLogs());
+        using var ctrlC = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true); // the lab gets it too
+        try
+        {
+            Terminal.Install();
+            Hooks.Install();
+            AppContext.SetSwitch("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", true); // it compiles anew for each host
+            World.Remark = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
+            runs = new JobRunner(AgentJson.Read<WorkerSetup>(lines.Take()));
+            runs.WarmUp();
+            while (true)
+            {
+                var job = AgentJson.Read<SimulationJob>(lines.Take());
+                if (job.WaitsForDebugger)
+                {
+                    output.WriteLine($"\n{Remark}waiting for a debugger: attach one to process {Environment.ProcessId}");
+                    SpinWait.SpinUntil(() => Debugger.IsAttached);
+                }
+
+                output.WriteLine($"\n{Outcome}{AgentJson.Write(runs.Do(job))}");
+            }
+        }
+        catch (Exception e) when (e is CannotSimulate or Escaped or BadInput)
+        {
+            runs?.LeaveLogs();
+            output.WriteLine(
+                $"\n{Refusal}{(e is BadInput ? ExitCode.BadInput : JudgeCommand.Undecided)} {e.Message.ReplaceLineEndings(" ")}");
+            return ExitCode.Failed;
+        }
+    }
+
+    /// <summary>Reads the input on a thread of its own. The input closes when the lab ends, and then this process ends too.</summary>
+    private static BlockingCollection<string> Input(Action quitting)
+    {
+        var lines = new BlockingCollection<string>();
+        new Thread(() =>
+        {
+            using var input = new StreamReader(System.Console.OpenStandardInput());
+            while (input.ReadLine() is { } line)
+            {
+                if (line == $"\"{Quit}\"")
+                {
+                    quitting();
+                    break;
+                }
+
+                lines.Add(line);
+            }
+
+            Process.GetCurrentProcess().Kill();
+        })
+        { IsBackground = true }.Start();
+        return lines;
+    }
+}

@@ -1,0 +1,172 @@
+using System.Collections.Concurrent;
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>The worker processes of one application on this machine. There is one for each job that is under way.</summary>
+internal sealed class WorkerPool : IDisposable
+{
+    public const int MaxSeedsPerJob = 500;
+
+    /// <summary>The first seed that a pool gets runs twice, and then one in this many.</summary>
+    private const int TwiceEvery = 40;
+
+    private readonly ConcurrentQueue<WorkerProcess> _idle = new();
+    private readonly ConcurrentDictionary<string, bool> _remarked = [];
+    private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("actorlab-seeded-");
+    private readonly string _dotnet;
+    private readonly Action<string> _remark;
+    private int _seeds;
+    private int _repeated;
+    private volatile bool _isDisposed;
+
+    private WorkerPool(Application application, string dotnet, Action<string> remark) =>
+        (Application, _dotnet, _remark) = (application, dotnet, remark);
+
+    public Application Application { get; }
+
+    public WorkerLogs Logs => new(_scratch.FullName);
+
+    /// <summary>How many seeds ran twice here, to the same hash.</summary>
+    public int Repeated => _repeated;
+
+    /// <summary>See <see cref="AppSeeds.Build"/>.</summary>
+    public string Build => field ??= AppFingerprint.Of(Application);
+
+    /// <summary>Builds the application, and meanwhile makes the private runtime if there is none.</summary>
+    /// <exception cref="BadInput">The application does not build.</exception>
+    /// <exception cref="CannotSimulate">The private runtime cannot be made.</exception>
+    public static async Task<WorkerPool> Start(AppRequest request, int? nodes, Action<string> remark, CancellationToken stopped)
+    {
+        if (request.KeepsJournal)
+        {
+            throw new BadInput("A simulation reaches no real database: leave --journal out.");
+        }
+
+        var dotnet = Task.Run(
+            () => PrivateRuntime.Require(RuntimeCache.Usual, folder => remark($"making a private copy of .NET, once, in {folder}")),
+            CancellationToken.None);
+        try
+        {
+            var application = await Application.Of(request, nodes, remark, stopped).ConfigureAwait(false);
+            AppRuns.RequireClients(application);
+            if (application.Nodes.Max(program => RuntimeSettings.Of(program.Path).Major) is var major && major > Environment.Version.Major)
+            {
+                throw new CannotSimulate($"{application.Name} is built for .NET {major}, and the simulation runs on the lab's "
+                    + $".NET {Environment.Version.Major}: build it for that one, or use lab test --app.");
+            }
+
+            return new WorkerPool(application, await dotnet.ConfigureAwait(false), remark);
+        }
+        finally
+        {
+            await ((Task)dotnet).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // or half a copy would stay
+        }
+    }
+
+    /// <summary>Runs a job in a worker that may have made other runs.</summary>
+    /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
+    public Task<SimulationOutcome> Do(SimulationJob job, CancellationToken stopped) =>
+        Do(_idle.TryDequeue(out var idle) ? idle : Fresh(), job, stopped);
+
+    /// <summary>Runs a job in a worker that has made no other run.</summary>
+    /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
+    public Task<SimulationOutcome> DoFresh(SimulationJob job, CancellationToken stopped) => Do(Fresh(job.WaitsForDebugger), job, stopped);
+
+    /// <summary>Runs seeds in order. One that does not repeat is undecided.</summary>
+    /// <param name="seeds">The range of seeds, and the options of their storms.</param>
+    /// <param name="goesOn">Told each outcome; false ends the job there.</param>
+    /// <param name="stopped">Ends the run that is under way, with its process.</param>
+    public async Task<IReadOnlyList<string>> Do(AppSeeds seeds, Func<SimulationOutcome, bool> goesOn, CancellationToken stopped)
+    {
+        var stormOptions = AgentJson.Read<StormOptions>(seeds.StormOptions);
+        var records = new List<string>();
+        for (var (seed, more) = (seeds.First, true); more && records.Count < Math.Min(seeds.Count, MaxSeedsPerJob); seed++)
+        {
+            var job = new SimulationJob(seed, stormOptions) { KeepsSteps = Interlocked.Increment(ref _seeds) % TwiceEvery == 1 };
+            var outcome = await Do(job, stopped).ConfigureAwait(false);
+            if (job.KeepsSteps && outcome.Record.Verdict == RunVerdict.Holds)
+            {
+                var again = await Do(job, stopped).ConfigureAwait(false);
+                var difference = Repeatability.Difference(outcome, again);
+                File.Delete(outcome.Steps!);
+                File.Delete(again.Steps ?? outcome.Steps!);
+                if (difference is null)
+                {
+                    Logs.Forget(seed);
+                    Interlocked.Increment(ref _repeated);
+                }
+                else
+                {
+                    outcome = new SimulationOutcome(Repeatability.Undecided(outcome.Record, difference).ToJson());
+                }
+            }
+
+            records.Add(outcome.Json);
+            more = goesOn(outcome);
+        }
+
+        return records;
+    }
+
+    /// <summary>Runs seeds for the lab that this machine has joined.</summary>
+    /// <exception cref="CommandFailed">It is for another application, or this one does not run.</exception>
+    public async Task<IReadOnlyList<string>> DoForLab(AppSeeds seeds, CancellationToken stopped)
+    {
+        try
+        {
+            return seeds.Build == Build
+                ? await Do(seeds, _ => true, stopped).ConfigureAwait(false)
+                : throw new CommandFailed($"It has another build of {Application.Name}, or other switches: start lab join with the same.");
+        }
+        catch (Exception e) when (e is CannotSimulate or System.Text.Json.JsonException)
+        {
+            throw new CommandFailed(e.Message);
+        }
+    }
+
+    /// <summary>Starts a worker outside the pool. The caller disposes of it.</summary>
+    public WorkerProcess Fresh(bool isDebugged = false, int processors = 1) =>
+        new(_dotnet, new WorkerSetup(Application, _scratch.FullName), RemarkOnce, isDebugged, processors);
+
+    public void Dispose()
+    {
+        _isDisposed = true;
+        while (_idle.TryDequeue(out var worker))
+        {
+            worker.Dispose();
+        }
+
+        _scratch.Delete(recursive: true);
+    }
+
+    private void RemarkOnce(string text)
+    {
+        if (_remarked.TryAdd(text, true))
+        {
+            _remark(text);
+        }
+    }
+
+    private async Task<SimulationOutcome> Do(WorkerProcess worker, SimulationJob job, CancellationToken stopped)
+    {
+        try
+        {
+            return await worker.Do(job, stopped).ConfigureAwait(false);
+        }
+        finally
+        {
+            if (worker.IsSpent || _isDisposed)
+            {
+                worker.Dispose();
+            }
+            else
+            {
+                _idle.Enqueue(worker);
+            }
+        }
+    }
+}

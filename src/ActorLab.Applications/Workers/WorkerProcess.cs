@@ -1,0 +1,137 @@
+using System.Diagnostics;
+using System.Threading.Channels;
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>The lab's end of a worker: a child process that runs simulations on the private runtime, one job at a time.</summary>
+internal sealed class WorkerProcess : IDisposable
+{
+    /// <summary>A process whose application keeps more than this in static fields is replaced.</summary>
+    private const long MaxHeapBytes = 600 << 20;
+
+    /// <summary>An outcome is one line, with all operations of its storm.</summary>
+    private const int MaxLineBytes = 32 << 20;
+
+    private static readonly (string Name, string Value)[] Variables =
+    [
+        ("TZ", "UTC"), ("DOTNET_gcServer", "0"), ("DOTNET_TC_DelaySingleProcMultiplier", "1"),
+        ("DOTNET_SYSTEM_GLOBALIZATION_PREDEFINED_CULTURES_ONLY", "0"),
+
+        // Watching files would start a thread.
+        ("DOTNET_USE_POLLING_FILE_WATCHER", "1"), ("DOTNET_hostBuilder__reloadConfigOnChange", "false"),
+    ];
+
+    private readonly Process _process;
+    private readonly Channel<string> _lines = Channel.CreateUnbounded<string>();
+    private readonly Task<List<string>> _errors;
+    private readonly Action<string> _remark;
+
+    /// <param name="dotnet">See <see cref="PrivateRuntime.Require"/>.</param>
+    /// <param name="setup">What it runs.</param>
+    /// <param name="remark">Told what the user must know at once.</param>
+    /// <param name="isDebugged">Whether a debugger may attach.</param>
+    /// <param name="processors">How many processors it sees. The number is fixed, so that a seed is the same on every machine.</param>
+    public WorkerProcess(string dotnet, WorkerSetup setup, Action<string> remark, bool isDebugged, int processors)
+    {
+        var start = new ProcessStartInfo(dotnet, [.. OwnProgram.HostArguments(), WorkerMain.Name])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            StandardInputEncoding = new System.Text.UTF8Encoding(),
+            StandardOutputEncoding = System.Text.Encoding.UTF8,
+        };
+        foreach (var (name, value) in Variables)
+        {
+            start.Environment[name] = value;
+        }
+
+        start.Environment["DOTNET_PROCESSOR_COUNT"] = $"{processors}";
+        start.Environment.TryAdd("DOTNET_EnableDiagnostics", isDebugged ? "1" : "0");
+        start.Environment.TryAdd("DOTNET_GCgen0size", "2000000");
+        start.Environment.TryAdd("DOTNET_TieredPGO", "0");
+        _remark = remark;
+        _process = ChildProcesses.Start(start);
+        _errors = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
+        _ = ChildOutput.Follow(_process.StandardOutput, Hear, MaxLineBytes)
+            .ContinueWith(_ => _lines.Writer.Complete(), TaskScheduler.Default);
+        Send(setup);
+    }
+
+    /// <summary>Whether it must not get another job.</summary>
+    public bool IsSpent { get; private set; }
+
+    /// <exception cref="CannotSimulate">The application does not start, or the process died.</exception>
+    /// <exception cref="BadInput">The job makes no sense.</exception>
+    public async Task<SimulationOutcome> Do(SimulationJob job, CancellationToken stopped)
+    {
+        IsSpent = true;
+        Send(job);
+        await foreach (var line in _lines.Reader.ReadAllAsync(stopped).ConfigureAwait(false))
+        {
+            if (After(WorkerMain.Outcome, line) is { } json)
+            {
+                var outcome = AgentJson.Read<SimulationOutcome>(json);
+                IsSpent = outcome.IsLast || outcome.HeapBytes > MaxHeapBytes;
+                return outcome;
+            }
+
+            if (After(WorkerMain.Refusal, line) is { } refusal)
+            {
+                throw refusal[0] - '0' == ExitCode.BadInput ? new BadInput(refusal[2..]) : new CannotSimulate(refusal[2..]);
+            }
+
+            if (After(WorkerMain.Remark, line) is { } remark)
+            {
+                _remark(remark);
+            }
+        }
+
+        // Ctrl-C reaches the child too, and maybe first.
+        await Task.Delay(200, stopped).ConfigureAwait(false);
+        var errors = (await _errors.ConfigureAwait(false)).Select(line => line.Trim()).ToArray();
+        throw new CannotSimulate($"The simulation's process died in the run of seed {job.Seed}"
+            + (errors.Length == 0 ? "." : $": {SafeText.Shorten(string.Join(' ', errors.Take(4)), 600)}"));
+    }
+
+    public void Dispose()
+    {
+        if (IsSpent)
+        {
+            Send(WorkerMain.Quit);
+            _process.WaitForExit(TimeSpan.FromSeconds(2));
+        }
+
+        ChildProcesses.End(_process);
+        _process.WaitForExit(TimeSpan.FromSeconds(5));
+        _process.Dispose();
+    }
+
+    private static string? After(string mark, string line) => line.StartsWith(mark, StringComparison.Ordinal) ? line[mark.Length..] : null;
+
+    /// <summary>Keeps the worker's own lines, and drops what the application prints.</summary>
+    private void Hear(string line)
+    {
+        if (line[0] == WorkerMain.Outcome[0])
+        {
+            _lines.Writer.TryWrite(line);
+        }
+    }
+
+    private void Send(object message)
+    {
+        try
+        {
+            _process.StandardInput.WriteLine(AgentJson.Write(message));
+        }
+        catch (IOException)
+        {
+            // It has ended, and its output says why.
+        }
+    }
+}

@@ -1,0 +1,41 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>How an action changes the rules for links and journals that nodes obey, on real processes and on simulated ones.</summary>
+internal static class FaultsInForce
+{
+    public const string LoseId = "plan.lose";
+    public const string DuplicateId = "plan.duplicate";
+
+    public static string SlowId(NodeId node) => $"plan.slow.{node}";
+
+    /// <summary>The one link rule that an action sets; its rule is null if the action ends it. Null for other kinds of action.</summary>
+    public static (string Id, LinkRule? Rule)? RuleOf(FaultAction action) => action switch
+    {
+        FaultAction.Lose { Probability: var share } => (LoseId, share > 0 ? new LinkRule.Drop { Probability = share } : null),
+        FaultAction.Duplicate { Probability: var share } =>
+            (DuplicateId, share > 0 ? new LinkRule.Duplicate { Probability = share } : null),
+        FaultAction.Slow slow =>
+            (SlowId(slow.Node), slow.By.Most > 0 ? LinkRule.Between(slow.By) with { From = slow.Node, BothWays = true } : null),
+        _ => null,
+    };
+
+    /// <summary>Replaces the rule with this id, or removes it.</summary>
+    public static FaultPlan WithRule(this FaultPlan plan, string id, LinkRule? rule) =>
+        plan with { Links = [.. plan.Links.Where(one => one.Id != id), .. rule is null ? [] : Seq.Of(rule with { Id = id })] };
+
+    /// <summary>A fault of a node's journal replaces the last one of its kind.</summary>
+    public static FaultPlan WithJournalFault(this FaultPlan plan, FaultAction fault) => plan with
+    {
+        OfJournals =
+        [
+            .. plan.OfJournals.Where(one => one.GetType() != fault.GetType() || ((IOfNode)one).Node != ((IOfNode)fault).Node),
+            .. fault is FaultAction.Journal { Delay.Ticks: 0, Fails: false } ? [] : Seq.Of(fault),
+        ],
+    };
+
+    /// <summary>Takes back the crash that waits for a node's next write.</summary>
+    public static FaultPlan WithoutCrashAtWrite(this FaultPlan plan, NodeId node) =>
+        plan with { OfJournals = [.. plan.OfJournals.Where(one => (one as FaultAction.CrashAtWrite)?.Node != node)] };
+}

@@ -1,0 +1,67 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Takes faults out of a plan for as long as a run still fails. Real processes do not repeat themselves, so an attempt that
+/// passes proves nothing, and the result is short but need not be minimal.
+/// </summary>
+internal static class PlanShrinker
+{
+    /// <summary>Before the first fault, and after the moment of the failure.</summary>
+    private static readonly TimeSpan Margin = TimeSpan.FromSeconds(3);
+
+    /// <param name="Plan">The faults.</param>
+    /// <param name="Time">How long they go on.</param>
+    public sealed record Trial(FaultPlan Plan, TimeSpan Time)
+    {
+        public int Count => FaultSpans.FaultsOf(Plan).Count;
+    }
+
+    /// <param name="failed">What failed.</param>
+    /// <param name="failedAt">When; null if that is not known.</param>
+    /// <param name="fails">Whether a run fails in the same way.</param>
+    /// <param name="stopped">No attempt begins after it.</param>
+    /// <returns>The last trial that failed again; null if none did.</returns>
+    public static async Task<Trial?> Find(Trial failed, TimeSpan? failedAt, Func<Trial, Task<bool>> fails, CancellationToken stopped)
+    {
+        var end = failedAt is { } at && at + Margin < failed.Time ? at + Margin : failed.Time;
+        var faults = FaultSpans.FaultsOf(failed.Plan).Where(fault => fault.At <= (failedAt ?? end)).ToList();
+        var fewest = await Fewest(faults, kept => fails(TrialOf(failed.Plan, kept, end)), stopped).ConfigureAwait(false);
+        return fewest.Count < faults.Count ? TrialOf(failed.Plan, fewest, end) : null;
+    }
+
+    /// <summary>Runs <see cref="DeltaDebugging"/> with one slow trial at a time.</summary>
+    /// <returns>The last list that failed.</returns>
+    public static async Task<List<T>> Fewest<T>(List<T> items, Func<List<T>, Task<bool>> fails, CancellationToken stopped)
+    {
+        // The cause of a failure is seldom long before it, so the earliest items are the first to be left out.
+        var attempts = DeltaDebugging.Attempts(() => Enumerable.Reverse(items).ToArray());
+        var hasTriedNone = false;
+        foreach (var attempt in attempts.TakeWhile(_ => !stopped.IsCancellationRequested))
+        {
+            var kept = items.Except(attempt.Parts[0]).ToList();
+            if (kept.Count == 0 && hasTriedNone)
+            {
+                continue;
+            }
+
+            hasTriedNone |= kept.Count == 0;
+            if (await fails(kept).ConfigureAwait(false))
+            {
+                items = kept;
+                attempt.Removed = 0;
+            }
+        }
+
+        return items;
+    }
+
+    /// <summary>Without the idle time before the first fault that is kept.</summary>
+    private static Trial TrialOf(FaultPlan plan, List<ScriptedFault> kept, TimeSpan end)
+    {
+        var schedule = FaultSpans.Keeping(plan, kept).Schedule.Where(fault => fault.At <= end).ToList();
+        var idle = schedule.FirstOrDefault(fault => fault.At > TimeSpan.Zero) is { } first && first.At > Margin ? first.At - Margin : TimeSpan.Zero;
+        return new Trial(FaultPlan.None with { Schedule = [.. schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At - idle } : fault)] }, end - idle);
+    }
+}

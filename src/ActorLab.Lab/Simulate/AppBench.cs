@@ -1,0 +1,95 @@
+using System.CommandLine;
+using System.Diagnostics;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>lab bench seeded</c>: the same seeds in one process, and backwards in another that sees four processors.</summary>
+internal static class AppBench
+{
+    private static readonly Option<int> Runs = Switches.Number("--runs", "How many seeds", 200, 4, 1_000_000);
+
+    public static Command AddTo(Command bench)
+    {
+        var command = new Command("seeded", "Speed, memory and repeatability of lab simulate --app. Exit code 1 if a seed differs.");
+        command.Options.Add(Runs);
+        SimulateApp.Subject.ToList().ForEach(command.Options.Add);
+        command.SetAction(Run);
+        bench.Subcommands.Add(command);
+        return bench;
+    }
+
+    private static async Task<int> Run(ParseResult parsed)
+    {
+        var (app, nodes) = SimulateApp.SubjectOf(parsed, [])
+            ?? throw new BadInput("lab bench seeded needs an application: add --app PATH.");
+        var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
+        var runs = parsed.GetRequiredValue(Runs);
+        var differing = new List<long>();
+        using var signals = new StopSignals();
+        var trouble = await SimulationTrouble.Of(Measure, signals.Token).ConfigureAwait(false);
+        return trouble is not null ? throw new CommandFailed(trouble)
+            : differing.Count > 0 ? throw new CommandFailed($"These seeds did not repeat: {string.Join(", ", differing.Take(20))}.")
+            : ExitCode.Success;
+
+        async Task Measure()
+        {
+            using var pool = await WorkerPool.Start(app, nodes, text => renderer.Show(new Output.Progress(text)), signals.Token)
+                .ConfigureAwait(false);
+            var seeds = Enumerable.Range(1, runs).ToList();
+            var passes = await Task.WhenAll(
+                Pass.Of(pool, 1, seeds, signals.Token), Pass.Of(pool, 4, [.. seeds.AsEnumerable().Reverse()], signals.Token))
+                .ConfigureAwait(false);
+            differing.AddRange(passes[0].Records.Where((one, place) => one.TraceHash != passes[1].Records[^(place + 1)].TraceHash)
+                .Select(one => one.Seed));
+            Show(new OutputWriter(renderer.Show), passes[0], runs - differing.Count);
+        }
+    }
+
+    private static void Show(OutputWriter output, Pass pass, int equal)
+    {
+        var records = pass.Records;
+        var half = pass.Records.Count / 2;
+        string Both(Func<List<SimulationRecord>, double> figure, string format) => string.Join(", ", new[] { 0, half }.Select(skipped =>
+            figure([.. records.Skip(skipped).Select(record => record.Simulation!)]).ToString(format, null)));
+        output.Table(
+            [records[0].Name, "all runs, the second half"],
+            new (string Name, string Value)[]
+            {
+                ("virtual seconds a processor second",
+                    Both(all => all.Sum(one => one.VirtualSeconds) / all.Sum(one => one.CpuSeconds), "N0")),
+                ("runs a processor second", Both(all => all.Count / all.Sum(one => one.CpuSeconds), "N1")),
+                ("steps a run", Both(all => all.Average(one => one.Steps), "N0")),
+                ("virtual seconds a run", Both(all => all.Average(one => one.VirtualSeconds), "N0")),
+                ("faults a run", $"{records.Average(record => record.Faults.Count):0.0}"),
+                ("first verdict, without the build", $"{pass.First.TotalSeconds:0.0} s"),
+                ("live heap after half, after all", $"{pass.Heap[0] >> 20} MB, {pass.Heap[1] >> 20} MB"),
+                ("runs that held", $"{records.Count(record => record.Verdict == RunVerdict.Holds):N0} of {records.Count:N0}"),
+                ("equal trace hashes in both processes", $"{equal:N0} of {records.Count:N0}"),
+            }.Select(row => new Cell[] { row.Name, row.Value }));
+    }
+
+    private sealed record Pass(List<TestRecord> Records, TimeSpan First, List<long> Heap)
+    {
+        public static async Task<Pass> Of(WorkerPool pool, int processors, List<int> seeds, CancellationToken stopped)
+        {
+            var watch = Stopwatch.StartNew();
+            var pass = new Pass([], default, []);
+            var stormOptions = new StormOptions(FaultList.All, null, null, null, null);
+            using var worker = pool.Fresh(processors: processors);
+            foreach (var (place, seed) in seeds.Index())
+            {
+                var collects = place == seeds.Count / 2 || place == seeds.Count - 1;
+                var outcome = await worker.Do(new SimulationJob(seed, stormOptions) { Collects = collects }, stopped).ConfigureAwait(false);
+                pass = place == 0 ? pass with { First = watch.Elapsed } : pass;
+                pass.Records.Add(outcome.IsLast ? throw new CommandFailed(outcome.Record.Sentence) : outcome.Record);
+                pass.Heap.AddRange(collects ? [outcome.HeapBytes] : []);
+            }
+
+            return pass;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+using System.CommandLine;
+using System.CommandLine.Invocation;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Lab;
+
+/// <summary>Adds the runs of <c>lab simulate --app</c> to <c>lab replay</c>.</summary>
+internal static class ReplayApp
+{
+    private static readonly Option<string> Until = Switches.Text(
+        "--until", "Stop an application's run at this time of its story, and show what each node sees", "TIME", "the end");
+
+    private static readonly Option<bool> Debug = Switches.Flag(
+        "--debug", "Wait for a debugger before an application's run; with --until, break at that time");
+
+    private static readonly Option<bool> Yes = Switches.Flag("--yes", "Build and run the application that the file names without asking");
+
+    public static Command AddTo(Command replay)
+    {
+        var ofRoles = (AsynchronousCommandLineAction)replay.Action!;
+        replay.Options.Add(Until);
+        replay.Options.Add(Debug);
+        replay.Options.Add(Yes);
+        replay.Description += "\nThe run.json of lab simulate --app builds and runs the application that it names: 1 if it fails, 0 if it "
+            + "holds, 3 if undecided.";
+        replay.SetAction((parsed, stopped) =>
+            parsed.GetRequiredValue<string[]>("file") is [var path] && StormFile.IsOne(path) ? Run(parsed, path)
+            : new Option[] { Until, Debug }.FirstOrDefault(parsed.IsGiven) is { } stray
+                ? throw new BadInput($"{stray.Name} is for a run of lab simulate --app: leave it out.")
+            : ofRoles.InvokeAsync(parsed, stopped));
+        return replay;
+    }
+
+    private static async Task<int> Run(ParseResult parsed, string path)
+    {
+        var file = StormFile.Load(path);
+        var io = PbmIo.OfProcess();
+        var isOnCluster = parsed.GetRequiredValue<bool>("--on-cluster");
+        TimeSpan? until = parsed.IsGiven(Until)
+            ? TestCommand.TimeOf(Until.Name, parsed.GetRequiredValue(Until))
+            : null;
+        if (DiagramOutputs.AnyWanted(parsed) || parsed.GetRequiredValue<bool>("--keep"))
+        {
+            throw new BadInput("An application's replay takes only --until, --debug and --on-cluster: its report has the diagram.");
+        }
+
+        if (isOnCluster && (until is not null || parsed.GetRequiredValue(Debug) || file.Storm is null))
+        {
+            throw new BadInput(
+                "--on-cluster plays a cluster's faults in real time, so it takes no --until, --debug or test of local actors.");
+        }
+
+        ReplayConsent.OfUser.Require(path, file.App, parsed.GetRequiredValue(Yes), io);
+        var renderer = Renderers.For(io, json: false);
+        var root = Path.GetFullPath(TestFolder.Usual);
+        var exit = JudgeCommand.Undecided;
+        var request = new TestRequest("replay", new Dictionary<string, string>(), file.Seed, file.Storm?.Time ?? default)
+        {
+            UserCode = file.App,
+            Nodes = file.Nodes,
+            Recovery = file.Recovery,
+            OtherCommand = $"lab replay {ShellWord.Of(path)}{(isOnCluster ? " --on-cluster" : "")}",
+        };
+        TestFolder.Try(root);
+        using var signals = new StopSignals();
+        var job = new SimulationJob(file.Seed, new StormOptions(FaultList.None, null, null, null, file.Recovery))
+        {
+            Storm = file.Storm?.ToJson(),
+            Folder = TestFolder.For(root, request.Name, request.Seed),
+            Command = request.Command(),
+            Until = until,
+            WaitsForDebugger = parsed.GetRequiredValue(Debug),
+        };
+        var trouble = await SimulationTrouble.Of(
+            async () => exit = await (isOnCluster
+                ? OnCluster(file, request, root, renderer, io.OutIsTerminal, signals.Token)
+                : Simulate(file, job, new SearchView(renderer, io.OutIsTerminal), signals.Token)).ConfigureAwait(false),
+            signals.Token).ConfigureAwait(false);
+        if (trouble is not null)
+        {
+            renderer.Show(new Output.Error(trouble));
+        }
+
+        return exit;
+    }
+
+    private static async Task<int> Simulate(StormFile file, SimulationJob job, SearchView view, CancellationToken stopped)
+    {
+        using var pool = await WorkerPool.Start(file.App, file.Nodes, view.Remark, stopped).ConfigureAwait(false);
+        var nodes = NodeId.Range(pool.Application.Nodes.Count).ToSet();
+        AppFaults.Require(file.Storm?.Plan ?? FaultPlan.None, nodes, FaultHosts.SimulatedApplication);
+        var record = TestRecord.NotMade(pool.Application.Name, job.Seed, job.Command, "");
+        var trouble = await SimulationTrouble.Of(
+            async () => record = (await pool.DoFresh(job, stopped).ConfigureAwait(false)).Record, stopped).ConfigureAwait(false);
+        if (record.Verdict == RunVerdict.Undecided)
+        {
+            record = pool.Logs.Keep(record with { Sentence = trouble ?? record.Sentence }, job.Folder!);
+        }
+
+        view.Show(record);
+        view.ShowStory(record);
+        if (record.TraceHash != file.TraceHash && record.Verdict != RunVerdict.Undecided)
+        {
+            view.Warn($"The faults and operations were the same, but not the steps (the file has {file.TraceHash}): "
+                + "the application, its packages, .NET or the lab has changed since.");
+        }
+
+        return record.Exit;
+    }
+
+    private static async Task<int> OnCluster(
+        StormFile file, TestRequest request, string root, IRenderer renderer, bool isTerminal, CancellationToken stopped)
+    {
+        var storm = file.Storm!;
+        var view = new TestView(renderer, isTerminal);
+        var isOfClock = storm.Plan.Schedule.ToLookup(fault => fault.Action is FaultAction.Clock);
+        if (isOfClock[true].Any())
+        {
+            view.Row("left out", "the clock faults, because processes share this machine's clock");
+        }
+
+        await using var tester = new AppTester(file.App, AlgorithmIndex.Catalogue, ("sqlite", null), view.Warn)
+        {
+            Storm = storm with { Plan = storm.Plan with { Schedule = [.. isOfClock[false]] } },
+        };
+        var job = new TestSeries(tester, view, root, stopped);
+        await job.Run(request, runs: 1, shrinkTime: TimeSpan.Zero).ConfigureAwait(false);
+
+        // Processes keep no order of steps, so a run that holds there does not show that the failure is gone.
+        return job.Trouble is { } trouble ? throw new CommandFailed(trouble)
+            : job.Exit == ExitCode.Success ? JudgeCommand.Undecided
+            : job.Exit;
+    }
+}

@@ -1,0 +1,123 @@
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>What the simulation of an application shows in the terminal.</summary>
+internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchView
+{
+    private const int MaxListed = 10;
+
+    private readonly TestView _tests = new(renderer, isTerminal);
+    private readonly OutputWriter _output = new(renderer.Show);
+    private bool _hasVerdict;
+
+    public void Progress(string text) => _tests.Progress(text);
+
+    public void Remark(string text) => renderer.Show(new Output.Progress(text));
+
+    public void Progress(int done, int runs, TimeSpan took)
+    {
+        Action<string> show = _hasVerdict ? Progress : Remark;
+        _hasVerdict = true;
+        show($"{done:N0} of {Counted.Of(runs, "run")} in {took.TotalSeconds:0} s");
+    }
+
+    public void ShowSum(IReadOnlyList<TestRecord> records, int runs, int repeated, TimeSpan took)
+    {
+        if (runs == 1 || records.Count == 0)
+        {
+            return;
+        }
+
+        var simulated = records.Select(record => record.Simulation).OfType<SimulationRecord>().ToList();
+        var verdicts = records.ToLookup(one => one.Verdict);
+        _output.Line(
+            $"{records[0].Name}, {(records.Count < runs ? $"{records.Count:N0} of " : "")}{Counted.Of(runs, "seed")}: ",
+            records.All(record => record.Verdict == RunVerdict.Holds) && records.Count == runs ? Cell.Good("all hold")
+                : string.Join(", ", verdicts.OrderBy(same => same.Key).Select(same => $"{same.Count():N0} " + same.Key switch
+                {
+                    RunVerdict.Holds => "held",
+                    RunVerdict.Broken => "failed",
+                    _ => "undecided",
+                })));
+        if (records[0].Application is not null)
+        {
+            _tests.Row("judged", $"{Counted.Of(records.Sum(one => one.Operations.Succeeded), "successful operation")}, "
+                + $"{Counted.Of(records.Sum(one => one.Faults.Count), "fault")}, "
+                + $"{Counted.Of(records.Sum(one => one.Application?.Decisions.Count ?? 0), "decision")} of the resolver");
+            _tests.Row("no answer", $"{Counted.Of(records.Sum(one => one.Operations.Unanswered), "operation")}, "
+                + $"{records.Sum(one => one.Operations.CalmUnanswered):N0} of them while no fault was in force");
+        }
+
+        _tests.Row(
+            "simulated", $"{Counted.Of(simulated.Sum(one => one.Steps), "step")} and {simulated.Sum(one => one.VirtualSeconds):N0} s "
+            + $"of virtual time, in {took.TotalSeconds:0.0} s");
+        _tests.Row(
+            "repeatable", repeated == 0 ? "no seed that held ran twice" : $"{Counted.Of(repeated, "seed")} ran twice, step for step");
+        var others = records.Where(one => one.Verdict != RunVerdict.Holds).ToList();
+        foreach (var same in others.GroupBy(one => one.Failure ?? "undecided").Where(_ => others.Count > 1))
+        {
+            var more = same.Count() > MaxListed ? $" and {same.Count() - MaxListed:N0} more" : "";
+            _tests.Row("seeds", $"{same.Key}: {string.Join(", ", same.Take(MaxListed).Select(one => one.Seed))}{more}");
+        }
+
+        if (others.Count == 0)
+        {
+            foreach (var warning in records.SelectMany(one => one.Application?.Warnings ?? []).Distinct().Take(5))
+            {
+                _tests.Row("warning", warning);
+            }
+        }
+    }
+
+    public void Show(TestRecord record)
+    {
+        if (record.Judges.Count > 0 && !record.Sentence.StartsWith(Repeatability.Name))
+        {
+            _tests.Show(record);
+        }
+        else
+        {
+            _output.Line($"{record.Name}, seed {record.Seed}: ", TestWords.WordOf(record.Verdict));
+            _output.Line(record.Sentence, Tone.Strong);
+            ShowKept(record);
+        }
+
+        RowIf("trace", record.Simulation is not { } simulation
+            ? null
+            : $"{record.TraceHash}: {Counted.Of(simulation.Steps, "step")}, {simulation.VirtualSeconds:0.#} s of virtual time");
+    }
+
+    public void ShowKept(TestRecord record) => _tests.ShowKept(record);
+
+    public void ShowShrunk(Storm whole, Storm smallest, bool isMinimal, TestRecord shrunk)
+    {
+        _output.Line("");
+        _output.Line(
+            $"Shrunk from {whole.Size()} to {smallest.Size()}{(isMinimal ? "" : ", until --shrink-time ran out")}:", Tone.Strong);
+        ShowStory(shrunk);
+        _tests.Row("report", TestWords.Shown(Path.Combine(shrunk.Folder!, TestFolder.Page)));
+    }
+
+    public void ShowStory(TestRecord record)
+    {
+        foreach (var line in record.Simulation?.Story ?? [])
+        {
+            _output.Line(line);
+        }
+
+        RowIf("replay", record.Replay is null ? null : $"lab replay {ShellWord.Of(TestWords.Shown(record.Replay))}");
+    }
+
+    public void Warn(string sentence) => _output.Line(sentence, Tone.Warn);
+
+    private void RowIf(string name, string? text)
+    {
+        if (text is not null)
+        {
+            _tests.Row(name, text);
+        }
+    }
+}

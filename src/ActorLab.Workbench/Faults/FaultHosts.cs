@@ -1,0 +1,34 @@
+namespace ActorLab.Lab;
+
+/// <summary>Where a fault can strike: a kind of node, in a simulation or on real processes.</summary>
+[Flags]
+internal enum FaultHosts
+{
+    None = 0,
+    SimulatedRoles = 1,
+    RoleProcesses = 2,
+    SimulatedApplication = 4,
+    ApplicationProcesses = 8,
+    ProgramProcesses = 16,
+
+    Roles = SimulatedRoles | RoleProcesses,
+    Applications = SimulatedApplication | ApplicationProcesses,
+    Simulations = SimulatedRoles | SimulatedApplication,
+    Processes = RoleProcesses | ApplicationProcesses | ProgramProcesses,
+    Everywhere = Simulations | Processes,
+}
+
+/// <summary>One of the <see cref="FaultHosts"/>, as messages, help and the manual name it.</summary>
+internal sealed record HostName(FaultHosts Host, string Command, string Nodes)
+{
+    private static readonly HostName[] All =
+    [
+        new(FaultHosts.SimulatedRoles, "lab simulate", "an algorithm"),
+        new(FaultHosts.RoleProcesses, "lab test", "an algorithm"),
+        new(FaultHosts.SimulatedApplication, "lab simulate --app", "an application"),
+        new(FaultHosts.ApplicationProcesses, "lab test --app", "an application"),
+        new(FaultHosts.ProgramProcesses, "lab test --bin", "a program"),
+    ];
+
+    public static IEnumerable<HostName> Of(FaultHosts hosts) => All.Where(name => hosts.HasFlag(name.Host));
+}

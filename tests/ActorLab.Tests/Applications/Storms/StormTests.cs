@@ -1,0 +1,90 @@
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Checking;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Tests.Applications;
+
+public sealed class StormTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(25), Time = StormGenerator.UsualTime(Patience);
+
+    private static readonly Application Shop = new(
+        "shop", new AppRequest(["shop"]), [.. Enumerable.Repeat(new ProgramManifest("shop.dll", 3, [], [], []), 3)])
+    {
+        Workloads = [new("basket", WorkloadKind.Set, 2), new("total", WorkloadKind.Counter)],
+    };
+
+    [Fact]
+    public void A_seed_has_one_storm_which_survives_its_file()
+    {
+        var storms = Enumerable.Range(1, 50).Select(seed => Draw(seed)).ToList();
+        Assert.All(storms, storm => Assert.Equal(storm, Draw(storm.Seed)));
+        Assert.All(storms, storm => Assert.Equal(storm, Storm.Read(storm.ToJson())));
+        Assert.InRange(storms.Average(storm => storm.CountFaults()), 4, 8);
+    }
+
+    [Fact]
+    public void Fifty_seeds_have_every_kind_of_fault_and_none_has_them_all()
+    {
+        var kinds = Enumerable.Range(1, 50)
+            .Select(seed => FaultSpans.FaultsOf(Draw(seed).Plan).Select(fault => fault.Action.GetType().Name).ToHashSet()).ToList();
+        HashSet<string> all = ["Cut", "Flap", "Crash", "Stop", "Pause", "Slow", "Journal", "CrashAtWrite", "Clock"];
+        Assert.Subset(kinds.SelectMany(some => some).ToHashSet(), all);
+        Assert.DoesNotContain(kinds, all.IsSubsetOf);
+    }
+
+    [Fact]
+    public void Every_workload_is_written_to_before_the_first_fault()
+    {
+        var first = new AppWorkload(Shop) { Script = Draw(1).Operations }.First.Take(2).ToList();
+        Assert.All(first, call => Assert.Equal((TimeSpan.Zero, "add"), (call.After, ((PlainCall)call.Command).F)));
+        Assert.Equal(2, first.DistinctBy(call => ((PlainCall)call.Command).Key![0]).Count());
+    }
+
+    [Fact]
+    public async Task Shrinking_keeps_only_what_the_failure_needs()
+    {
+        var storm = Draw(1, "crash=10s,partition=10s,aimed");
+        var (fault, operation) = (FaultSpans.FaultsOf(storm.Plan)[2], storm.Operations[7]);
+        var broken = TestRecord.NotMade("shop", 1, "", "") with
+        {
+            Verdict = RunVerdict.Broken,
+            Failure = "Set",
+        };
+
+        // Without the operation it fails too, but in another way.
+        var shrinker = new StormShrinker(storm, broken, trial => Task.FromResult(
+            !trial.Plan.Schedule.Contains(fault) ? broken with { Verdict = RunVerdict.Holds }
+            : trial.Operations.Contains(operation) ? broken
+            : broken with { Failure = "Other" }), _ => { });
+        var smallest = await shrinker.Shrink(CancellationToken.None);
+        Assert.Equal([fault], FaultSpans.FaultsOf(smallest.Plan));
+        Assert.Equal([operation], smallest.Operations);
+        Assert.True(smallest.Aims.IsEmpty && shrinker.IsMinimal && smallest.Time < storm.Time);
+    }
+
+    [Theory]
+    [InlineData("""{"seededRun": 2}""", "use a newer ActorLab")]
+    [InlineData("""{"seededRun": 1, "app": {"apps": ["shop.cs"]}}""", "lacks its application or its storm")]
+    [InlineData("""{"seededRun": 1, "app": {"apps": [""", "is not a whole run")]
+    public void A_damaged_file_is_refused(string json, string sentence)
+    {
+        var path = Path.GetTempFileName();
+        try
+        {
+            File.WriteAllText(path, json);
+            Assert.True(StormFile.IsOne(path));
+            Assert.Contains(sentence, Assert.Throws<BadInput>(() => StormFile.Load(path)).Message, StringComparison.Ordinal);
+        }
+        finally
+        {
+            File.Delete(path);
+        }
+    }
+
+    private static Storm Draw(long seed, string faults = "all") =>
+        StormGenerator.Draw(FaultList.Parse(faults, FaultHosts.SimulatedApplication), Shop, seed, Time, Patience, null);
+}

@@ -1,0 +1,138 @@
+using System.Text.RegularExpressions;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Simulation;
+using ActorLab.Tests.Architecture;
+
+namespace ActorLab.Tests.Runs;
+
+public sealed class FaultTableTests
+{
+    private static readonly Set<NodeId> Nodes = NodeId.Range(5).ToSet();
+    private static readonly TimeSpan Time = TimeSpan.FromMinutes(10);
+    private static readonly HostName[] Hosts = [.. HostName.Of(FaultHosts.Everywhere)];
+
+    public static TheoryData<string> Names => [.. FaultTable.All.Select(fault => fault.Name)];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void Each_host_draws_a_fault_or_refuses_it_by_name(string name)
+    {
+        var fault = Assert.Single(FaultTable.All, one => one.Name == name);
+        foreach (var (host, command, _) in Hosts)
+        {
+            if (!fault.Hosts.HasFlag(host))
+            {
+                Assert.StartsWith($"{command} cannot strike {name},", Assert.Throws<BadInput>(() => FaultList.Parse(name, host)).Message);
+            }
+            else if (host == FaultHosts.SimulatedRoles)
+            {
+                Assert.NotEqual(FaultOptions.None, FaultList.Parse(name, host).OptionsAt(FaultPace.OfSimulator));
+            }
+            else
+            {
+                var storm = Draw(name, host);
+                Assert.True(storm.CountFaults() > 0, $"{command} draws no {name}.");
+                Check(storm.Plan, host);
+            }
+        }
+    }
+
+    [Fact]
+    public void The_end_of_every_episode_is_known_as_its_repair()
+    {
+        foreach (var fault in FaultTable.All.Where(fault => fault.Episode is not null))
+        {
+            var (begin, end, _) = fault.Episode!(Nodes[0], RandomStream.Named(1, fault.Name), FaultOptions.All);
+            Assert.True(
+                !FaultSpans.IsRepair(begin) && FaultSpans.IsRepair(end) && FaultSpans.Ends(begin, end),
+                $"FaultSpans does not pair the two actions of {fault.Name}, so shrinking would lose the second.");
+        }
+    }
+
+    [Fact]
+    public void All_has_the_same_faults_of_an_application_on_processes_and_from_a_seed()
+    {
+        static HashSet<string> KindsOn(FaultHosts host) =>
+            [.. Enumerable.Range(1, 20).SelectMany(seed => Draw("all", host, seed).Plan.Schedule).Select(one => one.Action.GetType().Name)];
+
+        var simulated = KindsOn(FaultHosts.SimulatedApplication);
+        var real = KindsOn(FaultHosts.ApplicationProcesses);
+        Assert.Contains("Stop", real);
+        Assert.Equal(["Clock"], simulated.Except(real));
+        Assert.Equal(["PowerCut"], real.Except(simulated));
+    }
+
+    [Fact]
+    public void Adding_a_fault_leaves_the_episodes_of_another_where_they_were()
+    {
+        var alone = Draw("crash.write", FaultHosts.ApplicationProcesses).Plan.Schedule;
+        var both = Draw("journal,crash.write", FaultHosts.ApplicationProcesses).Plan.Schedule;
+        Assert.Equal(alone, both.Where(fault => fault.Action is not FaultAction.Journal));
+        Assert.Equal(2, alone.Select(fault => fault.Action).OfType<FaultAction.CrashAtWrite>().DistinctBy(kill => kill.IsStored).Count());
+    }
+
+    [Theory]
+    [InlineData("drop=0.5,all", 0.01)]
+    [InlineData("all,drop=0.5", 0.5)]
+    [InlineData(" all , drop = 0.5 ", 0.5)]
+    public void All_replaces_what_stands_before_it(string list, double drop) =>
+        Assert.Equal(drop, FaultList.Parse(list, FaultHosts.SimulatedRoles).OptionsAt(FaultPace.OfSimulator).Messages.Drop);
+
+    [Fact]
+    public void A_plan_is_refused_where_its_fault_is()
+    {
+        var plan = FaultPlan.None with { Schedule = [new(TimeSpan.Zero, new FaultAction.Stop(Nodes[0]))] };
+        var refusal = Assert.Throws<BadInput>(() => Check(plan, FaultHosts.ProgramProcesses));
+        Assert.Contains("schedule[0]: this lab cannot strike stop", refusal.Message);
+
+        var raft = AlgorithmIndex.Family("raft").With([]);
+        var unknown = Assert.Throws<ArgumentException>(() => Simulator.Run(raft, new SimulationOptions { Script = plan.Schedule }));
+        Assert.Contains("cannot strike Stop", unknown.Message);
+    }
+
+    /// <summary><c>ACTORLAB_REWRITE=1 dotnet test --filter FaultTableTests</c> writes the manual's table anew.</summary>
+    [Fact]
+    public void The_manual_has_the_table()
+    {
+        static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |\n";
+        var table = Row(["fault", "what happens", .. Hosts.Select(host => $"`{host.Command["lab ".Length..]}`")])
+            + Row(Enumerable.Repeat("---", 2 + Hosts.Length));
+        foreach (var fault in FaultTable.All)
+        {
+            var marks = Hosts.Select(one => fault.IsInAll(one.Host) ? "all" : fault.Hosts.HasFlag(one.Host) ? "named" : "");
+            table += Row([$"`{FaultHelp.UsageOf(fault, FaultHosts.Everywhere)}`", fault.Help, .. marks]);
+        }
+
+        var path = Path.Combine(Repository.Root, "docs", "reference", "faults.md");
+        var page = File.ReadAllText(path).ReplaceLineEndings("\n");
+        var written = Regex.Match(page, @"^\| fault \|.*\n(\|.*\n)*", RegexOptions.Multiline).Value;
+        if (Environment.GetEnvironmentVariable("ACTORLAB_REWRITE") == "1")
+        {
+            File.WriteAllText(path, page.Replace(written, table, StringComparison.Ordinal));
+            return;
+        }
+
+        Assert.Equal(table, written);
+    }
+
+    private static void Check(FaultPlan plan, FaultHosts host) =>
+        new FaultPlanCheck(Nodes, "the lab", null!, () => []) { Host = host }.Require(plan);
+
+    private static Storm Draw(string names, FaultHosts host, long seed = 1)
+    {
+        var faults = FaultList.Parse(names, host);
+        var patience = TimeSpan.FromSeconds(10);
+        if (host == FaultHosts.SimulatedApplication)
+        {
+            var program = new ActorLab.Agent.ProgramManifest("shop.dll", Nodes.Count, [], [], []);
+            var application = new Application("shop", new AppRequest(["shop"]), [.. Nodes.Select(_ => program)]);
+            return StormGenerator.Draw(faults, application, seed, Time, patience, rate: null);
+        }
+
+        var pace = host == FaultHosts.ApplicationProcesses ? AppFaults.PaceFor(Time, patience) : ProcessPace.For(new TestForm(), Time);
+        return new Storm(seed, Time, RealTimeNemesis.Draw(faults, pace, Nodes, seed, Time, clockError: FaultList.UsualClockError), [], []);
+    }
+}
