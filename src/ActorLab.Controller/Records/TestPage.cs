@@ -92,14 +92,22 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         Paragraph(Cell.Strong("Messages. "), $"{program.Messages}."),
         Paragraph(
             Cell.Strong("Seed. "),
-            "It fixes the requests, the faults and the latencies. The programs' own timing is not fixed, so another run may end otherwise."),
+            "It fixes the requests, the faults and the latencies. "
+            + "The programs' own timing is not fixed, so another run may end otherwise."),
         .. program.Warnings.Select(warning => Paragraph(Cell.Warn(warning))),
     ]);
 
     private static Cell[] RowOf(RunFinding finding) =>
     [
         Cell.Strong(finding.Name), TestWords.WordOf(finding.Verdict),
-        finding.Basis switch { Basis.Clients => "the clients' history", Basis.Turns => "the roles' turns", Basis.Actors => "the actors' lives", _ => "the processes" }, finding.Sentence,
+        finding.Basis switch
+        {
+            Basis.Clients => "the clients' history",
+            Basis.Turns => "the roles' turns",
+            Basis.Actors => "the actors' lives",
+            _ => "the processes",
+        },
+        finding.Sentence,
     ];
 
     private static string TextOf(object? value) => SafeText.Shorten(

@@ -90,7 +90,8 @@ internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<strin
             var nodes = family.With(values.ToMap(pair => pair.Key, pair => pair.Value)).Nodes;
             return nodes.IsSubsetOf(NodeId.Range(MaxNodes).ToSet())
                 ? nodes.Max(node => node.Name[1] - '0')
-                : throw new BadInput($"{family.Name} runs on {string.Join(", ", nodes)}, and a lab has at most n1 to n{MaxNodes}: lab simulate runs it.");
+                : throw new BadInput($"{family.Name} runs on {string.Join(", ", nodes)}, and a lab has at most n1 to n{MaxNodes}: "
+                    + "lab simulate runs it.");
         }
         catch (Exception e) when (e is FormatException or ArgumentException)
         {
