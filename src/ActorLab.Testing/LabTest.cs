@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using System.Text;
 using System.Text.Json.Nodes;
+using ActorLab.Lab;
 
 namespace ActorLab.Testing;
 
@@ -13,6 +13,8 @@ namespace ActorLab.Testing;
 /// </example>
 public static class LabTest
 {
+    private const int MaxOutputLetters = 1 << 28;
+
     /// <summary>
     /// Runs <c>lab test</c>. Unless the arguments say otherwise, runs are kept in <c>lab-tests</c> next to the test assembly, and a failing
     /// run is not shrunk.
@@ -88,23 +90,15 @@ public static class LabTest
     private static async Task<LabTestResult> Start(string[] arguments)
     {
         var root = Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..");
-        using var process = Process.Start(new ProcessStartInfo(Path.GetFullPath(Path.Combine(root, "dotnet")), arguments)
-        {
-            RedirectStandardInput = true, // nobody is there to be asked
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            StandardOutputEncoding = Encoding.UTF8,
-            StandardErrorEncoding = Encoding.UTF8,
-        })!;
-        var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-        await process.WaitForExitAsync().ConfigureAwait(false);
-        var isJson = (await output.ConfigureAwait(false)).Split('\n', StringSplitOptions.TrimEntries).ToLookup(line => line.StartsWith("{\"", StringComparison.Ordinal));
-        var troubles = (await errors.ConfigureAwait(false)).Split('\n', StringSplitOptions.TrimEntries).Where(line => !line.StartsWith("... ", StringComparison.Ordinal));
+        var start = new ProcessStartInfo(Path.GetFullPath(Path.Combine(root, "dotnet")), arguments);
+        var result = await ChildProcesses.Run(start, CancellationToken.None, maxLetters: MaxOutputLetters).ConfigureAwait(false);
+        var isJson = result.Output.Select(line => line.Trim()).ToLookup(line => line.StartsWith("{\"", StringComparison.Ordinal));
+        var troubles = result.Errors.Select(line => line.Trim()).Where(line => !line.StartsWith("... ", StringComparison.Ordinal));
         var text = string.Join('\n', isJson[false].Concat(troubles).Where(line => line.Length > 0));
         var runs = isJson[true].Select(line => JsonNode.Parse(line)!).ToList();
-        var worst = runs.Find(run => (int?)run["exit"] == process.ExitCode) ?? runs.LastOrDefault();
-        return process.ExitCode is 0 or 1 or 3
-            ? new LabTestResult(process.ExitCode, text, (string?)worst?["failure"], (string?)worst?["folder"], (string?)worst?["replay"])
+        var worst = runs.Find(run => (int?)run["exit"] == result.ExitCode) ?? runs.LastOrDefault();
+        return result.ExitCode is 0 or 1 or 3
+            ? new LabTestResult(result.ExitCode, text, (string?)worst?["failure"], (string?)worst?["folder"], (string?)worst?["replay"])
             : throw new SpecFailure(text);
     }
 }

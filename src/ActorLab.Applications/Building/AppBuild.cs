@@ -237,28 +237,24 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     private static async Task<(int Exit, string[] Lines)> Run(
         ProcessStartInfo start, TimeSpan limit, Action<string> alive, CancellationToken stopped, string name = "The build")
     {
-        using var process = ChildProcesses.Start(start);
-        var (watch, exited) = (Stopwatch.StartNew(), process.WaitForExitAsync(CancellationToken.None));
-        var texts = Task.WhenAll(
-            ChildOutput.Ends(process.StandardError, MaxOutputLetters), ChildOutput.Ends(process.StandardOutput, MaxOutputLetters));
-        try
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        var watch = Stopwatch.StartNew();
+        var running = ChildProcesses.Run(start, abort.Token, closesInput: false, MaxOutputLetters);
+        for (var took = ""; !running.IsCompleted; took = $" ({watch.Elapsed.TotalSeconds:0} s)")
         {
-            for (var took = ""; !exited.IsCompleted; took = $" ({watch.Elapsed.TotalSeconds:0} s)")
+            if (watch.Elapsed >= limit)
             {
-                alive(watch.Elapsed < limit
-                    ? took
-                    : throw new BadInput($"{name} took more than {Durations.Format(limit)}."));
-                await Task.WhenAny(exited, Task.Delay(SignOfLife, stopped)).ConfigureAwait(false);
-                stopped.ThrowIfCancellationRequested();
+                await abort.CancelAsync().ConfigureAwait(false);
+                await ((Task)running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                throw new BadInput($"{name} took more than {Durations.Format(limit)}.");
             }
 
-            ChildProcesses.End(process); // what it has left running would keep the pipes open
-            return (process.ExitCode, [.. (await texts.WaitAsync(stopped).ConfigureAwait(false)).SelectMany(lines => lines)]);
+            alive(took);
+            await Task.WhenAny(running, Task.Delay(SignOfLife, CancellationToken.None)).ConfigureAwait(false);
         }
-        finally
-        {
-            ChildProcesses.End(process);
-        }
+
+        var result = await running.ConfigureAwait(false);
+        return (result.ExitCode, [.. result.Errors, .. result.Output]);
     }
 
     private static bool IsProgram(string library) =>

@@ -148,13 +148,6 @@ public sealed class NodeProcess : INodeProcess
 
     private async Task<int> Watch(StreamWriter output, Action<int> ended)
     {
-        if (_hears is not null)
-        {
-            // Children of a user's program would keep the pipes open.
-            _process.Exited += (_, _) => ChildProcesses.End(_process);
-            _process.EnableRaisingEvents = true;
-        }
-
         // A pipe that nobody reads fills up, and then whoever writes to it stands still.
         StreamReader[] pipes = [_process.StandardOutput, _process.StandardError];
         await Task.WhenAll(pipes.Select(pipe => ChildOutput.Follow(pipe, line => Keep(line, output)))).ConfigureAwait(false);

@@ -17,7 +17,6 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     /// <summary>One start at a time: what a node is told depends on who runs already.</summary>
     private readonly SemaphoreSlim _launching = new(1);
-    private readonly Spawner _spawner = new();
     private readonly IReadOnlyDictionary<string, NodeSlot> _slots;
     private readonly Func<string, IReadOnlyList<NodeInfo>, ProcessStartInfo> _prepare;
     private readonly Func<string, string> _outputFile;
@@ -160,7 +159,6 @@ public sealed partial class Supervisor : IAsyncDisposable
     {
         await _ending.CancelAsync().ConfigureAwait(false);
         await Task.WhenAll(_slots.Values.Select(StopLast)).ConfigureAwait(false);
-        _spawner.Dispose();
     }
 
     /// <summary>The gate lets a start that is under way come to its end first, so that it leaves nothing behind.</summary>
@@ -208,9 +206,7 @@ public sealed partial class Supervisor : IAsyncDisposable
     {
         var info = _prepare(node, Nodes);
         var output = OpenOutput(node); // before there is a process, which would be in nobody's care if this failed
-
-        // The lab's own nodes start no processes, and watch their parent themselves.
-        var process = await (Hears is null ? _spawner.Start(info) : ChildProcesses.Start(info, _spawner)).ConfigureAwait(false);
+        var process = await ChildProcesses.StartAsync(info).ConfigureAwait(false);
         return new NodeProcess(process, output, code => HasEnded(node, code, TraceRing.Now),
             Hears is { } hears ? line => hears(node, line) : null);
     }

@@ -10,7 +10,6 @@ internal sealed class EtcdTarget : BenchTarget
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actorlab-bench-etcd-").FullName;
-    private readonly Spawner _spawner = new();
     private readonly Dictionary<string, (int Peer, int Client)> _ports;
     private readonly Dictionary<string, Process> _processes = [];
     private readonly HttpClient _metrics = new() { Timeout = TimeSpan.FromSeconds(5) };
@@ -36,10 +35,8 @@ internal sealed class EtcdTarget : BenchTarget
     {
         try
         {
-            using var process = Process.Start(new ProcessStartInfo("etcd", ["--version"]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-            var line = await process.StandardOutput.ReadLineAsync().ConfigureAwait(false);
-            await process.WaitForExitAsync().ConfigureAwait(false);
-            return line?.Replace("etcd Version: ", "", StringComparison.Ordinal);
+            var result = await ChildProcesses.Run(new("etcd", ["--version"]), CancellationToken.None).ConfigureAwait(false);
+            return result.Output.FirstOrDefault()?.Replace("etcd Version: ", "", StringComparison.Ordinal);
         }
         catch (System.ComponentModel.Win32Exception)
         {
@@ -115,13 +112,11 @@ internal sealed class EtcdTarget : BenchTarget
     {
         foreach (var process in _processes.Values)
         {
-            process.Kill();
-            await process.WaitForExitAsync().ConfigureAwait(false);
+            await ChildProcesses.EndAndWait(process).ConfigureAwait(false);
             process.Dispose();
         }
 
         _metrics.Dispose();
-        _spawner.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
 
@@ -138,9 +133,7 @@ internal sealed class EtcdTarget : BenchTarget
             "--initial-cluster-state", state,
         ];
 
-        // setpriv is in every Debian: etcd ends with this process, however that ends.
-        var process = await _spawner.Start(
-            new ProcessStartInfo("setpriv", ["--pdeathsig=KILL", "etcd", .. arguments]) { RedirectStandardError = true }).ConfigureAwait(false);
+        var process = await ChildProcesses.StartAsync(new("etcd", arguments) { RedirectStandardError = true }).ConfigureAwait(false);
         process.BeginErrorReadLine(); // Its gRPC library has a word for every connection that ends, past its own log: nobody reads it.
         _processes[member] = process;
     }

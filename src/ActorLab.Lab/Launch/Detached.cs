@@ -18,8 +18,7 @@ public static class Detached
             start.Environment[PostgresStore.Variable] = database;
         }
 
-        WindowsHandles.KeepStandardStreamsFromChildren();
-        using var process = Process.Start(start)!;
+        using var process = ChildProcesses.StartDetached(start);
         process.StandardInput.Close();
         await using var stop = signals.Token.Register(() => End(process));
         while (await process.StandardOutput.ReadLineAsync().ConfigureAwait(false) is { } line)

@@ -46,24 +46,22 @@ internal static class LabCommands
     public static async Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped)
     {
         var words = CommandLine.Split(line);
-        var start = WhyNot(words) is { } why ? throw new BadInput(why) : OwnProgram.StartInfo(words.Skip(1));
+        if (WhyNot(words) is { } why)
+        {
+            throw new BadInput(why);
+        }
+
+        var start = OwnProgram.StartInfo(words.Skip(1));
         var folder = Directory.CreateTempSubdirectory("actorlab-lesson-");
         start.WorkingDirectory = start.Environment["TMPDIR"] = folder.FullName;
         try
         {
-            using var process = ChildProcesses.Start(start);
-            await using var kill = stopped.Register(() => ChildProcesses.End(process));
-            process.StandardInput.Close();
-            var errors = Lines(process.StandardError);
-            var lines = await Lines(process.StandardOutput).ConfigureAwait(false);
-            await process.WaitForExitAsync(CancellationToken.None).ConfigureAwait(false);
-            ChildProcesses.End(process);
-            stopped.ThrowIfCancellationRequested();
+            var result = await ChildProcesses.Run(start, stopped).ConfigureAwait(false);
             return
             [
-                .. lines.Select(text => new Output.Line([text])),
-                .. (await errors.ConfigureAwait(false)).Select(text => new Output.Error(text)),
-                new Output.Exit(process.ExitCode),
+                .. Shown(result.Output).Select(text => new Output.Line([text])),
+                .. Shown(result.Errors).Select(text => new Output.Error(text)),
+                new Output.Exit(result.ExitCode),
             ];
         }
         finally
@@ -72,19 +70,8 @@ internal static class LabCommands
         }
     }
 
-    /// <summary>Without progress, and without the advice to replay a file, which goes with the folder.</summary>
-    private static async Task<List<string>> Lines(StreamReader reader)
-    {
-        var lines = new List<string>();
-        while (await reader.ReadLineAsync().ConfigureAwait(false) is { } line)
-        {
-            if (lines.Count < MaxLines && line.Length > 0 && !line.StartsWith("... ", StringComparison.Ordinal)
-                && !line.Contains("; lab replay ", StringComparison.Ordinal))
-            {
-                lines.Add(line);
-            }
-        }
-
-        return lines;
-    }
+    /// <summary>Leaves out progress, and the advice to replay a file, because that file is deleted with the folder.</summary>
+    private static IEnumerable<string> Shown(IEnumerable<string> lines) => lines
+        .Where(line => !line.StartsWith("... ", StringComparison.Ordinal) && !line.Contains("; lab replay ", StringComparison.Ordinal))
+        .Take(MaxLines);
 }

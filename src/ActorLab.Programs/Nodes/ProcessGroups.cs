@@ -16,16 +16,11 @@ internal static class ProcessGroups
     /// <exception cref="Win32Exception">It cannot be started.</exception>
     public static Process Start(UserProgram program, string folder)
     {
-        string[] words = [.. ChildProcesses.Setsid is { } setsid ? new[] { setsid } : [], program.Path, .. program.Arguments];
-        return ChildProcesses.Start(new ProcessStartInfo(words[0], words[1..])
-        {
-            WorkingDirectory = Path.GetTempPath(),
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            CreateNoWindow = true,
-            Environment = { [FolderVariable] = folder },
-        });
+        var start = ChildProcesses.InOwnSession(program.Path, program.Arguments);
+        start.WorkingDirectory = Path.GetTempPath();
+        start.CreateNoWindow = true;
+        start.Environment[FolderVariable] = folder;
+        return ChildProcesses.Start(start);
     }
 
     public static void Send(Process process, Signal signal)

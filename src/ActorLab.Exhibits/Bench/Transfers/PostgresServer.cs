@@ -11,11 +11,13 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     private const string Versions = "/usr/lib/postgresql";
 
+    /// <summary>Time for the server to free its shared memory if the lab is killed.</summary>
+    private const int GraceSeconds = 2;
+
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actorlab-postgres-").FullName;
     private readonly int _port = Ports.Free(1)[0];
-    private readonly Spawner _spawner = new();
     private readonly string? _password;
     private Process? _process;
 
@@ -57,7 +59,7 @@ internal sealed class PostgresServer : IAsyncDisposable
     {
         // Without the statements that fail: a benchmark's aborts would fill the log.
         var start = Program("postgres", "-D", Data, "-p", $"{_port}", "-h", "127.0.0.1", "-k", "", "-c", "log_min_messages=log");
-        _process = await _spawner.Start(start).ConfigureAwait(false);
+        _process = await ChildProcesses.StartAsync(start, GraceSeconds).ConfigureAwait(false);
         var said = OutputOf(_process);
         var watch = Stopwatch.StartNew();
         while ((await Run(Program("pg_isready", "-q", "-h", "127.0.0.1", "-p", $"{_port}")).ConfigureAwait(false)).Code != 0)
@@ -80,7 +82,7 @@ internal sealed class PostgresServer : IAsyncDisposable
     public async Task Kill()
     {
         _process!.Kill(entireProcessTree: true);
-        await _process.WaitForExitAsync().WaitAsync(Limit).ConfigureAwait(false);
+        await ChildProcesses.EndAndWait(_process).WaitAsync(Limit).ConfigureAwait(false);
         _process.Dispose();
         _process = null;
     }
@@ -94,7 +96,6 @@ internal sealed class PostgresServer : IAsyncDisposable
             await Kill().ConfigureAwait(false);
         }
 
-        _spawner.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
 
@@ -115,7 +116,7 @@ internal sealed class PostgresServer : IAsyncDisposable
         await Require("initdb", Program("initdb", [.. access, "--username=lab", "-D", Data])).ConfigureAwait(false);
     }
 
-    private async Task Require(string name, ProcessStartInfo start)
+    private static async Task Require(string name, ProcessStartInfo start)
     {
         if (await Run(start).ConfigureAwait(false) is (not 0, var said))
         {
@@ -123,15 +124,13 @@ internal sealed class PostgresServer : IAsyncDisposable
         }
     }
 
-    private async Task<(int Code, string Said)> Run(ProcessStartInfo start)
+    private static async Task<(int Code, string Said)> Run(ProcessStartInfo start)
     {
-        using var process = await _spawner.Start(start).ConfigureAwait(false);
-        var said = await OutputOf(process).WaitAsync(Limit).ConfigureAwait(false);
-        await process.WaitForExitAsync().ConfigureAwait(false);
-        return (process.ExitCode, said);
+        var result = await ChildProcesses.Run(start, CancellationToken.None).WaitAsync(Limit).ConfigureAwait(false);
+        return (result.ExitCode, string.Join(' ', result.Output.Concat(result.Errors)));
     }
 
-    /// <summary>It ends with this process, however that ends. PostgreSQL refuses to run as root.</summary>
+    /// <summary>SIGQUIT tells it that this process has died. PostgreSQL refuses to run as root.</summary>
     private ProcessStartInfo Program(string name, params string[] arguments)
     {
         string[] user = Environment.IsPrivilegedProcess ? ["--reuid=postgres", "--clear-groups"] : [];

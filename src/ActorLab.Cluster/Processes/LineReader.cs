@@ -24,11 +24,15 @@ internal sealed class LineReader(Stream pipe, int maxBytes)
         while (Fill() is > 0 and var count)
         {
             read?.Invoke(_buffer.AsSpan(_filled, count));
-            var (start, searched, end) = (0, _filled, _filled + count);
+            var start = 0;
+            var searched = _filled;
+            var end = _filled + count;
             while (_buffer.AsSpan(searched, end - searched).IndexOf((byte)'\n') is >= 0 and var offset)
             {
                 Give(isSkipping ? [] : _buffer.AsSpan(start, searched + offset - start), line);
-                (start, searched, isSkipping) = (searched + offset + 1, searched + offset + 1, false);
+                start = searched + offset + 1;
+                searched = start;
+                isSkipping = false;
             }
 
             if (end - start >= maxBytes && !isSkipping)

@@ -23,7 +23,8 @@ internal static class ChildOutput
     {
         var first = new List<string>();
         var last = new Queue<string>();
-        var (inFirst, inLast) = (0, 0);
+        var inFirst = 0;
+        var inLast = 0;
         await Follow(pipe, Keep, letters).ConfigureAwait(false);
         return [.. first, .. last];
 
