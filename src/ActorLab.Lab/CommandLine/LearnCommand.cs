@@ -67,13 +67,13 @@ internal static class LearnCommand
         var page = new TemporaryPage(lab);
         lab.Page = page;
         var link = await page.Serve().ConfigureAwait(false);
-        var desk = page.Port!.Lessons ?? throw new CommandFailed("An algorithm of this program is called lesson, so lessons are off.");
-        desk.RequireKnown(plan);
+        var session = page.Port!.Lessons ?? throw new CommandFailed("An algorithm of this program is called lesson, so lessons are off.");
+        session.RequireKnown(plan);
 
         var io = PbmIo.OfProcess();
         var write = (Action<Output>)Renderers.For(io, json: false).Show;
         var isGuided = !plays && io is { InIsTerminal: true, OutIsTerminal: true } && io.Environment("TERM") != "dumb";
-        (desk.HasNodes, desk.HasShortcuts) = (plan.NeedsNodes, isGuided);
+        (session.HasNodes, session.HasShortcuts) = (plan.NeedsNodes, isGuided);
         var output = new OutputWriter(write);
         var view = new LessonView(output, isGuided ? true : null);
         try
@@ -86,10 +86,10 @@ internal static class LearnCommand
                 output.Line($"The live page shows the nodes, and this lesson too: {link}", Tone.Dim);
             }
 
-            view.Show(null, await Begin(desk, plan, write, signals.Token).ConfigureAwait(false));
+            view.Show(null, await Begin(session, plan, write, signals.Token).ConfigureAwait(false));
             if (!isGuided)
             {
-                await LessonPalette.Play(desk, write, signals.Token).ConfigureAwait(false);
+                await LessonPalette.Play(session, write, signals.Token).ConfigureAwait(false);
                 return ExitCode.Success;
             }
         }
@@ -104,10 +104,10 @@ internal static class LearnCommand
     }
 
     /// <summary>The set-up erases nothing in a new lab, so it runs unasked, and is shown only if it fails.</summary>
-    private static async Task<LessonState> Begin(LessonDesk desk, LessonPlan plan, Action<Output> write, CancellationToken stopped)
+    private static async Task<LessonState> Begin(LessonSession session, LessonPlan plan, Action<Output> write, CancellationToken stopped)
     {
-        var state = desk.Start(plan);
-        state = state.Number == 0 ? await desk.Next(_ => { }, stopped).ConfigureAwait(false) : state;
+        var state = session.Start(plan);
+        state = state.Number == 0 ? await session.Next(_ => { }, stopped).ConfigureAwait(false) : state;
         if (state.Phase == LessonPhase.Missed)
         {
             state.Transcript.ToList().ForEach(write);

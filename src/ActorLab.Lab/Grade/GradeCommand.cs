@@ -71,7 +71,7 @@ internal static class GradeCommand
         {
             var library = await ProgramOf(algorithms, parsed.GetValue(Solution), Progress, signals.Token).ConfigureAwait(false);
             Progress("grading");
-            grade = await GradeWorker.Ask(library, limit, signals.Token).ConfigureAwait(false);
+            grade = await GradeWorker.Ask(AppBuild.RunToEnd, library, limit, signals.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {

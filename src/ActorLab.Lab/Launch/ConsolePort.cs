@@ -25,7 +25,7 @@ public sealed class ConsolePort : IAsyncDisposable
     public int Port => ((IPEndPoint)_socket.LocalEndPoint!).Port;
 
     /// <summary>Null until the port is open, and in a lab without roles.</summary>
-    internal LessonDesk? Lessons { get; private set; }
+    internal LessonSession? Lessons { get; private set; }
 
     /// <exception cref="BadInput">Another program listens there.</exception>
     public static ConsolePort Take(int port)
@@ -69,7 +69,7 @@ public sealed class ConsolePort : IAsyncDisposable
         Action<Console.Call, Exception> broke = (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command);
         if (lab.HasRoles && palettes.All(palette => palette.Name != LessonPalette.Name)) // A user's algorithm keeps its name.
         {
-            Lessons = new LessonDesk(lab.Parts, new ConsoleHost(new PaletteSet(palettes), () => lab.Supervisor.Names, broke));
+            Lessons = new LessonSession(new LessonSetUp(lab.Parts), new ConsoleHost(new PaletteSet(palettes), () => lab.Supervisor.Names, broke));
             palettes = [.. palettes, LessonPalette.For(Lessons)];
         }
 

@@ -210,7 +210,7 @@ public static class Launcher
             }
 
             var guide = Suggestions.LessonOf(lab.Options) is not { } lesson ? ""
-                : LessonSetUp.WhyNot(lesson, lab.Parts, hasNodes: true) is null ? $"lesson start {lesson.Name} begins the whole lesson. "
+                : new LessonSetUp(lab.Parts).WhyNot(lesson, hasNodes: true) is null ? $"lesson start {lesson.Name} begins the whole lesson. "
                 : $"lab learn {lesson.Name} has the whole lesson. ";
             view.Line($"{guide}help lists all commands, and exit ends the lab.", Tone.Dim);
             var address = new PbmAddress("127.0.0.1", port);

@@ -40,7 +40,7 @@ internal static partial class Suggestions
     private static List<string> Opening(LessonPlan lesson, List<string> nodes) =>
     [
         .. lesson.Commands.Select(command => command.Line)
-            .Where(line => !LabCommands.IsOne(line) && !line.StartsWith($"{TimePalette.Name} ", StringComparison.Ordinal))
+            .Where(line => !LabSubcommands.IsLabCommand(line) && !line.StartsWith($"{TimePalette.Name} ", StringComparison.Ordinal))
             .TakeWhile(line => !LinePattern.NamesIn(line).Any() && NodeName().Matches(line).All(name => nodes.Contains(name.Value)))
             .Take(MaxFromLesson),
     ];

@@ -22,7 +22,10 @@ internal static class Course
         ?? throw new BadInput(Suggest.Unknown("lesson", name, All.Select(plan => plan.Name))));
 
     /// <summary>The first lesson that begins with this scenario of the nodes; null if none does.</summary>
-    public static LessonPlan? Of(string scenario) => All.FirstOrDefault(plan => plan.Scenario == scenario);
+    public static LessonPlan? Of(string scenario) => All.FirstOrDefault(plan => ScenarioOf(plan) == scenario);
+
+    /// <summary>The name that nodes have for the scenario that a lesson begins with; null if it begins with none.</summary>
+    public static string? ScenarioOf(LessonPlan plan) => plan.Run is [var name, ..] ? Aliases.Scenario(name) : null;
 
     /// <summary>Null for the last lesson, and for one that is not part of the course.</summary>
     public static LessonPlan? After(LessonPlan plan) =>

@@ -7,24 +7,24 @@ namespace ActorLab.Lab;
 /// <summary><c>lesson</c>: what the prompt of <c>lab learn</c> and the live page's panel call.</summary>
 internal static class LessonPalette
 {
-    public const string Name = "lesson";
+    public const string Name = LessonSession.PaletteName;
 
     private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
 
-    public static Palette For(LessonDesk desk) => new(Name, "Guided lessons in this lab: predict, do, see, why.",
+    public static Palette For(LessonSession lesson) => new(Name, "Guided lessons in this lab: predict, do, see, why.",
     [
         Of("list", "Lists the lessons.", Course.List),
-        Of("start", "Opens a lesson. It changes nothing before lesson next.", c => Start(desk, Course.Find(c.Text("name")), c)) with
+        Of("start", "Opens a lesson. It changes nothing before lesson next.", c => Start(lesson, Course.Find(c.Text("name")), c)) with
         {
             Parameters = [Parameter.Text("name", "one from lesson list", 100)],
             Example = "lesson start locks",
         },
-        Of("load", "Opens a lesson from a file.", c => Start(desk, LessonFile.Parse("file", c.Text("file"), "The file"), c)) with
+        Of("load", "Opens a lesson from a file.", c => Start(lesson, LessonFile.Parse("file", c.Text("file"), "The file"), c)) with
         {
             Parameters = [Parameter.File("file", "the lesson's text", LessonFile.MaxBytes)],
             Example = "lesson load docs/examples/majority.lesson",
         },
-        Of("answer", "Answers the step's question.", c => ViewOf(desk, c).Show(desk.Current.State, desk.Answer(c.Text("letter")))) with
+        Of("answer", "Answers the step's question.", c => ViewOf(lesson, c).Show(lesson.Current.State, lesson.Answer(c.Text("letter")))) with
         {
             Parameters = [Parameter.Text("letter", "the letter of your prediction", 20)],
             Example = "lesson answer a",
@@ -33,29 +33,29 @@ internal static class LessonPalette
         {
             Example = "lesson next",
             TimeLimit = Limit,
-            Handler = (c, stopped) => Next(desk, ViewOf(desk, c), Forward(c), stopped),
+            Handler = (c, stopped) => Next(lesson, ViewOf(lesson, c), Forward(c), stopped),
         },
-        Of("skip", "Goes on to the next step without this one.", c => ViewOf(desk, c).Show(null, desk.Skip())),
-        Of("show", "Shows the current step again.", c => ViewOf(desk, c).Show(null, Open(desk))),
+        Of("skip", "Goes on to the next step without this one.", c => ViewOf(lesson, c).Show(null, lesson.Skip())),
+        Of("show", "Shows the current step again.", c => ViewOf(lesson, c).Show(null, Open(lesson))),
         new Command("play", "Plays the rest of the lesson without waiting for you. Fails at a step that does not come true.")
         {
             Example = "lesson play",
             TimeLimit = Limit,
-            Handler = (c, stopped) => Play(desk, Forward(c), stopped),
+            Handler = (c, stopped) => Play(lesson, Forward(c), stopped),
         },
         new Command("lab", "Runs lab check, simulate, mutants or experiment, as a lesson does.")
         {
             Parameters = [Parameter.Text("command", "what follows lab, in quotes")],
             Example = "lesson lab \"check increment --set lock=1\"",
             TimeLimit = Limit,
-            Handler = (c, stopped) => RunLab(desk, c, stopped),
+            Handler = (c, stopped) => RunLab(lesson, c, stopped),
         },
         Of("stop", "Closes the lesson, and leaves the lab as it is.", c =>
         {
-            desk.Stop();
+            lesson.Stop();
             c.Line("no lesson is open");
         }),
-        Of("state", "Prints the open lesson and the list of all, as JSON for the live page.", c => State(desk, c)) with
+        Of("state", "Prints the open lesson and the list of all, as JSON for the live page.", c => State(lesson, c)) with
         {
             Parameters = [Parameter.Integer("known", "a version; nothing is printed while it is the current one").AsSwitch()],
         },
@@ -67,51 +67,57 @@ internal static class LessonPalette
         "" => "lesson next",
         [var letter] when char.IsAsciiLetter(letter) => $"lesson answer {letter}",
         "next" or "skip" or "show" or "play" => $"lesson {line}",
-        _ when LabCommands.IsOne(line) => $"lesson lab \"{line[3..].Replace("\\", "\\\\").Replace("\"", "\\\"").Trim()}\"",
+        _ when LabSubcommands.IsLabCommand(line) => $"lesson lab \"{line[3..].Replace("\\", "\\\\").Replace("\"", "\\\"").Trim()}\"",
         _ => line,
     };
 
     /// <exception cref="CommandFailed">The step did not come true.</exception>
-    public static async Task Next(LessonDesk desk, LessonView view, Action<Output> write, CancellationToken stopped)
+    public static async Task Next(LessonSession lesson, LessonView view, Action<Output> write, CancellationToken stopped)
     {
-        var before = desk.Current.State;
-        view.Show(before, await desk.Next(write, stopped).ConfigureAwait(false));
+        var before = lesson.Current.State;
+        view.Show(before, await lesson.Next(write, stopped).ConfigureAwait(false));
     }
 
     /// <exception cref="CommandFailed">A step did not come true.</exception>
-    public static async Task Play(LessonDesk desk, Action<Output> write, CancellationToken stopped)
+    public static async Task Play(LessonSession lesson, Action<Output> write, CancellationToken stopped)
     {
         var view = new LessonView(new OutputWriter(write), hasShortcuts: null);
-        while (Open(desk).Phase != LessonPhase.Finished)
+        while (Open(lesson).Phase != LessonPhase.Finished)
         {
-            await Next(desk, view, write, stopped).ConfigureAwait(false);
+            await Next(lesson, view, write, stopped).ConfigureAwait(false);
         }
     }
 
-    private static LessonState Open(LessonDesk desk) => desk.Current.State ?? throw LessonDesk.NoLesson();
+    private static LessonState Open(LessonSession lesson) => lesson.Current.State ?? throw LessonSession.NoLesson();
 
-    private static LessonView ViewOf(LessonDesk desk, OutputWriter output) => new(output, desk.HasShortcuts);
+    private static LessonView ViewOf(LessonSession lesson, OutputWriter output) => new(output, lesson.HasShortcuts);
 
-    private static void Start(LessonDesk desk, LessonPlan plan, OutputWriter output)
+    private static void Start(LessonSession lesson, LessonPlan plan, OutputWriter output)
     {
-        var (state, view) = (desk.Start(plan), ViewOf(desk, output));
+        var state = lesson.Start(plan);
+        var view = ViewOf(lesson, output);
         view.Introduce(plan);
         view.Show(null, state);
     }
 
-    private static async Task RunLab(LessonDesk desk, CommandContext c, CancellationToken stopped)
+    private static async Task RunLab(LessonSession lesson, CommandContext c, CancellationToken stopped)
     {
-        var outputs = await desk.RunLab($"lab {c.Text("command")}", stopped).ConfigureAwait(false);
-        outputs.ToList().ForEach(Forward(c));
+        var outputs = await lesson.RunLab($"lab {c.Text("command")}", stopped).ConfigureAwait(false);
+        var forward = Forward(c);
+        foreach (var output in outputs)
+        {
+            forward(output);
+        }
+
         if (outputs[^1] is Output.Exit { Code: not ExitCode.Success and var code })
         {
             throw new CommandFailed($"It ended with exit code {code}.");
         }
     }
 
-    private static void State(LessonDesk desk, CommandContext c)
+    private static void State(LessonSession lesson, CommandContext c)
     {
-        var (state, version) = desk.Current;
+        var (state, version) = lesson.Current;
         if (c.IntegerOrNull("known") == version)
         {
             return;
@@ -125,7 +131,7 @@ internal static class LessonPalette
             {
                 ["name"] = plan.Name,
                 ["title"] = plan.Title,
-                ["whyNot"] = desk.WhyNot(plan),
+                ["whyNot"] = lesson.WhyNot(plan),
             })]),
         });
     }

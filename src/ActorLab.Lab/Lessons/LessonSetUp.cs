@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Brings a lab into the state that a lesson begins with. That is a step of its own, so the user sees what it will undo.</summary>
-internal static class LessonSetUp
+internal sealed class LessonSetUp(LabParts lab) : ILessonSetUp
 {
     /// <summary>The lab that <c>lab learn</c> starts for it. Its first step starts the scenario.</summary>
     public static UpOptions OptionsFor(LessonPlan plan) => new()
@@ -15,10 +15,9 @@ internal static class LessonSetUp
         Settings = IsSharded(plan) ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
     };
 
-    /// <exception cref="BadInput">It has a command or a scenario that no lab knows.</exception>
-    public static void RequireKnown(LessonPlan plan, PaletteSet palettes)
+    public void RequireKnown(LessonPlan plan, PaletteSet palettes)
     {
-        if (plan.Scenario is { } scenario && !AlgorithmIndex.RunsOnNodes(scenario))
+        if (Course.ScenarioOf(plan) is { } scenario && !AlgorithmIndex.RunsOnNodes(scenario))
         {
             throw new BadInput($"The lesson {plan.Name}, run: {Suggest.Unknown("scenario", scenario, AlgorithmIndex.FormNames)}");
         }
@@ -36,8 +35,7 @@ internal static class LessonSetUp
         }
     }
 
-    /// <returns>A sentence if what the lesson says would not be true in this lab; otherwise null.</returns>
-    public static string? WhyNot(LessonPlan plan, LabParts lab, bool hasNodes)
+    public string? WhyNot(LessonPlan plan, bool hasNodes)
     {
         var nodes = hasNodes ? lab.Options.Shape.Nodes : 0;
         var why = !plan.NeedsNodes ? null
@@ -49,8 +47,7 @@ internal static class LessonSetUp
         return why is null ? null : $"The lesson {plan.Name} {why}. lab learn starts a lab that fits.";
     }
 
-    /// <summary>Null if there is nothing to do.</summary>
-    public static LessonStep? StepFor(LessonPlan plan, LabParts lab)
+    public LessonStep? StepFor(LessonPlan plan)
     {
         if (!plan.NeedsNodes)
         {
@@ -71,7 +68,8 @@ internal static class LessonSetUp
             plan.Run.IsEmpty ? null : $"scenario start {string.Join(' ', plan.Run.Select(ShellWord.Of))} --fresh",
         ];
         Seq<LessonCommand> commands = [.. lines.OfType<string>().Select(line => new LessonCommand(line, 0))];
-        var erases = lab.Folder.Run.Disks.Any(disk => disk.Name == plan.Scenario) ? $" What {plan.Scenario} has stored is erased." : "";
+        var scenario = Course.ScenarioOf(plan);
+        var erases = lab.Folder.Run.Disks.Any(disk => disk.Name == scenario) ? $" What {scenario} has stored is erased." : "";
         return commands.IsEmpty ? null : new LessonStep("Set-up", commands, "")
         {
             Say = $"The lesson begins without faults, and with nothing else running.{erases}",
@@ -84,5 +82,5 @@ internal static class LessonSetUp
     }
 
     private static bool IsSharded(LessonPlan plan) =>
-        plan.Scenario is { } scenario && AlgorithmIndex.Catalogue.FindOrNull(scenario)?.IsSharded == true;
+        Course.ScenarioOf(plan) is { } scenario && AlgorithmIndex.Catalogue.FindOrNull(scenario)?.IsSharded == true;
 }

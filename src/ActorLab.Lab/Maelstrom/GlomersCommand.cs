@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Programs;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -39,11 +40,13 @@ internal static class GlomersCommand
     {
         var io = PbmIo.OfProcess();
         var renderer = Renderers.For(io, json: false);
-        var (output, book) = (new OutputWriter(renderer.Show), new ChallengeBook(parsed.GetRequiredValue(MaelstromSwitches.Store)));
-        var (name, bin) = (parsed.GetValue(Name), parsed.GetValue(ProgramSwitches.Bin));
+        var output = new OutputWriter(renderer.Show);
+        var store = new AttemptStore(parsed.GetRequiredValue(MaelstromSwitches.Store));
+        var name = parsed.GetValue(Name);
+        var bin = parsed.GetValue(ProgramSwitches.Bin);
         if (name is null && bin is null)
         {
-            List(output, book);
+            List(output, store);
             return ExitCode.Success;
         }
 
@@ -69,7 +72,7 @@ internal static class GlomersCommand
             return Undecided;
         }
 
-        book.Note(challenge, new Attempt(verdict == RunVerdict.Holds, DateTimeOffset.Now, bin, remark));
+        store.Save(challenge, new ChallengeAttempt(verdict == RunVerdict.Holds, DateTimeOffset.Now, bin, remark));
         return verdict == RunVerdict.Holds ? ExitCode.Success : ExitCode.Failed;
     }
 
@@ -103,7 +106,7 @@ internal static class GlomersCommand
             }
 
             view.Show(record);
-            var limits = figures is null && record.Verdict == RunVerdict.Holds ? challenge.Check(record.Program!).ToList() : [];
+            var limits = figures is null && record.Verdict == RunVerdict.Holds ? LimitsOf(challenge, record.Program!) : [];
             limits.ForEach(limit => view.Tell($"{(limit.IsMet ? "met" : "missed"),-12}{limit.Text}", limit.IsMet ? Tone.Good : Tone.Bad));
             view.Tell("");
             if (record.Verdict != RunVerdict.Holds || limits.Exists(limit => !limit.IsMet))
@@ -119,12 +122,15 @@ internal static class GlomersCommand
         return (RunVerdict.Holds, figures + (parsed.GetRequiredValue(ProgramSwitches.Lenient) ? "; lenient" : ""));
     }
 
+    private static List<(string Text, bool IsMet)> LimitsOf(Challenge challenge, ProgramRecord run) =>
+        [.. challenge.Check(run.MessagesPerOperation, run.StableMedianMillis, run.StableMaxMillis)];
+
     private static string FiguresOf(ProgramRecord run) => $"{run.MessagesPerOperation:0.#} messages an operation"
         + (run.StableMedianMillis is { } median ? $"; median {median} ms, maximum {run.StableMaxMillis} ms" : "");
 
-    private static void List(OutputWriter output, ChallengeBook book)
+    private static void List(OutputWriter output, AttemptStore store)
     {
-        var attempts = Challenge.All.Select(challenge => (Challenge: challenge, Last: book.Of(challenge))).ToList();
+        var attempts = Challenge.All.Select(challenge => (Challenge: challenge, Last: store.Find(challenge))).ToList();
         output.Table(
             ["challenge", "about", "last attempt", "program", "remark"],
             attempts.Select(one => new Cell[]

@@ -40,6 +40,7 @@ internal static class MaelstromCommand
         {
             var request = order.Run(number);
             await order.Lab.Build(request, view.Progress, stopped).ConfigureAwait(false);
+            TestFolder.Try(order.Store, MaelstromSwitches.Store.Name);
             var record = await order.Lab.Test(request, MaelstromStore.Begin(order.Store, request.Name), view.Progress, stopped)
                 .ConfigureAwait(false);
             return record.NotKept is { } why ? throw new CommandFailed(why) : record;

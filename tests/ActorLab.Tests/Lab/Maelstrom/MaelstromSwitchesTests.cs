@@ -74,17 +74,6 @@ public sealed class MaelstromSwitchesTests
         Assert.All(Challenge.All.SelectMany(challenge => challenge.Runs),
             flags => Assert.Empty(Read($"{flags} --bin x").Request.Program!.Arguments));
 
-    [Theory]
-    [InlineData(29.9, 399L, 599L, 3)]
-    [InlineData(30.0, 400L, 599L, 1)]
-    [InlineData(1.0, null, null, 1)]
-    public void A_figure_must_be_known_and_below_its_limit(double messages, long? median, long? max, int met)
-    {
-        var run = new ProgramRecord("", "", [], []) { MessagesPerOperation = messages, StableMedianMillis = median, StableMaxMillis = max };
-
-        Assert.Equal(met, Challenge.All.Single(one => one.Name == "3d").Check(run).Count(limit => limit.IsMet));
-    }
-
     private static MaelstromOrder Read(string line)
     {
         var parsed = MaelstromSwitches.AddTo(new Command("test")).Parse(ProgramSwitches.Fold(line.Split(' ')));

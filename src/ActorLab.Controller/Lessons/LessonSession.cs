@@ -4,10 +4,13 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>The one lesson that a lab has open. The prompt and any number of pages drive it, one step at a time.</summary>
-/// <param name="lab">Where it takes place.</param>
+/// <param name="setUp">Checks and prepares the lab.</param>
 /// <param name="console">Runs its commands. It has all palettes but that of lessons.</param>
-internal sealed partial class LessonDesk(LabParts lab, ConsoleHost console)
+internal sealed partial class LessonSession(ILessonSetUp setUp, ConsoleHost console)
 {
+    /// <summary>The palette that drives a session.</summary>
+    public const string PaletteName = "lesson";
+
     private readonly Lock _gate = new();
     private LessonState? _state;
     private long _version;
@@ -33,19 +36,24 @@ internal sealed partial class LessonDesk(LabParts lab, ConsoleHost console)
 
     public static CommandFailed NoLesson() => new("No lesson is open: lesson list shows them, and lesson start opens one.");
 
-    /// <inheritdoc cref="LessonSetUp.RequireKnown"/>
-    public void RequireKnown(LessonPlan plan) => LessonSetUp.RequireKnown(plan, console.Palettes);
+    /// <inheritdoc cref="ILessonSetUp.RequireKnown"/>
+    public void RequireKnown(LessonPlan plan) => setUp.RequireKnown(plan, console.Palettes);
 
-    /// <inheritdoc cref="LessonSetUp.WhyNot"/>
-    public string? WhyNot(LessonPlan plan) => LessonSetUp.WhyNot(plan, lab, HasNodes);
+    /// <inheritdoc cref="ILessonSetUp.WhyNot"/>
+    public string? WhyNot(LessonPlan plan) => setUp.WhyNot(plan, HasNodes);
 
-    /// <summary>Opens a lesson in the place of the current one. Nothing happens in the lab yet.</summary>
+    /// <summary>Opens a lesson instead of the current one. Nothing happens in the lab yet.</summary>
     /// <exception cref="BadInput">It has an unknown command.</exception>
     /// <exception cref="CommandFailed">It does not fit this lab.</exception>
     public LessonState Start(LessonPlan plan)
     {
         RequireKnown(plan);
-        var state = WhyNot(plan) is { } why ? throw new CommandFailed(why) : LessonState.Begin(plan, LessonSetUp.StepFor(plan, lab));
+        if (WhyNot(plan) is { } why)
+        {
+            throw new CommandFailed(why);
+        }
+
+        var state = LessonState.Begin(plan, setUp.StepFor(plan));
         Replace(state);
         return state;
     }
@@ -97,7 +105,7 @@ internal sealed partial class LessonDesk(LabParts lab, ConsoleHost console)
 
         try
         {
-            await new StepRun(console, write, change => state = Update(running, change)).Run(state, running.Token).ConfigureAwait(false);
+            await new StepRunner(console, write, change => state = Update(running, change)).Run(state, running.Token).ConfigureAwait(false);
             return state is { Number: 0, Phase: LessonPhase.Seen } ? Update(running, done => done.Next()) : state;
         }
         catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
@@ -115,7 +123,8 @@ internal sealed partial class LessonDesk(LabParts lab, ConsoleHost console)
         lock (_gate)
         {
             _ = _running?.CancelAsync();
-            (_state, _running) = (state, null);
+            _state = state;
+            _running = null;
             _version++;
         }
     }
@@ -125,9 +134,12 @@ internal sealed partial class LessonDesk(LabParts lab, ConsoleHost console)
     {
         lock (_gate)
         {
-            _state = _state is null ? throw NoLesson()
-                : _running is not null ? throw new CommandFailed("This step is already running: wait for its end, or close the lesson.")
-                : change(_state);
+            if (_running is not null)
+            {
+                throw new CommandFailed("This step is already running: wait for its end, or close the lesson.");
+            }
+
+            _state = change(_state ?? throw NoLesson());
             _version++;
             return _state;
         }

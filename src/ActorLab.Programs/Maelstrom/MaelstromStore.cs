@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Programs;
 
 /// <summary>Maelstrom's folders: <c>store/WORKLOAD/TIME</c>, and links to the last run.</summary>
 internal static class MaelstromStore
@@ -8,10 +8,9 @@ internal static class MaelstromStore
     /// <summary>
     /// Makes the folder of a run. The links point to it from now on, so that the logs of a run that never began are found too.
     /// </summary>
-    /// <exception cref="Console.BadInput">The store cannot be written.</exception>
+    /// <exception cref="IOException">The store cannot be written.</exception>
     public static string Begin(string store, string workload)
     {
-        TestFolder.Try(store, MaelstromSwitches.Store.Name);
         var time = DateTimeOffset.Now.ToString("yyyyMMdd'T'HHmmss.fffzzz", CultureInfo.InvariantCulture).Replace(":", "");
         var folder = Directory.CreateDirectory(Path.Combine(store, workload, time)).FullName;
         foreach (var link in (string[])["latest", "current", Path.Combine(workload, "latest")])

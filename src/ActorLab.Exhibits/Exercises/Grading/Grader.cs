@@ -5,17 +5,18 @@ using ActorLab.Exercises;
 
 namespace ActorLab.Lab;
 
+/// <summary>Grades the part of a task that runs on processes, which only the lab's program can start.</summary>
+internal delegate Task<PartGrade> GradeOnProcesses(Submission submission, PartGrade blank, CancellationToken late);
+
 /// <summary>Takes a solution through the parts of its task.</summary>
 /// <param name="submission">The task and the roles.</param>
 /// <param name="limit">For all parts together. What does not end in time is undecided.</param>
-internal sealed class Grader(Submission submission, TimeSpan limit)
+/// <param name="onProcesses">Grades the last part.</param>
+internal sealed class Grader(Submission submission, TimeSpan limit, GradeOnProcesses onProcesses)
 {
     public const string OutOfTime = "The time was up before this part could be decided: give lab grade a longer --time.";
 
-    private static readonly TimeSpan TimeOnProcesses = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan RecoveryOnProcesses = TimeSpan.FromSeconds(15);
-
-    public TurnWatch Watch { get; init; } = new();
+    public TurnWatchdog Watch { get; init; } = new();
 
     /// <summary>Whether a failed simulation is shrunk to a story. That takes seconds, and changes no verdict.</summary>
     public bool Shrinks { get; init; } = true;
@@ -28,16 +29,18 @@ internal sealed class Grader(Submission submission, TimeSpan limit)
         yield return grade;
         foreach (var (index, part) in submission.Task.Parts.Index())
         {
-            // A solution that does nothing is safe, and one that is known to be wrong is not worth starting processes for.
+            // Every part requires the first, or a solution that does nothing would earn the points for safety.
+            // Processes are started only for a solution that has passed all other parts.
             if (index > 0 && (part is Part.OnProcesses ? grade.Parts.Take(index) : grade.Parts.Take(1))
                 .Any(earlier => earlier.Verdict != RunVerdict.Holds))
             {
                 yield break;
             }
 
-            var (blank, clock) = (grade.Parts[index], Stopwatch.StartNew());
+            var blank = grade.Parts[index];
+            var clock = Stopwatch.StartNew();
             var work = late.IsCancellationRequested ? Task.FromResult(blank.As(RunVerdict.Undecided, OutOfTime))
-                : part is Part.OnProcesses ? OnProcesses(blank, late.Token)
+                : part is Part.OnProcesses ? onProcesses(submission, blank, late.Token)
                 : Task.Factory.StartNew(
                     () => InProcess(part, blank, late.Token),
                     CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
@@ -59,8 +62,8 @@ internal sealed class Grader(Submission submission, TimeSpan limit)
             var algorithms = new AlgorithmSet(() => [watched.ToAlgorithm()]);
             return submission.Misfit() is { } misfit ? blank.As(RunVerdict.Broken, misfit)
                 : AllScenarios(part, scenario => scenario is Part.Simulated simulated
-                    ? SimulatedPart.Grade(algorithms, watched, simulated, blank, Shrinks, late)
-                    : CheckedPart.Grade(algorithms, watched, scenario, blank, late));
+                    ? SimulationGrader.Grade(algorithms, watched, simulated, blank, Shrinks, late)
+                    : ModelCheckGrader.Grade(algorithms, watched, scenario, blank, late));
         }
         catch (Exception error)
         {
@@ -93,37 +96,5 @@ internal sealed class Grader(Submission submission, TimeSpan limit)
         }
 
         return grade;
-    }
-
-    private async Task<PartGrade> OnProcesses(PartGrade blank, CancellationToken late)
-    {
-        var request = new TestRequest(submission.Task.Name, new Dictionary<string, string>(), 1, TimeOnProcesses)
-        {
-            Faults = Part.OnProcesses.Faults,
-            Clients = submission.Task.Users.Count,
-            Recovery = RecoveryOnProcesses,
-        };
-        blank = blank with { Again = request.Command()["lab ".Length..] };
-        var folder = Directory.CreateTempSubdirectory("actorlab-grade-");
-        try
-        {
-            await using var host = new OwnTestLab();
-            var record = await host.Test(request, TestFolder.For(folder.FullName, request), _ => { }, late).ConfigureAwait(false);
-            var sentence = record.Verdict switch
-            {
-                RunVerdict.Holds => $"No violation in {Counted.Of(record.Operations.Succeeded, "operation")} on {record.Nodes} processes.",
-                RunVerdict.Undecided when late.IsCancellationRequested => OutOfTime,
-                _ => record.Sentence,
-            };
-            return blank.As(record.Verdict, sentence) with { Property = record.Failure };
-        }
-        catch (Exception error) when (error is OperationCanceledException or CommandFailed or BadInput or IOException)
-        {
-            return blank.As(RunVerdict.Undecided, late.IsCancellationRequested ? OutOfTime : error.Message);
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
     }
 }

@@ -1,26 +1,27 @@
 using System.Text.Json;
 using ActorLab.Console;
+using ActorLab.Lab;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Programs;
 
 /// <summary>The last attempt at a challenge that was decided.</summary>
-/// <param name="IsPassed">How it went.</param>
-/// <param name="At">When.</param>
+/// <param name="IsPassed">Whether every run was valid and within the limits.</param>
+/// <param name="At">The time of its end.</param>
 /// <param name="Bin">The program, as it was named.</param>
 /// <param name="Remark">Its figures, or why it failed.</param>
-internal sealed record Attempt(bool IsPassed, DateTimeOffset At, string Bin, string Remark);
+internal sealed record ChallengeAttempt(bool IsPassed, DateTimeOffset At, string Bin, string Remark);
 
-/// <summary>Remembers the attempts, in a file for each challenge, so that two that run at once lose nothing of each other.</summary>
-internal sealed class ChallengeBook(string store)
+/// <summary>Keeps the last attempts. Each challenge has its own file, so that two can run at the same time.</summary>
+internal sealed class AttemptStore(string store)
 {
     private const long MaxBytes = 1 << 20;
 
     /// <returns>Null if there was none, or its file is damaged.</returns>
-    public Attempt? Of(Challenge challenge)
+    public ChallengeAttempt? Find(Challenge challenge)
     {
         try
         {
-            return JsonSerializer.Deserialize<Attempt>(TextFile.Read(PathOf(challenge), MaxBytes), JsonSerializerOptions.Web)
+            return JsonSerializer.Deserialize<ChallengeAttempt>(TextFile.Read(PathOf(challenge), MaxBytes), JsonSerializerOptions.Web)
                 is { Bin: not null, Remark: not null } attempt ? attempt : null;
         }
         catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException or FormatException)
@@ -30,7 +31,7 @@ internal sealed class ChallengeBook(string store)
     }
 
     /// <exception cref="CommandFailed">It cannot be written.</exception>
-    public void Note(Challenge challenge, Attempt attempt) =>
+    public void Save(Challenge challenge, ChallengeAttempt attempt) =>
         WholeFile.Write(PathOf(challenge), "The attempt", JsonSerializer.Serialize(attempt, JsonSerializerOptions.Web));
 
     private string PathOf(Challenge challenge) => Path.Combine(store, $"glomers-{challenge.Name}.json");

@@ -89,8 +89,12 @@ internal sealed partial class LessonFile
             entries.Add(here with { Key = key, Value = match.Groups[2].Value.Trim() });
         }
 
-        entries.ForEach(entry => Require(
-            entry.Value.Length is > 0 and <= MaxValueLength, entry, $"{entry.Key}: needs a text of 1 to {MaxValueLength} characters."));
+        foreach (var entry in entries)
+        {
+            var fits = entry.Value.Length is > 0 and <= MaxValueLength;
+            Require(fits, entry, $"{entry.Key}: needs a text of 1 to {MaxValueLength} characters.");
+        }
+
         return entries;
 
         static bool Known(string key) => key == "step" || HeadKeys.Contains(key) || StepKeys.Contains(key);
@@ -98,7 +102,9 @@ internal sealed partial class LessonFile
 
     private LessonStep StepOf(List<Entry> entries)
     {
-        var (step, say, why) = (entries[0], Single(entries, "say"), Single(entries, "why"));
+        var step = entries[0];
+        var say = Single(entries, "say");
+        var why = Single(entries, "why");
         foreach (var entry in entries.Where(entry => entry.Key is "say" or "predict" or "right" or "wrong"))
         {
             RequireKnownNames(entry);
@@ -141,14 +147,14 @@ internal sealed partial class LessonFile
     {
         RequireKnownNames(entry);
         var words = Words(entry);
-        if (LabCommands.IsOne(entry.Value) && LabCommands.WhyNot(words) is { } why)
+        if (LabSubcommands.IsLabCommand(entry.Value) && LabSubcommands.WhyNot(words) is { } why)
         {
             throw Refusal(entry, why);
         }
 
         Require(words[0] != "node" || words.All(word => word.Split('=')[0] != "--app"), entry, "A lesson cannot build or run programs.");
         Require(words[0] != "pbm", entry, "Write the command without pbm.");
-        Require(words[0] != LessonPalette.Name, entry, "A lesson cannot run the commands of lessons.");
+        Require(words[0] != LessonSession.PaletteName, entry, "A lesson cannot run the commands of lessons.");
         return new LessonCommand(entry.Value, entry.Line) { Repeats = entry.Key == "until" };
     }
 

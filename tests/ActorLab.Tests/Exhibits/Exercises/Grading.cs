@@ -9,10 +9,11 @@ internal static class Grading
     public static readonly TimeSpan NoHurry = TimeSpan.FromMinutes(10);
 
     /// <summary>Up to the first part that is broken, and without the one on processes.</summary>
-    public static async Task<Grade> UntilBroken(Submission solution, bool shrinks, TurnWatch? watch = null)
+    public static async Task<Grade> UntilBroken(Submission solution, bool shrinks, TurnWatchdog? watch = null)
     {
         Grade? last = null;
-        await foreach (var grade in new Grader(solution, NoHurry) { Watch = watch ?? new(patience: 600), Shrinks = shrinks }.Grades())
+        var grader = new Grader(solution, NoHurry, ProcessGrader.Grade) { Watch = watch ?? new(patience: 600), Shrinks = shrinks };
+        await foreach (var grade in grader.Grades())
         {
             last = grade;
             if (grade.Verdict == RunVerdict.Broken || grade.Parts[^2].Verdict != RunVerdict.NotReached)

@@ -5,15 +5,16 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Runs what is left of a step's commands, and waits for each to come true.</summary>
-/// <param name="console">Runs those of the console.</param>
+/// <param name="console">Runs the console commands.</param>
 /// <param name="write">Gets the commands and their output.</param>
 /// <param name="update">Changes the lesson's state, and returns the new one.</param>
-internal sealed class StepRun(ConsoleHost console, Action<Output> write, Func<Func<LessonState, LessonState>, LessonState> update)
+internal sealed class StepRunner(ConsoleHost console, Action<Output> write, Func<Func<LessonState, LessonState>, LessonState> update)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan ExplainAfter = TimeSpan.FromSeconds(1);
 
-    public static Output Echo(string line) => new Output.Line([Cell.Strong($"{(LabCommands.IsOne(line) ? "$" : "pbm>")} {line}")]);
+    public static Output Echo(string line) =>
+        new Output.Line([Cell.Strong($"{(LabSubcommands.IsLabCommand(line) ? "$" : "pbm>")} {line}")]);
 
     /// <summary>Ends with the step seen or missed.</summary>
     public async Task Run(LessonState state, CancellationToken stopped)
@@ -48,14 +49,15 @@ internal sealed class StepRun(ConsoleHost console, Action<Output> write, Func<Fu
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         limit.CancelAfter(command.Limit);
-        var (began, hasExplained) = (Stopwatch.GetTimestamp(), false);
+        var began = Stopwatch.GetTimestamp();
+        var hasExplained = false;
         Observation? seen = null;
         try
         {
             while (true)
             {
                 var outputs = command.IsForLab
-                    ? await LabCommands.Run(line, limit.Token).ConfigureAwait(false)
+                    ? await LabSubcommands.Run(line, limit.Token).ConfigureAwait(false)
                     : (await console.Run(line, limit.Token).ConfigureAwait(false)).Outputs;
                 limit.Token.ThrowIfCancellationRequested();
                 seen = new Observation(command, outputs, values);

@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// The commands of the program <c>lab</c> that a lesson may run. A lesson can come from anybody, so they name no files, and they run in a
 /// process of their own in an empty folder. No shell reads them.
 /// </summary>
-internal static class LabCommands
+internal static class LabSubcommands
 {
     private const string Program = "lab";
     private const int MaxLines = 5000;
@@ -23,7 +23,7 @@ internal static class LabCommands
         "--symmetry", "--time", "--valency",
     ];
 
-    public static bool IsOne(string line) => line.Split((char[]?)null, 2)[0] == Program;
+    public static bool IsLabCommand(string line) => line.Split((char[]?)null, 2)[0] == Program;
 
     /// <returns>A sentence if a lesson may not run these words, which begin with <c>lab</c>; otherwise null.</returns>
     public static string? WhyNot(IReadOnlyList<string> words)

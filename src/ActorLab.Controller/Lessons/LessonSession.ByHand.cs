@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 // A student may type a step's commands, or do them with the mouse. They count, because running them once more would change the outcome.
-internal sealed partial class LessonDesk
+internal sealed partial class LessonSession
 {
     /// <summary>Returns a listener if the call is the command that the lesson would run next.</summary>
     public Action<Output>? Overhear(Console.Call call)
@@ -29,7 +29,7 @@ internal sealed partial class LessonDesk
     /// <exception cref="BadInput">A lesson may not run it.</exception>
     public async Task<IReadOnlyList<Output>> RunLab(string line, CancellationToken stopped)
     {
-        var outputs = await LabCommands.Run(line, stopped).ConfigureAwait(false);
+        var outputs = await LabSubcommands.Run(line, stopped).ConfigureAwait(false);
         if (Awaited() is ({ } command, var awaited) && CommandLine.Split(awaited).SequenceEqual(CommandLine.Split(line)))
         {
             Heard(command, outputs);
@@ -58,7 +58,7 @@ internal sealed partial class LessonDesk
             if (_running is null && _state is { } state && ReferenceEquals(state.Command, command)
                 && new Observation(command, outputs, state.Values) is { Miss: null } seen)
             {
-                var transcript = state.Transcript.AddRange([StepRun.Echo(state.Fill(command.Line)), .. seen.Shown()]);
+                var transcript = state.Transcript.AddRange([StepRunner.Echo(state.Fill(command.Line)), .. seen.Shown()]);
                 _state = (state with { Phase = LessonPhase.Ready, Transcript = transcript }).With(seen);
                 _version++;
             }

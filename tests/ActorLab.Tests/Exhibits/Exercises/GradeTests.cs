@@ -58,7 +58,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     public async Task The_skeleton_does_nothing_and_gets_no_points(string task)
     {
         Grade? last = null;
-        await foreach (var grade in new Grader(Solutions.Of(task, Solutions.Skeleton), Grading.NoHurry).Grades())
+        await foreach (var grade in new Grader(Solutions.Of(task, Solutions.Skeleton), Grading.NoHurry, ProcessGrader.Grade).Grades())
         {
             last = grade;
         }
@@ -104,7 +104,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     {
         var accident = Mistake.Accidents.Single(one => one.Name == words);
         var loops = accident.Wrong.Contains(Mistake.Released, StringComparison.Ordinal);
-        var grade = await GradeOf(accident.Task, words, loops ? new TurnWatch(patience: 10) : null);
+        var grade = await GradeOf(accident.Task, words, loops ? new TurnWatchdog(patience: 10) : null);
         if (loops)
         {
             AppContext.SetData(Mistake.Released, true);
@@ -126,7 +126,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     public async Task Without_time_the_grade_is_undecided_and_never_green()
     {
         Grade? last = null;
-        await foreach (var grade in new Grader(Solutions.Of("mutex", Solutions.Reference), TimeSpan.Zero).Grades())
+        await foreach (var grade in new Grader(Solutions.Of("mutex", Solutions.Reference), TimeSpan.Zero, ProcessGrader.Grade).Grades())
         {
             last = grade;
         }
@@ -161,6 +161,6 @@ public sealed class GradeTests(ITestOutputHelper output)
     private static void AssertPasses(Grade grade) =>
         Assert.All(grade.Parts.SkipLast(1), part => Assert.True(part.Verdict == RunVerdict.Holds, $"{part.Name}: {part.Sentence}"));
 
-    private static Task<Grade> GradeOf(string task, string name, TurnWatch? watch = null) =>
+    private static Task<Grade> GradeOf(string task, string name, TurnWatchdog? watch = null) =>
         Grading.UntilBroken(Solutions.Of(task, name), shrinks: true, watch);
 }

@@ -20,15 +20,12 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
     /// <summary>The scenario that it begins with, as the words after <c>scenario start</c>; empty for none.</summary>
     public Seq<string> Run { get; init; }
 
-    /// <summary>The name that nodes have for that scenario.</summary>
-    public string? Scenario => Run is [var name, ..] ? Aliases.Scenario(name) : null;
-
     public IEnumerable<LessonCommand> Commands => Steps.SelectMany(step => step.Commands);
 
     public bool NeedsNodes => !Run.IsEmpty || Commands.Any(command => !command.IsForLab);
 }
 
-/// <summary>Predict, do, see, why.</summary>
+/// <summary>One step of a lesson: a prediction, the commands that test it, and the explanation.</summary>
 internal sealed record LessonStep(string Title, Seq<LessonCommand> Commands, string Why)
 {
     /// <summary>What is read before the question; may be empty.</summary>
@@ -47,7 +44,7 @@ internal sealed record Prediction(string Question, Seq<string> Choices, int Righ
 
 /// <summary>A command of a step, and what its output must show. Without any such condition it must succeed.</summary>
 /// <param name="Line">For the console, or for the program if it begins with <c>lab</c>. It may contain <c>{names}</c>.</param>
-/// <param name="LineNumber">Where it stands in the file.</param>
+/// <param name="LineNumber">Its line in the file.</param>
 internal sealed record LessonCommand(string Line, int LineNumber)
 {
     /// <summary>Whether it is run again and again until its conditions hold.</summary>
@@ -64,7 +61,7 @@ internal sealed record LessonCommand(string Line, int LineNumber)
 
     public TimeSpan? Within { get; init; }
 
-    public bool IsForLab => LabCommands.IsOne(Line);
+    public bool IsForLab => LabSubcommands.IsLabCommand(Line);
 
     public TimeSpan Limit => Within ?? (IsForLab ? TimeSpan.FromMinutes(5) : TimeSpan.FromMinutes(1));
 }

@@ -21,7 +21,9 @@ internal sealed class Observation
     /// <param name="values">What earlier commands found.</param>
     public Observation(LessonCommand command, IReadOnlyList<Output> outputs, Map<string, string> values)
     {
-        (_command, _outputs, Values) = (command, outputs, values);
+        _command = command;
+        _outputs = outputs;
+        Values = values;
         var lines = outputs.SelectMany(LinesOf).ToList();
         foreach (var pattern in command.See)
         {
@@ -40,14 +42,14 @@ internal sealed class Observation
             Miss ??= $"showed \"{LinePattern.Fill(forbidden, Values)}\"";
         }
 
-        // A refusal may be the very thing to see. Otherwise a command that fails proves nothing, even by what it does not show.
+        // A command with a see: line may fail, because the lesson may be looking for its error. Any other must succeed.
         Miss ??= command.See.IsEmpty && outputs is not [.., Output.Exit { Code: ExitCode.Success }] ? "did not succeed" : null;
     }
 
     /// <summary>How it fell short, as words that follow the command; null if it came true.</summary>
     public string? Miss { get; }
 
-    /// <summary>With what this output gave to new names.</summary>
+    /// <summary>The values of all <c>{names}</c>, including those found in this output.</summary>
     public Map<string, string> Values { get; }
 
     /// <summary>The output for the student, with a mark at the lines that the lesson was looking for.</summary>

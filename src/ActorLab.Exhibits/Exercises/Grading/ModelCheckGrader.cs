@@ -5,7 +5,7 @@ using ActorLab.Exercises;
 namespace ActorLab.Lab;
 
 /// <summary>Grades a part with the model checker.</summary>
-internal static class CheckedPart
+internal static class ModelCheckGrader
 {
     /// <summary>A number rather than a time, so that a grade does not depend on the machine.</summary>
     public const int MaxWorlds = 1_000_000;
@@ -23,7 +23,7 @@ internal static class CheckedPart
         blank = blank with { Again = $"check {name} --max-states {maxWorlds}" };
         if (result.Failure is { } failure)
         {
-            return Told(blank.As(RunVerdict.Broken, failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}"),
+            return WithStory(blank.As(RunVerdict.Broken, failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}"),
                 failure.Story, null);
         }
 
@@ -34,7 +34,7 @@ internal static class CheckedPart
             var property = isStuck ? Referee.Termination : violated.Property.Name;
             var clause = violated.Error ?? target.Replay(story.Ordinals, story.LoopsTo)
                 .InTheEnd(isStuck ? submission.Referee.Unanswered : ((Property.Always)violated.Property).Explain!);
-            return Told(
+            return WithStory(
                 blank.As(RunVerdict.Broken, $"{property} is violated: {clause}.") with { Property = property }, story, violated.Property);
         }
 
@@ -48,7 +48,7 @@ internal static class CheckedPart
                 ? $"No violation in any of the {worlds}."
                 : $"No violation in the first {worlds}, which cover all runs of fewer than {result.Depth} steps.");
 
-        PartGrade Told(PartGrade grade, Story? told, Property? property) => told is null ? grade
+        PartGrade WithStory(PartGrade grade, Story? told, Property? property) => told is null ? grade
             : grade with { Steps = told.Steps.Count, Story = [.. words.Steps(told, property)] };
     }
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Programs;
 
 /// <summary>One of the Gossip Glomers challenges (fly.io/dist-sys).</summary>
 /// <param name="Name">Such as <c>3d</c>.</param>
@@ -13,7 +13,8 @@ internal sealed record Challenge(string Name, string Title, params string[] Runs
     private const string ManyNodes = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
     private const string Log = "-w kafka --concurrency 2n --time-limit 20 --rate 1000 --node-count ";
     private const string Transactions = "-w txn-rw-register --concurrency 2n --time-limit 20 --rate 1000 --node-count ";
-    private const string Uncommitted = " --consistency-models read-uncommitted", Total = " --availability total";
+    private const string Uncommitted = " --consistency-models read-uncommitted";
+    private const string Total = " --availability total";
 
     public static IReadOnlyList<Challenge> All { get; } =
     [
@@ -33,16 +34,17 @@ internal sealed record Challenge(string Name, string Title, params string[] Runs
         new("6c", "read committed", Transactions + "2 --consistency-models read-committed" + Total + Partitions),
     ];
 
-    /// <summary>What the first run must stay below; null if being valid is all.</summary>
+    /// <summary>What the first run must stay below; null if it only has to be valid.</summary>
     public (int MessagesPerOperation, int MedianMillis, int MaxMillis)? Limits { get; init; }
 
-    /// <summary>Each limit, in words with the first run's figure. A figure that is missing is not below anything.</summary>
-    public IEnumerable<(string Text, bool IsMet)> Check(ProgramRecord first) => Limits is not var (messages, median, max) ? [] :
-    [
-        Below("messages an operation", first.MessagesPerOperation, messages),
-        Below("median stable latency in ms", first.StableMedianMillis, median),
-        Below("maximum stable latency in ms", first.StableMaxMillis, max),
-    ];
+    /// <summary>Compares the first run's figures with the limits. A figure that is not known misses its limit.</summary>
+    public IEnumerable<(string Text, bool IsMet)> Check(double? messagesPerOperation, long? medianMillis, long? maxMillis) =>
+        Limits is not var (messages, median, max) ? [] :
+        [
+            Below("messages an operation", messagesPerOperation, messages),
+            Below("median stable latency in ms", medianMillis, median),
+            Below("maximum stable latency in ms", maxMillis, max),
+        ];
 
     private static (string, bool) Below(string what, double? figure, int limit) =>
         ($"{what}: {figure?.ToString("0.##", CultureInfo.InvariantCulture) ?? "not known"}, must be below {limit}", figure < limit);

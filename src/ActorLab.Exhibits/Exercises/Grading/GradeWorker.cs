@@ -1,11 +1,12 @@
 using System.Text.Json;
-using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Exercises;
 
 namespace ActorLab.Lab;
+
+/// <summary>Runs a .NET program to its end, with a folder for its temporary files, and returns what it printed.</summary>
+internal delegate Task<(int Exit, string[] Lines)> RunProgram(string library, string[] arguments, string folder, CancellationToken stopped);
 
 /// <summary>
 /// Grading takes place in a process of the student's program, which keeps the grade so far in a file. So there is a grade even if the
@@ -15,14 +16,14 @@ internal static class GradeWorker
 {
     public const string Name = "grade-worker";
 
-    /// <summary>Of the time limit, what is left for ending the nodes.</summary>
+    /// <summary>The part of the time limit that is kept for ending the nodes.</summary>
     private static readonly TimeSpan Reserve = TimeSpan.FromSeconds(5);
 
-    /// <summary>The side of the student's program.</summary>
-    public static async Task<int> Run(Submission submission, string file, string time)
+    /// <summary>Runs in the student's program, and writes the grade after each part.</summary>
+    public static async Task<int> Run(Grader grader, string file)
     {
         System.Console.SetOut(TextWriter.Null); // The checker would repeat what a role prints a million times.
-        await foreach (var grade in new Grader(submission, TestCommand.TimeOf("--time", time)).Grades().ConfigureAwait(false))
+        await foreach (var grade in grader.Grades().ConfigureAwait(false))
         {
             WholeFile.Write(file, "The grade", stream => JsonSerializer.Serialize(stream, grade, NodeJson.RequestOptions));
         }
@@ -31,9 +32,9 @@ internal static class GradeWorker
         return ExitCode.Success;
     }
 
-    /// <summary>The side of <c>lab grade</c>.</summary>
+    /// <summary>Runs in <c>lab grade</c>: starts the student's program, and reads its grade.</summary>
     /// <exception cref="BadInput">The program is not an exercise.</exception>
-    public static async Task<Grade> Ask(string library, TimeSpan limit, CancellationToken stopped)
+    public static async Task<Grade> Ask(RunProgram run, string library, TimeSpan limit, CancellationToken stopped)
     {
         var folder = Directory.CreateTempSubdirectory("actorlab-grade-");
         var file = Path.Combine(folder.FullName, "grade.json");
@@ -43,7 +44,7 @@ internal static class GradeWorker
         {
             late.CancelAfter(limit);
             string[] arguments = [Name, file, $"{(long)Math.Max(1, time.TotalMilliseconds)}ms"];
-            var (exit, lines) = await AppBuild.RunToEnd(library, arguments, folder.FullName, late.Token).ConfigureAwait(false);
+            var (exit, lines) = await run(library, arguments, folder.FullName, late.Token).ConfigureAwait(false);
             stopped.ThrowIfCancellationRequested(); // Ctrl-C reaches the worker too, which is not the solution's fault.
             var grade = Read(file) ?? throw new BadInput(
                 $"{Path.GetFileName(library)} is not an exercise, such as dotnet new actorlab-exercise creates."

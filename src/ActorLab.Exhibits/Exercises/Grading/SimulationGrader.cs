@@ -6,13 +6,15 @@ using ActorLab.Simulation;
 namespace ActorLab.Lab;
 
 /// <summary>Grades a part with the simulator.</summary>
-internal static class SimulatedPart
+internal static class SimulationGrader
 {
-    /// <summary>Far more than any solution needs that does not answer each message with several.</summary>
+    /// <summary>Only a solution whose messages multiply takes this many turns.</summary>
     private const int MaxTurns = 100_000;
 
-    /// <summary>A run in which something never happens goes on with timers until its time is up. In others the end matters.</summary>
-    private const int MaxStepsOfWaiting = 25, MaxSteps = 300;
+    /// <summary>The story of a liveness failure is cut short, because the rest of its run is only timers.</summary>
+    private const int MaxStepsOfWaiting = 25;
+
+    private const int MaxSteps = 300;
 
     private static readonly TimeSpan ShrinkTime = TimeSpan.FromSeconds(5);
 

@@ -5,15 +5,15 @@ using Timer = ActorLab.Core.Timer;
 namespace ActorLab.Lab;
 
 /// <summary>Notices a handler that does not return. .NET cannot stop its thread, so the grader leaves it behind.</summary>
-internal sealed class TurnWatch(int patience = TurnWatch.UsualPatience)
+internal sealed class TurnWatchdog(int patience = TurnWatchdog.UsualPatience)
 {
-    /// <summary>In looks rather than in seconds: on a busy machine, or during a long collection, they slow down with the handler.</summary>
+    /// <summary>Counted in polls, not seconds: a busy machine or a long garbage collection delays polls and handler alike.</summary>
     private const int UsualPatience = 50;
 
     /// <summary>A loop that sends or collects must be stopped sooner, before it has taken all memory.</summary>
     private const long MaxBytes = 1L << 30;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly ConcurrentDictionary<long, (Address Where, object? Cause)> _running = new();
     private long _turns;
@@ -24,12 +24,14 @@ internal sealed class TurnWatch(int patience = TurnWatch.UsualPatience)
     /// <returns>Null if it did; otherwise a sentence that names the handler.</returns>
     public async Task<string?> Await(Task work)
     {
-        var (oldest, looks) = (0L, 0);
-        while (await Task.WhenAny(work, Task.Delay(LookEvery)).ConfigureAwait(false) != work)
+        var oldest = 0L;
+        var polls = 0;
+        while (await Task.WhenAny(work, Task.Delay(PollInterval)).ConfigureAwait(false) != work)
         {
             var (number, (where, cause)) = _running.OrderBy(turn => turn.Key).FirstOrDefault();
-            (oldest, looks) = (number, number != 0 && number == oldest ? looks + 1 : 0);
-            if (looks >= patience || (looks > patience / 10 && GC.GetTotalMemory(forceFullCollection: false) > MaxBytes))
+            polls = number != 0 && number == oldest ? polls + 1 : 0;
+            oldest = number;
+            if (polls >= patience || (polls > patience / 10 && GC.GetTotalMemory(forceFullCollection: false) > MaxBytes))
             {
                 var handler = cause switch
                 {
@@ -59,7 +61,7 @@ internal sealed class TurnWatch(int patience = TurnWatch.UsualPatience)
         }
     }
 
-    private sealed class Watched(RoleBinding role, TurnWatch watch) : WrappingBinding(role)
+    private sealed class Watched(RoleBinding role, TurnWatchdog watch) : WrappingBinding(role)
     {
         public override Type RoleType => Loyal.RoleType;
 

@@ -29,13 +29,14 @@ internal static partial class LinePattern
         }
         catch (RegexMatchTimeoutException)
         {
-            return null; // So many stars that it takes this long to fail.
+            return null; // A pattern with many stars can take this long to find that it does not match.
         }
     }
 
     private static string RegexOf(string pattern)
     {
-        var (regex, named) = (new StringBuilder(), new HashSet<string>());
+        var regex = new StringBuilder();
+        var named = new HashSet<string>();
         foreach (Match piece in Piece().Matches(pattern))
         {
             var name = piece.Groups[1].Value;
