@@ -71,9 +71,6 @@ internal sealed class LabParts : IAsyncDisposable
 
     public UpOptions Options { get; }
 
-    /// <summary>Whether the nodes run the lab's own program, with scenarios of roles, and not a user's application or program.</summary>
-    public bool HasRoles => Options is { Programs: null, Piped: null };
-
     public DataFolder Folder { get; }
 
     public ILogger Log { get; }

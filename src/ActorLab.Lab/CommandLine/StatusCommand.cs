@@ -42,7 +42,7 @@ internal static class StatusCommand
                 NodeSurvey.LifeOf(new NodeInfo(node.Name, node.Life, node.Pid, null, 0, null)),
                 node.Pid is { } pid ? pid : "",
                 node.Member,
-                node.UptimeSeconds is { } seconds ? LabPalettes.Since(TimeSpan.FromSeconds(seconds)) : "",
+                node.UptimeSeconds is { } seconds ? Uptime.Text(TimeSpan.FromSeconds(seconds)) : "",
             })]));
         renderer.Show(new Output.Table(
             ["scenario", "parameters", "leader"],

@@ -22,32 +22,33 @@ public sealed record LabReport(
     /// <summary>The version of ActorLab that the lab runs; null from one that is too old to say.</summary>
     public string? Version { get; init; }
 
-    public static async Task<LabReport> Of(LabContext lab, CancellationToken stopped)
+    public static Task<LabReport> Of(LabContext lab, CancellationToken stopped) => Of(lab.Lab, stopped);
+
+    internal static async Task<LabReport> Of(RunningLab lab, CancellationToken stopped)
     {
-        var leaders = lab.Leaders(stopped);
-        var statuses = await lab.Statuses(stopped).ConfigureAwait(false);
-        var run = lab.Folder.Run;
+        var leaders = lab.Parts.Survey.Leaders(stopped);
+        var statuses = await lab.Parts.Survey.Statuses(stopped).ConfigureAwait(false);
+        var run = lab.Parts.Folder.Run;
         return new LabReport(
-            run.State, run.Shape, lab.Folder.Root, run.Pid, run.Port, run.Started,
-            ScenariosOf(lab, await leaders.ConfigureAwait(false)),
-            [.. lab.Faults.Current.Cuts.Select(cut => cut.ToString())],
+            run.State, run.Shape, lab.Parts.Folder.Root, run.Pid, run.Port, run.Started,
+            ScenariosOf(lab.Parts.Board, await leaders.ConfigureAwait(false)),
+            [.. lab.Parts.Faults.Current.Cuts.Select(cut => cut.ToString())],
             [.. statuses.Select(status => new NodeReport(
                 status.Node.Name, status.Node.Life, status.Node.Pid, status.Answer?.ClusterStatus,
-                lab.Bin is null ? status.Answer?.UptimeSeconds : (DateTimeOffset.Now - status.Node.Started)?.TotalSeconds)
+                lab.UptimeSeconds(status.Node, status.Answer))
             {
-                Trouble = status.Node.EndedBecause is { } because ? $"{because}."
-                    : lab.Bin is { } bin ? bin.TroubleOf(status.Node.Name)
-                    : status.Answer?.Roles.Select(role => role.Trouble).FirstOrDefault(why => why is not null),
+                Trouble = status.Node.EndedBecause is { } because ? $"{because}." : lab.TroubleOf(status.Node, status.Answer),
             })])
         {
-            StopSeconds = lab.Supervisor.StopLimit.TotalSeconds,
+            StopSeconds = lab.Parts.Supervisor.StopLimit.TotalSeconds,
             Version = LabVersion.Running,
         };
     }
 
-    private static IReadOnlyList<ScenarioReport> ScenariosOf(LabContext lab, IReadOnlyList<(string Scenario, LeaderInTerm? Leader)> leaders) =>
+    private static IReadOnlyList<ScenarioReport> ScenariosOf(
+        ScenarioBoard board, IReadOnlyList<(string Scenario, LeaderInTerm? Leader)> leaders) =>
     [
-        .. lab.Board.Current.Scenarios.Select(plan => new ScenarioReport(
+        .. board.Current.Scenarios.Select(plan => new ScenarioReport(
             plan.Name, plan.Parameters, leaders.Any(known => known.Scenario == plan.Name),
             leaders.FirstOrDefault(known => known.Scenario == plan.Name).Leader?.Node)),
     ];

@@ -47,7 +47,9 @@ public sealed class ConsolePort : IAsyncDisposable
     }
 
     /// <summary>Answers from now on.</summary>
-    public async Task Open(LabContext lab, string token, Action stop)
+    public Task Open(LabContext lab, string token, Action stop) => Open(lab.Lab, token, stop);
+
+    internal async Task Open(RunningLab lab, string token, Action stop)
     {
         // The other builders obey an appsettings.json in the user's folder, and watch every file below it, journals included.
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -65,23 +67,22 @@ public sealed class ConsolePort : IAsyncDisposable
         builder.Services.AddSingleton<IHostLifetime, NoLifetime>();
         var application = builder.Build();
         application.UseLabSecurity(token, allowedHosts: null, lab.Live.Access);
-        var palettes = LabPalettes.For(lab);
-        Action<Console.Call, Exception> broke = (call, e) => lab.Log.Error(e, "{Palette} {Command} broke", call.Palette, call.Command);
-        if (lab.HasRoles && palettes.All(palette => palette.Name != LessonPalette.Name)) // A user's algorithm keeps its name.
+        var palettes = lab.Palettes();
+        Lessons = lab.LessonsOver(palettes);
+        if (Lessons is not null)
         {
-            Lessons = new LessonSession(new LessonSetUp(lab.Parts), new ConsoleHost(new PaletteSet(palettes), () => lab.Supervisor.Names, broke));
             palettes = [.. palettes, LessonPalette.For(Lessons)];
         }
 
-        var console = new ConsoleHost(new PaletteSet(palettes), () => lab.Supervisor.Names, broke)
+        var console = new ConsoleHost(new PaletteSet(palettes), () => lab.Parts.Supervisor.Names, lab.LogFailure)
         {
             Overhear = call => Lessons?.Overhear(call),
-            InUse = () => lab.Board.Current.Scenarios.Select(plan => plan.Name).Intersect(AlgorithmIndex.FormNames)
-                .Concat(palettes.Select(palette => palette.Name).Except(lab.HasRoles ? AlgorithmIndex.FormNames : [])),
+            InUse = () => lab.Parts.Board.Current.Scenarios.Select(plan => plan.Name).Intersect(lab.ScenarioPalettes)
+                .Concat(palettes.Select(palette => palette.Name).Except(lab.ScenarioPalettes)),
         };
         application.MapConsole(console);
         lab.Front.Map(application);
-        new LiveRoutes(lab.Parts, lab.Live, application.Lifetime.ApplicationStopping).Map(application, console);
+        new LiveRoutes(lab.Parts.Board, lab.Live, application.Lifetime.ApplicationStopping).Map(application, console);
         application.MapGet("/lab", async (CancellationToken stopped) =>
             Results.Json(await LabReport.Of(lab, stopped).ConfigureAwait(false), OutputJson.Options));
         application.MapPost("/lab/stop", () =>
@@ -90,7 +91,7 @@ public sealed class ConsolePort : IAsyncDisposable
             return Results.Json(new { stopping = true });
         });
         new TestDesk(lab).Map(application);
-        SpreadLab.Map(application, lab.Machines);
+        SpreadLab.Map(application, lab.Parts.Machines);
         await application.StartAsync().ConfigureAwait(false);
         _application = application;
     }

@@ -42,13 +42,13 @@ public static class Detached
     }
 
     /// <summary>What the process in the background says last, before it reports that it is ready.</summary>
-    internal static void Explain(ILaunchView view, UpOptions options, int port)
+    internal static void Explain(ILaunchView view, UpOptions options, int port, string statusCommand)
     {
         var named = port == UpOptions.DefaultPort && options.Data == Path.GetFullPath(UpOptions.DefaultData) ? "" : $" --port {port}";
         var address = port == UpOptions.DefaultPort ? "" : $" 127.0.0.1:{port}";
         var log = Path.Combine(options.Data, "lab.log");
         view.Line($"The lab keeps running in the background as process {Environment.ProcessId}; its log is {log}.");
-        view.Line($"  pbm{address} {Suggestions.Status(options)}    # without a command: a prompt");
+        view.Line($"  pbm{address} {statusCommand}    # without a command: a prompt");
         view.Line($"  lab status{named}");
         view.Line($"  lab down{named}");
     }

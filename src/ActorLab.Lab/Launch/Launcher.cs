@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -109,7 +107,8 @@ public static class Launcher
     {
         var interactive = !options.Background && !System.Console.IsInputRedirected && !System.Console.IsOutputRedirected;
         ILaunchView view = interactive ? new TerminalView(AnsiConsole.Console) : new PlainView(System.Console.Out);
-        await using var lab = LabContext.Assemble(options, folder, token, log);
+        var parts = new LabParts(AlgorithmIndex.Catalogue, options, folder, token, log);
+        await using var lab = RunningLab.Over(parts);
         folder.Update(run => run with
         {
             State = LabState.Starting,
@@ -119,41 +118,18 @@ public static class Launcher
             Started = DateTimeOffset.Now,
         });
         log.Information("Lab of {Shape} that runs {Run} in process {Pid}, console on port {Port}", options.Shape,
-            lab.Bin?.Name ?? string.Join(", ", options.Run), Environment.ProcessId, console.Port);
+            string.Join(", ", lab.Runs), Environment.ProcessId, console.Port);
 
-        // The console builds every algorithm, and the lab's own nodes on this machine need not wait for that.
-        var nodesGoFirst = lab.HasRoles && options.Machines is null;
-        if (!nodesGoFirst)
-        {
-            await OpenConsole().ConfigureAwait(false);
-        }
-
-        if (options.Machines is not null)
-        {
-            await new MachineGathering(lab.Machines, folder, lab.Setup, lab.Supervisor, lab.Options, view)
-                .Run(AlgorithmIndex.Known, console.Port, log, signals.Token).ConfigureAwait(false);
-        }
-
-        lab.App?.WentOutside = sentence => Tell(view, log, sentence, Tone.Warn); // also if the launch fails
-        var watch = Stopwatch.StartNew();
-        var launch = new LaunchSequence(lab) { MajorityIsEnough = interactive, Meanwhile = nodesGoFirst ? OpenConsole : null };
-        await (lab.Bin is { } bin
-            ? bin.Launch(mishap => Tell(view, log, mishap.Sentence, Tone.Warn), signals.Token)
-            : view.Launching(show => launch.Run(show, signals.Token)))
-            .ConfigureAwait(false);
+        var launch = new LaunchRequest(view, OpenConsole, sentence => Tell(view, log, sentence, Tone.Warn), MajorityIsEnough: interactive);
+        var took = await lab.Launch(launch, signals.Token).ConfigureAwait(false);
         folder.Update(run => run with { State = LabState.Ready });
-        log.Information("Ready after {Seconds:0.0} s", watch.Elapsed.TotalSeconds);
-        lab.Supervisor.RestartFailed = options.Restart;
-        lab.Supervisor.EndedUnexpectedly += end => TellEnd(view, log, end, lab.Supervisor.Lives.OrderedCrash(end.Node), options.Restart);
-        lab.Supervisor.Restarted += (_, sentence) => Tell(view, log, sentence, Tone.Warn);
-        if (lab.App is { } app)
-        {
-            ShowOverrides(view, app.Reports);
-            app.Reports.Noted += sentence => Tell(view, log, sentence, Tone.Warn);
-        }
-
-        var upkeep = lab.Parts.KeepUp(signals.Token);
-        await Serve(view, console.Port, token.Text, watch.Elapsed, lab, signals).ConfigureAwait(false);
+        log.Information("Ready after {Seconds:0.0} s", took.TotalSeconds);
+        parts.Supervisor.RestartFailed = options.Restart;
+        parts.Supervisor.EndedUnexpectedly += end =>
+            TellEnd(view, log, end, parts.Supervisor.Lives.OrderedCrash(end.Node), options.Restart);
+        parts.Supervisor.Restarted += (_, sentence) => Tell(view, log, sentence, Tone.Warn);
+        var upkeep = parts.KeepUp(signals.Token);
+        await Serve(view, console.Port, token.Text, took, lab, signals).ConfigureAwait(false);
         signals.Stop();
         await upkeep.ConfigureAwait(false);
         return ExitCode.Success;
@@ -161,58 +137,44 @@ public static class Launcher
         Task OpenConsole() => console.Open(lab, token.Text, signals.Stop);
     }
 
-    private static void ShowOverrides(ILaunchView view, AgentReports reports)
-    {
-        view.Line("The lab overrides these settings of the application, and no others:");
-        foreach (var (what, how) in reports.Overrides)
-        {
-            view.Line($"  {what}: {how}", Tone.Dim);
-        }
-
-        foreach (var warning in reports.Warnings.Except(reports.Outside).Concat(reports.FirstError is { } error ? [error.Sentence] : []))
-        {
-            view.Line($"Warning: {warning}", Tone.Warn);
-        }
-    }
-
     private static async Task Serve(
-        ILaunchView view, int port, string token, TimeSpan took, LabContext lab, StopSignals signals)
+        ILaunchView view, int port, string token, TimeSpan took, RunningLab lab, StopSignals signals)
     {
-        var what = lab.App is { } app
-            ? $"{Counted.Of(lab.Options.Shape.Nodes, "node")}, running {app.Application.Name}"
-            : $"{lab.Options.Shape}, running {string.Join(", ", lab.Options.Run.DefaultIfEmpty(lab.Bin?.Name ?? "nothing"))}";
-        view.Line($"{what}, ready after {took.TotalSeconds:0.0} s: console on 127.0.0.1:{port}, data in {lab.Folder.Root}", Tone.Good);
+        var parts = lab.Parts;
+        view.Line(
+            $"{lab.Summary}, ready after {took.TotalSeconds:0.0} s: console on 127.0.0.1:{port}, data in {parts.Folder.Root}", Tone.Good);
         view.Line($"Live page: {lab.Live.NewLink()}", Tone.Strong);
-        if (lab.Options.Without is { Count: > 0 } down)
+        if (parts.Options.Without is { Count: > 0 } down)
         {
             view.Line($"Without {string.Join(", ", down)}: node start {string.Join(',', down)} starts what is missing.", Tone.Warn);
         }
 
-        if (lab.Folder.OthersMayRead)
+        if (parts.Folder.OthersMayRead)
         {
-            view.Line($"Other users may be able to read this lab's data: you do not own {lab.Folder.Root}, so it cannot be made private. Name a folder of your own with --data.", Tone.Warn);
+            view.Line(
+                $"Other users may be able to read this lab's data: you do not own {parts.Folder.Root}, "
+                    + "so it cannot be made private. Name a folder of your own with --data.", Tone.Warn);
         }
 
-        if (lab.Options.Etcd is not null)
+        if (parts.Options.Etcd is not null)
         {
+            var endpoints = string.Join(',', parts.Setup.Ports.Values.Select(ports => $"127.0.0.1:{ports.ClientPort}"));
+
             // In the environment, for other users can read the command lines of all processes.
             view.Line(
-                $"ETCDCTL_USER=lab:$(cat {ShellWord.Of(lab.Folder.Run.TokenFile)}) "
-                + $"etcdctl --endpoints {string.Join(',', lab.Setup.Ports.Values.Select(ports => $"127.0.0.1:{ports.ClientPort}"))} put greeting hello");
+                $"ETCDCTL_USER=lab:$(cat {ShellWord.Of(parts.Folder.Run.TokenFile)}) "
+                + $"etcdctl --endpoints {endpoints} put greeting hello");
         }
 
         if (view is TerminalView terminal)
         {
             view.Line("Try:", Tone.Dim);
-            foreach (var command in Suggestions.For(lab.Options, lab.HasResolver))
+            foreach (var command in lab.SuggestedCommands)
             {
                 view.Line($"  {command}");
             }
 
-            var guide = Suggestions.LessonOf(lab.Options) is not { } lesson ? ""
-                : new LessonSetUp(lab.Parts).WhyNot(lesson, hasNodes: true) is null ? $"lesson start {lesson.Name} begins the whole lesson. "
-                : $"lab learn {lesson.Name} has the whole lesson. ";
-            view.Line($"{guide}help lists all commands, and exit ends the lab.", Tone.Dim);
+            view.Line($"{lab.LessonHint} help lists all commands, and exit ends the lab.".TrimStart(), Tone.Dim);
             var address = new PbmAddress("127.0.0.1", port);
             terminal.Prompt = PbmPrompt.TextFor(address);
             await PbmPrompt.Run(address, token, signals.Token).ConfigureAwait(false);
@@ -220,15 +182,15 @@ public static class Launcher
             return;
         }
 
-        if (lab.Options.Background)
+        if (parts.Options.Background)
         {
-            Detached.Explain(view, lab.Options, port);
+            Detached.Explain(view, parts.Options, port, lab.StatusCommand);
             view.Line(ReadyMark);
             Posix.DropStandardStreams();
         }
         else
         {
-            view.Line($"Commands: pbm 127.0.0.1:{port} {Suggestions.Status(lab.Options)}. Ctrl-C, SIGTERM or lab down --port {port} ends the lab.");
+            view.Line($"Commands: pbm 127.0.0.1:{port} {lab.StatusCommand}. Ctrl-C, SIGTERM or lab down --port {port} ends the lab.");
         }
 
         await Task.Delay(Timeout.Infinite, signals.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -7,7 +7,7 @@ internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
 {
     private ConsolePort? _console;
 
-    private LabContext Lab { get; } = LabContext.Over(temporary.Parts);
+    private RunningLab Lab { get; } = RunningLab.Over(temporary.Parts);
 
     /// <summary>Null until the page is served.</summary>
     public ConsolePort? Port => _console;
@@ -29,7 +29,7 @@ internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
     public async Task<string> Serve()
     {
         var console = _console = ConsolePort.Take(0);
-        Lab.Folder.Update(run => run with { Port = console.Port });
+        Lab.Parts.Folder.Update(run => run with { Port = console.Port });
         await console.Open(Lab, temporary.Token, stop: () => { }).ConfigureAwait(false); // It ends with whoever started the lab.
         return Lab.Live.NewLink();
     }

@@ -24,7 +24,8 @@ internal static class LessonPalette
             Parameters = [Parameter.File("file", "the lesson's text", LessonFile.MaxBytes)],
             Example = "lesson load docs/examples/majority.lesson",
         },
-        Of("answer", "Answers the step's question.", c => ViewOf(lesson, c).Show(lesson.Current.State, lesson.Answer(c.Text("letter")))) with
+        Of("answer", "Answers the step's question.",
+            c => ViewOf(lesson, c).Show(lesson.Current.State, lesson.Answer(c.Text("letter")))) with
         {
             Parameters = [Parameter.Text("letter", "the letter of your prediction", 20)],
             Example = "lesson answer a",

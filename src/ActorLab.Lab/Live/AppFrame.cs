@@ -1,11 +1,12 @@
 using ActorLab.Applications;
 using ActorLab.Cluster;
+using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
 /// <summary>What the live page shows of an application: each node's view of the members, what lives where, and what moved.</summary>
-internal sealed class AppFrame(LabParts lab, AppNodes app)
+internal sealed class AppFrame(LabParts lab, AppNodes app) : FrameSource
 {
     private const int MaxCells = 40;
     private const int MaxNews = 30;
@@ -29,7 +30,7 @@ internal sealed class AppFrame(LabParts lab, AppNodes app)
     }
 
     /// <summary>One question to a node at a time, so a slow one holds up no frame.</summary>
-    public IEnumerable<Task> Ask(CancellationToken stopped)
+    public override IEnumerable<Task> Ask(CancellationToken stopped)
     {
         foreach (var node in lab.Survey.Running.Where(node => !_asked.ContainsKey(node)))
         {
@@ -43,7 +44,13 @@ internal sealed class AppFrame(LabParts lab, AppNodes app)
             await lab.Nodes.Read<Agent.Placement>(node, "akka/placement", stopped).ConfigureAwait(false));
     }
 
-    public ScenarioFrame Next(long now, OutputWriter news)
+    public override LiveFrame Complete(LiveFrame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
+        frame with { Scenarios = [Next(frame.Now, news)], IsApplication = true };
+
+    public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
+        throw new CommandFailed("An application has no diagram.");
+
+    private ScenarioFrame Next(long now, OutputWriter news)
     {
         var arrivals = Collect(now);
         var lines = app.Reports.Decisions.Select(one => (one.At, Text: Cell.Warn($"{one.Sentence}.")))
@@ -96,7 +103,10 @@ internal sealed class AppFrame(LabParts lab, AppNodes app)
         foreach (var same in moved.GroupBy(one => (one.Kind, one.From, one.To), one => one.Name))
         {
             _moves.Enqueue((now, $"{same.Key.From} → {same.Key.To}, {same.Key.Kind}: {SafeText.Shorten(string.Join(", ", same), 100)}"));
-            _ = _moves.Count > MaxNews && _moves.TryDequeue(out _);
+            if (_moves.Count > MaxNews)
+            {
+                _moves.Dequeue();
+            }
         }
 
         return moved.ToLookup(one => one.To, one => one.Kind);

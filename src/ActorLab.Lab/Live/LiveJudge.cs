@@ -15,6 +15,9 @@ internal sealed class LiveJudge(LabParts lab, CancellationToken ended) : IDispos
     private readonly ConcurrentDictionary<string, Lock> _locks = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, RunWatch> _watches = new(StringComparer.Ordinal);
 
+    /// <summary>False if the nodes record no turns, so that there is nothing to judge.</summary>
+    public bool HasTurns { get; init; } = true;
+
     /// <summary>Null before the first look at this run.</summary>
     public RunWatch? Find(ScenarioPlan plan) => _watches.GetValueOrDefault(plan.Name) is { } watch && watch.Plan.Run == plan.Run ? watch : null;
 
@@ -63,7 +66,7 @@ internal sealed class LiveJudge(LabParts lab, CancellationToken ended) : IDispos
     {
         var isDone = true;
         foreach (var name in lab.Board.Current.Scenarios.Select(plan => plan.Name)
-            .Where(name => lab.HasRoles && (awaited is null || name == awaited)))
+            .Where(name => HasTurns && (awaited is null || name == awaited)))
         {
             // A lock for each scenario, so that nobody waits for the slice of another.
             lock (_locks.GetOrAdd(name, _ => new Lock()))

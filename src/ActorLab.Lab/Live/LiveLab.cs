@@ -11,17 +11,22 @@ internal sealed class LiveLab : IAsyncDisposable
     private readonly CancellationTokenSource _ended = new();
     private readonly Task _running;
 
-    public LiveLab(LabParts lab)
+    public LiveLab(LabParts lab, Func<LiveLab, FrameSource> sourceFor)
     {
         _lab = lab;
-        Judge = new LiveJudge(lab, _ended.Token);
-        Loads = new SteadyLoads(lab, Operations, _ended.Token);
+        Source = sourceFor(this);
+        Judge = new LiveJudge(lab, _ended.Token) { HasTurns = Source.HasTurns };
+        Loads = new SteadyLoads(lab, Operations, Source.OwnLoad, _ended.Token);
         Stream = new FrameStream(new FrameMaker(lab, this).Next, lab.Log);
         lab.Time.Changed += Stream.Wake;
         _running = Task.WhenAll(Judge.KeepUp(), Stream.Run(_ended.Token));
     }
 
     public PageAccess Access { get; } = new(TimeProvider.System);
+
+    public FrameSource Source { get; }
+
+    public IReadOnlyList<DatedFault> FaultsSoFar => FaultDiary.Of(_lab);
 
     public LiveJudge Judge { get; }
 

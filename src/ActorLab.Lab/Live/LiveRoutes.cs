@@ -1,6 +1,5 @@
 using System.Text.Json;
 using ActorLab.Console;
-using ActorLab.Programs;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -9,7 +8,7 @@ using Microsoft.AspNetCore.Routing;
 namespace ActorLab.Lab;
 
 /// <summary>The live page on the console's port. <see cref="LabSecurity"/> stands before it.</summary>
-internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken closing)
+internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, CancellationToken closing)
 {
     private const int MaxCodeBytes = 256;
 
@@ -52,9 +51,7 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
 
     private Task Offers(HttpContext context) => context.Response.WriteAsJsonAsync(new
     {
-        scenarios = lab.Options.Piped is LivePrograms bin
-            ? [new { bin.Name, Summary = bin.Workload.Promise, FirstCommand = bin.FirstCommand("n1").Replace("'", "") }]
-            : AlgorithmIndex.Forms.Select(scenario => new { scenario.Name, scenario.Summary, scenario.FirstCommand }),
+        scenarios = live.Source.Offers,
         mutants = LiveMutants.All.Select(one => new { one.Name, scenario = one.Scenario.Name, one.Recipe.Mutant.GivesUp }),
         maxRate = SteadyLoads.MaxRate,
         onlyWatches = live.Access.OnlyWatches(LabSecurity.BearerOf(context.Request)),
@@ -92,20 +89,15 @@ internal sealed class LiveRoutes(LabParts lab, LiveLab live, CancellationToken c
         }
     }
 
-    private IEnumerable<(long At, Core.FaultAction Action)> FaultsFrom(long began) =>
-        FaultDiary.InForceFrom(FaultDiary.Of(lab), began).Select(fault => (fault.At, fault.Action));
-
     private async Task Diagram(HttpContext context)
     {
         await _drawing.WaitAsync(context.RequestAborted).ConfigureAwait(false);
         byte[] data;
         try
         {
-            var plan = lab.Board.PlanOf(context.Request.Query["scenario"].ToString());
-            data = DiagramData.Of(new Drawing(lab.Options.Piped is LivePrograms bin
-                ? ProgramPicture.Recent(bin.Cluster.Router.Journal, $"The last messages of {plan.Name}", FaultsFrom)
-                : await LivePicture.Of(lab, live.Judge, plan, context.Request.Query["property"], context.RequestAborted)
-                    .ConfigureAwait(false)));
+            var plan = board.PlanOf(context.Request.Query["scenario"].ToString());
+            var picture = await live.Source.Draw(plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false);
+            data = DiagramData.Of(new Drawing(picture));
         }
         catch (Exception e) when (e is BadInput or CommandFailed)
         {

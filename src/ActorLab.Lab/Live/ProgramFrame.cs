@@ -5,7 +5,7 @@ using ActorLab.Programs;
 namespace ActorLab.Lab;
 
 /// <summary>What the live page shows of a program, whose state nobody can see: its messages, its log, and its mishaps.</summary>
-internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin)
+internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin) : FrameSource
 {
     private const int SuggestedRate = 10;
     private const int MaxLineLetters = 300;
@@ -13,8 +13,9 @@ internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin)
     /// <summary>Of all nodes together: as many as fit on a small screen.</summary>
     private const int MaxLines = 10;
 
-    /// <summary>Whether the last frame had operations.</summary>
-    public bool IsBusy { get; private set; }
+    public override Func<Task<bool>> OwnLoad => bin.Load.Operate;
+
+    public override IEnumerable<ScenarioOffer> Offers => [new(bin.Name, bin.Workload.Promise, bin.FirstCommand("n1").Replace("'", ""))];
 
     public static IReadOnlyList<LiveVerdict> VerdictsOf(LivePrograms bin) =>
     [
@@ -25,7 +26,16 @@ internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin)
             finding.Name, bin.Workload.Promise, StandingOf(finding.Verdict), finding.At ?? 0, Shown(finding.Sentence))),
     ];
 
-    public ScenarioFrame Next(long now)
+    public override LiveFrame Complete(LiveFrame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
+        frame with { Scenarios = [Next(frame.Now)], IsProgram = true };
+
+    public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
+        Task.FromResult(ProgramPicture.Recent(bin.Cluster.Router.Journal, $"The last messages of {plan.Name}", FaultsFrom));
+
+    private IEnumerable<(long At, FaultAction Action)> FaultsFrom(long began) =>
+        FaultDiary.InForceFrom(FaultDiary.Of(lab), began).Select(fault => (fault.At, fault.Action));
+
+    private ScenarioFrame Next(long now)
     {
         var activities = bin.Cluster.Router.Parties.Where(party => party.Kind != PartyKind.Client)
             .ToDictionary(party => party.Name, party => bin.Traffic.Take(party.Name));
@@ -41,6 +51,7 @@ internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin)
             [.. lab.Supervisor.Names.Select(node => PartOf(node, activities[node]))], VerdictsOf(bin), operations, periods)
         {
             Traits = new ScenarioTraits(bin.Traffic.Kinds, null, null, HasHighlights: false, LoadDelay: 0),
+            Time = StateOf(lab.Time.Of(bin.Plan)),
         };
     }
 

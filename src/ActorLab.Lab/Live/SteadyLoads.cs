@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Programs;
 
 namespace ActorLab.Lab;
 
@@ -11,7 +10,7 @@ namespace ActorLab.Lab;
 internal sealed record LoadStatus(int Rate, string? Remark = null);
 
 /// <summary>Users who keep a scenario busy at a steady rate. A load ends with its scenario.</summary>
-internal sealed class SteadyLoads(LabParts lab, OperationLog operations, CancellationToken ended)
+internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Func<Task<bool>>? ownLoad, CancellationToken ended)
 {
     public const int MaxRate = 500;
     private const int MaxUsers = 256;
@@ -31,9 +30,9 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
     public IReadOnlyList<LiveVerdict>? Verdicts(ScenarioPlan plan, long now) =>
         UsersOf(plan).Judged is { } judged ? [judged.Verdict(CrdtWorkload.EndlessClaim, now)] : null;
 
-    /// <summary>The palette is for users who type commands.</summary>
+    /// <summary>Sets the rate. The palette is needed for a scenario whose load consists of console commands.</summary>
     /// <exception cref="CommandFailed">The scenario describes no load.</exception>
-    public void Set(ScenarioPlan plan, int rate, Func<LabScenario, Palette> paletteOf)
+    public void Set(ScenarioPlan plan, int rate, Func<LabScenario, Palette>? paletteOf = null)
     {
         if (!CanLoad(plan))
         {
@@ -57,9 +56,9 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
 
     private Users Hire(ScenarioPlan plan)
     {
-        if (lab.Options.Piped is LivePrograms bin)
+        if (ownLoad is not null)
         {
-            return new Users(plan, null, null) { Operate = bin.Load.Operate };
+            return new Users(plan, null, null) { Operate = ownLoad };
         }
 
         var form = AlgorithmIndex.Catalogue.Find(plan.Name);
@@ -76,13 +75,14 @@ internal sealed class SteadyLoads(LabParts lab, OperationLog operations, Cancell
             new((node, request, stopped) => Ask(plan.Name, node, request, stopped), asked, plan.Start) { KeepsHistory = keepsHistory };
     }
 
-    private async Task Run(ScenarioPlan plan, Load load, Func<LabScenario, Palette> paletteOf)
+    private async Task Run(ScenarioPlan plan, Load load, Func<LabScenario, Palette>? paletteOf)
     {
         var (users, pace) = (UsersOf(plan), new Pace(Math.Min(MaxUsers, PatientSeconds * load.Status.Rate), load.Status.Rate));
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ended, load.Over.Token);
         try
         {
-            var operate = users.Operate is { } own ? _ => own() : users.Clients?.Operator(users: 1, ended) ?? Typist(users, load, paletteOf);
+            var operate = users.Operate is { } own ? _ => own()
+                : users.Clients?.Operator(users: 1, ended) ?? Typist(users, load, paletteOf!);
             var between = TimeSpan.FromSeconds(1) / load.Status.Rate;
             await pace.Drive(
                 async _ => lab.Board.Current.Scenarios.Contains(plan)

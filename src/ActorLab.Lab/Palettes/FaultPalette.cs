@@ -1,19 +1,19 @@
 using System.Globalization;
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>fault</c>: plans of faults with times, as <c>lab simulate --plan</c> plays them.</summary>
-internal static class FaultPalette
+internal sealed class FaultPalette(
+    NodeSurvey survey, FaultPlans faults, FaultPlayer player, FaultStriker striker, LabShape shape, Action<FaultPlan> requirePossible)
 {
     /// <summary>The largest plan that is read.</summary>
     public const int MostBytes = 512 * 1024;
 
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
-    public static Palette For(LabContext lab) => new("fault", "Injects faults on a schedule, from the same kind of file as lab simulate --plan.",
+    public Palette Palette => new("fault", "Injects faults on a schedule, from the same kind of file as lab simulate --plan.",
     [
         new Command("run", "Runs a fault plan: its initial faults, then its schedule. They stay in force until fault stop.")
         {
@@ -25,23 +25,23 @@ internal static class FaultPalette
             Example = "fault run plan.json",
             GoesOn = "The plan is still running: fault stop ends it.",
             TimeLimit = Longest + TimeSpan.FromMinutes(1),
-            Handler = (c, stopped) => Run(lab, c, stopped),
+            Handler = Run,
         },
         new Command("show", "Shows the plan's progress and the faults in force.")
         {
             Example = "fault show",
-            Handler = (c, _) => Show(lab, c),
+            Handler = (c, _) => Show(c),
         },
         new Command("stop", "Stops the plan and undoes its cuts, rules, clocks and pauses. Nodes that it killed stay down.")
         {
             Example = "fault stop",
-            Handler = (c, stopped) => Stop(lab, c, stopped),
+            Handler = Stop,
         },
     ]);
 
     /// <summary>The plan in a text, if it can strike this lab.</summary>
     /// <exception cref="BadInput">It cannot; says what, and where.</exception>
-    private static FaultPlan Read(LabContext lab, string text)
+    private FaultPlan Read(string text)
     {
         FaultPlan plan;
         try
@@ -53,18 +53,8 @@ internal static class FaultPalette
             throw new BadInput(FileKind.MismatchOfText(text, "--plan") ?? e.Message);
         }
 
-        if (lab.App is not null)
-        {
-            AppFaults.Require(plan, isSimulated: false);
-        }
-
-        if (lab.Bin is not null && FaultPlayer.ScheduleOf(plan).Any(fault => fault.Action is FaultAction.Clock))
-        {
-            throw new BadInput("The fault plan sets a clock, but programs read this machine's own: leave that fault out.");
-        }
-
-        lab.PlanCheck.Require(plan);
-        var forgets = lab.Options.Shape.Store == "memory";
+        requirePossible(plan);
+        var forgets = shape.Store == "memory";
         if (FaultStriker.Obstacle(new FaultAction.Messages(plan.Messages), forgets) is { } wrong)
         {
             throw new BadInput($"The fault plan cannot be run: messages: {wrong}");
@@ -82,59 +72,64 @@ internal static class FaultPalette
         }
 
         var mine = plan.Schedule.SelectMany(fault => (fault.Action as FaultAction.SetLinks)?.Rules ?? []).Concat(plan.Links).Select(rule => rule.Id).ToSet();
-        var others = lab.Faults.Current.Links.Select(rule => rule.Id).ToSet().Except(lab.Striker.Rules);
+        var others = faults.Current.Links.Select(rule => rule.Id).ToSet().Except(striker.Rules);
         return mine.FirstOrDefault(others.Contains) is { } both
             ? throw new BadInput($"The fault plan has a rule {both}, but that id is in use: remove the other with link clear {both}, or rename the plan's.")
             : plan;
     }
 
-    private static async Task Run(LabContext lab, CommandContext c, CancellationToken stopped)
+    private async Task Run(CommandContext c, CancellationToken stopped)
     {
-        var plan = Read(lab, c.Text("plan"));
-        await lab.Player.Start(plan, stopped).ConfigureAwait(false);
-        var faults = lab.Player.Faults;
-        var struck = faults.Count(fault => fault.Struck is not null);
-        c.Line(faults.Count == 0 ? "The plan has no faults in it." : $"{struck} in force from the start, {faults.Count - struck} to come"
-            + $"{(faults.Count > struck ? $" within {Durations.Format(faults[^1].At)}: fault show reports its progress, fault stop ends it" : "; fault stop undoes it")}");
+        var plan = Read(c.Text("plan"));
+        await player.Start(plan, stopped).ConfigureAwait(false);
+        var scheduled = player.Faults;
+        var struck = scheduled.Count(fault => fault.Struck is not null);
+        var advice = scheduled.Count > struck
+            ? $" within {Durations.Format(scheduled[^1].At)}: fault show reports its progress, fault stop ends it"
+            : "; fault stop undoes it";
+        c.Line(scheduled.Count == 0
+            ? "The plan has no faults in it."
+            : $"{struck} in force from the start, {scheduled.Count - struck} to come{advice}");
         if (c.Flag("wait"))
         {
-            await lab.Player.Playing.WaitAsync(stopped).ConfigureAwait(false);
-            await Show(lab, c).ConfigureAwait(false);
-            if (lab.Player.Faults.FirstOrDefault(fault => fault.Trouble is not null) is { } failed)
+            await player.Playing.WaitAsync(stopped).ConfigureAwait(false);
+            await Show(c).ConfigureAwait(false);
+            if (player.Faults.FirstOrDefault(fault => fault.Trouble is not null) is { } failed)
             {
                 throw new CommandFailed($"Some faults could not be applied: {FaultWords.Of(failed.Action)}: {failed.Trouble}");
             }
         }
     }
 
-    private static Task Show(LabContext lab, CommandContext c)
+    private Task Show(CommandContext c)
     {
-        var faults = lab.Player.Faults;
-        if (faults.Count > 0)
+        var scheduled = player.Faults;
+        if (scheduled.Count > 0)
         {
             c.Table(
                 [Column.Right("at"), "fault", "struck"],
-                faults.Select(fault => new Cell[]
+                scheduled.Select(fault => new Cell[]
                 {
                     Text(fault.At),
                     SafeText.Shorten(FaultWords.Of(fault.Action), 120),
                     (fault.Struck, fault.Trouble) switch
                     {
-                        (null, _) => Cell.Dim(lab.Player.IsPlaying ? "to come" : "stopped before"),
+                        (null, _) => Cell.Dim(player.IsPlaying ? "to come" : "stopped before"),
                         ({ } at, null) => Cell.Good($"at {Text(at)}"),
                         (_, { } trouble) => Cell.Bad(trouble),
                     },
                 }),
-                lab.Player.IsPlaying ? $"played for {Text(lab.Player.Elapsed)}" : "the plan has finished; fault stop undoes the remaining faults");
+                player.IsPlaying ? $"played for {Text(player.Elapsed)}" : "the plan has finished; fault stop undoes the remaining faults");
         }
         else
         {
             c.Line("No fault plan is running: fault run FILE starts one.");
         }
 
-        var plan = lab.Faults.Current;
-        c.Line(lab.Faults.Flapping is { } flapping
-            ? $"cuts: {(flapping.Drawn is null ? "" : "some of ")}{flapping.Links.Count} of {lab.Ids.Count * (lab.Ids.Count - 1)} one-way links flap every {Durations.Format(flapping.Period)}"
+        var plan = faults.Current;
+        c.Line(faults.Flapping is { } flapping
+            ? $"cuts: {(flapping.Drawn is null ? "" : "some of ")}{flapping.Links.Count} of {survey.Ids.Count * (survey.Ids.Count - 1)} "
+                + $"one-way links flap every {Durations.Format(flapping.Period)}"
             : $"cuts: {(plan.Cuts.IsEmpty ? "none" : string.Join(", ", plan.Cuts))}");
         c.Line($"link rules: {(plan.Links.IsEmpty ? "none" : $"{plan.Links.Count}; link show reports what they did")}");
         if (!plan.Messages.IsEmpty)
@@ -145,9 +140,9 @@ internal static class FaultPalette
         return Task.CompletedTask;
     }
 
-    private static async Task Stop(LabContext lab, CommandContext c, CancellationToken stopped)
+    private async Task Stop(CommandContext c, CancellationToken stopped)
     {
-        var down = await lab.Player.Stop(stopped).ConfigureAwait(false);
+        var down = await player.Stop(stopped).ConfigureAwait(false);
         c.Line("The plan is stopped: its cuts and rules are removed, and the nodes it paused are resumed.");
         if (down.Count > 0)
         {

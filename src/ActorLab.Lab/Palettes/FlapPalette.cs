@@ -5,26 +5,26 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>partition flap</c>: the shapes of the other commands, come and gone by turns.</summary>
-internal static class FlapPalette
+internal sealed class FlapPalette(Set<NodeId> nodes, FaultPlans faults)
 {
     private const string Random = "random";
 
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
     /// <summary>By name, what the shape is of, and how its cuts are read; of what is empty for a shape that is of nothing.</summary>
-    private static readonly (string Name, string Of, Func<LabContext, string, Set<Link>> Cuts)[] Shapes =
+    private static readonly (string Name, string Of, Func<Set<NodeId>, string, Set<Link>> Cuts)[] Shapes =
     [
-        ("split", "groups such as 'n1,n2|n3'", (lab, of) => Partition.Split(lab.Ids, LinkText.Groups(of, lab.Ids))),
-        ("isolate", "nodes such as n3", (lab, of) => LinkText.Nodes(of, lab.Ids).SelectMany(node => Partition.Isolate(lab.Ids, node)).ToSet()),
-        ("one-way", "one-way links such as 'n1>n2'", (lab, of) => LinkText.Links(of, lab.Ids)),
-        ("bridge", "a node such as n3", (lab, of) => LinkText.Nodes(of, lab.Ids) is [var bridge]
-            ? Partition.Bridge(lab.Ids, bridge)
+        ("split", "groups such as 'n1,n2|n3'", (nodes, of) => Partition.Split(nodes, LinkText.Groups(of, nodes))),
+        ("isolate", "nodes such as n3",
+            (nodes, of) => LinkText.Nodes(of, nodes).SelectMany(node => Partition.Isolate(nodes, node)).ToSet()),
+        ("one-way", "one-way links such as 'n1>n2'", (nodes, of) => LinkText.Links(of, nodes)),
+        ("bridge", "a node such as n3", (nodes, of) => LinkText.Nodes(of, nodes) is [var bridge]
+            ? Partition.Bridge(nodes, bridge)
             : throw new BadInput("A bridge is one node.")),
-        ("majority-ring", "", (lab, _) => Partition.MajorityRing(lab.Ids)),
+        ("majority-ring", "", (nodes, _) => Partition.MajorityRing(nodes)),
     ];
 
-    public static Command Command(
-        LabContext lab, Parameter add, Func<CommandContext, string, Flapping, CancellationToken, Task> flap) =>
+    public Command Command(Parameter add, Func<CommandContext, string, Flapping, CancellationToken, Task> flap) =>
         new("flap", "Repeatedly cuts and heals a shape, or the current cuts. A heal or a new partition ends it.")
         {
             Parameters =
@@ -39,11 +39,11 @@ internal static class FlapPalette
             Example = "partition flap isolate n3 --period=2s",
             Handler = (c, stopped) =>
             {
-                var now = lab.Faults.Flapping is { Drawn: null } flapping ? flapping.Links.Union(flapping.Still) : lab.Faults.Current.Cuts;
+                var now = faults.Flapping is { Drawn: null } flapping ? flapping.Links.Union(flapping.Still) : faults.Current.Cuts;
                 var shape = c.TextOrNull("shape");
                 if (shape == Random)
                 {
-                    var (said, drawn) = AtRandom(lab, c, now);
+                    var (said, drawn) = AtRandom(c, now);
                     return flap(c, said, drawn, stopped);
                 }
 
@@ -52,7 +52,7 @@ internal static class FlapPalette
                     throw new BadInput($"--{strange} is for partition flap random: leave it out.");
                 }
 
-                var cuts = shape is null ? now : CutsOf(lab, shape, c.TextOrNull("of"));
+                var cuts = shape is null ? now : CutsOf(shape, c.TextOrNull("of"));
                 if (cuts.IsEmpty)
                 {
                     throw new BadInput("No link is cut, so there is nothing to flap: name a shape, such as partition flap isolate n3.");
@@ -67,34 +67,34 @@ internal static class FlapPalette
     /// <summary>With less than all directions in a cut, so that there is always another one.</summary>
     private const double MostShare = 0.95;
 
-    private static (string What, Flapping Cuts) AtRandom(LabContext lab, CommandContext c, Set<Link> now)
+    private (string What, Flapping Cuts) AtRandom(CommandContext c, Set<Link> now)
     {
         if (c.TextOrNull("of") is { } of)
         {
             throw new BadInput($"{Random} applies to all nodes; leave \"{SafeText.Shorten(of, 60)}\" out.");
         }
 
-        if (lab.Ids.Count < 2)
+        if (nodes.Count < 2)
         {
             throw new BadInput("A lab of one node has no links to cut.");
         }
 
         var seed = c.IntegerOrNull("seed") ?? System.Random.Shared.Next(1, 1_000_000);
-        var all = lab.Ids.SelectMany(node => Partition.Isolate(lab.Ids, node)).ToSet();
+        var all = nodes.SelectMany(node => Partition.Isolate(nodes, node)).ToSet();
         return ($"flap {Random} --seed={seed.ToString(CultureInfo.InvariantCulture)}", new Flapping(all, c.Flag("add") ? now : [], c.Duration("period"))
         {
-            Drawn = LinkText.RandomTurns(lab.Ids, seed, c.NumberOrNull("share") ?? 0.3),
+            Drawn = LinkText.RandomTurns(nodes, seed, c.NumberOrNull("share") ?? 0.3),
         });
     }
 
-    private static Set<Link> CutsOf(LabContext lab, string name, string? of)
+    private Set<Link> CutsOf(string name, string? of)
     {
         var shape = Array.Find(Shapes, shape => shape.Name == name);
         return (shape.Of.Length, of) switch
         {
             (0, not null) => throw new BadInput($"{name} applies to all nodes; leave \"{SafeText.Shorten(of, 60)}\" out."),
             ( > 0, null) => throw new BadInput($"partition flap {name} needs {shape.Of}."),
-            _ => shape.Cuts(lab, of ?? ""),
+            _ => shape.Cuts(nodes, of ?? ""),
         };
     }
 }

@@ -1,12 +1,12 @@
 using System.Globalization;
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary><c>link</c>: what happens to messages between roles of different nodes.</summary>
-internal static class LinkPalette
+/// <summary><c>link</c>: what happens to messages between nodes.</summary>
+internal sealed class LinkPalette(
+    NodeSurvey survey, NodeClient client, FaultPlans faults, FaultStriker striker, Action<LinkRule> requirePossible)
 {
     private static readonly TimeSpan UsualWindow = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan LeastTime = TimeSpan.FromMilliseconds(1);
@@ -24,51 +24,54 @@ internal static class LinkPalette
         Parameter.Integer("seed", "decides which messages are affected; random and printed if omitted").AsSwitch(),
     ];
 
-    public static Palette For(LabContext lab) => new(
-        "link",
-        lab.HasRoles ? "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected."
-            : lab.Bin is not null ? "Faults for messages between nodes. Those of clients and services are never affected."
-            : "Delay or drop the packets between nodes, Akka's heartbeats included.",
+    /// <summary>Says which messages the rules affect.</summary>
+    public required string Summary { get; init; }
+
+    /// <summary>Whether <c>link show</c> counts the damaged frames that nodes refused.</summary>
+    public bool ShowsDamagedFrames { get; init; } = true;
+
+    public Palette Palette => new("link", Summary,
     [
-        Rule(lab, "drop", "Messages vanish.", "drop --from=n1 --to=n2 --probability=0.1", [], _ => new LinkRule.Drop()),
-        Rule(lab, "delay", "Delays messages without reordering them.", "delay 50ms --jitter=20ms --message=AppendEntries",
+        Rule("drop", "Messages vanish.", "drop --from=n1 --to=n2 --probability=0.1", [], _ => new LinkRule.Drop()),
+        Rule("delay", "Delays messages without reordering them.", "delay 50ms --jitter=20ms --message=AppendEntries",
             [
                 Parameter.Duration("by", "the delay").Between(LeastTime, LinkRule.LongestDelay),
                 Parameter.Duration("jitter", "the maximum random deviation").AsSwitch().Between(TimeSpan.Zero, LinkRule.LongestDelay),
             ],
             c => new LinkRule.Delay { By = c.Duration("by"), Jitter = c.DurationOrNull("jitter") ?? TimeSpan.Zero }),
-        Rule(lab, "duplicate", "Messages arrive twice.", "duplicate --probability=0.2", [], _ => new LinkRule.Duplicate()),
-        Rule(lab, "reorder", "Holds each message for a random time, so that messages overtake each other.", "reorder --window=100ms --probability=0.3",
+        Rule("duplicate", "Messages arrive twice.", "duplicate --probability=0.2", [], _ => new LinkRule.Duplicate()),
+        Rule("reorder", "Holds each message for a random time, so that messages overtake each other.",
+            "reorder --window=100ms --probability=0.3",
             [Parameter.Duration("window", "the longest hold").AsSwitch().Between(LeastTime, LinkRule.LongestDelay).Or(UsualWindow)],
             c => new LinkRule.Reorder { Within = c.Duration("window") }),
-        Rule(lab, "corrupt", "Bytes of messages change on the way; the receiver's checksum shows it, and the message is dropped.",
+        Rule("corrupt", "Bytes of messages change on the way; the receiver's checksum shows it, and the message is dropped.",
             "corrupt --to=n3 --probability=0.05", [], _ => new LinkRule.Corrupt()),
-        Rule(lab, "bandwidth", "Limits the bandwidth of a link.", "bandwidth 100000 --from=n1",
+        Rule("bandwidth", "Limits the bandwidth of a link.", "bandwidth 100000 --from=n1",
             [Parameter.Integer("bytes", "bytes per second").Between(1, LinkRule.MostBandwidth)],
             c => new LinkRule.Bandwidth { BytesPerSecond = (int)c.Integer("bytes") }),
         new Command("show", "The rules in force, and what they did, as the nodes observed it.")
         {
             Example = "link show",
-            Handler = (c, stopped) => Show(lab, c, stopped),
+            Handler = Show,
         },
         new Command("clear", "Removes one rule or all; held messages are sent at once.")
         {
             Parameters = [Parameter.Text("id", "an id from link show; all rules if omitted", 40).Optional()],
             Example = "link clear l1",
-            Handler = (c, stopped) => Clear(lab, c, stopped),
+            Handler = Clear,
         },
     ]);
 
-    private static Command Rule(
-        LabContext lab, string name, string description, string example, IReadOnlyList<Parameter> own, Func<CommandContext, LinkRule> make) =>
+    private Command Rule(
+        string name, string description, string example, IReadOnlyList<Parameter> own, Func<CommandContext, LinkRule> make) =>
         new(name, description)
         {
             Parameters = [.. own, .. Common],
             Example = $"link {example}",
-            Handler = (c, stopped) => Add(lab, c, make(c), stopped),
+            Handler = (c, stopped) => Add(c, make(c), stopped),
         };
 
-    private static async Task Add(LabContext lab, CommandContext c, LinkRule rule, CancellationToken stopped)
+    private async Task Add(CommandContext c, LinkRule rule, CancellationToken stopped)
     {
         rule = rule with
         {
@@ -86,22 +89,17 @@ internal static class LinkPalette
             throw new BadInput($"The rule is invalid: {mistake}");
         }
 
-        if (lab.App is not null)
-        {
-            AppFaults.Require(rule);
-        }
-
-        lab.PlanCheck.Require(rule, sentence => new BadInput(sentence));
+        requirePossible(rule);
         string? full = null;
-        var (plan, missing) = await lab.Faults.Change($"link {rule.Verb()}", plan =>
+        var (plan, missing) = await faults.Change($"link {rule.Verb()}", plan =>
         {
-            if (plan.Links.Count(one => !lab.Striker.Rules.Contains(one.Id)) >= LinkRule.MostRules)
+            if (plan.Links.Count(one => !striker.Rules.Contains(one.Id)) >= LinkRule.MostRules)
             {
                 full = $"{LinkRule.MostRules} rules are in force, and no more are allowed: link clear ID removes one.";
                 return plan;
             }
 
-            rule = rule with { Id = lab.Faults.NextRule(plan) };
+            rule = rule with { Id = faults.NextRule(plan) };
             return plan with { Links = plan.Links.Add(rule) };
         }, stopped).ConfigureAwait(false);
         if (full is not null)
@@ -110,13 +108,13 @@ internal static class LinkPalette
         }
 
         c.Line($"{rule}, seed {rule.Seed.ToString(CultureInfo.InvariantCulture)}");
-        Tell(c, missing);
+        PartitionPalette.Tell(c, missing);
     }
 
-    private static async Task Show(LabContext lab, CommandContext c, CancellationToken stopped)
+    private async Task Show(CommandContext c, CancellationToken stopped)
     {
-        var plan = lab.Faults.Current;
-        var answers = await lab.AskAll(lab.Nodes.LinkFaults, stopped).ConfigureAwait(false);
+        var plan = faults.Current;
+        var answers = await survey.AskAll(client.LinkFaults, stopped).ConfigureAwait(false);
         var counts = answers.SelectMany(answer => answer.Answer?.Rules ?? []).ToLookup(count => count.Rule);
         c.Table(
             ["rule", "does", "of", "from", "to", Column.Right("probability"), Column.Right("at most"), Column.Right("seed"), Column.Right("seen"), Column.Right("hit")],
@@ -148,25 +146,26 @@ internal static class LinkPalette
         }
 
         var refused = answers.Where(answer => answer.Answer is { Refused: > 0 }).Select(answer => $"{answer.Node.Name} {answer.Answer!.Refused}").ToList();
-        if (lab.Bin is null)
+        if (ShowsDamagedFrames)
         {
             c.Line($"damaged frames that nodes refused since they started: {(refused.Count == 0 ? "none" : string.Join(", ", refused))}");
         }
 
-        Tell(c, [.. answers.Where(answer => answer.Answer is { } at && at.Version < plan.Version).Select(answer => answer.Node.Name)]);
+        PartitionPalette.Tell(
+            c, [.. answers.Where(answer => answer.Answer is { } at && at.Version < plan.Version).Select(answer => answer.Node.Name)]);
     }
 
-    private static async Task Clear(LabContext lab, CommandContext c, CancellationToken stopped)
+    private async Task Clear(CommandContext c, CancellationToken stopped)
     {
         var id = c.TextOrNull("id");
-        var before = lab.Faults.Current.Links;
+        var before = faults.Current.Links;
         if (id is not null && before.All(rule => rule.Id != id))
         {
             throw new BadInput(Suggest.Unknown("rule", id, before.Select(rule => rule.Id)));
         }
 
         var left = 0;
-        var (_, missing) = await lab.Faults.Change($"link clear {id}".Trim(), plan =>
+        var (_, missing) = await faults.Change($"link clear {id}".Trim(), plan =>
         {
             before = plan.Links;
             plan = plan with { Links = [.. plan.Links.Where(rule => id is not null && rule.Id != id)] };
@@ -174,7 +173,7 @@ internal static class LinkPalette
             return plan;
         }, stopped).ConfigureAwait(false);
         c.Say(Cell.Good(Cleared([.. before.Select(rule => rule.Id)], id, left)));
-        Tell(c, missing);
+        PartitionPalette.Tell(c, missing);
     }
 
     /// <param name="before">The rules that were in force.</param>
@@ -186,14 +185,6 @@ internal static class LinkPalette
         > 1 when id is null => $"{before.Count} rules removed; none left",
         _ => $"{id ?? before[0]} removed; {(left == 0 ? "none" : left)} left",
     };
-
-    private static void Tell(CommandContext c, IReadOnlyList<string> missing)
-    {
-        if (missing.Count > 0)
-        {
-            c.Line($"{string.Join(", ", missing)} has not confirmed yet, and will get the plan as soon as it answers", Tone.Warn);
-        }
-    }
 
     private static NodeId? Node(string? name) => name is null ? null : new NodeId(name);
 }

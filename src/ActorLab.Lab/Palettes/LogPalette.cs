@@ -5,14 +5,14 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>log</c>: the logs of all nodes in one place.</summary>
-internal static class LogPalette
+internal sealed class LogPalette(CentralLog logs)
 {
     private const string Off = "off";
 
     private static readonly string[] Levels = ["debug", "info", "warn", "error"];
     private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(250);
 
-    public static Palette For(LabContext lab) => new("log", "The logs of all nodes in one place.",
+    public Palette Palette => new("log", "The logs of all nodes in one place.",
     [
         new Command("tail", "Shows the last lines of all nodes, including dead ones, with causes before their effects.")
         {
@@ -26,7 +26,7 @@ internal static class LogPalette
             ],
             Example = "log tail --grep leader",
             TimeLimit = TimeSpan.FromHours(1),
-            Handler = (c, stopped) => Tail(lab.Logs, c, stopped),
+            Handler = Tail,
         },
         new Command("peek", "Shows the last warnings and errors of all nodes, or the last lines of another level and above.")
         {
@@ -37,13 +37,13 @@ internal static class LogPalette
                 Parameter.Integer("lines", "how many").AsSwitch().Between(0, CentralLog.MaxLinesPerNode).Or(20),
             ],
             Example = "log peek --level error",
-            Handler = (c, stopped) => Tail(lab.Logs, c, stopped),
+            Handler = Tail,
         },
         new Command("export", "Sends logs and request traces to an OpenTelemetry collector. Without an endpoint, shows how that is going.")
         {
             Parameters = [Parameter.Text("endpoint", $"the collector's base URL for OTLP over HTTP, or {Off}", 500).Optional()],
             Example = $"log export {Off}",
-            Handler = (c, _) => Export(lab.Logs, c),
+            Handler = (c, _) => Export(c),
         },
     ]);
 
@@ -53,9 +53,10 @@ internal static class LogPalette
             ? url
             : throw new BadInput($"The endpoint must be {Off}, or an http or https URL without a password or a query, such as http://127.0.0.1:4318.");
 
-    private static async Task Tail(CentralLog logs, CommandContext c, CancellationToken stopped)
+    private async Task Tail(CommandContext c, CancellationToken stopped)
     {
-        var (follower, position) = (new LogFollower(), 0L);
+        var follower = new LogFollower();
+        var position = 0L;
         await Round().ConfigureAwait(false); // the follower holds all of it back
         var lines = await Round().ConfigureAwait(false);
         await Show(c, lines.TakeLast((int)c.Integer("lines")), stopped).ConfigureAwait(false);
@@ -98,7 +99,7 @@ internal static class LogPalette
         }
     }
 
-    private static async Task Export(CentralLog logs, CommandContext c)
+    private async Task Export(CommandContext c)
     {
         var export = logs.Export;
         if (c.TextOrNull("endpoint") is { } endpoint)

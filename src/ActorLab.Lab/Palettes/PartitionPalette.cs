@@ -5,35 +5,38 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>partition</c>: which links carry nothing.</summary>
-internal static class PartitionPalette
+internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, FaultPlans faults)
 {
     /// <summary>Until then, what was heard may have been on its way when the plan changed, and silence may end with the next probe.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
 
     private static readonly Parameter Add = Parameter.Flag("add", "keep the current cuts as well");
 
-    public static Palette For(LabContext lab) => new("partition", "Cut and heal links between nodes, one direction at a time.",
+    /// <summary>The line under the table of <c>partition show</c>.</summary>
+    public required string Footnote { get; init; }
+
+    public Palette Palette => new("partition", "Cut and heal links between nodes, one direction at a time.",
     [
-        Shape(lab, "split", "Splits all nodes into groups that cannot reach each other.", "split 'n1,n2|n3,n4,n5'",
+        Shape("split", "Splits all nodes into groups that cannot reach each other.", "split 'n1,n2|n3,n4,n5'",
             [Parameter.Text("groups", "groups of nodes: commas inside, bars between, such as n1,n2|n3,n4,n5")],
             c =>
             {
-                var groups = LinkText.Groups(c.Text("groups"), lab.Ids);
-                return (LinkText.Show(groups), Partition.Split(lab.Ids, groups));
+                var groups = LinkText.Groups(c.Text("groups"), survey.Ids);
+                return (LinkText.Show(groups), Partition.Split(survey.Ids, groups));
             }),
-        Shape(lab, "isolate", "Cuts nodes off from all others.", "isolate n3",
+        Shape("isolate", "Cuts nodes off from all others.", "isolate n3",
             [Parameter.NodeList("nodes", "one or more nodes")],
             c => (string.Join(",", c.Nodes("nodes")),
-                c.Nodes("nodes").SelectMany(node => Partition.Isolate(lab.Ids, new NodeId(node))).ToSet())),
-        Shape(lab, "one-way", "Cuts one direction: the first node's messages never reach the second.", "one-way 'n1>n2'",
+                c.Nodes("nodes").SelectMany(node => Partition.Isolate(survey.Ids, new NodeId(node))).ToSet())),
+        Shape("one-way", "Cuts one direction: the first node's messages never reach the second.", "one-way 'n1>n2'",
             [Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n3>n2")],
-            c => (c.Text("links"), LinkText.Links(c.Text("links"), lab.Ids))),
-        Shape(lab, "bridge", "Two halves, and one node that can reach both.", "bridge n3",
+            c => (c.Text("links"), LinkText.Links(c.Text("links"), survey.Ids))),
+        Shape("bridge", "Two halves, and one node that can reach both.", "bridge n3",
             [Parameter.Node("node", "the bridge")],
-            c => (c.Node("node"), Partition.Bridge(lab.Ids, new NodeId(c.Node("node"))))),
-        Shape(lab, "majority-ring", "Each node hears a majority, and no two hear the same one.", "majority-ring", [],
-            _ => ("", Partition.MajorityRing(lab.Ids))),
-        Shape(lab, "random", "Cuts random one-way links; the same seed cuts the same links.", "random --seed=7",
+            c => (c.Node("node"), Partition.Bridge(survey.Ids, new NodeId(c.Node("node"))))),
+        Shape("majority-ring", "Each node hears a majority, and no two hear the same one.", "majority-ring", [],
+            _ => ("", Partition.MajorityRing(survey.Ids))),
+        Shape("random", "Cuts random one-way links; the same seed cuts the same links.", "random --seed=7",
             [
                 Parameter.Integer("seed", "the seed; random and printed if omitted").AsSwitch(),
                 Parameter.Number("share", "the share of one-way links to cut").AsSwitch().Between(0, 1).Or("0.3"),
@@ -41,26 +44,26 @@ internal static class PartitionPalette
             c =>
             {
                 var seed = c.IntegerOrNull("seed") ?? System.Random.Shared.Next(1, 1_000_000);
-                return ($"--seed={seed}", LinkText.Random(lab.Ids, seed, c.Number("share")));
+                return ($"--seed={seed}", LinkText.Random(survey.Ids, seed, c.Number("share")));
             }),
-        FlapPalette.Command(lab, Add, (c, what, cuts, stopped) => Flap(lab, c, what, cuts, stopped)),
+        new FlapPalette(survey.Ids, faults).Command(Add, Flap),
         new Command("heal", "Heals all links, or the named ones.")
         {
             Parameters = [Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n2>n1; all if omitted").Optional()],
             Example = "partition heal",
-            Handler = (c, stopped) => c.TextOrNull("links") is { } named && LinkText.Links(named, lab.Ids) is var links
-                ? Change(lab, c, $"heal {named}", plan => plan.Cuts.Except(links), stopped)
-                : Change(lab, c, "heal", _ => [], stopped),
+            Handler = (c, stopped) => c.TextOrNull("links") is { } named && LinkText.Links(named, survey.Ids) is var links
+                ? Change(c, $"heal {named}", plan => plan.Cuts.Except(links), stopped)
+                : Change(c, "heal", _ => [], stopped),
         },
         new Command("show", "Shows the requested cuts and what probes between the nodes observe.")
         {
             Example = "partition show",
-            Handler = (c, stopped) => Show(lab, c, stopped),
+            Handler = Show,
         },
     ]);
 
-    private static Command Shape(
-        LabContext lab, string name, string description, string example, IReadOnlyList<Parameter> parameters,
+    private Command Shape(
+        string name, string description, string example, IReadOnlyList<Parameter> parameters,
         Func<CommandContext, (string Shown, Set<Link> Cuts)> cutsOf) => new(name, description)
         {
             Parameters = [.. parameters, Add],
@@ -69,15 +72,14 @@ internal static class PartitionPalette
             {
                 var (shown, cuts) = cutsOf(c);
                 var add = c.Flag("add");
-                return Change(lab, c, $"{name} {shown}".Trim(), plan => add ? plan.Cuts.Union(cuts) : cuts, stopped);
+                return Change(c, $"{name} {shown}".Trim(), plan => add ? plan.Cuts.Union(cuts) : cuts, stopped);
             },
         };
 
-    private static async Task Change(
-        LabContext lab, CommandContext c, string what, Func<FaultPlan, Set<Link>> edit, CancellationToken stopped)
+    private async Task Change(CommandContext c, string what, Func<FaultPlan, Set<Link>> edit, CancellationToken stopped)
     {
-        var (plan, missing) = await lab.Faults.Cut(what, edit, stopped).ConfigureAwait(false);
-        c.Say(Changed(what, plan.Cuts.Count, lab.Ids.Count * (lab.Ids.Count - 1), missing.Count == 0));
+        var (plan, missing) = await faults.Cut(what, edit, stopped).ConfigureAwait(false);
+        c.Say(Changed(what, plan.Cuts.Count, survey.Ids.Count * (survey.Ids.Count - 1), missing.Count == 0));
         Tell(c, missing);
     }
 
@@ -101,21 +103,21 @@ internal static class PartitionPalette
         }
     }
 
-    private static async Task Flap(LabContext lab, CommandContext c, string what, Flapping cuts, CancellationToken stopped)
+    private async Task Flap(CommandContext c, string what, Flapping cuts, CancellationToken stopped)
     {
-        var (_, missing) = await lab.Faults.Flap(what, cuts, stopped).ConfigureAwait(false);
+        var (_, missing) = await faults.Flap(what, cuts, stopped).ConfigureAwait(false);
         var which = cuts.Drawn is null ? $"{cuts.Links.Count} one-way links" : "different one-way links each time";
         c.Line($"{what}: {which} are cut for {Durations.Format(cuts.Period)}, then healed for as long, until partition heal");
         Tell(c, missing);
     }
 
-    private static async Task Show(LabContext lab, CommandContext c, CancellationToken stopped)
+    private async Task Show(CommandContext c, CancellationToken stopped)
     {
-        var plan = lab.Faults.Current;
-        var since = lab.Faults.Edits is [.., var last] ? DateTimeOffset.Now - last.At : TimeSpan.MaxValue;
-        var answers = await lab.AskAll(lab.Nodes.Links, stopped).ConfigureAwait(false);
-        var names = lab.Supervisor.Names;
-        var flapping = lab.Faults.Flapping;
+        var plan = faults.Current;
+        var since = faults.Edits is [.., var last] ? DateTimeOffset.Now - last.At : TimeSpan.MaxValue;
+        var answers = await survey.AskAll(client.Links, stopped).ConfigureAwait(false);
+        var names = answers.Select(answer => answer.Node.Name).ToList();
+        var flapping = faults.Flapping;
         var columns = names.Select(name => Column.Center(name)).Prepend("from \\ to").ToList();
         c.Table(columns, names.Select(from => answers
             .Select(to => flapping?.Links.Contains(new Link(new NodeId(from), new NodeId(to.Node.Name))) == true
@@ -125,14 +127,14 @@ internal static class PartitionPalette
             .ToList()));
         c.Line(Cell.Good("ok"), ": heard, ", Cell.Bad("cut"), ": silent as asked, ", Cell.Warn("unheard"), ": silent though not cut, ",
             Cell.Warn("leaks"), ": heard though cut, ", Cell.Dim("?"), ": no answer");
-        c.Line(lab.Bin is null ? "Probes take up to two seconds to see a change." : "Clients and services are never cut off.", Tone.Dim);
+        c.Line(Footnote, Tone.Dim);
         if (flapping is not null)
         {
             var which = flapping.Drawn is null ? $"{flapping.Links.Count}" : "random";
             c.Line($"{which} one-way links are flapping: cut for {Durations.Format(flapping.Period)}, then healed for as long; partition heal ends it.", Tone.Warn);
         }
 
-        if (lab.Faults.Edits is { Count: > 0 } edits)
+        if (faults.Edits is { Count: > 0 } edits)
         {
             c.Line($"since {edits[^1].At:HH:mm:ss}: {edits[^1].What}", Tone.Dim);
         }

@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 /// An operation cannot end while its scenario's time is paused, and whoever would step is waiting for it. So its command returns, the
 /// operation goes on, and a later <c>time</c> command prints what came of it.
 /// </summary>
-internal sealed class PausedOperations(LabContext lab)
+internal sealed class PausedOperations(ScenarioBoard board, LabTime labTime)
 {
     private const int MaxPending = 64;
 
@@ -46,7 +46,11 @@ internal sealed class PausedOperations(LabContext lab)
         foreach (var ended in _pending.Keys.Where(one => one.Running.IsCompleted && _pending.TryRemove(one, out _)))
         {
             c.Line($"{ended.Plan.Name} {ended.Name} has ended:", Tone.Dim);
-            ended.Outputs.Where(output => output is not Output.Progress).ToList().ForEach(c.Repeat);
+            foreach (var output in ended.Outputs.Where(output => output is not Output.Progress))
+            {
+                c.Repeat(output);
+            }
+
             if (ended.Running.Exception?.InnerException is { } failure)
             {
                 c.Line(failure.Message, Tone.Bad);
@@ -56,8 +60,8 @@ internal sealed class PausedOperations(LabContext lab)
 
     private async Task Run(string scenario, Command command, CommandContext c, CancellationToken stopped)
     {
-        if (lab.Board.Current.Scenarios.FirstOrDefault(plan => plan.Name == scenario) is not { } plan
-            || lab.Parts.Time.Of(plan) is not { } time)
+        if (board.Current.Scenarios.FirstOrDefault(plan => plan.Name == scenario) is not { } plan
+            || labTime.Of(plan) is not { } time)
         {
             await command.Handler!(c, stopped).ConfigureAwait(false);
             return;
@@ -69,7 +73,8 @@ internal sealed class PausedOperations(LabContext lab)
             throw new CommandFailed($"{MaxPending} operations wait for time to pass, or to be shown: time resume lets them end.");
         }
 
-        var (outputs, last) = (new ConcurrentQueue<Output>(), time.State.LastStep);
+        var outputs = new ConcurrentQueue<Output>();
+        var last = time.State.LastStep;
         var running = command.Handler!(c.WritingTo(outputs.Enqueue), CancellationToken.None);
         var asked = await Admitted(time, last, running, stopped).ConfigureAwait(false);
         await Task.WhenAny(running, time.Paused).WaitAsync(stopped).ConfigureAwait(false);
@@ -80,7 +85,11 @@ internal sealed class PausedOperations(LabContext lab)
 
         if (running.IsCompleted)
         {
-            outputs.ToList().ForEach(c.Repeat);
+            foreach (var output in outputs)
+            {
+                c.Repeat(output);
+            }
+
             await running.ConfigureAwait(false);
             return;
         }
@@ -94,7 +103,7 @@ internal sealed class PausedOperations(LabContext lab)
     /// <summary>Whoever stops a scenario has given up on its operations.</summary>
     private void Forget()
     {
-        foreach (var stopped in _pending.Keys.Where(one => !lab.Board.Current.Scenarios.Contains(one.Plan)))
+        foreach (var stopped in _pending.Keys.Where(one => !board.Current.Scenarios.Contains(one.Plan)))
         {
             _pending.TryRemove(stopped, out _);
         }

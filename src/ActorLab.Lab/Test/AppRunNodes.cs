@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>The processes of an application, as the runner sees them.</summary>
-internal sealed class AppRunNodes(LabContext lab, AppNodes app) : LabProcesses(lab)
+internal sealed class AppRunNodes(RunningLab lab, AppNodes app) : LabProcesses(lab)
 {
     public override Task Begin(CancellationToken stopped) => AppWorkload.WarmUp(app.Application, this, stopped);
 

@@ -32,7 +32,7 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store, TestView
             await using var temporary = await TemporaryLab.StartOrSalvage(
                 AlgorithmIndex.Catalogue, options, _ => labId = app.LabId, parts => KeptLogs.Keep(parts, folder), stopped)
                 .ConfigureAwait(false);
-            var lab = LabContext.Over(temporary.Parts);
+            var lab = RunningLab.Over(temporary.Parts);
             await using var live = lab.Live;
             return await Test(lab, app, workload, request, folder, progress, stopped)
                 .ConfigureAwait(false);
@@ -53,15 +53,15 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store, TestView
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     private static async Task<TestRecord> Test(
-        LabContext lab, AppNodes app, AppWorkload workload, TestRequest request, string folder,
+        RunningLab lab, AppNodes app, AppWorkload workload, TestRequest request, string folder,
         Action<string> progress, CancellationToken stopped)
     {
-        lab.Supervisor.RestartFailed = true; // as an orchestrator would, after the resolver has ended a node
-        var patience = await lab.Nodes.Read<TimeSpan>(lab.Asked(null), "patience", stopped).ConfigureAwait(false);
+        lab.Parts.Supervisor.RestartFailed = true; // as an orchestrator would, after the resolver has ended a node
+        var patience = await lab.Parts.Nodes.Read<TimeSpan>(lab.Parts.Survey.Asked(null), "patience", stopped).ConfigureAwait(false);
         using var nodes = new AppRunNodes(lab, app);
         var run = request.Storm is { } storm
             ? AppRuns.Of(nodes, app.Application, app.Reports, storm, request.Recovery, patience, _ => { })
-            : AppRuns.Of(nodes, workload, PlanFor(request, lab.Ids, patience), request, patience);
+            : AppRuns.Of(nodes, workload, PlanFor(request, lab.Parts.Survey.Ids, patience), request, patience);
         var result = await KeptLogs.UnlessDecided(lab.Parts, folder, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false);
         if (app.Reports.Refusal is { } refusal)
         {
@@ -71,7 +71,7 @@ internal sealed class AppTestLab((string Kind, string? Postgres) store, TestView
         }
 
         var record = AppRuns.RecordOf(request, app.Application, app.Reports, result) with { Folder = folder };
-        var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
+        var logs = (await lab.Parts.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
         return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null));
     }
 

@@ -16,20 +16,20 @@ internal abstract class LabProcesses : IRunNodes, IDisposable
     private readonly Dictionary<string, (int Starts, Dictionary<(string Rule, string Link), long> Hits)> _seen = [];
     private Map<string, long> _hits = [];
 
-    protected LabProcesses(LabContext lab)
+    protected LabProcesses(RunningLab lab)
     {
-        (Lab, _striker) = (lab, new FaultStriker(lab.Supervisor, lab.Faults));
-        lab.Supervisor.EndedUnexpectedly += Note;
+        (Lab, _striker) = (lab, new FaultStriker(lab.Parts.Supervisor, lab.Parts.Faults));
+        lab.Parts.Supervisor.EndedUnexpectedly += Note;
     }
 
-    public Set<NodeId> Ids => Lab.Ids;
+    public Set<NodeId> Ids => Lab.Parts.Survey.Ids;
 
-    protected LabContext Lab { get; }
+    protected RunningLab Lab { get; }
 
     /// <summary>Nodes and roles that failed by themselves.</summary>
     protected ConcurrentQueue<RunFinding> Mishaps { get; } = [];
 
-    public void Dispose() => Lab.Supervisor.EndedUnexpectedly -= Note;
+    public void Dispose() => Lab.Parts.Supervisor.EndedUnexpectedly -= Note;
 
     public abstract Task Begin(CancellationToken stopped);
 
@@ -40,13 +40,13 @@ internal abstract class LabProcesses : IRunNodes, IDisposable
     public Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped) => _striker.TakeBack(stopped);
 
     public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) =>
-        Lab.Nodes.Operate(node.Name, request, stopped);
+        Lab.Parts.Nodes.Operate(node.Name, request, stopped);
 
     public async Task<bool?> IsReady(NodeId node, CancellationToken stopped)
     {
         try
         {
-            return IsReady(await Lab.Nodes.Status(node.Name, stopped).ConfigureAwait(false));
+            return IsReady(await Lab.Parts.Nodes.Status(node.Name, stopped).ConfigureAwait(false));
         }
         catch (NodeSilent)
         {
@@ -58,8 +58,8 @@ internal abstract class LabProcesses : IRunNodes, IDisposable
     {
         using var glance = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         glance.CancelAfter(limit);
-        var nodes = Lab.Supervisor.Nodes.Where(node => node.Life == NodeLife.Running).ToList();
-        var counts = Task.WhenAll(nodes.Select(node => OrNull(Lab.Nodes.LinkFaults(node.Name, glance.Token)!)));
+        var nodes = Lab.Parts.Supervisor.Nodes.Where(node => node.Life == NodeLife.Running).ToList();
+        var counts = Task.WhenAll(nodes.Select(node => OrNull(Lab.Parts.Nodes.LinkFaults(node.Name, glance.Token)!)));
         var facts = await Look(new NodeFacts(nodes.Select(node => new NodeId(node.Name)).ToSet(), null, []), glance.Token)
             .ConfigureAwait(false);
         foreach (var (node, status) in nodes.Zip(await counts.ConfigureAwait(false)))
@@ -114,7 +114,7 @@ internal abstract class LabProcesses : IRunNodes, IDisposable
     /// <summary>A node that the split-brain resolver ends has done as it should, and so has one that was told to crash.</summary>
     private void Note(UnexpectedEnd end)
     {
-        if (end.Because is null && Lab.Supervisor.Lives.OrderedCrash(end.Node) is null)
+        if (end.Because is null && Lab.Parts.Supervisor.Lives.OrderedCrash(end.Node) is null)
         {
             var (node, code) = (end.Node, end.ExitCode);
             Mishaps.Enqueue(FromOutside.Contains(code)

@@ -6,9 +6,9 @@ namespace ActorLab.Lab;
 /// <summary>The processes of a lab, with one scenario on them, as the runner sees them.</summary>
 /// <param name="lab">Whose processes.</param>
 /// <param name="first">What <see cref="Begin"/> starts.</param>
-internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProcesses(lab)
+internal sealed class LabRunNodes(RunningLab lab, ScenarioPlan first) : LabProcesses(lab)
 {
-    private readonly bool _hasRoles = !lab.Board.Build(first).Placements.IsEmpty;
+    private readonly bool _hasRoles = !lab.Parts.Board.Build(first).Placements.IsEmpty;
 
     /// <summary>The scenario, with the number of its run once that has begun.</summary>
     public ScenarioPlan Plan { get; private set; } = first;
@@ -16,23 +16,24 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
     /// <summary>A scenario without roles is not started anew: its workload writes under names of its own.</summary>
     public override async Task Begin(CancellationToken stopped)
     {
-        if (_hasRoles && Lab.Board.Runs(Plan.Name))
+        if (_hasRoles && Lab.Parts.Board.Runs(Plan.Name))
         {
-            Lab.Board.Stop(Plan.Name);
+            Lab.Parts.Board.Stop(Plan.Name);
         }
 
-        if (!Lab.Board.Runs(Plan.Name))
+        if (!Lab.Parts.Board.Runs(Plan.Name))
         {
-            await ScenarioPalette.Start(Lab, Plan.Name, Plan.Parameters, fresh: true, new OutputWriter(_ => { }), stopped).ConfigureAwait(false);
+            await new ScenarioPalette(Lab.Parts.Survey, Lab.Parts.Nodes, Lab.Parts.Board, Lab.Parts.Log)
+                .Start(Plan.Name, Plan.Parameters, fresh: true, new OutputWriter(_ => { }), stopped).ConfigureAwait(false);
         }
 
-        Plan = Lab.Board.PlanOf(Plan.Name);
+        Plan = Lab.Parts.Board.PlanOf(Plan.Name);
     }
 
     public override async Task<Seq<RunFinding>> Judge(CancellationToken stopped)
     {
         var asked = TraceRing.Now;
-        var roles = (await Lab.Statuses(stopped).ConfigureAwait(false)).SelectMany(one => one.Answer?.Roles ?? []).Where(role => role.Scenario == Plan.Name).ToList();
+        var roles = (await Lab.Parts.Survey.Statuses(stopped).ConfigureAwait(false)).SelectMany(one => one.Answer?.Roles ?? []).Where(role => role.Scenario == Plan.Name).ToList();
         if (roles.FirstOrDefault(role => role.Halted || role.Broke is not null) is { } failed)
         {
             Mishaps.Enqueue(new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{failed.Address} failed: {failed.HaltReason ?? failed.Broke}") { At = asked });
@@ -48,7 +49,7 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
 
     protected override async Task<NodeFacts> Look(NodeFacts facts, CancellationToken glance)
     {
-        var leader = OrNull(Lab.Leader(Plan.Name, glance));
+        var leader = OrNull(Lab.Parts.Survey.Leader(Plan.Name, glance));
         var unheard = _hasRoles ? [] : await Task.WhenAll(facts.Running.Select(node => Unheard(node.Name, glance))).ConfigureAwait(false);
         return facts with
         {
@@ -73,6 +74,6 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
     };
 
     private async Task<IEnumerable<Link>> Unheard(string node, CancellationToken stopped) =>
-        (await OrNull(Lab.Nodes.Links(node, stopped)!).ConfigureAwait(false) ?? [])
+        (await OrNull(Lab.Parts.Nodes.Links(node, stopped)!).ConfigureAwait(false) ?? [])
             .Where(link => !link.Reachable).Select(link => new Link(new NodeId(link.Peer), new NodeId(node)));
 }

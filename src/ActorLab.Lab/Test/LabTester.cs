@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// <param name="lab">All of its nodes run, and no fault is in force.</param>
 /// <param name="subject">What is tested.</param>
 /// <param name="request">How.</param>
-internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest request)
+internal sealed class LabTester(RunningLab lab, TestSubject subject, TestRequest request)
 {
     private const long MinFreeBytes = 8 << 20;
 
@@ -19,13 +19,13 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
     {
         var plan = new ScenarioPlan(name, subject.Parameters);
         using var nodes = new LabRunNodes(lab, plan);
-        var run = TestSetup.Of(subject, request, lab.Board, plan, lab.Ids, lab.Options.Shape).On(nodes);
+        var run = TestSetup.Of(subject, request, lab.Parts.Board, plan, lab.Parts.Survey.Ids, lab.Parts.Options.Shape).On(nodes);
         var result = Excused(await WithClockBound(
-            lab.Board.Build(plan).Clocks,
+            lab.Parts.Board.Build(plan).Clocks,
             () => KeptLogs.UnlessDecided(lab.Parts, folder, () => Runner.Do(run, progress, stopped))).ConfigureAwait(false));
-        var record = TestRecord.Of(request, subject.Promise, lab.Ids.Count, result) with { Folder = folder };
+        var record = TestRecord.Of(request, subject.Promise, lab.Parts.Survey.Ids.Count, result) with { Folder = folder };
         progress("writing the report");
-        var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
+        var logs = (await lab.Parts.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
         var picture = await PictureOf(nodes.Plan, result).ConfigureAwait(false);
         return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, picture));
     }
@@ -38,7 +38,7 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
             return await run().ConfigureAwait(false);
         }
 
-        var before = lab.Faults.Current.Clocks.Bound;
+        var before = lab.Parts.Faults.Current.Clocks.Bound;
         try
         {
             await Set(clocks.Error * clocks.Tick).ConfigureAwait(false);
@@ -50,16 +50,16 @@ internal sealed class LabTester(LabContext lab, TestSubject subject, TestRequest
         }
 
         Task Set(TimeSpan? bound) =>
-            lab.Faults.Change("test: bound of the clocks", plan => plan with { Clocks = plan.Clocks with { Bound = bound } }, CancellationToken.None);
+            lab.Parts.Faults.Change("test: bound of the clocks", plan => plan with { Clocks = plan.Clocks with { Bound = bound } }, CancellationToken.None);
     }
 
     /// <summary>Nodes that fail because their disk is full say nothing about the algorithm.</summary>
-    private RunResult Excused(RunResult result) => result.Verdict == RunVerdict.Holds || new DriveInfo(lab.Folder.Root).AvailableFreeSpace >= MinFreeBytes
+    private RunResult Excused(RunResult result) => result.Verdict == RunVerdict.Holds || new DriveInfo(lab.Parts.Folder.Root).AvailableFreeSpace >= MinFreeBytes
         ? result
         : result with
         {
             Findings = [.. result.Findings.Select(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken } ? one with { Verdict = RunVerdict.Undecided } : one)],
-            CutShort = $"The disk that holds {lab.Folder.Root} is full, so the nodes could not work: make room there.",
+            CutShort = $"The disk that holds {lab.Parts.Folder.Root} is full, so the nodes could not work: make room there.",
         };
 
     /// <summary>The turns that led to the first property that broke; for a node that failed, the last ones.</summary>

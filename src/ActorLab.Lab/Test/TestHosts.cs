@@ -19,7 +19,7 @@ internal sealed class OwnTestLab : ITestHost
 {
     private TemporaryLab? _lab;
 
-    private LabContext Lab { get; set; } = null!;
+    private RunningLab Lab { get; set; } = null!;
 
     public async Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
@@ -27,12 +27,12 @@ internal sealed class OwnTestLab : ITestHost
         if (_lab is null)
         {
             _lab = await Start(subject, request, folder, progress, stopped).ConfigureAwait(false);
-            Lab = LabContext.Over(_lab.Parts);
-            Lab.Supervisor.RestartFailed = true;
+            Lab = RunningLab.Over(_lab.Parts);
+            Lab.Parts.Supervisor.RestartFailed = true;
         }
 
         var record = await new LabTester(Lab, subject, request).Test(subject.Form.Name, folder, progress, stopped).ConfigureAwait(false);
-        var statuses = await Lab.Statuses(CancellationToken.None).ConfigureAwait(false);
+        var statuses = await Lab.Parts.Survey.Statuses(CancellationToken.None).ConfigureAwait(false);
         if (record.Recovery.Values.Contains(null) || statuses.Any(status => status.Answer?.ClusterStatus != "Up"))
         {
             await DisposeAsync().ConfigureAwait(false);

@@ -23,7 +23,8 @@ internal static class ModelCheckGrader
         blank = blank with { Again = $"check {name} --max-states {maxWorlds}" };
         if (result.Failure is { } failure)
         {
-            return WithStory(blank.As(RunVerdict.Broken, failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}"),
+            return WithStory(
+                blank.As(RunVerdict.Broken, failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}"),
                 failure.Story, null);
         }
 

@@ -37,7 +37,7 @@ public sealed class ExplanationTests
     [InlineData("n1 n2 n3", null)]
     [InlineData("n1 n2", "waiting for a majority: n1 cannot reach n2, n3")]
     public void Cuts_and_dead_nodes_add_up_to_a_missing_majority(string running, string? reason) =>
-        Assert.Equal(reason, SentOperation.MissingMajority(new NodeId("n1"), NodeId.Range(3), running.Split(' '), OneCut));
+        Assert.Equal(reason, OperationSender.MissingMajority(new NodeId("n1"), NodeId.Range(3), running.Split(' '), OneCut));
 
     [Fact]
     public void Heartbeats_are_hidden_but_entries_and_their_acknowledgements_are_not()

@@ -39,7 +39,7 @@ public sealed class FormCommandTests
     [InlineData("transfer", "raft transfer n3", null)]
     public void A_change_of_the_members_names_its_server_by_place_or_by_name(string name, string example, string? sentence)
     {
-        var command = OperationCommands.For(null!, Raft, Raft.Operations.First(kind => kind.Name == name));
+        var command = new OperationCommands(null!, null!, null!, null!, null!).For(Raft, Raft.Operations.First(kind => kind.Name == name));
         Assert.Equal(example, command.Example);
         Assert.Equal(sentence, (Record.Exception(() => Bind([])) as BadInput)?.Message); // a leader finds somebody itself
         var server = command.Parameters[0].Name;

@@ -13,7 +13,7 @@ public sealed class HelpExampleTests
             from kind in scenario.Operations
             let error = Record.Exception(() => kind.Build(ExampleArguments(kind)))
             where error is not null
-            select $"{OperationCommands.For(null!, scenario, kind).Example}: {error.Message}";
+            select $"{new OperationCommands(null!, null!, null!, null!, null!).For(scenario, kind).Example}: {error.Message}";
         Assert.Empty(refused);
     }
 

@@ -1,0 +1,45 @@
+using System.Diagnostics;
+using ActorLab.Cluster;
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>What roles and applications share: their nodes form an Akka cluster, and answer on a control port.</summary>
+internal abstract class AkkaLab(LabParts parts, Func<LiveLab, FrameSource> frames) : RunningLab(parts, frames)
+{
+    protected const string ProbeFootnote = "Probes take up to two seconds to see a change.";
+
+    protected NodeStarter Starter => new(Parts.Supervisor, Parts.Nodes, Parts.Folder, Parts.Options.Shape, WhyNotStarted);
+
+    protected MachineCommands Machines => new(Parts.Machines, Parts.Folder);
+
+    private AkkaSurvey Akka => new(Parts.Survey, Parts.Nodes);
+
+    public override double? UptimeSeconds(NodeInfo node, NodeStatus? status) => status?.UptimeSeconds;
+
+    public override string? TroubleOf(NodeInfo node, NodeStatus? status) =>
+        status?.Roles.Select(role => role.Trouble).FirstOrDefault(why => why is not null);
+
+    /// <summary>The sentence for a node that exited while it started.</summary>
+    protected abstract string WhyNotStarted(NodeInfo node);
+
+    protected Palette ClusterPalette()
+    {
+        var leaders = new LeaderWatch(Parts.Supervisor, Parts.Survey, Parts.Board, Parts.Faults);
+        var departure = new Departure(Parts.Supervisor, Parts.Survey, Parts.Nodes);
+        var members = new MemberCommands(Parts.Survey, Parts.Nodes, Parts.Setup, Akka, departure);
+        return new ClusterPalette(Parts.Supervisor, Parts.Survey, Akka, leaders, members).Palette;
+    }
+
+    protected IEnumerable<Palette> ActorSystemPalettes() =>
+        [new ActorPalette(Akka).Palette, new ShardingPalette(Akka).Palette, new RemotePalette(Akka).Palette];
+
+    /// <returns>How long it took.</returns>
+    protected async Task<TimeSpan> StartCluster(LaunchRequest launch, Func<Task>? meanwhile, CancellationToken stopped)
+    {
+        var watch = Stopwatch.StartNew();
+        var start = new ClusterStart(Parts) { MajorityIsEnough = launch.MajorityIsEnough, Meanwhile = meanwhile };
+        await launch.View.Launching(show => start.Run(show, stopped)).ConfigureAwait(false);
+        return watch.Elapsed;
+    }
+}

@@ -1,0 +1,79 @@
+using System.Diagnostics;
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Programs;
+
+namespace ActorLab.Lab;
+
+/// <summary>A lab whose nodes run a program that speaks Maelstrom's protocol, from <c>--bin</c>.</summary>
+internal sealed class ProgramLab : RunningLab
+{
+    private readonly LivePrograms _bin;
+
+    private ProgramLab(LabParts parts, LivePrograms bin)
+        : base(parts, live => new ProgramFrame(parts, live, bin)) => _bin = bin;
+
+    public override IEnumerable<string> Runs => [_bin.Name];
+
+    public override string StatusCommand => "node list";
+
+    public override IEnumerable<string> SuggestedCommands =>
+    [
+        _bin.FirstCommand(Suggestions.Started(Parts.Options)[0]),
+        $"{_bin.Name} load 10",
+        .. Suggestions.Faults(Parts.Options, hasResolver: false),
+        "live verdict",
+    ];
+
+    public override string WhyNotTestable => "That lab runs a program from --bin, and has no scenarios to test: leave --against out.";
+
+    protected override FaultPlanCheck PlanCheck =>
+        new(Parts.Survey.Ids, "the lab", Parts.Board.Build, KnownScenarios) { IsOfProgram = true };
+
+    /// <summary>The programs join the lab first, because the live page needs their load.</summary>
+    public static ProgramLab Over(LabParts parts, LivePrograms bin)
+    {
+        bin.Join(parts);
+        return new ProgramLab(parts, bin);
+    }
+
+    public override IReadOnlyList<Palette> Palettes()
+    {
+        var paused = new PausedOperations(Parts.Board, Parts.Time);
+        return
+        [
+            new WorkloadPalette(_bin, Parts.Supervisor, Parts.Survey, Live.Loads, paused).Palette,
+            new ProgramNodePalette(_bin, Parts.Supervisor, Parts.Log).Palette,
+            .. FaultPalettes(
+                partitionFootnote: "Clients and services are never cut off.",
+                linkSummary: "Faults for messages between nodes. Those of clients and services are never affected.",
+                showsDamagedFrames: false),
+            new ProgramTimePalette(_bin, Parts.Time, Parts.Limits, paused).Palette,
+            new LogPalette(Parts.Logs).Palette,
+            new ProgramLivePalette(_bin, Live).Palette,
+        ];
+    }
+
+    public override async Task<TimeSpan> Launch(LaunchRequest launch, CancellationToken stopped)
+    {
+        await launch.OpenConsole().ConfigureAwait(false);
+        var watch = Stopwatch.StartNew();
+        await _bin.Launch(mishap => launch.Warn(mishap.Sentence), stopped).ConfigureAwait(false);
+        return watch.Elapsed;
+    }
+
+    public override double? UptimeSeconds(NodeInfo node, NodeStatus? status) => (DateTimeOffset.Now - node.Started)?.TotalSeconds;
+
+    public override string? TroubleOf(NodeInfo node, NodeStatus? status) => _bin.TroubleOf(node.Name);
+
+    protected override void RequirePossible(FaultPlan plan)
+    {
+        if (FaultPlayer.ScheduleOf(plan).Any(fault => fault.Action is FaultAction.Clock))
+        {
+            throw new BadInput("The fault plan sets a clock, but programs read this machine's own: leave that fault out.");
+        }
+
+        base.RequirePossible(plan);
+    }
+}

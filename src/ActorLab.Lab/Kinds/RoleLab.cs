@@ -1,0 +1,83 @@
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>A lab whose nodes run this program, with scenarios of roles.</summary>
+internal sealed class RoleLab(LabParts parts) : AkkaLab(parts, live => new RoleFrame(parts, live))
+{
+    private const string LinkSummary =
+        "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected.";
+
+    public override string StatusCommand => Suggestions.Status(Parts.Options);
+
+    public override IEnumerable<string> SuggestedCommands => Suggestions.For(Parts.Options, Parts.HasResolver);
+
+    public override string? LessonHint => Suggestions.LessonOf(Parts.Options) is not { } lesson ? null
+        : new LessonSetUp(Parts).WhyNot(lesson, hasNodes: true) is null ? $"lesson start {lesson.Name} begins the whole lesson."
+        : $"lab learn {lesson.Name} has the whole lesson.";
+
+    public override IEnumerable<string> ScenarioPalettes => AlgorithmIndex.FormNames;
+
+    protected override FaultPlanCheck PlanCheck =>
+        new(Parts.Survey.Ids, "the lab", Parts.Board.Build, KnownScenarios);
+
+    public override IReadOnlyList<Palette> Palettes()
+    {
+        var scenarios = new ScenarioPalette(Parts.Survey, Parts.Nodes, Parts.Board, Parts.Log);
+        var forms = FormCommandsWith(scenarios);
+        var paused = new PausedOperations(Parts.Board, Parts.Time);
+        var troubles = new RoleTroubles(Parts.Survey, Parts.Board);
+        var skews = new SkewCommands(Parts.Survey, Parts.Faults, Parts.Board, Parts.Limits);
+        var mutants = new BreakCommand(Parts.Survey, Parts.Board, Parts.Faults, Live, scenarios, forms);
+        return
+        [
+            ClusterPalette(),
+            new AkkaNodePalette(Parts.Supervisor, Parts.Folder, Starter, Machines, Parts.Log).Palette,
+            .. FaultPalettes(ProbeFootnote, LinkSummary),
+            scenarios.Palette,
+            .. AlgorithmIndex.Forms.Select(form => troubles.NamedIn(paused.In(forms.PaletteOf(form), form))),
+            .. UnlessNameIsTaken(new RoleTimePalette(Parts.Board, Parts.Time, Parts.Limits, paused).Palette),
+            new TracePalette(Parts.Supervisor, Parts.Survey, Parts.Nodes, Parts.Folder).Palette,
+            new LogPalette(Parts.Logs).Palette,
+            new ClocksPalette(Parts.Supervisor, Parts.Survey, Parts.Nodes, skews).Palette,
+            new RoleLivePalette(Live, Parts.Survey, Parts.Board, forms, mutants).Palette,
+            .. UnlessNameIsTaken(ActorSystemPalettes()),
+        ];
+    }
+
+    public override LessonSession? LessonsOver(IReadOnlyList<Palette> palettes) => IsTaken(LessonPalette.Name)
+        ? null
+        : new LessonSession(new LessonSetUp(Parts), new ConsoleHost(new PaletteSet(palettes), () => Parts.Supervisor.Names, LogFailure));
+
+    public override async Task<TimeSpan> Launch(LaunchRequest launch, CancellationToken stopped)
+    {
+        if (Parts.Options.Machines is null)
+        {
+            // The console builds every algorithm, and the nodes need not wait for that.
+            return await StartCluster(launch, meanwhile: launch.OpenConsole, stopped).ConfigureAwait(false);
+        }
+
+        await launch.OpenConsole().ConfigureAwait(false);
+        await new MachineGathering(Parts.Machines, Parts.Folder, Parts.Setup, Parts.Supervisor, Parts.Options, launch.View)
+            .Run(AlgorithmIndex.Known, Parts.Folder.Run.Port, Parts.Log, stopped).ConfigureAwait(false);
+        return await StartCluster(launch, meanwhile: null, stopped).ConfigureAwait(false);
+    }
+
+    protected override string WhyNotStarted(NodeInfo node) =>
+        $"{node.Name} exited during startup ({node.LastEnd}){NodeProcess.ReasonIn(Parts.Supervisor.LastLines(node.Name))}";
+
+    /// <summary>A user's algorithm keeps its name, even if one of the lab's palettes has it too.</summary>
+    private static bool IsTaken(string name) => AlgorithmIndex.FindForm(name) is not null;
+
+    private static IEnumerable<Palette> UnlessNameIsTaken(params IEnumerable<Palette> palettes) =>
+        palettes.Where(palette => !IsTaken(palette.Name));
+
+    private FormCommands FormCommandsWith(ScenarioPalette scenarios)
+    {
+        var nodes = new LabNodes(Parts.Survey, Parts.Nodes, Parts.Faults);
+        var diagram = new OperationDiagram(Parts.Survey, Parts.Nodes, Parts.Folder);
+        var operations = new OperationCommands(Parts.Survey, Parts.Board, Sender, Front, diagram);
+        var crashes = new CrashCommands(Parts.Supervisor, Parts.Survey, Parts.Nodes, Starter);
+        return new FormCommands(Parts.Survey, Parts.Nodes, Parts.Board, nodes, scenarios, operations, crashes);
+    }
+}

@@ -1,0 +1,60 @@
+using System.Runtime.CompilerServices;
+using ActorLab.Cluster;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>What the live page shows of roles: each scenario's state on each node, its messages, and its verdicts.</summary>
+internal sealed class RoleFrame(LabParts lab, LiveLab live) : FrameSource
+{
+    private readonly ConditionalWeakTable<ScenarioPlan, ScenarioTraits> _traits = [];
+
+    public override bool HasTurns => true;
+
+    public override LiveFrame Complete(LiveFrame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
+        frame with { Scenarios = [.. lab.Board.Current.Scenarios.Select(plan => Of(plan, nodes, frame.Now))] };
+
+    public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
+        LivePicture.Of(lab, live.Judge, plan, property, stopped);
+
+    private ScenarioFrame Of(ScenarioPlan plan, IReadOnlyList<NodeWatch> nodes, long now)
+    {
+        var form = AlgorithmIndex.Catalogue.Find(plan.Name);
+        var parts = new List<PartFrame>();
+        foreach (var node in nodes)
+        {
+            if (node.Of(plan) is not { } seen)
+            {
+                continue;
+            }
+
+            var activity = node.IsFresh ? seen.Activity : RecentActivity.None;
+            parts.Add(new PartFrame(
+                node.Node, seen.Caption, seen.Leads, seen.Trouble, seen.Rows ?? [], activity.Sent, activity.Messages, activity.Highlights)
+            {
+                Tallies = seen.Tallies,
+                IsTraitor = seen.IsTraitor,
+            });
+            live.Operations.Add(plan.Name, node.Node, activity, now);
+        }
+
+        var gap = nodes.Select(node => node.Of(plan)?.Gap).FirstOrDefault(reason => reason is not null);
+        var (operations, periods) = live.Operations.Read(plan.Name, now);
+        return new ScenarioFrame(
+            plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
+            live.Loads.CanLoad(plan) ? form.Live.Rate : null, live.Loads.Of(plan.Name),
+            parts, live.Verdicts(plan, now, gap), operations, periods)
+        {
+            Traits = _traits.GetValue(plan, _ => TraitsOf(plan, form.Live)),
+            Time = StateOf(lab.Time.Of(plan)),
+        };
+    }
+
+    private ScenarioTraits TraitsOf(ScenarioPlan plan, LiveForm form)
+    {
+        var scenario = lab.Board.Build(plan);
+        return new ScenarioTraits(
+            [.. MessageNames.Of(scenario)], form.Setting(lab.Board.RequestOf(plan.Parameters)), LabTime.WhyNot(scenario),
+            scenario.Highlights is not null || scenario.Decision is not null, (long)form.LoadDelay.TotalMilliseconds);
+    }
+}

@@ -1,0 +1,76 @@
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>actor</c>: the actors of the nodes' Akka systems.</summary>
+internal sealed class ActorPalette(AkkaSurvey akka)
+{
+    public Palette Palette => new("actor", "The nodes' actors: their tree, the singletons, and dead letters.",
+    [
+        new Command("hierarchy", "Shows the live actors of a node as a tree.")
+        {
+            Parameters =
+            [
+                Parameter.Node("node", "whose; the first running node's if omitted").AsSwitch(),
+                Parameter.Text("start", "the path to begin at", 1_000).AsSwitch().Or("/user"),
+                Parameter.Integer("depth", "how many levels below it").AsSwitch().Between(0, 100).Or(4),
+            ],
+            Example = "actor hierarchy --start /system --depth 1",
+            Handler = Handlers.OrFailed(Hierarchy),
+        },
+        new Command("singletons", "Shows where each cluster singleton lives, sharding's coordinators included.")
+        {
+            Example = "actor singletons",
+            Handler = Singletons,
+        },
+        new Command("dead-letters", "Counts the messages that reached no actor, since each node started.")
+        {
+            Example = "actor dead-letters",
+            Handler = DeadLetters,
+        },
+    ]);
+
+    private async Task Hierarchy(CommandContext c, CancellationToken stopped)
+    {
+        var question = $"actors?path={Uri.EscapeDataString(c.Text("start"))}&depth={c.Integer("depth")}";
+        var actors = await akka.Ask<List<ActorLine>>(c.NodeOrNull("node"), question, stopped).ConfigureAwait(false);
+        c.Table(
+            ["actor", "type", Column.Right("children"), Column.Right("queued")],
+            actors.Select(actor => new Cell[] { actor.Path, Cell.Dim(actor.Type), actor.Children, actor.Queued }));
+    }
+
+    private async Task Singletons(CommandContext c, CancellationToken stopped)
+    {
+        var homes = (await akka.AskAll<Agent.Placement>(c, "placement", stopped).ConfigureAwait(false))
+            .SelectMany(one => one.Answer.Singletons, (one, path) => (one.Node, Path: path)).ToLookup(one => one.Path, one => one.Node);
+        if (homes.Count == 0)
+        {
+            c.Line("No singleton is running. After a node is removed, the next one waits a while before it takes over.");
+            return;
+        }
+
+        c.Table(["singleton", "lives on"], homes.OrderBy(home => home.Key, StringComparer.Ordinal).Select(home => new Cell[]
+        {
+            home.Key, home.Count() == 1 ? Cell.Good(home.Single()) : Cell.Bad(string.Join(" and ", home)),
+        }));
+    }
+
+    private async Task DeadLetters(CommandContext c, CancellationToken stopped)
+    {
+        var letters = (await akka.AskAll<List<DeadLetterLine>>(c, "dead-letters", stopped).ConfigureAwait(false))
+            .SelectMany(one => one.Answer, (one, letter) => (one.Node, Letter: letter)).OrderByDescending(one => one.Letter.Count).ToList();
+        if (letters.Count == 0)
+        {
+            c.Line("There has been no dead letter.");
+            return;
+        }
+
+        c.Table(["node", "message", "to", Column.Right("count"), "last"], letters.Select(one => new Cell[]
+        {
+            Cell.Strong(one.Node), one.Letter.Message, SafeText.Shorten(one.Letter.To, 100), one.Letter.Count,
+            ClockText.Moment(one.Letter.LastAt),
+        }));
+    }
+}

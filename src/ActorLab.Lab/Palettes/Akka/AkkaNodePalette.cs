@@ -1,0 +1,47 @@
+using ActorLab.Console;
+using ActorLab.Core;
+using Serilog;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>node</c> for nodes that run Akka: they have ports, and can stop gracefully.</summary>
+internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, NodeStarter starter, MachineCommands machines, ILogger log)
+    : NodePalette(supervisor, log)
+{
+    protected NodeStarter Starter => starter;
+
+    protected string StopLimit => Durations.Format(Supervisor.StopLimit);
+
+    /// <summary>The heading of the port that serves clients.</summary>
+    protected virtual string ClientPort => "etcd";
+
+    protected virtual Command Restart =>
+        OnNodes("restart", "Stops nodes gracefully and starts them again.", (c, node) => starter.Start(c, node, Supervisor.Restart));
+
+    protected override IEnumerable<Command> OwnCommands =>
+    [
+        OnNodes("stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {StopLimit}.", Stop),
+        OnNodes("start", "Starts stopped nodes from their data.", (c, node) => starter.Start(c, node, Supervisor.Start)),
+        Restart,
+        .. machines.All,
+    ];
+
+    protected override void List(CommandContext c)
+    {
+        var ports = folder.Run.Nodes.ToDictionary(node => node.Name);
+        ShowProcesses(
+            c,
+            Supervisor.Nodes.Where(node => ports.ContainsKey(node.Name)),
+            [Column.Right("remoting"), Column.Right("control"), ClientPort],
+            node => [ports[node].RemotingPort, ports[node].ControlPort, ports[node].ClientPort > 0 ? ports[node].ClientPort : ""]);
+        machines.List(c);
+    }
+
+    protected virtual async Task Stop(CommandContext c, string node)
+    {
+        var ended = await Supervisor.Stop(node).ConfigureAwait(false);
+        c.Line(Cell.Strong(node), ended ? " stopped"
+            : !Posix.HasSignals ? " was killed: Windows cannot ask a process to stop"
+            : $" did not stop within {StopLimit} and was killed");
+    }
+}

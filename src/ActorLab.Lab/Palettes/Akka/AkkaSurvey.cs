@@ -1,0 +1,49 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Asks the nodes about their actor systems.</summary>
+internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client)
+{
+    /// <summary>Asks the named node, or else the first that runs.</summary>
+    public Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
+        where T : class => client.Read<T>(survey.Asked(node), $"akka/{question}", stopped);
+
+    /// <summary>Asks every node. The answer is null for one that is down or silent.</summary>
+    public Task<IReadOnlyList<(NodeInfo Node, T? Answer)>> Poll<T>(string question, CancellationToken stopped)
+        where T : class => survey.AskAll((node, token) => client.Read<T>(node, $"akka/{question}", token), stopped);
+
+    /// <summary>Asks every node, and says which did not answer: their part is missing from what the command shows.</summary>
+    /// <exception cref="CommandFailed">None answered.</exception>
+    public async Task<List<(string Node, T Answer)>> AskAll<T>(OutputWriter c, string question, CancellationToken stopped)
+        where T : class
+    {
+        var all = await Poll<T>(question, stopped).ConfigureAwait(false);
+        var silent = all.Where(one => one.Answer is null).Select(one => one.Node.Name).ToList();
+        if (silent.Count == all.Count)
+        {
+            throw new CommandFailed("No node answers. node list shows their processes.");
+        }
+
+        if (silent.Count > 0)
+        {
+            c.Line($"No answer from {string.Join(", ", silent)}.", Tone.Warn);
+        }
+
+        return [.. all.Where(one => one.Answer is not null).Select(one => (one.Node.Name, one.Answer!))];
+    }
+
+    /// <summary>The members as the named node sees them, or else as the best-connected node does.</summary>
+    public Task<NodeStatus> ViewOf(string? node, CancellationToken stopped) =>
+        node is null ? WidestView(stopped) : client.Status(survey.Asked(node), stopped);
+
+    /// <summary>The node that reaches most members: one that has just started may know nobody yet.</summary>
+    private async Task<NodeStatus> WidestView(CancellationToken stopped) =>
+        (await survey.Statuses(stopped).ConfigureAwait(false))
+            .Select(status => status.Answer)
+            .OfType<NodeStatus>()
+            .MaxBy(status => status.Members.Count(member => member.Reachable))
+        ?? throw new CommandFailed("No node answers. node list shows their processes.");
+}

@@ -1,0 +1,71 @@
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// <c>cluster-sharding</c>: what each node really hosts. It does not ask the coordinator, so it works during a partition.
+/// </summary>
+internal sealed class ShardingPalette(AkkaSurvey akka)
+{
+    private static readonly Parameter Region = Parameter.Text("region", "a name from show-regions", 200);
+
+    public Palette Palette => new("cluster-sharding", "Akka.Cluster.Sharding: regions, shards and entities.",
+    [
+        new Command("show-regions", "Lists the shard regions of all nodes.")
+        {
+            Example = "cluster-sharding show-regions",
+            Handler = async (c, stopped) =>
+            {
+                var regions = await Regions(c, null, stopped).ConfigureAwait(false);
+                c.Table(["region", "node", Column.Right("shards"), Column.Right("entities")], regions.Select(one => new Cell[]
+                {
+                    Cell.Strong(one.Region.Name), one.Node, one.Region.Shards.Count, one.Region.Shards.Sum(shard => shard.Entities),
+                }));
+            },
+        },
+        new Command("region-stats", "Shows where each shard of a region lives, and how many entities it has.")
+        {
+            Parameters = [Region],
+            Example = "cluster-sharding region-stats entities",
+            Handler = async (c, stopped) => c.Table(
+                ["shard", "node", Column.Right("entities")],
+                (await Shards(c, stopped).ConfigureAwait(false))
+                    .Select(one => new Cell[] { one.Shard.Id, one.Node, one.Shard.Entities })),
+        },
+        new Command("show-entities", "Lists the live entities of a region, up to 10,000 of each shard.")
+        {
+            Parameters = [Region],
+            Example = "cluster-sharding show-entities entities",
+            Handler = async (c, stopped) => c.Table(
+                ["entity", "shard", "lives on"],
+                (await Shards(c, stopped).ConfigureAwait(false))
+                    .SelectMany(one => one.Shard.Names, (one, name) => (Name: name, one.Node, one.Shard.Id))
+                    .GroupBy(one => one.Name).OrderBy(same => same.Key, StringComparer.Ordinal).Select(same => new Cell[]
+                    {
+                        same.Key, string.Join(" and ", same.Select(one => one.Id).Distinct()),
+                        new(string.Join(" and ", same.Select(one => one.Node)), same.Count() == 1 ? Tone.Good : Tone.Bad),
+                    })),
+        },
+    ]);
+
+    private async Task<List<(string Node, RegionLine Region)>> Regions(CommandContext c, string? listed, CancellationToken stopped)
+    {
+        var question = $"placement?region={Uri.EscapeDataString(listed ?? "")}";
+        var regions = (await akka.AskAll<Agent.Placement>(c, question, stopped).ConfigureAwait(false))
+            .SelectMany(one => one.Answer.Regions, (one, region) => (one.Node, Region: region))
+            .OrderBy(one => one.Region.Name, StringComparer.Ordinal).ToList();
+        return regions.Count > 0 ? regions : throw new CommandFailed("No node has a shard region.");
+    }
+
+    private async Task<IEnumerable<(string Node, ShardLine Shard)>> Shards(CommandContext c, CancellationToken stopped)
+    {
+        var name = c.Text("region");
+        var regions = await Regions(c, c.Text("region"), stopped).ConfigureAwait(false);
+        return regions.Exists(one => one.Region.Name == name)
+            ? regions.Where(one => one.Region.Name == name).SelectMany(one => one.Region.Shards, (one, shard) => (one.Node, Shard: shard))
+                .OrderBy(one => one.Shard.Id.Length).ThenBy(one => one.Shard.Id, StringComparer.Ordinal)
+            : throw new BadInput(Suggest.Unknown("region", name, regions.Select(one => one.Region.Name).Distinct()));
+    }
+}

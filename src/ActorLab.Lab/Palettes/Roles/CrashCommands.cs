@@ -1,0 +1,82 @@
+using System.Diagnostics;
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Crashes at the moments that matter to an algorithm, and recovery from them.</summary>
+internal sealed class CrashCommands(Supervisor supervisor, NodeSurvey survey, NodeClient client, NodeStarter starter)
+{
+    private static readonly TimeSpan OutcomeLimit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    public IEnumerable<Command> Of(LabScenario scenario) =>
+    [
+        new Command("crash-after", "Makes a node crash the next time it reaches a critical point.")
+        {
+            Parameters =
+            [
+                Parameter.Choice("point", "when", [.. scenario.CrashMoments.Select(moment => moment.Name)]),
+                Parameter.Node("node", "the node to crash; if omitted, the first running node, which also receives operations").AsSwitch(),
+            ],
+            Example = $"{scenario.Name} crash-after {scenario.CrashMoments[0].Name}",
+            Handler = async (c, stopped) =>
+            {
+                var node = survey.Asked(c.NodeOrNull("node"));
+                var moment = scenario.CrashMoments.First(one => one.Name == c.Text("point"));
+                await client.CrashAt(node, scenario.Name, new CrashPoint(moment.Role, moment.Note, moment.AfterDisk), stopped)
+                    .ConfigureAwait(false);
+                supervisor.Lives.OrderCrash(
+                    node, $"{node} crashed as ordered ({scenario.Name} crash-after {moment.Name}); {scenario.Name} recover restarts it");
+                c.Line(Cell.Strong(node), $" will crash {moment.When}: {scenario.FirstCommand} --node {node}");
+                c.Line($"This order ends if {node} or {scenario.Name} is restarted first.", Tone.Dim);
+            },
+        },
+        new Command("recover", "Restarts the nodes that are down from their disks.")
+        {
+            Example = $"{scenario.Name} recover",
+            GoesOn = "The nodes still start: node list shows how far they are.",
+            Handler = (c, stopped) => Recover(scenario, c, stopped),
+        },
+    ];
+
+    private async Task Recover(LabScenario scenario, CommandContext c, CancellationToken stopped)
+    {
+        var down = supervisor.Nodes.Where(node => node.Life is NodeLife.Stopped or NodeLife.Failed).Select(node => node.Name).ToList();
+        if (down.Count == 0)
+        {
+            c.Line("no node is down");
+            return;
+        }
+
+        var report = scenario.CrashMoments.Select(moment => moment.Recovery).FirstOrDefault(one => one is not null);
+        var before = report is null ? [] : await survey.Reports(scenario.Name, [report.Role], stopped).ConfigureAwait(false);
+        foreach (var node in down)
+        {
+            await starter.Start(c, node, supervisor.Start).ConfigureAwait(false);
+        }
+
+        if (report is not null)
+        {
+            foreach (var line in await Outcome(scenario.Name, report, before, stopped).ConfigureAwait(false))
+            {
+                c.Line(line);
+            }
+        }
+    }
+
+    private async Task<Seq<string>> Outcome(string scenario, RecoveryReport report, Seq<RoleReport> before, CancellationToken stopped)
+    {
+        for (var waited = Stopwatch.StartNew(); ; await Task.Delay(Pause, stopped).ConfigureAwait(false))
+        {
+            var now = await survey.Reports(scenario, [report.Role], stopped).ConfigureAwait(false);
+            var (isFinal, lines) = report.Describe(before, now);
+            var isSlow = now.Zip(before).Any(node => node is ({ IsRunning: true, Facts: null }, { Facts: not null }));
+            if ((isFinal && !isSlow) || waited.Elapsed > OutcomeLimit)
+            {
+                return lines;
+            }
+        }
+    }
+}

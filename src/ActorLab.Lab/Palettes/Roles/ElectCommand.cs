@@ -1,0 +1,69 @@
+using System.Globalization;
+using System.Net;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>An election on demand.</summary>
+internal sealed class ElectCommand(NodeSurvey survey, NodeClient client)
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    public Command Of(LabScenario scenario, Leading leading) =>
+        new("elect", $"Makes a {leading.Role} stand for election now, and waits for the outcome.")
+        {
+            Parameters = [Parameter.Node("node", "who stands")],
+            Example = $"{scenario.Name} elect n2",
+            GoesOn = $"The election goes on: {scenario.Name} status shows its outcome.",
+            Handler = async (c, stopped) =>
+            {
+                var node = survey.Asked(c.Node("node"));
+                var before = await survey.Leader(scenario.Name, stopped).ConfigureAwait(false);
+                if (before?.Node == node)
+                {
+                    c.Line($"{node} already leads term {before.Term}");
+                    return;
+                }
+
+                var reports = await survey.Reports(scenario.Name, [leading.Role], stopped).ConfigureAwait(false);
+                if (before is not null && leading.WhyNot(node, reports, before.Node) is { } refusal)
+                {
+                    throw new BadInput(refusal);
+                }
+
+                var term = reports.Select(report => report.Facts?[leading.Term] is { } known
+                    ? long.Parse(known.ToString(), CultureInfo.InvariantCulture)
+                    : 0).DefaultIfEmpty().Max();
+                survey.KnownLeaders.ExpectChange(scenario.Name, Limit);
+                var (status, body) = await client.Ask(
+                    node, HttpMethod.Post, $"{scenario.Name}/elect", new { }, NodeClient.AnswerLimit, stopped).ConfigureAwait(false);
+                if (status != HttpStatusCode.OK)
+                {
+                    throw new CommandFailed(NodeClient.SentenceOf(body) ?? $"{node} answered {(int)status}.");
+                }
+
+                for (var deadline = DateTimeOffset.Now + Limit; DateTimeOffset.Now < deadline; await Task.Delay(Pause, stopped).ConfigureAwait(false))
+                {
+                    if (Won(node, term, await survey.Leader(scenario.Name, stopped).ConfigureAwait(false)) is { } victory)
+                    {
+                        c.Say(Cell.Good(victory));
+                        return;
+                    }
+                }
+
+                throw new CommandFailed(
+                    $"{node} stood for election, and no leader of a newer term was seen within {Durations.Format(Limit)}: see {scenario.Name} status.");
+            },
+        };
+
+    /// <summary>What to say when it leads; null while no leader of a newer term is known.</summary>
+    /// <param name="node">Who stood.</param>
+    /// <param name="before">The newest term that any of them had before.</param>
+    /// <param name="leader">Who leads now.</param>
+    /// <exception cref="CommandFailed">Another one leads.</exception>
+    internal static string? Won(string node, long before, LeaderInTerm? leader) => leader is null || leader.Term <= before ? null
+        : leader.Node == node ? $"{node} leads term {leader.Term}"
+        : throw new CommandFailed($"{node} did not win: {leader.Node} leads term {leader.Term}.");
+}

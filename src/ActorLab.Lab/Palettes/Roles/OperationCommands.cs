@@ -1,0 +1,148 @@
+using System.Text.Json.Nodes;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The commands for the operations that a scenario declares.</summary>
+internal sealed class OperationCommands(
+    NodeSurvey survey, ScenarioBoard board, OperationSender sender, FrontDoor front, OperationDiagram diagram)
+{
+    /// <summary>A role cannot be told to take an operation back.</summary>
+    private const string GoesOn = "The operation goes on in the lab until it ends, and may still take effect.";
+
+    public Command For(LabScenario scenario, OperationKind kind) => kind.AskedOfAll is { } said
+        ? new(kind.Name, Sentence(kind.Summary))
+        {
+            Parameters = [.. kind.Parameters.Select((parameter, place) => ParameterOf(parameter, place))],
+            Example = ExampleOf(scenario, kind),
+            GoesOn = GoesOn,
+            Handler = (c, stopped) => AskAll(scenario, kind, said, c, stopped),
+        }
+        : new(kind.Name, Sentence(kind.Summary))
+        {
+            Parameters =
+            [
+                .. kind.Parameters.Select((parameter, place) => ParameterOf(parameter, place)),
+                Parameter.Node("node", $"the node to ask; {(kind.IsBalanced ? "the next in turn" : "the leader, or else the first that takes it,")} when left out").AsSwitch(),
+                Parameter.Duration("timeout", "how long to wait for an answer").AsSwitch()
+                    .Between(TimeSpan.FromMilliseconds(10), KvRequest.MostLimit).Or(kind.Limit ?? KvRequest.DefaultLimit),
+            ],
+            Example = ExampleOf(scenario, kind),
+            GoesOn = GoesOn,
+            MayWaitForOthers = kind.WaitsFor is not null,
+            Handler = kind.IsDrawn
+                ? (c, stopped) => diagram.After(() => Operate(scenario, kind, c, stopped), scenario, kind, c, stopped)
+                : (c, stopped) => Operate(scenario, kind, c, stopped),
+        };
+
+    private static string ExampleOf(LabScenario scenario, OperationKind kind) => string.Join(
+        " ", kind.Parameters.Where(p => !p.Optional || p.Example is not null).Select(p => p.Example ?? p.Name).Prepend(kind.Name).Prepend(scenario.Name));
+
+    /// <summary>What may be left out is a switch, unless it comes first: then its place says which it is.</summary>
+    private static Parameter ParameterOf(OperationParameter parameter, int place)
+    {
+        if (parameter.Flag)
+        {
+            return Parameter.Flag(parameter.Name, parameter.Summary);
+        }
+
+        var text = parameter.Range is { } range ? Parameter.Integer(parameter.Name, parameter.Summary).Between(range.Least, range.Most)
+            : Parameter.Text(parameter.Name, parameter.Summary, parameter.MaxBytes).OrEmpty();
+        return !parameter.Optional ? text : place == 0 ? text.Optional() : text.AsSwitch();
+    }
+
+    private static string Sentence(string phrase) => $"{char.ToUpperInvariant(phrase[0])}{phrase[1..].TrimEnd('.')}.";
+
+    internal static Dictionary<string, string> Arguments(OperationKind kind, CommandContext c) => kind.Parameters.Where(p => c.Has(p.Name))
+        .ToDictionary(p => p.Name, p => p.Flag ? "true" : p.Range is not null ? $"{c.Integer(p.Name)}" : c.Text(p.Name));
+
+    private async Task AskAll(
+        LabScenario scenario, OperationKind kind, Func<Map<string, string>, string> said, CommandContext c, CancellationToken stopped)
+    {
+        var arguments = Arguments(kind, c);
+        var operation = new UserOperation(scenario, kind, arguments);
+        var hosts = TargetsOf(scenario, kind, arguments);
+        var answers = await Task.WhenAll(hosts.Select(One)).ConfigureAwait(false);
+        foreach (var (node, sentence) in answers.Where(answer => answer.Sentence is not null))
+        {
+            c.Line($"{node}: {sentence}", Tone.Warn);
+        }
+
+        if (answers.Any(answer => answer.Sentence is not null))
+        {
+            throw new CommandFailed("Not all nodes accepted it.");
+        }
+
+        c.Line($"{string.Join(", ", hosts)}: {said(arguments.ToMap(pair => pair.Key, pair => pair.Value))}");
+
+        async Task<(string Node, string? Sentence)> One(string node)
+        {
+            try
+            {
+                var (_, status, body) = await sender.Ask(operation, node, kind.Limit ?? KvRequest.DefaultLimit, stopped)
+                    .ConfigureAwait(false);
+                return (node, status == NodeAnswer.Done ? null : NodeClient.SentenceOf(body) ?? $"it answered {status}");
+            }
+            catch (Exception e) when (e is NodeSilent or CommandFailed)
+            {
+                return (node, e.Message);
+            }
+        }
+    }
+
+    private List<string> TargetsOf(LabScenario scenario, OperationKind kind, Dictionary<string, string> arguments)
+    {
+        var hosts = board.HostsOf(scenario.Name, kind.Role);
+        try
+        {
+            return kind.Targets?.Invoke(arguments.ToMap(pair => pair.Key, pair => pair.Value)) is { } named
+                ? [.. named.Select(node => hosts.Contains(node.Name)
+                    ? survey.Asked(node.Name)
+                    : throw new BadInput($"{scenario.Name} has no {kind.Role} on {node}: choose from {string.Join(", ", hosts)}."))]
+                : [.. hosts.Intersect(survey.Running)];
+        }
+        catch (FormatException e)
+        {
+            throw new BadInput(e.Message);
+        }
+    }
+
+    private async Task Operate(LabScenario scenario, OperationKind kind, CommandContext c, CancellationToken stopped)
+    {
+        var arguments = Arguments(kind, c);
+        var limit = c.Duration("timeout");
+        var operation = new UserOperation(scenario, kind, arguments) { Waiting = c.Progress };
+        var answering = kind.IsBalanced ? front.Ask(scenario, kind, arguments, c.NodeOrNull("node"), limit, stopped)
+            : c.NodeOrNull("node") is { } named ? sender.Ask(operation, survey.Asked(named), limit, stopped)
+            : sender.AskLeader(operation, limit, stopped);
+        await sender.ExplainWait(operation, answering, stopped).ConfigureAwait(false);
+        var (node, status, body) = await answering.ConfigureAwait(false);
+        var sentence = NodeClient.SentenceOf(body);
+        switch (status)
+        {
+            case NodeAnswer.Done:
+                var answer = body as JsonObject ?? [];
+                if (scenario.Show is { } show)
+                {
+                    show(c, answer);
+                }
+                else
+                {
+                    c.Line((string?)answer["reply"] ?? "done");
+                }
+
+                break;
+            case 400:
+                throw new BadInput(sentence ?? "The node did not understand the operation.");
+            case 413:
+                throw new BadInput(sentence ?? $"As JSON, the operation has more than the {LabSecurity.MaxBodyBytes} bytes that a node takes: write a shorter value.");
+            case 409 when body is not null && body["actual"] is JsonValue actual:
+                throw new CommandFailed($"{sentence} It is: {SafeText.Shorten(actual.GetValue<string>(), 1000)}");
+            case 504 when kind.WhenLate?.Invoke(node) is { } advice:
+                throw new CommandFailed($"{sentence} {advice}");
+            default:
+                throw new CommandFailed(sentence ?? $"{node} answered {status}.");
+        }
+    }
+}

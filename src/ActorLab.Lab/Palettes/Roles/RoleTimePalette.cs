@@ -1,0 +1,99 @@
+using ActorLab.Cluster;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>time</c> for roles: it holds their timers and clocks too, and can run to a highlight.</summary>
+internal sealed class RoleTimePalette(ScenarioBoard board, LabTime labTime, NodeLimits limits, PausedOperations operations)
+    : TimePalette(labTime, limits, operations)
+{
+    private const int StepsBeforeGoal = 12;
+    private const string AnyHighlight = "highlight";
+
+    public Palette Palette => new(Name, "A scenario's time: slow motion, pause and single steps, on the real processes.",
+    [
+        SlowCommand("Lets timers, clocks, messages and time limits run so many times slower."),
+        PauseCommand("Stops time. Messages stay in flight, and timers stay as they are."),
+        StepCommand("Pauses, and then delivers the next message or fires the next timer."),
+        Of("until", "Lets time run to the next highlight, or until a kind of message is sent, and pauses there.", "election", Until,
+            Parameter.Text("moment", $"election, decision, cut, {AnyHighlight} for any of them, or the name of a message", 100),
+            Parameter.Integer("slow", "how many times slower time runs until then").AsSwitch().Between(1, MaxSlow),
+            Parameter.Flag("or-past", "if you have stepped over such a moment since the last time until, show that one instead"),
+            Parameter.Duration("timeout", "how long to wait, in real time").AsSwitch()
+                .Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)).Or(TimeSpan.FromSeconds(60))) with
+        {
+            GoesOn = "Time still runs to that moment: time pause stops it now.",
+        },
+        .. MessageCommands,
+        ShowCommand("Lists the messages in flight and the armed timers."),
+        ResumeCommand,
+    ]);
+
+    protected override bool HoldsTimers => true;
+
+    protected override string? WhyNotHeld(ScenarioPlan plan) => base.WhyNotHeld(plan) ?? LabTime.WhyNot(board.Build(plan));
+
+    protected override ScenarioPlan PlanOf(CommandContext c)
+    {
+        if (c.TextOrNull("scenario") is { } name)
+        {
+            return board.PlanOf(board.Runs(name) ? name : Aliases.Scenario(name));
+        }
+
+        var running = board.Current.Scenarios;
+        return running.LastOrDefault(plan => Time.Of(plan) is not null)
+            ?? running.LastOrDefault()
+            ?? throw new CommandFailed("No scenario is running: scenario start raft starts one.");
+    }
+
+    private async Task Until(CommandContext c, CancellationToken stopped)
+    {
+        var plan = PlanOf(c);
+        var goal = GoalOf(plan, c.Text("moment"));
+        var time = await Hold(plan, stopped).ConfigureAwait(false);
+        if (c.Flag("or-past") && time.State.Steps.FirstOrDefault(step => step.Number > time.LastGoal && goal.IsIt(step)) is { } past)
+        {
+            time.LastGoal = past.Number;
+            c.Line("You have already stepped over it:", Tone.Dim);
+            TimeText.Show(c, [past]);
+            return;
+        }
+
+        var last = time.State.LastStep;
+        await time.Play((int?)c.IntegerOrNull("slow") ?? time.State.Slow ?? 1, goal, stopped).ConfigureAwait(false);
+        await ((Task)goal.Reached.Task).WaitAsync(c.Duration("timeout"), stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        stopped.ThrowIfCancellationRequested();
+        if (goal.Reached.Task is { IsCompleted: true, Result: null })
+        {
+            throw new CommandFailed($"Another command changed the time of {plan.Name} before the next {goal.Name}.");
+        }
+
+        var isReached = goal.Reached.Task.IsCompleted;
+        await (isReached ? time.Look(stopped) : time.Play(null, null, stopped)).ConfigureAwait(false);
+        if (!isReached)
+        {
+            throw new CommandFailed($"No {goal.Name} came within {Durations.Format(c.Duration("timeout"))}. Time is paused.");
+        }
+
+        var steps = time.State.Steps.Where(step => step.Number > last).TakeLast(StepsBeforeGoal).ToList();
+        if (steps is [var first, ..] && first.Number - last > 1)
+        {
+            c.Line($"after {Counted.Of(first.Number - last - 1, "earlier step")}:", Tone.Dim);
+        }
+
+        await Tell(c, steps).ConfigureAwait(false);
+        c.Line($"{plan.Name} is paused, {TimeText.WaitingIn(time.State, HoldsTimers)}");
+    }
+
+    private TimeGoal GoalOf(ScenarioPlan plan, string moment)
+    {
+        var kinds = Enum.GetValues<HighlightKind>().ToDictionary(kind => kind.ToString().ToLowerInvariant());
+        var messages = MessageNames.Of(board.Build(plan));
+        return moment == AnyHighlight ? new(moment, step => step.Turn.Highlight is not null)
+            : kinds.TryGetValue(moment, out var wanted) ? new(moment, step => step.Turn.Highlight?.Kind == wanted)
+            : messages.FirstOrDefault(name => name.Equals(moment, StringComparison.OrdinalIgnoreCase)) is { } message
+                ? new(message, step => step.Turn.Kinds.Contains(message))
+            : throw new BadInput(Suggest.Unknown("moment", moment, [.. kinds.Keys, AnyHighlight, .. messages]));
+    }
+}
