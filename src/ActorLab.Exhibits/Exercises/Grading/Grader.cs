@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ActorLab.Console;
-using ActorLab.Core;
 using ActorLab.Exercises;
 
 namespace ActorLab.Lab;
