@@ -117,7 +117,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
         {
             if (Obstacle(action, forgets) is { } obstacle)
             {
-                throw new BadInput($"The test cannot strike \"{FaultWords.Of(action)}\": {obstacle}");
+                throw new BadInput($"The lab cannot strike \"{FaultWords.Of(action)}\": {obstacle}");
             }
         }
     }

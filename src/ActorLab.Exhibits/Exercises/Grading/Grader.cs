@@ -1,0 +1,99 @@
+using System.Diagnostics;
+using ActorLab.Console;
+using ActorLab.Exercises;
+
+namespace ActorLab.Lab;
+
+/// <summary>Grades the part of a task that runs on processes, which only the lab's program can start.</summary>
+internal delegate Task<PartGrade> GradeOnProcesses(Submission submission, PartGrade blank, CancellationToken late);
+
+/// <summary>Takes a solution through the parts of its task.</summary>
+/// <param name="submission">The task and the roles.</param>
+/// <param name="limit">For all parts together. What does not end in time is undecided.</param>
+/// <param name="onProcesses">Grades the last part.</param>
+internal sealed class Grader(Submission submission, TimeSpan limit, GradeOnProcesses onProcesses)
+{
+    public const string OutOfTime = "The time was up before this part could be decided: give lab grade a longer --time.";
+
+    public TurnWatchdog Watch { get; init; } = new();
+
+    /// <summary>Whether a failed simulation is shrunk to a story. That takes seconds, and changes no verdict.</summary>
+    public bool Shrinks { get; init; } = true;
+
+    /// <summary>The grade before the first part and after each. A caller who has seen enough stops asking.</summary>
+    public async IAsyncEnumerable<Grade> Grades()
+    {
+        using var late = new CancellationTokenSource(limit);
+        var grade = Grade.Blank(submission.Task);
+        yield return grade;
+        foreach (var (index, part) in submission.Task.Parts.Index())
+        {
+            // Every part requires the first, or a solution that does nothing would earn the points for safety.
+            // Processes are started only for a solution that has passed all other parts.
+            if (index > 0 && (part is Part.OnProcesses ? grade.Parts.Take(index) : grade.Parts.Take(1))
+                .Any(earlier => earlier.Verdict != RunVerdict.Holds))
+            {
+                yield break;
+            }
+
+            var blank = grade.Parts[index];
+            var clock = Stopwatch.StartNew();
+            var work = late.IsCancellationRequested ? Task.FromResult(blank.As(RunVerdict.Undecided, OutOfTime))
+                : part is Part.OnProcesses ? onProcesses(submission, blank, late.Token)
+                : Task.Factory.StartNew(
+                    () => InProcess(part, blank, late.Token),
+                    CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            var stuck = await Watch.Await(work).ConfigureAwait(false);
+            var graded = stuck is null ? await work.ConfigureAwait(false) : blank.As(RunVerdict.Broken, stuck);
+            yield return grade = grade.With(graded with { Seconds = Math.Round(clock.Elapsed.TotalSeconds, 3) });
+            if (stuck is not null)
+            {
+                yield break;
+            }
+        }
+    }
+
+    private PartGrade InProcess(Part part, PartGrade blank, CancellationToken late)
+    {
+        try
+        {
+            var watched = submission with { RoleAt = (self, nodes) => Watch.Around(submission.RoleAt(self, nodes)) };
+            var algorithms = new AlgorithmSet(() => [watched.ToAlgorithm()]);
+            return submission.Misfit() is { } misfit ? blank.As(RunVerdict.Broken, misfit)
+                : AllScenarios(part, scenario => scenario is Part.Simulated simulated
+                    ? SimulationGrader.Grade(algorithms, watched, simulated, blank, Shrinks, late)
+                    : ModelCheckGrader.Grade(algorithms, watched, scenario, blank, late));
+        }
+        catch (Exception error)
+        {
+            // Outside a turn: in a constructor, a property of the state, or a value that has no canonical form.
+            var cause = error.GetBaseException();
+            return blank.As(RunVerdict.Broken, cause is BadInput or NotSupportedException
+                ? cause.Message
+                : $"The solution threw {cause.GetType().Name}: {cause.Message}");
+        }
+    }
+
+    /// <summary>The first scenario that does not hold decides. If all hold, the sentence says how much each has judged.</summary>
+    private static PartGrade AllScenarios(Part part, Func<Part, PartGrade> gradeOf)
+    {
+        var grade = gradeOf(part);
+        if (grade.Verdict != RunVerdict.Holds)
+        {
+            return grade;
+        }
+
+        foreach (var scenario in part.Further)
+        {
+            var further = gradeOf(scenario);
+            if (further.Verdict != RunVerdict.Holds)
+            {
+                return further;
+            }
+
+            grade = grade with { Sentence = $"{grade.Sentence} Scenario {scenario.Name}: {further.Sentence}" };
+        }
+
+        return grade;
+    }
+}

@@ -1,0 +1,27 @@
+using ActorLab.Exercises;
+using ActorLab.Lab;
+
+namespace ActorLab.Tests.Lab;
+
+/// <summary>Runs the grader inside a test.</summary>
+internal static class Grading
+{
+    public static readonly TimeSpan NoHurry = TimeSpan.FromMinutes(10);
+
+    /// <summary>Up to the first part that is broken, and without the one on processes.</summary>
+    public static async Task<Grade> UntilBroken(Submission solution, bool shrinks, TurnWatchdog? watch = null)
+    {
+        Grade? last = null;
+        var grader = new Grader(solution, NoHurry, ProcessGrader.Grade) { Watch = watch ?? new(patience: 600), Shrinks = shrinks };
+        await foreach (var grade in grader.Grades())
+        {
+            last = grade;
+            if (grade.Verdict == RunVerdict.Broken || grade.Parts[^2].Verdict != RunVerdict.NotReached)
+            {
+                break;
+            }
+        }
+
+        return last!;
+    }
+}
