@@ -16,9 +16,9 @@ internal sealed class RoleGate(int capacity)
 
     /// <summary>Gives a command to the gate of one of the node's roles.</summary>
     /// <returns>Null when it is done; else a sentence that says why not.</returns>
-    public static async Task<string?> Tell(LabNode node, HostedScenario scenario, Address role, GateCommand command)
+    public static async Task<string?> Tell(ActorSystem system, ScenarioPlan plan, Address role, GateCommand command)
     {
-        if (RoleDirectory.Of(node.System).ActorOf(scenario.Plan.Label, role) is not { } actor)
+        if (RoleDirectory.Of(system).ActorOf(plan.Label, role) is not { } actor)
         {
             return $"{role} is starting.";
         }

@@ -181,7 +181,8 @@ public sealed class HostedScenario : IDisposable
     private RoleSetup SetupOf(Placement placement, HostedRole hosted, RoleHost host, Func<long> firstIncarnation, Random random)
     {
         var boots = 0;
-        var clock = new RoleClock(ClockRoles.Of(_setup), placement.Address, host.ClockFileOf(Name, placement.Address));
+        var roles = ClockRoles.Of(_setup.Plan, _setup.Scenario);
+        var clock = new RoleClock(roles, placement.Address, host.ClockFileOf(Name, placement.Address));
         _clocks.Add(clock);
         return new RoleSetup(
             Plan.Label,

@@ -5,8 +5,8 @@ namespace ActorLab.Cluster;
 /// <param name="Roles">In the order of its placements.</param>
 internal sealed record ClockRoles(string Start, IReadOnlyList<string> Roles)
 {
-    public static ClockRoles Of(ScenarioSetup setup) =>
-        new(setup.Plan.Label, [.. setup.Scenario.Placements.Select(placement => placement.Address.ToString())]);
+    public static ClockRoles Of(ScenarioPlan plan, Scenario scenario) =>
+        new(plan.Label, [.. scenario.Placements.Select(placement => placement.Address.ToString())]);
 }
 
 /// <summary>What the clocks of a role showed at a turn: immutable, in a form that costs little to carry.</summary>

@@ -21,9 +21,6 @@ internal sealed record RoleEnvelope(
     public static RoleEnvelope FromHost(Address target, object message) => new(target, Address.Outside, 0, 0, 0, message, 0);
 }
 
-/// <summary>A message for a role of another node, as the bytes that travel.</summary>
-internal sealed record OutgoingFrame(byte[] Bytes);
-
 /// <summary>What came instead of an envelope; it is dropped, with one line in the log.</summary>
 internal sealed record BadFrame(string Reason);
 

@@ -3,13 +3,6 @@ using ActorLab.Core;
 
 namespace ActorLab.Console;
 
-/// <summary>One call of a command, as a client sends it.</summary>
-/// <param name="Palette">The palette's name.</param>
-/// <param name="Command">The command's name.</param>
-/// <param name="Arguments">Values as typed, by parameter name.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Call(string Palette, string Command, IReadOnlyDictionary<string, IReadOnlyList<string>> Arguments);
-
 /// <summary>
 /// Runs commands: finds them, checks their arguments, and turns whatever happens into output and an exit code.
 /// </summary>

@@ -1,31 +1,5 @@
 namespace ActorLab.Core;
 
-/// <summary>How an operation ended, as its client knows it.</summary>
-public enum Outcome
-{
-    /// <summary>The operation took effect between its invocation and its completion.</summary>
-    Ok,
-
-    /// <summary>The operation did not take effect and never will.</summary>
-    Failed,
-
-    /// <summary>The operation may take effect at any time after its invocation, or never.</summary>
-    Unknown,
-}
-
-/// <summary>What a client role reports about one of its operations, which it numbers from 1.</summary>
-public abstract record HistoryEvent(long Operation)
-{
-    public sealed record Invoked(long Operation, object Command) : HistoryEvent(Operation);
-
-    /// <summary>The end of an operation.</summary>
-    /// <param name="Operation">The number given at the invocation.</param>
-    /// <param name="Outcome">How it ended.</param>
-    /// <param name="Reply">The reply of the service, when the outcome is <see cref="Core.Outcome.Ok"/>.</param>
-    /// <param name="Reason">Why the outcome is not <see cref="Core.Outcome.Ok"/>, as a sentence; empty if it is.</param>
-    public sealed record Completed(long Operation, Outcome Outcome, object? Reply, string Reason) : HistoryEvent(Operation);
-}
-
 /// <summary>One operation in a client history. Times are in microseconds on the clock of the host that recorded the history.</summary>
 /// <param name="Client">The client role.</param>
 /// <param name="Number">The client's number for it.</param>

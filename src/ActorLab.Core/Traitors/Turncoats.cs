@@ -46,18 +46,6 @@ public sealed record Betray(Map<NodeId, string> Strategies)
     public override string ToString() => $"betray {string.Join(",", Strategies.Select(one => $"{one.Key}:{one.Value}"))}";
 }
 
-/// <summary>The state of a role while it follows a <see cref="TraitorStrategy"/>. Properties of loyal roles do not see into it.</summary>
-/// <param name="Mask">The state that a loyal role would have in its place.</param>
-/// <param name="Strategy">The strategy's name.</param>
-/// <param name="Victims">
-/// How often it deceived each role, and the last lie. Null for a traitor from the start, because counting would multiply the checker's worlds.
-/// </param>
-public sealed record TurncoatState(object Mask, string Strategy, Map<Address, (long Count, string Last)>? Victims)
-{
-    /// <summary>The role's own state, whether it is loyal or not.</summary>
-    public static object Unmask(object state) => (state as TurncoatState)?.Mask ?? state;
-}
-
 /// <summary>Roles that can change sides while they run.</summary>
 public static class Turncoats
 {

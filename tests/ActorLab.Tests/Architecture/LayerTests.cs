@@ -91,16 +91,9 @@ public sealed class LayerTests
     [Fact]
     public void Every_project_of_the_source_tree_has_its_place()
     {
-        var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"))
-            .SelectMany(folder => Directory.GetFiles(folder, "*.csproj"))
-            .Select(AssemblyNameOf)
-            .Where(name => name != "ActorLab.PetabridgeCmd");
+        var projects = SourceProject.All.Select(project => project.Assembly).Where(name => name != "ActorLab.PetabridgeCmd");
         Assert.Empty(projects.Except(Allowed.Keys));
     }
-
-    private static string AssemblyNameOf(string project) =>
-        System.Xml.Linq.XDocument.Load(project).Descendants("AssemblyName").FirstOrDefault()?.Value
-        ?? Path.GetFileNameWithoutExtension(project);
 
     private static Assembly Load(string name) => Assembly.Load(new AssemblyName(name));
 }

@@ -66,7 +66,7 @@ internal sealed class GateApi(LabNode node)
                     here => here.Scenario.Name == its && here.Placement.Address.ToString() == name);
                 return placement is null
                     ? ControlApi.Refusal(StatusCodes.Status404NotFound, $"{node.Node} hosts no role {name} of {its}.")
-                    : await RoleGate.Tell(node, scenario, placement.Address, command(placement.Role)).ConfigureAwait(false) is { } whyNot
+                    : await RoleGate.Tell(node.System, scenario.Plan, placement.Address, command(placement.Role)).ConfigureAwait(false) is { } whyNot
                         ? ControlApi.Refusal(StatusCodes.Status409Conflict, whyNot)
                         : ControlApi.Json(new { done = verb });
             }
@@ -87,7 +87,7 @@ internal sealed class GateApi(LabNode node)
         foreach (var (scenario, placement) in Placements)
         {
             var look = new GateCommand.Look();
-            if (await RoleGate.Tell(node, scenario, placement.Address, look).ConfigureAwait(false) is { } whyNot)
+            if (await RoleGate.Tell(node.System, scenario.Plan, placement.Address, look).ConfigureAwait(false) is { } whyNot)
             {
                 return ControlApi.Refusal(StatusCodes.Status503ServiceUnavailable, whyNot);
             }

@@ -3,14 +3,6 @@ using MemoryPack;
 
 namespace ActorLab.Core;
 
-/// <summary>A message that carries one of the role within, or none.</summary>
-internal interface ICarrier
-{
-    object? Carried { get; }
-
-    string OwnName { get; }
-}
-
 /// <summary>
 /// What people call the kinds of messages: by the type's name, such as <c>AppendEntries</c>. A frame of a
 /// <see cref="ReliableLink{TState,TDisk,TMessage}"/> has the name of what it carries, or <c>Acknowledge</c>.

@@ -29,7 +29,7 @@ internal sealed class TimeApi(LabNode node, ScenarioCatalogue catalogue)
             var call = await ControlApi.Body<TimeCall>(request, "{\"now\": 0}").ConfigureAwait(false);
             running.Time.MoveTo(call.Now);
             var refusal = call.Move is { } move
-                ? await RoleGate.Tell(node, running, Address.Parse(move.Role ?? ""), CommandOf(move)).ConfigureAwait(false)
+                ? await RoleGate.Tell(node.System, running.Plan, Address.Parse(move.Role ?? ""), CommandOf(move)).ConfigureAwait(false)
                 : null;
             return ControlApi.Json(View(running, refusal, await Look(running, call).ConfigureAwait(false)));
         }
@@ -55,7 +55,7 @@ internal sealed class TimeApi(LabNode node, ScenarioCatalogue catalogue)
         for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(1).ConfigureAwait(false))
         {
             var looks = running.Roles.Select(role => new GateCommand.Watch(role.Address, Admits: call.Now > 0)).ToArray();
-            await Task.WhenAll(looks.Select(look => RoleGate.Tell(node, running, look.Role, look))).ConfigureAwait(false);
+            await Task.WhenAll(looks.Select(look => RoleGate.Tell(node.System, running.Plan, look.Role, look))).ConfigureAwait(false);
             if (Stopwatch.GetElapsedTime(began) > ArrivalLimit
                 || !(call.Awaited ?? []).Except(looks.SelectMany(look => look.Held.Select(KeyOf))).Any())
             {

@@ -10,8 +10,6 @@ namespace ActorLab.Cluster;
 /// </summary>
 internal sealed class NodeMetrics
 {
-    public const string MeterName = "ActorLab";
-
     private readonly LabNode _node;
     private readonly ScenarioCatalogue _catalogue;
     private readonly FewWords _words = new();
@@ -19,7 +17,7 @@ internal sealed class NodeMetrics
     public NodeMetrics(LabNode node, ScenarioCatalogue catalogue, IMeterFactory meters)
     {
         (_node, _catalogue) = (node, catalogue);
-        var meter = meters.Create(MeterName);
+        var meter = meters.Create(Timings.MeterName);
         meter.CreateObservableCounter("actorlab.turns", () => ByRole(role => role.Counts.Turns, "input"), "{turn}", "Turns, by what started them.");
         meter.CreateObservableCounter("actorlab.messages.sent", () => ByRole(role => role.Counts.Sent, "type"), "{message}", "Messages that left a role.");
         meter.CreateObservableCounter("actorlab.messages.received", () => ByRole(role => role.Counts.Received, "type"), "{message}", "Messages and operations that came to a role.");
@@ -33,7 +31,7 @@ internal sealed class NodeMetrics
     }
 
     public static void AddTo(IServiceCollection services) => services.AddOpenTelemetry()
-        .WithMetrics(metrics => metrics.AddMeter(MeterName, "System.Runtime").AddPrometheusExporter());
+        .WithMetrics(metrics => metrics.AddMeter(Timings.MeterName, "System.Runtime").AddPrometheusExporter());
 
     private IEnumerable<Measurement<long>> ByRole(Func<HostedRole, long> value) =>
         Roles().Select(of => new Measurement<long>(value(of.Role), Tags(of)));
@@ -76,23 +74,4 @@ internal sealed class NodeMetrics
 
     private static KeyValuePair<string, object?>[] Tags((HostedScenario Scenario, HostedRole Role) of) =>
         [new("scenario", of.Scenario.Name), new("role", of.Role.Address.Role)];
-}
-
-/// <summary>What takes how long, as it happens.</summary>
-internal static class Timings
-{
-    private static readonly Meter Meter = new(NodeMetrics.MeterName);
-
-    private static readonly InstrumentAdvice<double> Seconds = new()
-    {
-        HistogramBucketBoundaries = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10],
-    };
-
-    /// <summary>By scenario and role.</summary>
-    public static Histogram<double> Sync { get; } = Meter.CreateHistogram<double>(
-        "actorlab.disk.sync.duration", "s", "From the hand-over of a journal event until it is durable.", advice: Seconds);
-
-    /// <summary>By scenario, role, kind and outcome: a read waits for no disk, and would hide what a commit takes.</summary>
-    public static Histogram<double> Operation { get; } = Meter.CreateHistogram<double>(
-        "actorlab.operation.duration", "s", "From a user's operation at this node to its answer.", advice: Seconds);
 }
