@@ -56,7 +56,7 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
 
     public static long Now => (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 
-    /// <summary>Takes kind, subject and text to the lab. A simulation has another way.</summary>
+    /// <summary>Takes kind, subject and text to the lab. A simulation replaces it.</summary>
     public static Action<AgentEventKind, string, string> Sink { get; set; } = Print;
 
     public static void Tell(AgentEventKind kind, string subject, string text = "") => Sink(kind, Shorten(subject), Shorten(text));
@@ -66,7 +66,7 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
     public static void Refuse(string sentence)
     {
         Tell(AgentEventKind.Refusal, "", sentence);
-        Lifeline.Kill();
+        CurrentProcess.Kill();
     }
 
     private static void Print(AgentEventKind kind, string subject, string text)

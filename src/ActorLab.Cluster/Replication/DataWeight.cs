@@ -22,12 +22,12 @@ internal static class DataWeight
         ORSet<string> set => Of(set),
         LWWRegister<string> register => Of(register.Value) + PerNode,
         // The keys of a map are a set beside it.
-        LWWDictionary<string, string> map => AkkaInternals.Underlying(map).Entries.Sum(entry => (2 * Of(entry.Key)) + Of(entry.Value.Value)),
-        ORMultiValueDictionary<string, string> map => AkkaInternals.Underlying(map).Entries.Sum(entry => (2 * Of(entry.Key)) + Of(entry.Value)),
+        LWWDictionary<string, string> map => CrdtParts.Underlying(map).Entries.Sum(entry => (2 * Of(entry.Key)) + Of(entry.Value.Value)),
+        ORMultiValueDictionary<string, string> map => CrdtParts.Underlying(map).Entries.Sum(entry => (2 * Of(entry.Key)) + Of(entry.Value)),
         _ => 1_000, // a counter has a number for each node
     };
 
-    private static long Of(ORSet<string> set) => AkkaInternals.Dots(set).Sum(element => Of(element.Key));
+    private static long Of(ORSet<string> set) => CrdtParts.Dots(set).Sum(element => Of(element.Key));
 
     private static long Of(string text) => Encoding.UTF8.GetByteCount(text) + PerText;
 }

@@ -29,7 +29,7 @@ internal sealed class ReplicatorSerializer(ExtendedActorSystem system) : Seriali
 
     public override byte[] ToBinary(object obj)
     {
-        var message = GossipInternals.Is(obj) ? Part(obj) : obj;
+        var message = GossipMessage.Is(obj) ? Part(obj) : obj;
         var bytes = _akka.ToBinary(message);
         if (bytes.Length > _frame)
         {
@@ -45,11 +45,11 @@ internal sealed class ReplicatorSerializer(ExtendedActorSystem system) : Seriali
 
     private static object Part(object gossip)
     {
-        var all = GossipInternals.Data(gossip);
+        var all = GossipMessage.Data(gossip);
         var part = Part(all);
         return part.Count == all.Count
             ? gossip
-            : GossipInternals.Create(part, GossipInternals.SendBack(gossip), GossipInternals.To(gossip), GossipInternals.From(gossip));
+            : GossipMessage.Create(part, GossipMessage.SendBack(gossip), GossipMessage.To(gossip), GossipMessage.From(gossip));
     }
 
     /// <summary>
@@ -75,5 +75,5 @@ internal sealed class ReplicatorSerializer(ExtendedActorSystem system) : Seriali
         return part.Count == all.Count ? all : part.ToImmutable();
     }
 
-    private static string NameOf(object message) => GossipInternals.Is(message) ? string.Join(", ", GossipInternals.Data(message).Keys) : message.GetType().Name;
+    private static string NameOf(object message) => GossipMessage.Is(message) ? string.Join(", ", GossipMessage.Data(message).Keys) : message.GetType().Name;
 }

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.IO.Compression;
 using System.Runtime.Serialization;
+using ActorLab.Agent;
 using Akka.Actor;
 using Akka.DistributedData;
 using Akka.DistributedData.Serialization;
@@ -21,7 +22,7 @@ internal sealed class CheckedDataSerializer(ExtendedActorSystem system) : Serial
     private const int OfData = 11, OfSharding = 13, OfPrimitives = 17;
 
     /// <summary>Where shards live. By name, so that a lab without sharding does not load its assembly.</summary>
-    private const string ShardHomes = "Akka.Cluster.Sharding.ShardCoordinator+CoordinatorState, Akka.Cluster.Sharding";
+    private static readonly string ShardHomes = $"{AkkaInternals.ShardHomes.TypeName}, {AkkaInternals.ShardHomes.AssemblyName}";
 
     /// <summary>Compressed bytes may become so many; a message as a whole has at most 4 MiB.</summary>
     private const int MostBytes = 64 << 20;
@@ -142,8 +143,5 @@ internal sealed class CheckedDataSerializer(ExtendedActorSystem system) : Serial
         return plain.ToArray();
     }
 
-    private static MessageParser ParserOf(string name) =>
-        (MessageParser)typeof(ReplicatedDataSerializer).Assembly
-            .GetType($"Akka.DistributedData.Serialization.Proto.Msg.{name}", throwOnError: true)!
-            .GetProperty("Parser")!.GetValue(null)!;
+    private static MessageParser ParserOf(string name) => AkkaInternals.DataParsers[name].Get<MessageParser>(null);
 }

@@ -18,31 +18,31 @@ public sealed class Projector(Writers writers, NodeId self, long versions)
         // All of the scratch numbers first: they keep their order.
         foreach (var set in SetsOf(replica))
         {
-            Collect(AkkaInternals.Seen(set));
-            foreach (var dots in AkkaInternals.Dots(set).Values)
+            Collect(CrdtParts.Seen(set));
+            foreach (var dots in CrdtParts.Dots(set).Values)
             {
                 Collect(dots);
             }
         }
 
-        var multi = AkkaInternals.Underlying(replica.MultiMap);
-        var map = AkkaInternals.Underlying(replica.Map);
+        var multi = CrdtParts.Underlying(replica.MultiMap);
+        var map = CrdtParts.Underlying(replica.Map);
         var projection = new ReplicaProjection(
             Of(replica.Grows),
             new CounterProjection(Of(replica.Counter.Increments), Of(replica.Counter.Decrements)),
             Of(replica.Set),
             replica.Register is { } register ? Of(register) : null,
             new MultiMapProjection(
-                Of(AkkaInternals.Keys(multi)), multi.Entries.ToMap(pair => pair.Key, pair => Of(pair.Value))),
-            new MapProjection(Of(AkkaInternals.Keys(map)), map.Entries.ToMap(pair => pair.Key, pair => Of(pair.Value))));
+                Of(CrdtParts.Keys(multi)), multi.Entries.ToMap(pair => pair.Key, pair => Of(pair.Value))),
+            new MapProjection(Of(CrdtParts.Keys(map)), map.Entries.ToMap(pair => pair.Key, pair => Of(pair.Value))));
         return (projection, versions + _scratch.Count);
     }
 
     private static IEnumerable<ORSet<string>> SetsOf(Replica replica)
     {
-        var multi = AkkaInternals.Underlying(replica.MultiMap);
-        return [replica.Set, AkkaInternals.Keys(multi), .. multi.Entries.Values,
-            AkkaInternals.Keys(AkkaInternals.Underlying(replica.Map))];
+        var multi = CrdtParts.Underlying(replica.MultiMap);
+        return [replica.Set, CrdtParts.Keys(multi), .. multi.Entries.Values,
+            CrdtParts.Keys(CrdtParts.Underlying(replica.Map))];
     }
 
     private void Collect(VersionVector vector)
@@ -56,7 +56,7 @@ public sealed class Projector(Writers writers, NodeId self, long versions)
     private Map<NodeId, long> Of(GCounter counter) => counter.State.ToMap(one => NodeOf(one.Key), one => (long)one.Value);
 
     private SetProjection Of(ORSet<string> set) => new(
-        AkkaInternals.Dots(set).ToMap(pair => pair.Key, pair => Of(pair.Value)), Of(AkkaInternals.Seen(set)));
+        CrdtParts.Dots(set).ToMap(pair => pair.Key, pair => Of(pair.Value)), Of(CrdtParts.Seen(set)));
 
     private RegisterProjection Of(LWWRegister<string> register) =>
         new(register.Value, register.Timestamp, NodeOf(register.UpdatedBy));

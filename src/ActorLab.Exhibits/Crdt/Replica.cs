@@ -28,7 +28,7 @@ public sealed record Replica(
         new PNCounter(CounterOf(from.Counter.Increments, writers), CounterOf(from.Counter.Decrements, writers)),
         SetOf(from.Set, writers),
         from.Register is { } register ? RegisterOf(register, writers) : null,
-        AkkaInternals.MultiMap(new ORDictionary<string, ORSet<string>>(
+        CrdtParts.MultiMap(new ORDictionary<string, ORSet<string>>(
             SetOf(from.MultiMap.Keys, writers),
             from.MultiMap.Values.ToImmutableDictionary(pair => pair.Key, pair => SetOf(pair.Value, writers)))),
         new LWWDictionary<string, string>(new ORDictionary<string, LWWRegister<string>>(

@@ -1,24 +1,37 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
+using System.Reflection;
 
 namespace ActorLab.Seeded;
 
 /// <summary>Connects the patched runtime to this assembly.</summary>
 internal static class Hooks
 {
-    private const string Table = $"{HookAttribute.Table}, {HookAttribute.CoreLibrary}";
+    /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
+    public static IEnumerable<(MethodInfo Method, RuntimeMember Target)> For(Version runtime) =>
+        from owner in new[] { typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ProcessHooks), typeof(EscapeHooks) }
+        from method in owner.GetMethods().OrderBy(one => one.Name, StringComparer.Ordinal)
+        let hook = method.GetCustomAttribute<HookAttribute>()
+        where hook is not null && hook.Target.IsExpectedIn(runtime)
+        select (method, hook.Target);
 
-    /// <summary>Whether this thread belongs to a run.</summary>
-    public static ref bool IsOn => ref Switch(null);
-
-    /// <summary>Once, first thing in a process of <see cref="PrivateRuntime"/>.</summary>
-    /// <exception cref="CannotSimulate">A hook is missing or has no effect.</exception>
+    /// <summary>Call it once, at the start of a process that runs on the <see cref="PrivateRuntime"/>.</summary>
+    /// <exception cref="CannotSimulate">A private member is missing, or a hook has no effect.</exception>
     public static void Install()
     {
-        var table = Type.GetType(Table);
-        foreach (var (stand, hook) in HookAttribute.All)
+        // The rows of other assemblies are checked when they are patched, or by the agent.
+        foreach (var member in DotNetInternals.All)
         {
-            (table?.GetField(stand.Name) ?? throw PrivateRuntime.Lacks($"{hook}")).SetValue(null, stand.MethodHandle.GetFunctionPointer());
+            if (member.Assembly == RuntimeMember.CoreLibrary && member.IsExpectedIn(Environment.Version))
+            {
+                member.Require();
+            }
+        }
+
+        var pointers = typeof(object).Assembly.GetType(HookSwitch.AddedClass);
+        foreach (var (method, target) in For(Environment.Version))
+        {
+            var pointer = pointers?.GetField(method.Name) ?? throw CannotSimulate.Without($"{target}");
+            pointer.SetValue(null, method.MethodHandle.GetFunctionPointer());
         }
 
         // The first call spins until the stopwatch moves, and every timer makes it.
@@ -26,25 +39,20 @@ internal static class Hooks
         var trial = new World(0);
         if (trial.Run(() => TryOut(trial)) is { } trouble)
         {
-            throw PrivateRuntime.Lacks($"a working hook ({trouble.Message.TrimEnd('.')})");
+            throw CannotSimulate.Without($"a working hook ({trouble.Message.TrimEnd('.')})");
         }
     }
 
-    /// <summary>Does something as if there were no run: in real time, with real threads.</summary>
-    public static T Outside<T>(Func<T> work)
-    {
-        using var outside = new Off();
-        return work();
-    }
-
-    /// <summary>A hook that is there may still be bypassed, and private members may be gone. This uses each kind once.</summary>
+    /// <summary>Uses each kind of hook once, because a new .NET may keep a hooked method and no longer call it.</summary>
     private static async Task TryOut(World world)
     {
-        static void Require(bool works, string what) => _ = works ? 0 : throw new InvalidOperationException(what);
-        var (began, ticks, thread) = (Stopwatch.GetTimestamp(), Environment.TickCount64, Environment.CurrentManagedThreadId);
+        var began = Stopwatch.GetTimestamp();
+        var ticks = Environment.TickCount64;
+        var thread = Environment.CurrentManagedThreadId;
         Require(DateTime.UtcNow - World.Epoch < TimeSpan.FromSeconds(1) && DateTime.UtcNow >= World.Epoch, "DateTime.UtcNow");
         Require(await Task.Run(() => Environment.CurrentManagedThreadId).ConfigureAwait(false) == thread, "the thread pool");
-        var (gate, signal) = (new object(), new AutoResetEvent(false));
+        var gate = new object();
+        var signal = new AutoResetEvent(false);
         using var timer = new Timer(_ => signal.Set(), null, 30, Timeout.Infinite);
         var holder = Task.Run(() => Hold(() => Thread.Sleep(10)));
         await Task.Delay(1).ConfigureAwait(false);
@@ -52,7 +60,8 @@ internal static class Hooks
         Require(holder.Wait(1) && !new SemaphoreSlim(0).Wait(10) && signal.WaitOne(100), "blocking waits");
         Require((int)Stopwatch.GetElapsedTime(began).TotalMilliseconds == 30 && Environment.TickCount - ticks == 30, "the clocks");
         var drawn = world.Draws;
-        _ = (Guid.NewGuid(), new Random());
+        _ = Guid.NewGuid();
+        _ = new Random();
         Require(world.Draws == drawn + 2, "random numbers");
 
         void Hold(Action work)
@@ -64,16 +73,11 @@ internal static class Hooks
         }
     }
 
-    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "IsOn")]
-    private static extern ref bool Switch([UnsafeAccessorType(Table)] object? table);
-
-    /// <summary>Until it is disposed, this thread calls .NET's own methods.</summary>
-    internal readonly ref struct Off : IDisposable
+    private static void Require(bool works, string what)
     {
-        private readonly bool _wasOn;
-
-        public Off() => (_wasOn, IsOn) = (IsOn, false);
-
-        public void Dispose() => IsOn = _wasOn;
+        if (!works)
+        {
+            throw new InvalidOperationException(what);
+        }
     }
 }

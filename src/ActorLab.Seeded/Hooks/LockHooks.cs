@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace ActorLab.Seeded;
 
 /// <summary>
@@ -11,23 +9,20 @@ internal static class LockHooks
     private static readonly Kind Monitors = new(Monitor.TryEnter, Monitor.Exit);
     private static readonly Kind Locks = new((gate, millis) => ((Lock)gate).TryEnter(millis), gate => ((Lock)gate).Exit());
 
-    [Hook("System.Threading.Monitor", "Enter_Slowpath(Object)", Until = 10)]
-    internal static void EnterMonitor(object gate) => Monitors.Enter(gate, Timeout.Infinite);
+    [Hook(DotNetInternals.EnterMonitor)]
+    public static void EnterMonitor(object gate) => Monitors.Enter(gate, Timeout.Infinite);
 
-    [Hook("System.Threading.Monitor", "TryEnter_Slowpath(Object,Int32)", Until = 10)]
-    internal static bool TryEnterMonitor(object gate, int millis) => Monitors.Enter(gate, millis);
+    [Hook(DotNetInternals.TryEnterMonitor)]
+    public static bool TryEnterMonitor(object gate, int millis) => Monitors.Enter(gate, millis);
 
-    [Hook("System.Threading.Lock", "TryEnterSlow(Int32,ThreadId)", Until = 10)]
-    internal static ThreadId TryEnterLock(object gate, int millis, ThreadId caller) =>
-        Locks.Enter(gate, millis) ? new(OwnerOf((Lock)gate)) : default;
+    [Hook(DotNetInternals.TryEnterLock)]
+    public static ThreadId TryEnterLock(object gate, int millis, ThreadId caller) =>
+        Locks.Enter(gate, millis) ? new(DotNetInternals.OwnerOf((Lock)gate)) : default;
 
     /// <summary>From .NET 11 on, a monitor that is not free is a <see cref="Lock"/> too.</summary>
-    [Hook("System.Threading.Lock", "TryEnterSlow(Int32,Int32)", Since = 11)]
-    internal static int TryEnterAnyLock(object gate, int millis, int caller) =>
+    [Hook(DotNetInternals.TryEnterAnyLock)]
+    public static int TryEnterAnyLock(object gate, int millis, int caller) =>
         Locks.Enter(gate, millis) ? Environment.CurrentManagedThreadId : 0;
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_owningThreadId")]
-    private static extern ref uint OwnerOf(Lock gate);
 
     /// <summary>Has the layout of .NET's private type of this name. Zero is no thread.</summary>
     internal readonly record struct ThreadId(uint Id);
@@ -36,7 +31,8 @@ internal static class LockHooks
     {
         public bool Enter(object gate, int millis)
         {
-            var (world, began) = (World.Current, World.Current.Now);
+            var world = World.Current;
+            var began = world.Now;
             while (!Take(gate))
             {
                 var left = millis == Timeout.Infinite ? millis : Math.Max(0, millis - (int)(world.Now - began).TotalMilliseconds);
@@ -65,7 +61,7 @@ internal static class LockHooks
         /// <returns>False if another thread of the run has it.</returns>
         private bool Take(object gate)
         {
-            using var outside = new Hooks.Off();
+            using var outside = new HookSwitch.Off();
             return tryEnter(gate, 0) || (!World.Current.IsHeld(gate) && tryEnter(gate, Timeout.Infinite));
         }
     }

@@ -4,36 +4,36 @@ using System.Runtime.Loader;
 
 namespace ActorLab.Seeded;
 
-/// <summary>What each simulated process has of its own.</summary>
+/// <summary>Gives each simulated process its own exit, environment variables, assemblies and resources.</summary>
 internal static class ProcessHooks
 {
     [Hook("System.Environment", "Exit(Int32)")]
-    internal static void Exit(int code) => throw World.Current.Process.Exit(code);
+    public static void Exit(int code) => throw World.Current.Process.Exit(code);
 
     /// <summary>These events are the real process's. Their handlers would never run, and would keep every run alive.</summary>
     [Hook("System.AppDomain", "add_ProcessExit(EventHandler)")]
-    internal static void OnExit(object domain, EventHandler handler)
+    public static void OnExit(object domain, EventHandler handler)
     {
     }
 
     /// <inheritdoc cref="OnExit"/>
-    [Hook("System.Console", "add_CancelKeyPress(ConsoleCancelEventHandler)", Assembly = "System.Console")]
-    internal static void OnCancelKey(ConsoleCancelEventHandler handler)
+    [Hook("System.Console", "add_CancelKeyPress(ConsoleCancelEventHandler)", assembly: "System.Console")]
+    public static void OnCancelKey(ConsoleCancelEventHandler handler)
     {
     }
 
     [Hook("System.Environment", "GetEnvironmentVariable(String)")]
-    internal static string? Variable(string name) => World.Current.Process.Variables.TryGetValue(name, out var value)
+    public static string? Variable(string name) => World.Current.Process.Variables.TryGetValue(name, out var value)
         ? value
-        : Hooks.Outside(() => Environment.GetEnvironmentVariable(name));
+        : HookSwitch.Outside(() => Environment.GetEnvironmentVariable(name));
 
     [Hook("System.Environment", "SetEnvironmentVariable(String,String)")]
-    internal static void SetVariable(string name, string? value) => World.Current.Process.Variables[name] = value;
+    public static void SetVariable(string name, string? value) => World.Current.Process.Variables[name] = value;
 
     [Hook("System.Environment", "GetEnvironmentVariables()")]
-    internal static IDictionary Variables()
+    public static IDictionary Variables()
     {
-        var all = Hooks.Outside(Environment.GetEnvironmentVariables);
+        var all = HookSwitch.Outside(Environment.GetEnvironmentVariables);
         foreach (var (name, value) in World.Current.Process.Variables)
         {
             all.Remove(name);
@@ -48,13 +48,13 @@ internal static class ProcessHooks
 
     /// <summary>Otherwise .NET would look for the argument of a <c>List&lt;IActorRef&gt;</c> among the lab's assemblies.</summary>
     [Hook("System.Runtime.Loader.AssemblyLoadContext", "get_CurrentContextualReflectionContext()")]
-    internal static AssemblyLoadContext? ReflectionContext() =>
-        Hooks.Outside(() => AssemblyLoadContext.CurrentContextualReflectionContext) ?? World.Current.Process.Assemblies;
+    public static AssemblyLoadContext? ReflectionContext() =>
+        HookSwitch.Outside(() => AssemblyLoadContext.CurrentContextualReflectionContext) ?? World.Current.Process.Assemblies;
 
-    [Hook("System.Reflection.RuntimeAssembly", "GetManifestResourceStream(String)")]
-    internal static Stream? Resource(object assembly, string name)
+    [Hook(DotNetInternals.ReadResource)]
+    public static Stream? Resource(object assembly, string name)
     {
-        var own = Hooks.Outside(() => ((Assembly)assembly).GetManifestResourceStream(name));
+        var own = HookSwitch.Outside(() => ((Assembly)assembly).GetManifestResourceStream(name));
         return own is null ? null : World.Current.Process.ReadResource?.Invoke((Assembly)assembly, name, own) ?? own;
     }
 }

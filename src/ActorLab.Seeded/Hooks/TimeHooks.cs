@@ -1,59 +1,56 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 
 namespace ActorLab.Seeded;
 
 /// <summary>The thread pool, timers, clocks and dice of a run.</summary>
 internal static unsafe class TimeHooks
 {
-    private const string Timer = "System.Threading.TimerQueueTimer", TimerType = $"{Timer}, {HookAttribute.CoreLibrary}";
     private const uint Never = uint.MaxValue;
 
-    [Hook("System.Threading.ThreadPoolWorkQueue", "Enqueue(Object,Boolean)")]
-    internal static void Enqueue(object queue, object work, bool isGlobal)
+    [Hook(DotNetInternals.Enqueue)]
+    public static void Enqueue(object queue, object work, bool isGlobal)
     {
-        // linq2db's static cache queues a scan when the clock is beyond any that it has seen, so that depends on earlier runs.
-        if (work is not Task { AsyncState: { } state } || state.GetType() is not { Name: "MemoryCache" or "MemoryCache`2" } cache
-            || !cache.Namespace!.StartsWith("LinqToDB", StringComparison.Ordinal))
+        if (!IsCacheScan(work))
         {
             World.Current.Post(World.Current.Process, work);
         }
     }
 
-    [Hook("System.Threading.ThreadPoolWorkQueue", "EnqueueAtHighPriority(Object)")]
-    internal static void EnqueueUrgent(object queue, object work) => Enqueue(queue, work, isGlobal: true);
+    [Hook(DotNetInternals.EnqueueUrgent)]
+    public static void EnqueueUrgent(object queue, object work) => Enqueue(queue, work, isGlobal: true);
 
-    [Hook(Timer, "Change(UInt32,UInt32)")]
-    internal static bool ChangeTimer(object timer, uint due, uint period)
+    [Hook(DotNetInternals.ChangeTimer)]
+    public static bool ChangeTimer(object timer, uint due, uint period)
     {
-        var (world, version) = (World.Current, ++Version(timer));
-        if (due != Never && !IsClosed(timer))
+        var world = World.Current;
+        var version = ++Version(timer);
+        if (due != Never && !DotNetInternals.IsCanceled(timer))
         {
             world.After(TimeSpan.FromMilliseconds(due), world.Process, new TimerCallback(timer, version, period));
         }
 
-        return !IsClosed(timer);
+        return !DotNetInternals.IsCanceled(timer);
     }
 
     [Hook("System.Diagnostics.Stopwatch", "GetTimestamp()")]
-    internal static long Timestamp() =>
+    public static long Timestamp() =>
         (World.Current.ReadClock() + TimeSpan.TicksPerDay) * (Stopwatch.Frequency / TimeSpan.TicksPerSecond);
 
     [Hook("System.DateTime", "get_UtcNow()")]
-    internal static DateTime UtcNow() => World.Epoch.AddTicks(World.Current.Process.Clock(World.Current.ReadClock()));
+    public static DateTime UtcNow() => World.Epoch.AddTicks(World.Current.Process.Clock(World.Current.ReadClock()));
 
     [Hook("System.Environment", "get_TickCount64()")]
-    internal static long TickCount64() => (World.Current.ReadClock() + TimeSpan.TicksPerDay) / TimeSpan.TicksPerMillisecond;
+    public static long TickCount64() => (World.Current.ReadClock() + TimeSpan.TicksPerDay) / TimeSpan.TicksPerMillisecond;
 
     [Hook("System.Environment", "get_TickCount()")]
-    internal static int TickCount() => (int)TickCount64();
+    public static int TickCount() => (int)TickCount64();
 
-    [Hook("Interop", "GetRandomBytes(Byte*,Int32)")]
-    internal static void RandomBytes(byte* buffer, int length) => World.Current.Fill(new Span<byte>(buffer, length));
+    [Hook(DotNetInternals.RandomBytes)]
+    public static void RandomBytes(byte* buffer, int length) => World.Current.Fill(new Span<byte>(buffer, length));
 
-    /// <summary>Of version 4, as .NET's are. The cryptography library has a source of its own, which stays real.</summary>
+    /// <summary>A GUID of version 4, like .NET's own. The cryptography library has a source of its own, which stays real.</summary>
     [Hook("System.Guid", "NewGuid()")]
-    internal static Guid NewGuid()
+    public static Guid NewGuid()
     {
         Span<byte> bytes = stackalloc byte[16];
         World.Current.Fill(bytes);
@@ -62,27 +59,33 @@ internal static unsafe class TimeHooks
         return new Guid(bytes);
     }
 
-    /// <summary>The real queue never sees these timers, so one of its fields is free to count their changes.</summary>
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_startTicks")]
-    private static extern ref long Version([UnsafeAccessorType(TimerType)] object timer);
+    /// <summary>
+    /// linq2db's static cache queues a scan when it sees a later time than ever before. That depends on earlier runs, so it is dropped.
+    /// </summary>
+    private static bool IsCacheScan(object work) =>
+        work is Task { AsyncState: { } state } && state.GetType() is { Name: "MemoryCache" or "MemoryCache`2" } cache
+        && cache.Namespace!.StartsWith("LinqToDB", StringComparison.Ordinal);
 
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_canceled")]
-    private static extern ref bool IsClosed([UnsafeAccessorType(TimerType)] object timer);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Method)]
-    private static extern void Fire([UnsafeAccessorType(TimerType)] object timer, bool isThreadPool);
+    /// <summary>Counts a timer's changes. The real queue never sees these timers, so one of their fields is free for that.</summary>
+    private static ref long Version(object timer) => ref DotNetInternals.StartTicksOf(timer);
 
     private sealed class TimerCallback(object timer, long version, uint period) : Alarm
     {
-        public override bool IsOff => Version(timer) != version || IsClosed(timer);
+        public override bool IsOff => Version(timer) != version || DotNetInternals.IsCanceled(timer);
 
         public override void Execute()
         {
-            if (!IsOff)
+            if (IsOff)
             {
-                _ = period is not (0 or Never) && ChangeTimer(timer, period, period);
-                Fire(timer, isThreadPool: false);
+                return;
             }
+
+            if (period is not (0 or Never))
+            {
+                ChangeTimer(timer, period, period);
+            }
+
+            DotNetInternals.Fire(timer, isThreadPool: false);
         }
     }
 }

@@ -2,20 +2,29 @@ namespace ActorLab.Seeded;
 
 /// <summary>
 /// Blocking waits. <c>Task.Wait</c>, <c>SemaphoreSlim</c> and their like are built on these. A thread that waits keeps its locks,
-/// and the rest of the run goes on on another.
+/// and another thread takes the next steps.
 /// </summary>
 internal static class WaitHooks
 {
-    private const string Monitors = "System.Threading.Monitor", Handles = "System.Threading.WaitHandle";
+    private const string Monitors = "System.Threading.Monitor";
 
     [Hook("System.Threading.Thread", "Sleep(Int32)")]
-    internal static void Sleep(int millis) => _ = millis != 0 && World.Current.Block(() => false, millis);
+    public static void Sleep(int millis)
+    {
+        if (millis != 0)
+        {
+            World.Current.Block(() => false, millis);
+        }
+    }
 
     [Hook(Monitors, "Wait(Object,Int32)")]
-    internal static bool Wait(object gate, int millis)
+    public static bool Wait(object gate, int millis)
     {
-        var (sleepers, sleeper, depth) = (World.Current.Sleepers, new Sleeper(gate), 0);
-        for (RequireEntered(gate); Monitor.IsEntered(gate); depth++)
+        RequireEntered(gate);
+        var sleepers = World.Current.Sleepers;
+        var sleeper = new Sleeper(gate);
+        var depth = 0;
+        for (; Monitor.IsEntered(gate); depth++)
         {
             Monitor.Exit(gate);
         }
@@ -36,33 +45,49 @@ internal static class WaitHooks
     }
 
     [Hook(Monitors, "Pulse(Object)")]
-    internal static void Pulse(object gate) => Wake(gate, 1);
+    public static void Pulse(object gate) => Wake(gate, 1);
 
     [Hook(Monitors, "PulseAll(Object)")]
-    internal static void PulseAll(object gate) => Wake(gate, int.MaxValue);
+    public static void PulseAll(object gate) => Wake(gate, int.MaxValue);
 
-    [Hook(Handles, "WaitOneNoCheck(Int32,Boolean,Object,WaitHandleWaitSourceMap)")]
-    internal static bool WaitOne(object handle, int millis, bool isTrivial, object? owner, byte source) =>
+    [Hook(DotNetInternals.WaitOne)]
+    public static bool WaitOne(object handle, int millis, bool isTrivial, object? owner, byte source) =>
         WaitAny([(WaitHandle)handle], all: false, millis) == 0;
 
-    [Hook(Handles, "WaitMultiple(ReadOnlySpan`1,Boolean,Int32)")]
-    internal static int WaitAny(ReadOnlySpan<WaitHandle> handles, bool all, int millis)
+    [Hook(DotNetInternals.WaitAny)]
+    public static int WaitAny(ReadOnlySpan<WaitHandle> handles, bool all, int millis)
     {
-        var (list, signalled) = (handles.ToArray(), WaitHandle.WaitTimeout);
-        bool Poll() => (signalled = Hooks.Outside(() => all
-            ? (WaitHandle.WaitAll(list, 0) ? 0 : WaitHandle.WaitTimeout)
-            : WaitHandle.WaitAny(list, 0))) != WaitHandle.WaitTimeout;
-        if (!Poll() && millis != 0)
+        var list = handles.ToArray();
+        var signalled = WaitHandle.WaitTimeout;
+        if (Poll() || millis == 0)
         {
-            // Polling would take the mutex for whichever thread polls.
-            _ = list.Any(one => one is Mutex) ? throw World.Current.Escape("waits for a Mutex", "use lock or SemaphoreSlim") : 0;
-            World.Current.Block(Poll, millis);
+            return signalled;
         }
 
+        // Polling would take the mutex for whichever thread polls.
+        if (list.Any(one => one is Mutex))
+        {
+            throw World.Current.Escape("waits for a Mutex", "use lock or SemaphoreSlim");
+        }
+
+        World.Current.Block(Poll, millis);
         return signalled;
+
+        bool Poll()
+        {
+            using var outside = new HookSwitch.Off();
+            signalled = all ? (WaitHandle.WaitAll(list, 0) ? 0 : WaitHandle.WaitTimeout) : WaitHandle.WaitAny(list, 0);
+            return signalled != WaitHandle.WaitTimeout;
+        }
     }
 
-    private static void RequireEntered(object gate) => _ = Monitor.IsEntered(gate) ? 0 : throw new SynchronizationLockException();
+    private static void RequireEntered(object gate)
+    {
+        if (!Monitor.IsEntered(gate))
+        {
+            throw new SynchronizationLockException();
+        }
+    }
 
     private static void Wake(object gate, int count)
     {
@@ -72,12 +97,4 @@ internal static class WaitHooks
             sleeper.IsPulsed = true;
         }
     }
-}
-
-/// <summary>A thread in <c>Monitor.Wait</c>.</summary>
-internal sealed class Sleeper(object gate)
-{
-    public object Gate => gate;
-
-    public bool IsPulsed { get; set; }
 }

@@ -4,12 +4,12 @@ using System.Text.RegularExpressions;
 
 namespace ActorLab.Seeded;
 
-/// <summary>The hash of all that a run has done, and enough of each step to say where two runs part.</summary>
+/// <summary>The hash of all that a run has done, and enough of each step to say where two runs diverge.</summary>
 internal sealed partial class StepLog
 {
     private const int MaxKept = 2_000_000;
 
-    /// <summary>Runs follow each other, so they share the room for their steps.</summary>
+    /// <summary>Only one run goes at a time, so all reuse this list.</summary>
     private static readonly List<Step> Steps = [];
     private static readonly Dictionary<Type, ulong> NameHashes = [];
 
@@ -24,7 +24,7 @@ internal sealed partial class StepLog
     /// <summary>The step that is under way, in words.</summary>
     public string Current => TextOf(_step);
 
-    public void Begin(long now, SeededProcess process, object work)
+    public void Begin(long now, SimulatedProcess process, object work)
     {
         if (Count++ is > 0 and <= MaxKept)
         {
@@ -62,9 +62,14 @@ internal sealed partial class StepLog
     public void Sends(Type message, object to, long id)
     {
         ref var name = ref CollectionsMarshal.GetValueRefOrAddDefault(NameHashes, message, out var isKnown);
-        name = isKnown ? name : message.Name.Aggregate(0UL, (hash, letter) => (hash * 257) + letter);
+        if (!isKnown)
+        {
+            name = message.Name.Aggregate(0UL, (hash, letter) => (hash * 257) + letter);
+        }
+
         Mix(name ^ (ulong)id);
-        (_step.Message, _step.To) = (_step.Message ?? message, _step.To ?? to);
+        _step.Message ??= message;
+        _step.To ??= to;
     }
 
     /// <summary>A line for each step: the hash after it, a space, and what it did.</summary>

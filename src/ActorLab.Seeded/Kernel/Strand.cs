@@ -20,16 +20,16 @@ internal sealed class Strand
         () =>
         {
             AwaitTurn();
-            Hooks.IsOn = true;
+            HookSwitch.IsOn = true;
             body(this);
-            Hooks.IsOn = false;
+            HookSwitch.IsOn = false;
         },
         StackBytes)
     { IsBackground = true, Name = "simulation" };
 
     public void GiveTurn()
     {
-        using var outside = new Hooks.Off();
+        using var outside = new HookSwitch.Off();
         lock (_gate)
         {
             _hasTurn = true;
@@ -42,10 +42,10 @@ internal sealed class Strand
         }
     }
 
-    /// <summary>On the strand's own thread.</summary>
+    /// <summary>Blocks the strand's own thread until its turn, and answers <see cref="Holds"/> meanwhile.</summary>
     public void AwaitTurn()
     {
-        using var outside = new Hooks.Off();
+        using var outside = new HookSwitch.Off();
         lock (_gate)
         {
             while (!_hasTurn)
@@ -59,7 +59,8 @@ internal sealed class Strand
                 Monitor.Wait(_gate);
             }
 
-            (_hasTurn, _asked) = (false, default);
+            _hasTurn = false;
+            _asked = default;
         }
     }
 
@@ -67,10 +68,14 @@ internal sealed class Strand
     /// <param name="gate">A monitor or a <see cref="Lock"/>.</param>
     public bool Holds(object gate)
     {
-        using var outside = new Hooks.Off();
+        using var outside = new HookSwitch.Off();
         lock (_gate)
         {
-            _asked = _asked.Lock == gate ? _asked : (gate, null);
+            if (_asked.Lock != gate)
+            {
+                _asked = (gate, null);
+            }
+
             while (_asked.IsHeld is null)
             {
                 Monitor.Pulse(_gate);

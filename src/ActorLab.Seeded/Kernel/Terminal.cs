@@ -23,12 +23,12 @@ internal static class Terminal
 
         public override void Write(char value)
         {
-            if (value == '\n' && Hooks.IsOn)
+            if (value == '\n' && HookSwitch.IsOn)
             {
                 World.Current.Process.Print?.Invoke(_line.ToString());
                 _line.Clear();
             }
-            else if (value != '\r' && _line.Length < MaxLine && Hooks.IsOn)
+            else if (value != '\r' && _line.Length < MaxLine && HookSwitch.IsOn)
             {
                 _line.Append(value);
             }
@@ -37,7 +37,7 @@ internal static class Terminal
 
     private sealed class Keyboard : TextReader
     {
-        /// <summary>The console's own lock is let go, because every process has a console of its own.</summary>
+        /// <summary>Waits forever. It releases the console's lock, so that other processes can wait here too.</summary>
         public override int Read()
         {
             Monitor.Wait(Console.In);

@@ -4,7 +4,7 @@ namespace ActorLab.Seeded;
 // going on is a step like any other. So waits end in the order of their causes, and a lock keeps others out.
 internal sealed partial class World
 {
-    /// <summary>A thread that catches every exception and waits again is left waiting after this many.</summary>
+    /// <summary>How often a dead process's thread may catch <see cref="ProcessEnded"/> and wait again before it is abandoned.</summary>
     private const int MaxUnwinds = 100;
 
     private readonly List<Blocked> _blocked = [];
@@ -19,14 +19,15 @@ internal sealed partial class World
     /// <summary>Whether another thread of the run has this monitor or <see cref="Lock"/>.</summary>
     public bool IsHeld(object gate) => _strands.Exists(strand => strand != _strand && strand.Holds(gate));
 
-    /// <summary>Lets the rest of the world run.</summary>
+    /// <summary>Blocks the calling thread, and lets the rest of the world run.</summary>
     /// <param name="isDone">Asked between steps, on any thread of the run, and not again once it has said yes.</param>
     /// <param name="millis">At most this long; -1 for no limit.</param>
     /// <returns>False if the time ran out.</returns>
     /// <exception cref="ProcessEnded">The process or the run has ended meanwhile.</exception>
     public bool Block(Func<bool> isDone, int millis)
     {
-        var (self, owner) = (_strand, Process);
+        var self = _strand;
+        var owner = Process;
         if (owner.IsDead && _unwinds++ < MaxUnwinds)
         {
             throw new ProcessEnded();
@@ -44,13 +45,15 @@ internal sealed partial class World
         }
 
         HandOver(self, _idle.TryPop(out var idle) ? idle : new Strand(Drive));
-        (Process, _unwinds) = (owner, 0);
+        Process = owner;
+        _unwinds = 0;
         return owner.IsDead ? throw new ProcessEnded() : blocked.IsDone;
     }
 
     private void Drive(Strand self)
     {
-        _strands.Add(_strand = self);
+        _strand = self;
+        _strands.Add(self);
         var thread = Thread.CurrentThread;
         while (Next() is { } work)
         {
@@ -80,7 +83,7 @@ internal sealed partial class World
         }
         else
         {
-            using var outside = new Hooks.Off();
+            using var outside = new HookSwitch.Off();
             _finished.Set();
         }
     }
@@ -104,11 +107,11 @@ internal sealed partial class World
         }
     }
 
-    private sealed class Blocked(Strand strand, SeededProcess owner, Func<bool> isDone)
+    private sealed class Blocked(Strand strand, SimulatedProcess owner, Func<bool> isDone)
     {
         public Strand Strand => strand;
 
-        public SeededProcess Owner => owner;
+        public SimulatedProcess Owner => owner;
 
         public bool IsDone { get; private set; }
 
@@ -116,7 +119,11 @@ internal sealed partial class World
 
         public bool IsReady { get; set; }
 
-        public bool Poll() => (IsDone = isDone()) || IsLate;
+        public bool Poll()
+        {
+            IsDone = isDone();
+            return IsDone || IsLate;
+        }
     }
 
     private sealed class Timeout(Blocked blocked) : Alarm

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 
 namespace ActorLab.Seeded;
 
@@ -22,47 +21,55 @@ internal sealed partial class World
 {
     public static readonly DateTime Epoch = new(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
-    private const long MaxRestlessSteps = 1_000_000, MaxClockReads = 1_000_000;
+    private const long MaxRestlessSteps = 1_000_000;
+    private const long MaxClockReads = 1_000_000;
 
     /// <summary>A step that reads the clock more often than this is waiting for it.</summary>
     private const long FreeClockReads = 1_000;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(15), StepLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(30);
 
-    private readonly List<(SeededProcess Owner, object Work)> _ready = [];
-    private readonly PriorityQueue<(SeededProcess Owner, object Work), (long Due, long Order)> _timers = new();
+    private readonly List<(SimulatedProcess Owner, object Work)> _ready = [];
+    private readonly PriorityQueue<(SimulatedProcess Owner, object Work), (long Due, long Order)> _timers = new();
     private readonly ManualResetEventSlim _finished = new();
     private readonly ulong _seed;
     private Dice _picks;
     private (long Step, long Draws, long ClockReads) _inStep;
-    private long _now, _order, _restedAt;
+    private long _now;
+    private long _order;
+    private long _restedAt;
     private Exception? _trouble;
     private bool _isOver;
 
     public World(long seed)
     {
-        (_seed, _picks) = ((ulong)seed, new Dice((ulong)seed));
-        Process = Host = new SeededProcess(this, "lab");
-        Host.Ended += (_, uncaught) => End(uncaught);
+        _seed = (ulong)seed;
+        _picks = new Dice((ulong)seed);
+        Process = Driver = new SimulatedProcess(this, "lab");
+        Driver.Ended += (_, uncaught) => End(uncaught);
     }
 
-    /// <summary>After the run, for what must not outlive it.</summary>
+    /// <summary>Raised after the run, to release what must not outlive it.</summary>
     public event Action? Finished;
 
-    /// <summary>Told what the user must know at once, such as where a run is that takes long in real time.</summary>
+    /// <summary>Receives remarks that the user should see at once, such as the progress of a slow run.</summary>
     public static Action<string>? Remark { get; set; }
 
     public static World Current { get; private set; } = null!;
 
-    /// <summary>The process of whoever drives the others.</summary>
-    public SeededProcess Host { get; }
+    /// <summary>The lab's own process. It starts and kills the others, and no fault strikes it.</summary>
+    public SimulatedProcess Driver { get; }
 
-    /// <summary>Whose step is under way.</summary>
-    public SeededProcess Process { get; private set; }
+    /// <summary>The process whose step is running.</summary>
+    public SimulatedProcess Process { get; private set; }
 
     public TimeSpan Now => new(_now);
 
     public bool IsOver => _isOver;
+
+    /// <summary>Whether a step never returned. The real process cannot make another run then.</summary>
+    public bool IsStuck { get; private set; }
 
     /// <summary>The last step after which nothing was ready to run.</summary>
     public long RestedAt => _restedAt;
@@ -83,13 +90,16 @@ internal sealed partial class World
     public Exception? Run(Func<Task> body)
     {
         Current = this;
-        Post(Host, () => body().ContinueWith(
+        Post(Driver, () => body().ContinueWith(
             done => End(done.Exception?.InnerException ?? (done.IsCanceled ? new TaskCanceledException(done) : null)),
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default));
         new Strand(Drive).GiveTurn();
-        for (var (seen, still) = (-1L, TimeSpan.Zero); !_finished.Wait(LookEvery); seen = Log.Count)
+        var seen = -1L;
+        var still = TimeSpan.Zero;
+        while (!_finished.Wait(LookEvery))
         {
             still = seen == Log.Count && !Debugger.IsAttached ? still + LookEvery : TimeSpan.Zero;
+            seen = Log.Count;
             if (still >= StepLimit)
             {
                 IsStuck = true;
@@ -105,15 +115,18 @@ internal sealed partial class World
         return _trouble;
     }
 
-    /// <summary>Whether a thread of the run never came back. The real process is then of no more use.</summary>
-    public bool IsStuck { get; private set; }
+    /// <summary>Ends the run after this step. Only the first call counts.</summary>
+    public void End(Exception? trouble = null)
+    {
+        if (!_isOver)
+        {
+            _trouble = trouble;
+            _isOver = true;
+        }
+    }
 
-    /// <summary>No further step is taken.</summary>
-    public void End(Exception? trouble = null) => (_trouble, _isOver) = (_isOver ? _trouble : trouble, true);
-
-    /// <param name="owner">Whose.</param>
-    /// <param name="work">An item of the thread pool, a task or an <see cref="Action"/>.</param>
-    public void Post(SeededProcess owner, object work)
+    /// <summary>Makes work ready to run: an item of the thread pool, a task or an <see cref="Action"/>.</summary>
+    public void Post(SimulatedProcess owner, object work)
     {
         if (!_isOver && (!Process.IsDead || work is Blocked))
         {
@@ -121,17 +134,18 @@ internal sealed partial class World
         }
     }
 
-    /// <inheritdoc cref="Post(SeededProcess, object)"/>
-    public void Post(SeededProcess owner, Action work) => Post(owner, (object)work);
+    /// <inheritdoc cref="Post(SimulatedProcess, object)"/>
+    public void Post(SimulatedProcess owner, Action work) => Post(owner, (object)work);
 
-    public void After(TimeSpan delay, SeededProcess owner, Action work) => Arm(delay, owner, work);
+    public void After(TimeSpan delay, SimulatedProcess owner, Action work) => Arm(delay, owner, work);
 
-    public void After(TimeSpan delay, SeededProcess owner, Alarm work) => Arm(delay, owner, work);
+    public void After(TimeSpan delay, SimulatedProcess owner, Alarm work) => Arm(delay, owner, work);
 
     /// <summary>Does something at once, in this step, as another process.</summary>
-    public void As(SeededProcess other, Action work)
+    public void As(SimulatedProcess other, Action work)
     {
-        (var own, Process) = (Process, other);
+        var own = Process;
+        Process = other;
         try
         {
             work();
@@ -145,20 +159,20 @@ internal sealed partial class World
     /// <summary>Ends the run because of the call that is being made.</summary>
     /// <param name="does">What the call does, such as <c>opens a socket</c>.</param>
     /// <param name="advice">What to do instead.</param>
-    /// <returns>For the hook to throw.</returns>
+    /// <returns>An exception for the hook to throw.</returns>
     public Exception Escape(string does, string advice)
     {
         if (!Process.IsDead)
         {
-            End(new Escaped($"{Process.Title} {does}{Hooks.Outside(Caller.Here)}, which a simulation cannot control: {advice}."));
+            End(new Escaped($"{Process.Title} {does}{HookSwitch.Outside(Caller.Here)}, which a simulation cannot control: {advice}."));
         }
 
         return new ProcessEnded();
     }
 
     /// <summary>
-    /// The virtual time in ticks, for a program that asks. It moves for a step that keeps asking: a delay of less than a millisecond
-    /// ends at once, so correct code spins through the end of a time limit.
+    /// The virtual time in ticks, as a program reads it. If one step keeps reading it, it moves on. Correct code needs that: a delay of
+    /// less than a millisecond ends at once, so such code spins through the last part of a timeout.
     /// </summary>
     public long ReadClock()
     {
@@ -176,8 +190,8 @@ internal sealed partial class World
     }
 
     /// <summary>
-    /// The bytes depend on the step, not on earlier draws. So what a static constructor draws, once in a real process, hardly ever
-    /// changes what the run gets.
+    /// Draws random bytes. They depend on the number of the step, and not on what earlier steps drew. So a static constructor, which draws
+    /// only in the first run of a real process, does not change later steps.
     /// </summary>
     public void Fill(Span<byte> bytes)
     {
@@ -188,7 +202,7 @@ internal sealed partial class World
         }
     }
 
-    private void Arm(TimeSpan delay, SeededProcess owner, object work)
+    private void Arm(TimeSpan delay, SimulatedProcess owner, object work)
     {
         if (!Process.IsDead)
         {
@@ -226,10 +240,13 @@ internal sealed partial class World
         return null;
     }
 
+    /// <summary>Moves time to the next timer.</summary>
+    /// <returns>False if there is none.</returns>
     private bool Rest()
     {
         var hasTimer = _timers.TryPeek(out _, out var next);
-        (_now, _restedAt) = (Math.Max(_now, next.Due), Log.Count);
+        _now = Math.Max(_now, next.Due);
+        _restedAt = Log.Count;
         return hasTimer;
     }
 
@@ -260,14 +277,15 @@ internal sealed partial class World
             return null;
         }
 
-        (Process, _now) = (owner, _now + TimeSpan.TicksPerMicrosecond);
+        Process = owner;
+        _now = _now + TimeSpan.TicksPerMicrosecond;
         Log.Begin(_now, owner, work);
         _inStep = (Log.Count, 0, 0);
         return work;
     }
 
     /// <summary>As on a thread of the pool, an exception that nothing catches ends the process.</summary>
-    private static void Execute(SeededProcess owner, object work, Thread thread)
+    private static void Execute(SimulatedProcess owner, object work, Thread thread)
     {
         try
         {
@@ -277,22 +295,14 @@ internal sealed partial class World
             }
             else
             {
-                DispatchWorkItem(null, work, thread);
+                DotNetInternals.DispatchWorkItem(null, work, thread);
             }
         }
         catch (Exception e)
         {
-            owner.Exit(SeededProcess.Aborted, e);
+            owner.Exit(SimulatedProcess.Aborted, e);
         }
 
-        ResetThreadPoolThread(null, thread);
+        DotNetInternals.ResetThreadPoolThread(null, thread);
     }
-
-    [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]
-    private static extern void DispatchWorkItem(
-        [UnsafeAccessorType($"System.Threading.ThreadPoolWorkQueue, {HookAttribute.CoreLibrary}")] object? queue,
-        object work, Thread thread);
-
-    [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]
-    private static extern void ResetThreadPoolThread(ExecutionContext? context, Thread thread);
 }

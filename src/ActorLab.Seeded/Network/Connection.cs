@@ -5,25 +5,30 @@ namespace ActorLab.Seeded;
 /// <param name="Due">When it arrives at the earliest.</param>
 internal sealed record Packet(byte[]? Bytes, object? Label, TimeSpan Due);
 
-/// <summary>One end of a connection of the <see cref="SeededNetwork"/>.</summary>
+/// <summary>One end of a connection of the <see cref="SimulatedTcp"/>.</summary>
 internal sealed class Connection
 {
-    private readonly SeededNetwork _network;
+    private readonly SimulatedTcp _network;
     private readonly Route _route;
     private readonly Queue<Packet> _outbound = new();
     private readonly Queue<Packet> _inbound = new();
-    private readonly Action _transmit, _deliver;
+    private readonly Action _transmit;
+    private readonly Action _deliver;
     private Action<byte[]?>? _read;
     private bool _isClosed;
 
-    public Connection(SeededNetwork network, SeededProcess owner, SeededProcess other, Connection? peer = null)
+    public Connection(SimulatedTcp network, SimulatedProcess owner, SimulatedProcess other, Connection? peer = null)
     {
-        (_network, Owner, _route) = (network, owner, network.RouteOf(owner.Name, other.Name));
-        (_transmit, _deliver, Peer) = (Transmit, Deliver, peer ?? new Connection(network, other, owner, this));
+        _network = network;
+        Owner = owner;
+        _route = network.RouteOf(owner.Name, other.Name);
+        _transmit = Transmit;
+        _deliver = Deliver;
+        Peer = peer ?? new Connection(network, other, owner, this);
         owner.Ended += (_, _) => Close();
     }
 
-    public SeededProcess Owner { get; }
+    public SimulatedProcess Owner { get; }
 
     public Connection Peer { get; }
 
@@ -39,17 +44,24 @@ internal sealed class Connection
     /// <returns>False if this end is closed.</returns>
     public bool Write(byte[] bytes, object? label)
     {
-        if (!_isClosed)
+        if (_isClosed)
         {
-            World.Log.Mix(bytes);
-            _route.Stalled += _route.IsCut ? 1 : 0;
-            if ((_route.Rule is null ? TimeSpan.Zero : _route.Rule()) is { } delay)
-            {
-                Send(new Packet(bytes, label, World.Now + delay + _network.Latency()));
-            }
+            return false;
         }
 
-        return !_isClosed;
+        World.Log.Mix(bytes);
+        if (_route.IsCut)
+        {
+            _route.Stalled++;
+        }
+
+        var delay = _route.Rule is null ? TimeSpan.Zero : _route.Rule();
+        if (delay is not null)
+        {
+            Send(new Packet(bytes, label, World.Now + delay.Value + _network.Latency()));
+        }
+
+        return true;
     }
 
     public void Close()
@@ -67,7 +79,7 @@ internal sealed class Connection
         Observe(packet, hasArrived: false);
         if (_outbound.Count == 1)
         {
-            World.After(packet.Due - World.Now, World.Host, _transmit);
+            World.After(packet.Due - World.Now, World.Driver, _transmit);
         }
     }
 
@@ -87,7 +99,7 @@ internal sealed class Connection
 
         if (_outbound.TryPeek(out var next))
         {
-            World.After(_route.IsCut ? SeededNetwork.Retransmit : next.Due - World.Now, World.Host, _transmit);
+            World.After(_route.IsCut ? SimulatedTcp.Retransmit : next.Due - World.Now, World.Driver, _transmit);
         }
     }
 

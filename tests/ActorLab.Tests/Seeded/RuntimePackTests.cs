@@ -26,11 +26,11 @@ public sealed class RuntimePackTests : IDisposable
             File.Copy(file, Path.Combine(runtime, Path.GetFileName(file)), overwrite: true);
         }
 
-        Patcher.Patch(runtime, _folder.FullName, [.. HookAttribute.For(new Version(version)).Select(one => (one.Stand.Name, one.Hook))]);
+        Patcher.Patch(runtime, _folder.FullName, [.. Hooks.For(new Version(version)).Select(one => (one.Method.Name, one.Target))]);
 
-        using var core = ModuleDefinition.ReadModule(Path.Combine(_folder.FullName, $"{HookAttribute.CoreLibrary}.dll"));
+        using var core = ModuleDefinition.ReadModule(Path.Combine(_folder.FullName, $"{RuntimeMember.CoreLibrary}.dll"));
         var newGuid = core.GetType("System.Guid").Methods.Single(method => method.Name == nameof(Guid.NewGuid));
-        Assert.Equal(HookAttribute.Table, Assert.IsType<FieldDefinition>(newGuid.Body.Instructions[0].Operand).DeclaringType.FullName);
+        Assert.Equal(HookSwitch.AddedClass, Assert.IsType<FieldDefinition>(newGuid.Body.Instructions[0].Operand).DeclaringType.FullName);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);

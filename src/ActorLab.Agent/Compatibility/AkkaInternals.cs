@@ -1,0 +1,74 @@
+using System.Runtime.CompilerServices;
+using Akka.Persistence;
+
+namespace ActorLab.Agent;
+
+/// <summary>
+/// Every private member and type of Akka.NET that the lab relies on. A program whose Akka.NET lacks one is refused by name before it
+/// starts. No row is optional: those for a user's program are the same in 1.5.30 and in the newest tested version.
+/// </summary>
+internal static class AkkaInternals
+{
+    private const string Data = "Akka.DistributedData";
+    private const string Sharding = "Akka.Cluster.Sharding";
+    private const string InstanceField = "<Instance>k__BackingField";
+
+    // To change an actor system's provider, settings and stores while it starts.
+    public static readonly AkkaMember ProviderName =
+        new(AkkaUse.Agent, "Akka", "Actor.ProviderSelection", "<Fqn>k__BackingField", "String");
+    public static readonly AkkaMember Provider =
+        new(AkkaUse.Agent, "Akka", "Actor.Settings", "<ProviderSelectionType>k__BackingField", "ProviderSelection");
+    public static readonly AkkaMember HasCluster = new(AkkaUse.Agent, "Akka", "Actor.Settings", "<HasCluster>k__BackingField", "Boolean");
+    public static readonly AkkaMember Telemetry =
+        new(AkkaUse.Agent, "Akka", "Actor.Settings", "<EmitActorTelemetry>k__BackingField", "Boolean");
+    public static readonly AkkaMember UserConfig = new(AkkaUse.Agent, "Akka", "Actor.Settings", "_userConfig", "Config");
+    public static readonly AkkaMember RebuildConfig = new(AkkaUse.Agent, "Akka", "Actor.Settings", "RebuildConfig");
+    public static readonly AkkaMember Setup = new(AkkaUse.Agent, "Akka", "Actor.Settings", "<Setup>k__BackingField", "ActorSystemSetup");
+    public static readonly AkkaMember Setups =
+        new(AkkaUse.Agent, "Akka", "Actor.Setup.ActorSystemSetup", "_setups", "ImmutableDictionary`2");
+    public static readonly AkkaMember PersistenceId = new(AkkaUse.Agent, "Akka.Persistence", "Persistence", InstanceField, "Persistence");
+
+    // To tell entities from other actors.
+    public static readonly AkkaMember Shard = new(AkkaUse.Agent, Sharding, "Shard");
+
+    // To start every simulated run in the same state, and to show what its packets carry.
+    public static readonly AkkaMember RandomSeed = new(AkkaUse.Simulation, "Akka", "Util.ThreadLocalRandom", "_seed", "Int32");
+    public static readonly AkkaMember StreamNameCounter =
+        new(AkkaUse.Simulation, "Akka.Streams", "Implementation.EnumerableActorNameImpl", "_counter", "AtomicCounterLong");
+    public static readonly AkkaMember RemoteMessage = new(AkkaUse.Simulation, "Akka.Remote", "EndpointManager+Send", "Message", "Object");
+
+    // To see which additions a replicated set or map holds.
+    public static readonly AkkaMember SetDots = new(AkkaUse.RoleNodes, Data, "ORSet`1", "ElementsMap", "ImmutableDictionary`2");
+    public static readonly AkkaMember SetVersion = new(AkkaUse.RoleNodes, Data, "ORSet`1", "VersionVector", "VersionVector");
+    public static readonly AkkaMember MapKeys = new(AkkaUse.RoleNodes, Data, "ORDictionary`2", "KeySet", "ORSet`1");
+    public static readonly AkkaMember LwwMapEntries = new(AkkaUse.RoleNodes, Data, "LWWDictionary`2", "Underlying", "ORDictionary`2");
+    public static readonly AkkaMember MultiMapEntries =
+        new(AkkaUse.RoleNodes, Data, "ORMultiValueDictionary`2", "Underlying", "ORDictionary`2");
+    public static readonly AkkaMember NewMultiMap =
+        new(AkkaUse.RoleNodes, Data, "ORMultiValueDictionary`2", ".ctor", "ORDictionary`2,Boolean");
+
+    // To split gossip that is too large for a frame.
+    public static readonly AkkaMember GossipData = new(AkkaUse.RoleNodes, Data, "Internal.Gossip", "UpdatedData", "IImmutableDictionary`2");
+    public static readonly AkkaMember GossipSendBack = new(AkkaUse.RoleNodes, Data, "Internal.Gossip", "SendBack", "Boolean");
+    public static readonly AkkaMember GossipTo = new(AkkaUse.RoleNodes, Data, "Internal.Gossip", "ToSystemUid", "Nullable`1");
+    public static readonly AkkaMember GossipFrom = new(AkkaUse.RoleNodes, Data, "Internal.Gossip", "FromSystemUid", "Nullable`1");
+    public static readonly AkkaMember NewGossip =
+        new(AkkaUse.RoleNodes, Data, "Internal.Gossip", ".ctor", "IImmutableDictionary`2,Boolean,Nullable`1,Nullable`1");
+
+    // To check replicated data from the wire before Akka reads it.
+    public static readonly AkkaMember ShardHomes = new(AkkaUse.RoleNodes, Sharding, "ShardCoordinator+CoordinatorState");
+    public static readonly IReadOnlyDictionary<string, AkkaMember> DataParsers = new[]
+    {
+        "Empty", "ORSet", "ORSetDeltaGroup", "LWWRegister", "GCounter", "PNCounter", "ORMap", "ORMapDeltaGroup", "LWWMap", "ORMultiMap",
+        "ORMultiMapDelta", "VersionVector", "Key",
+    }.ToDictionary(
+        message => message,
+        message => new AkkaMember(AkkaUse.RoleNodes, Data, $"Serialization.Proto.Msg.{message}", "Parser", "MessageParser`1"));
+
+    public static IEnumerable<AkkaMember> All =>
+        typeof(AkkaInternals).GetFields().Select(row => row.GetValue(null)).OfType<AkkaMember>().Concat(DataParsers.Values);
+
+    /// <summary>The field of <see cref="PersistenceId"/>. It is static and read-only, so reflection cannot set it.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = InstanceField)]
+    public static extern ref Persistence PersistenceInstance(Persistence? owner);
+}

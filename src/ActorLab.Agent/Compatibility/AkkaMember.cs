@@ -1,0 +1,68 @@
+using System.Reflection;
+
+namespace ActorLab.Agent;
+
+/// <summary>The parts of the lab that rely on private members of Akka.NET.</summary>
+[Flags]
+internal enum AkkaUse
+{
+    /// <summary>The agent, in real and in simulated processes.</summary>
+    Agent = 1,
+    Simulation = 2,
+
+    /// <summary>The nodes that host roles. They run on the lab's own version of Akka.NET.</summary>
+    RoleNodes = 4,
+}
+
+/// <summary>A row of <see cref="AkkaInternals"/>. It is looked up when it is first needed.</summary>
+/// <param name="use">Who needs it.</param>
+/// <param name="assembly">Where its type is defined.</param>
+/// <param name="type">The full name of that type, without the assembly's name in front.</param>
+/// <param name="name">The name of the member; null if the row is the type itself.</param>
+/// <param name="shape">The type of a field or property, or those of a method's parameters, such as <c>String,Int32</c>.</param>
+internal sealed class AkkaMember(AkkaUse use, string assembly, string type, string? name = null, string shape = "")
+{
+    private const BindingFlags Any = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
+
+    private MemberInfo? _found;
+
+    public AkkaUse Use => use;
+
+    public string AssemblyName => assembly;
+
+    public string TypeName { get; } = $"{assembly}.{type}";
+
+    public bool Exists => Find() is not null;
+
+    /// <exception cref="MissingMemberException">This Akka.NET lacks it.</exception>
+    public MemberInfo Info => Find() ?? throw new MissingMemberException($"Akka.NET lacks {this}, which the lab relies on.");
+
+    /// <summary>The same member of a generic type that has its type arguments.</summary>
+    public MemberInfo In<TOwner>() => typeof(TOwner).GetMemberWithSameMetadataDefinitionAs(Info);
+
+    public T Get<T>(object? owner) => (T)(Info is FieldInfo field ? field.GetValue(owner) : ((PropertyInfo)Info).GetValue(owner))!;
+
+    public void Set(object? owner, object? value) => ((FieldInfo)Info).SetValue(owner, value);
+
+    public void Call(object owner) => ((MethodInfo)Info).Invoke(owner, null);
+
+    public override string ToString() => name is null ? TypeName : $"{TypeName}.{name}";
+
+    private static string? ShapeOf(MemberInfo member) => member switch
+    {
+        FieldInfo field => field.FieldType.Name,
+        PropertyInfo property => property.PropertyType.Name,
+        MethodBase method => string.Join(',', method.GetParameters().Select(parameter => parameter.ParameterType.Name)),
+        _ => null,
+    };
+
+    private MemberInfo? Find()
+    {
+        if (_found is null && Assembly.Load(assembly).GetType(TypeName) is { } owner)
+        {
+            _found = name is null ? owner : owner.GetMember(name, Any).FirstOrDefault(member => ShapeOf(member) == shape);
+        }
+
+        return _found;
+    }
+}

@@ -1,0 +1,103 @@
+using Akka.Actor;
+
+namespace ActorLab.Agent;
+
+/// <summary>
+/// Reads the live actors of a system without sending them anything. It knows sharding and singletons by their types' names.
+/// </summary>
+internal static class ActorTree
+{
+    private const string Region = "Akka.Cluster.Sharding.ShardRegion";
+    private const string SingletonManager = "Akka.Cluster.Tools.Singleton.ClusterSingletonManager";
+    private const int MaxListed = 10_000;
+
+    private static readonly string Shard = AkkaInternals.Shard.TypeName;
+
+    /// <summary>A name that is the same on every node, if the actor may live on only one: <c>entity basket/7</c>. Otherwise null.</summary>
+    public static string? UniqueName(IActorRef actor) =>
+        actor is not IInternalActorRef { Parent: var parent } ? null : TypeOf(parent) switch
+        {
+            SingletonManager when IsSingleton(actor) => $"singleton {parent.Path.ToStringWithoutAddress()}",
+            var type when type == Shard && IsEntity(actor) => $"entity {NameOf(parent.Parent)}/{NameOf(actor)}",
+            _ => null,
+        };
+
+    /// <returns>Null if there is no such actor.</returns>
+    public static List<ActorLine>? Below(ExtendedActorSystem system, string path, int depth)
+    {
+        IActorRef? actor = system.Provider.RootGuardian;
+        foreach (var name in path.Split('/', StringSplitOptions.RemoveEmptyEntries))
+        {
+            actor = ChildrenOf(actor).FirstOrDefault(child => child.Path.Name == name);
+        }
+
+        return actor is null ? null : [.. Walk(actor, depth).Take(MaxListed).Select(one => new ActorLine(
+            one.Path.ToStringWithoutAddress(), TypeOf(one)?.Split('.')[^1] ?? "",
+            ChildrenOf(one).Count(), CellOf(one)?.NumberOfMessages ?? 0))];
+    }
+
+    /// <summary>What lives on this node. Entities are counted, and those of the region <paramref name="listed"/> are named.</summary>
+    public static Placement PlacementOf(ExtendedActorSystem system, string? listed)
+    {
+        var regions = new List<RegionLine>();
+        var singletons = new List<string>();
+        var open = new Stack<IActorRef>([system.Provider.RootGuardian]);
+        while (open.TryPop(out var actor))
+        {
+            if (TypeOf(actor) == Region)
+            {
+                var shards = ChildrenOf(actor).Where(child => TypeOf(child) == Shard)
+                    .Select(shard => LineOf(shard, NameOf(actor) == listed));
+                regions.Add(new RegionLine(NameOf(actor), [.. shards]));
+                continue;
+            }
+
+            if (TypeOf(actor) == SingletonManager && ChildrenOf(actor).Any(IsSingleton))
+            {
+                singletons.Add(actor.Path.ToStringWithoutAddress());
+            }
+
+            foreach (var child in ChildrenOf(actor))
+            {
+                open.Push(child);
+            }
+        }
+
+        return new Placement(regions, singletons);
+    }
+
+    private static ShardLine LineOf(IActorRef shard, bool withNames)
+    {
+        var entities = ChildrenOf(shard).Where(IsEntity).ToList();
+        return new ShardLine(NameOf(shard), entities.Count, withNames ? [.. entities.Take(MaxListed).Select(NameOf)] : []);
+    }
+
+    private static IEnumerable<IActorRef> Walk(IActorRef actor, int depth) =>
+        (depth == 0 ? [] : ChildrenOf(actor).OrderBy(NameOf, StringComparer.Ordinal).SelectMany(child => Walk(child, depth - 1)))
+            .Prepend(actor);
+
+    /// <summary>A manager's own helpers have generated names.</summary>
+    private static bool IsSingleton(IActorRef child) => !child.Path.Name.StartsWith('$');
+
+    /// <summary>A shard's store of remembered entities is its child too.</summary>
+    private static bool IsEntity(IActorRef child) => child.Path.Name != "RememberEntitiesStore";
+
+    private static string NameOf(IActorRef actor) => Uri.UnescapeDataString(actor.Path.Name);
+
+    private static ICell? CellOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Underlying;
+
+    private static string? TypeOf(IActorRef actor) => CellOf(actor)?.Props.Type.FullName;
+
+    private static IEnumerable<IActorRef> ChildrenOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Children ?? [];
+}
+
+internal sealed record ActorLine(string Path, string Type, int Children, int Queued);
+
+/// <summary>What lives on one node.</summary>
+/// <param name="Regions">With proxies, which have no shards.</param>
+/// <param name="Singletons">The paths of the managers whose singleton runs here.</param>
+internal sealed record Placement(List<RegionLine> Regions, List<string> Singletons);
+
+internal sealed record RegionLine(string Name, List<ShardLine> Shards);
+
+internal sealed record ShardLine(string Id, int Entities, List<string> Names);

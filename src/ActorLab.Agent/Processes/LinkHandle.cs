@@ -1,0 +1,139 @@
+using System.Diagnostics;
+using Akka.Remote.Transport;
+using Google.Protobuf;
+
+namespace ActorLab.Agent;
+
+/// <summary>One connection. Its packets leave in order, however long each is held.</summary>
+internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
+{
+    private const int MaxHeld = 100_000;
+
+    private readonly AssociationHandle _inner;
+    private readonly PeerLinks _links;
+    private readonly Queue<(ByteString? Packet, long Due)> _held = new();
+    private IHandleEventListener? _above;
+    private PeerLink? _peer;
+
+    /// <param name="inner">The real connection.</param>
+    /// <param name="links">The faults.</param>
+    /// <param name="peer">Null for an inbound connection, whose first packet says who it is from.</param>
+    public LinkHandle(AssociationHandle inner, PeerLinks links, PeerLink? peer)
+        : base(inner.LocalAddress, inner.RemoteAddress)
+    {
+        _inner = inner;
+        _links = links;
+        _peer = peer;
+        ReadHandlerSource.Task.ContinueWith(
+            above =>
+            {
+                _above = above.Result;
+                inner.ReadHandlerSource.TrySetResult(this);
+            },
+            TaskScheduler.Default);
+    }
+
+    public void Notify(IHandleEvent ev)
+    {
+        if (ev is not InboundPayload packet || (_peer ??= _links.At(OriginPort(packet.Payload)))?.Admits() != false)
+        {
+            _above!.Notify(ev);
+        }
+    }
+
+    public override bool Write(ByteString payload) =>
+        (_peer is null ? TimeSpan.Zero : _peer.Fate()) is not { } delay || Send(payload, delay);
+
+    [Obsolete("Akka calls it through the overload with a reason.")]
+    public override void Disassociate() => Send(null, TimeSpan.Zero);
+
+    /// <summary>The port in a handshake: in Akka's WireFormats.proto, instruction.handshakeInfo.origin.port.</summary>
+    internal static int? OriginPort(ByteString packet)
+    {
+        try
+        {
+            return Find(packet, 2)?.ReadBytes() is { } instruction && Find(instruction, 2)?.ReadBytes() is { } handshake
+                && Find(handshake, 1)?.ReadBytes() is { } origin ? Find(origin, 3)?.ReadInt32() : null;
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            return null; // Akka refuses it too
+        }
+
+        static CodedInputStream? Find(ByteString message, int field)
+        {
+            var input = message.CreateCodedInput();
+            for (uint tag; (tag = input.ReadTag()) != 0; input.SkipLastField())
+            {
+                if (WireFormat.GetTagFieldNumber(tag) == field)
+                {
+                    return input;
+                }
+            }
+
+            return null;
+        }
+    }
+
+    /// <param name="packet">Null closes the connection.</param>
+    /// <param name="delay">How long it is held at least.</param>
+    /// <returns>False if there is no room, which makes Akka try again later.</returns>
+    private bool Send(ByteString? packet, TimeSpan delay)
+    {
+        lock (_held)
+        {
+            if (_held.Count == 0 && delay <= TimeSpan.Zero)
+            {
+                return Pass(packet);
+            }
+
+            if (_held.Count >= MaxHeld && packet is not null)
+            {
+                return false;
+            }
+
+            _held.Enqueue((packet, Stopwatch.GetTimestamp() + (long)(delay.TotalSeconds * Stopwatch.Frequency)));
+            if (_held.Count == 1)
+            {
+                _ = Task.Run(Release);
+            }
+
+            return true;
+        }
+    }
+
+    /// <summary>Runs while packets are held. When the last rule is cleared, they leave at once.</summary>
+    private async Task Release()
+    {
+        while (true)
+        {
+            lock (_held)
+            {
+                while (_held.TryPeek(out var next) && (next.Due <= Stopwatch.GetTimestamp() || !_peer!.HasRules))
+                {
+                    Pass(_held.Dequeue().Packet); // a connection that takes nothing is closed
+                }
+
+                if (_held.Count == 0)
+                {
+                    return;
+                }
+            }
+
+            await Task.Delay(2).ConfigureAwait(false);
+        }
+    }
+
+    private bool Pass(ByteString? packet)
+    {
+        if (packet is not null)
+        {
+            return _inner.Write(packet);
+        }
+
+#pragma warning disable CS0618 // the overload with a reason has logged it already
+        _inner.Disassociate();
+#pragma warning restore CS0618
+        return true;
+    }
+}

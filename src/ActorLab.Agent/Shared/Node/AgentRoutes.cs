@@ -1,0 +1,71 @@
+using System.Text.Json;
+
+namespace ActorLab.Agent;
+
+/// <summary>Those routes of the lab's own nodes that make sense for an application.</summary>
+internal sealed class AgentRoutes(NodeAgent node)
+{
+    private readonly OperationRunner _operations = new(node);
+
+    public static (int Status, object? Body) Refusal(int status, string sentence) => (status, new { error = sentence });
+
+    /// <returns>The status and the JSON.</returns>
+    public async Task<(int, string)> Answer(string method, string path, Func<string, string?> query, string body)
+    {
+        try
+        {
+            var (status, answer) = await Route(method, path, query, body).ConfigureAwait(false);
+            return (status, AgentJson.Write(answer));
+        }
+        catch (Exception e)
+        {
+            return (e is JsonException ? 400 : 500, AgentJson.Write(new { error = e.Message }));
+        }
+    }
+
+    private async Task<(int, object?)> Route(string method, string path, Func<string, string?> query, string body)
+    {
+        var links = node.Links.All;
+        return (method, path.Split('/')) switch
+        {
+            ("PUT", ["faults"]) => (200, new { Applied = node.Obey(AgentJson.Read<AgentFaults>(body)), Version = node.FaultsVersion }),
+            _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
+            ("GET", ["status"]) => (200, node.Status()),
+            ("GET", ["links"]) => (200, links.Select(link => link.Status())),
+            ("GET", ["faults"]) => (200, new
+            {
+                Version = node.FaultsVersion,
+                Rules = links.SelectMany(link => link.Counts())
+                    .Append(new { Rule = $"journal {node.Config.Node}", To = "", Hit = node.Journal.Struck }),
+                Lines = Array.Empty<object>(),
+                LostInCuts = links.Sum(link => link.Lost),
+            }),
+            ("GET", ["live"]) => (200, Array.Empty<object>()),
+            ("GET", ["patience"]) => (200, node.Patience()),
+            ("GET", ["akka", var question]) => node.View.Answer(question, query) is { } answer
+                ? (200, answer)
+                : Refusal(404, "It has no such actor."),
+            ("POST", ["operations"]) => await _operations.Run(AgentJson.Read<OperationOrder>(body)).ConfigureAwait(false),
+            ("POST", ["cluster", var verb]) => Change(verb, AgentJson.Read<Member>(body).Node, query("incarnation")),
+            _ => Refusal(404, "An application's node has no such route."),
+        };
+    }
+
+    private (int, object?) Change(string verb, string? other, string? incarnation)
+    {
+        var cluster = node.Cluster;
+        var address = node.AddressOf(other ?? "");
+        Action? change = verb switch
+        {
+            "leave" => () => cluster.Leave(cluster.SelfAddress),
+            "found" when incarnation == $"{node.Config.Incarnation}" => () => cluster.Join(cluster.SelfAddress),
+            "join" when address is not null => () => cluster.Join(address),
+            "down" when address is not null => () => cluster.Down(address),
+            _ => null,
+        };
+        change?.Invoke();
+        return change is null ? Refusal(404, "The lab has no such node or incarnation.") : (202, new { verb });
+    }
+
+    private sealed record Member(string? Node);
+}

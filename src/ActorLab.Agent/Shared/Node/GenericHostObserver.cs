@@ -1,0 +1,43 @@
+using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorLab.Agent;
+
+/// <summary>Follows a program's generic host, if it has one: for its services, its readiness, and its web server.</summary>
+internal sealed class GenericHostObserver : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
+{
+    public static void Install() => DiagnosticListener.AllListeners.Subscribe(new GenericHostObserver());
+
+    public void OnNext(DiagnosticListener value)
+    {
+        if (value.Name == "Microsoft.Extensions.Hosting")
+        {
+            value.Subscribe(this);
+        }
+    }
+
+    public void OnNext(KeyValuePair<string, object?> value)
+    {
+        switch (NodeAgent.Find(), value)
+        {
+            case ({ } node, ("HostBuilding", IHostBuilder builder)):
+                builder.ConfigureServices((_, services) => node.Configure(services));
+                break;
+            case ({ } node, ("HostBuilt", IHost host)):
+                var started = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted;
+                node.OnHostBuilt(host.Services, () => started.IsCancellationRequested);
+                break;
+            default:
+                break; // another event, or in a simulation, the host of another program
+        }
+    }
+
+    public void OnError(Exception error)
+    {
+    }
+
+    public void OnCompleted()
+    {
+    }
+}

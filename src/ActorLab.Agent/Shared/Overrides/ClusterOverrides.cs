@@ -1,0 +1,126 @@
+using Akka.Actor;
+using Akka.Actor.Setup;
+using static ActorLab.Agent.SettingOverrides;
+
+namespace ActorLab.Agent;
+
+/// <summary>What a cluster on one machine needs: addresses on loopback, and seed nodes in place of discovery.</summary>
+internal static class ClusterOverrides
+{
+    public const string Tcp = "akka.remote.dot-netty.tcp";
+    public const string LoopbackNet = "127.0.0.";
+    public const string Loopback = $"{LoopbackNet}1";
+
+    /// <summary>Whether it would undo these overrides.</summary>
+    public static bool Replaces(Setup setup) => setup.GetType().Name is "DotNettySslSetup" || IsDiscovery(setup.GetType().FullName!);
+
+    public static void Apply(SettingOverrides hocon, AgentConfig node, string system)
+    {
+        Listen(hocon, Loopback, node.Ports[node.Node], "remoting");
+        Seed(hocon, node, system);
+        CloseManagement(hocon);
+        SetRoles(hocon, node);
+    }
+
+    /// <summary>Configures a further actor system. If it has a cluster of its own, it joins the same system on other nodes.</summary>
+    public static void ApplyToOther(SettingOverrides hocon, AgentConfig node, string system, string host, bool joinsNodes)
+    {
+        Listen(hocon, host, node.Ports[node.Node], $"remoting of actor system {host[LoopbackNet.Length..]}, {system}");
+        var seeds = joinsNodes
+            ? node.Ports.Values.Select(port => $"{Loopback}:{port}")
+            : node.SameProgram.Select(name => $"{host}:{node.Ports[name]}");
+        hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"akka.tcp://{system}@{seed}"));
+        CloseManagement(hocon);
+    }
+
+    public static bool IsLoopback(Address address) => address.Host?.StartsWith(LoopbackNet, StringComparison.Ordinal) == true
+        && byte.TryParse(address.Host.AsSpan(LoopbackNet.Length), out _);
+
+    private static void CloseManagement(SettingOverrides hocon)
+    {
+        var extensions = hocon.ListAt("akka.extensions");
+        if (extensions.Any(IsDiscovery))
+        {
+            hocon.Set("akka.extensions", extensions.Where(name => !IsDiscovery(name)));
+            Say("discovery", $"off: {string.Join(", ", extensions.Where(IsDiscovery).Select(name => name.Split(',')[0].Split('.')[^1]))}");
+        }
+
+        if (AssemblyFallback.OfProgram("Akka.Management") is not null)
+        {
+            hocon.Set("akka.management.http", new Dictionary<string, object>
+            {
+                ["hostname"] = Loopback,
+                ["bind-hostname"] = Loopback,
+                ["port"] = 0,
+                ["bind-port"] = 0,
+            });
+            Say("Akka.Management", "a free port on 127.0.0.1, if the program starts it itself");
+        }
+
+        if (hocon.Own.HasPath("petabridge.cmd") || AssemblyFallback.OfProgram("Petabridge.Cmd.Host") is not null)
+        {
+            hocon.Set("petabridge.cmd", new { host = Loopback, port = 0 });
+            Say("petabridge.cmd", "a free port on 127.0.0.1");
+        }
+    }
+
+    private static void SetRoles(SettingOverrides hocon, AgentConfig node)
+    {
+        if (node.Roles.Length > 0)
+        {
+            hocon.Set("akka.cluster.roles", node.Roles);
+            Say("roles", string.Join(", ", node.Roles));
+        }
+    }
+
+    /// <summary>The sections of the TCP transport. Akka still reads that of Helios, its old one, if a program has it.</summary>
+    public static string[] TcpSections(SettingOverrides hocon) =>
+        hocon.Own.HasPath("akka.remote.helios.tcp") ? [Tcp, "akka.remote.helios.tcp"] : [Tcp];
+
+    private static bool IsDiscovery(string type) =>
+        type.StartsWith("Akka.Management.", StringComparison.Ordinal) || type.StartsWith("Akka.Discovery.", StringComparison.Ordinal);
+
+    private static void Listen(SettingOverrides hocon, string host, int port, string title)
+    {
+        hocon.Set("akka.remote.enabled-transports", new[] { Tcp });
+        foreach (var tcp in TcpSections(hocon))
+        {
+            hocon.Set($"{tcp}.hostname", host);
+            hocon.Set($"{tcp}.public-hostname", host);
+            hocon.Set($"{tcp}.port", port);
+            hocon.Set($"{tcp}.public-port", port);
+            hocon.Set($"{tcp}.enable-ssl", false);
+        }
+
+        var was = hocon.Own.HasPath($"{Tcp}.port") ? $"{hocon.Own.GetString($"{Tcp}.hostname")}:{OwnPort(hocon)}" : "";
+        Say(title, $"{host}:{port}", was);
+        if (hocon.Own.GetBoolean($"{Tcp}.enable-ssl"))
+        {
+            Say("TLS between nodes", "off");
+        }
+    }
+
+    private static int OwnPort(SettingOverrides hocon) => hocon.Own.GetInt($"{Tcp}.port", 2552);
+
+    private static void Seed(SettingOverrides hocon, AgentConfig node, string system)
+    {
+        var host = hocon.Own.GetString($"{Tcp}.public-hostname") is { Length: > 0 } known ? known : hocon.Own.GetString($"{Tcp}.hostname");
+        var own = hocon.ListAt("akka.cluster.seed-nodes");
+        var isSelf = own.Select(seed => Address.TryParse(seed, out var to) && to.Host == host && to.Port == OwnPort(hocon));
+        var seeds = node.Seeds ?? InOwnOrder([.. isSelf], node.Node, [.. node.Ports.Keys]);
+        if (seeds.Length == 0)
+        {
+            AgentEvent.Refuse("It has no akka.cluster.seed-nodes to keep: leave --seeds as-configured out.");
+        }
+
+        hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"akka.tcp://{system}@{Loopback}:{node.Ports[seed]}"));
+        Say("seed nodes", $"[{string.Join(", ", seeds)}]", string.Join(", ", own));
+    }
+
+    /// <summary>A seed with the program's own address is this node. The other seeds are the lab's nodes, in order.</summary>
+    internal static string[] InOwnOrder(bool[] isSelf, string self, string[] nodes)
+    {
+        var others = new Queue<string>(nodes.Where(node => node != self || !isSelf.Contains(true)));
+        return [.. isSelf.Select(isOwn => isOwn ? self : others.TryDequeue(out var other) ? other : null).OfType<string>().Distinct()];
+    }
+}

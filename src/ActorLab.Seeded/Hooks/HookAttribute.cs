@@ -1,0 +1,15 @@
+namespace ActorLab.Seeded;
+
+/// <summary>Marks a method that replaces one of .NET's on the threads of a run. It gets <c>this</c> as an object.</summary>
+[AttributeUsage(AttributeTargets.Method)]
+internal sealed class HookAttribute : Attribute
+{
+    /// <summary>Replaces a public method.</summary>
+    public HookAttribute(string type, string method, string assembly = RuntimeMember.CoreLibrary) =>
+        Target = new RuntimeMember(type, method, assembly);
+
+    /// <summary>Replaces a private method, which is a row of <see cref="DotNetInternals"/>.</summary>
+    public HookAttribute(string row) => Target = DotNetInternals.Member(row);
+
+    public RuntimeMember Target { get; }
+}

@@ -1,0 +1,94 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace ActorLab.Seeded;
+
+/// <summary>Writes copies of .NET's own assemblies in which each hooked method first asks whether its thread belongs to a run.</summary>
+internal static class Patcher
+{
+    /// <param name="from">The folder of the installed runtime, which is only read.</param>
+    /// <param name="to">Gets the changed assemblies.</param>
+    /// <param name="hooks">The methods to divert, each with the name of its hook's pointer.</param>
+    /// <exception cref="MissingMethodException">The runtime lacks a method. The message is its name.</exception>
+    public static void Patch(string from, string to, IReadOnlyList<(string Name, RuntimeMember Target)> hooks)
+    {
+        using var resolver = new DefaultAssemblyResolver();
+        resolver.AddSearchDirectory(from);
+        var modules = hooks.Select(one => one.Target.Assembly).Prepend(RuntimeMember.CoreLibrary).Distinct().ToDictionary(
+            name => name,
+            name => ModuleDefinition.ReadModule(Path.Combine(from, $"{name}.dll"), new ReaderParameters { AssemblyResolver = resolver }));
+        try
+        {
+            var core = modules[RuntimeMember.CoreLibrary];
+            var table = new TypeDefinition(
+                "System", HookSwitch.AddedClass["System.".Length..],
+                TypeAttributes.Public | TypeAttributes.Abstract | TypeAttributes.Sealed, core.TypeSystem.Object);
+            core.Types.Add(table);
+            var isOn = AddField(table, nameof(HookSwitch.IsOn), core.TypeSystem.Boolean);
+            isOn.CustomAttributes.Add(new CustomAttribute(Find(core, new RuntimeMember("System.ThreadStaticAttribute", ".ctor()"))));
+            foreach (var (name, target) in hooks)
+            {
+                Divert(Find(modules[target.Assembly], target), isOn, AddField(table, name, core.TypeSystem.IntPtr));
+            }
+
+            // The order of immutable sets and maps follows these.
+            Fix(Find(core, DotNetInternals.Member(DotNetInternals.StringHashSeed)), Instruction.Create(OpCodes.Ldc_I8, 0x5EED5EED5EEDL));
+            Fix(Find(core, DotNetInternals.Member(DotNetInternals.HashCodeSeed)), Instruction.Create(OpCodes.Ldc_I4, 0x5EED));
+            foreach (var (name, module) in modules)
+            {
+                // This drops the precompiled code, which would bypass the hooks.
+                module.Attributes = ModuleAttributes.ILOnly;
+                module.Architecture = TargetArchitecture.I386;
+                module.Write(Path.Combine(to, $"{name}.dll"));
+            }
+        }
+        finally
+        {
+            foreach (var module in modules.Values)
+            {
+                module.Dispose();
+            }
+        }
+    }
+
+    private static FieldDefinition AddField(TypeDefinition table, string name, TypeReference type)
+    {
+        table.Fields.Add(new FieldDefinition(name, FieldAttributes.Public | FieldAttributes.Static, type));
+        return table.Fields[^1];
+    }
+
+    private static MethodDefinition Find(ModuleDefinition module, RuntimeMember wanted) =>
+        module.GetType(wanted.Type)?.Methods.FirstOrDefault(method => method.HasBody
+            && $"{method.Name}({string.Join(',', method.Parameters.Select(one => one.ParameterType.Name))})" == wanted.Name)
+        ?? throw new MissingMethodException($"{wanted}");
+
+    private static void Fix(MethodDefinition method, Instruction value) =>
+        method.Body = new MethodBody(method) { Instructions = { value, Instruction.Create(OpCodes.Ret) } };
+
+    /// <summary>Puts <c>if (IsOn) return pointer(this, arguments);</c> before the method's code.</summary>
+    private static void Divert(MethodDefinition method, FieldReference isOn, FieldReference pointer)
+    {
+        var il = method.Body.GetILProcessor();
+        var module = method.Module;
+        var original = method.Body.Instructions[0];
+        var site = new CallSite(method.ReturnType);
+        List<Instruction> code = [il.Create(OpCodes.Ldsfld, module.ImportReference(isOn)), il.Create(OpCodes.Brfalse, original)];
+        if (method.HasThis)
+        {
+            code.Add(il.Create(OpCodes.Ldarg_0));
+            site.Parameters.Add(new ParameterDefinition(module.TypeSystem.Object));
+        }
+
+        foreach (var parameter in method.Parameters)
+        {
+            code.Add(il.Create(OpCodes.Ldarg, parameter));
+            site.Parameters.Add(new ParameterDefinition(parameter.ParameterType));
+        }
+
+        code.AddRange([il.Create(OpCodes.Ldsfld, module.ImportReference(pointer)), il.Create(OpCodes.Calli, site), il.Create(OpCodes.Ret)]);
+        foreach (var instruction in code)
+        {
+            il.InsertBefore(original, instruction);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
+using static ActorLab.Seeded.RuntimeCache;
+
+namespace ActorLab.Seeded;
+
+/// <summary>A patched copy of the running .NET, in the user's cache folder. The installed one is only read.</summary>
+internal static class PrivateRuntime
+{
+    /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
+    private const int Revision = 1;
+
+    private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
+
+    /// <summary>
+    /// Makes the copy if it is missing or damaged. It gets its name only when it is whole, so several processes may do this at once.
+    /// </summary>
+    /// <param name="cache">Where copies are kept.</param>
+    /// <param name="making">Called before a copy is made, with its folder.</param>
+    /// <param name="more">Hooks beside the usual ones.</param>
+    /// <returns>The copy's <c>dotnet</c>.</returns>
+    /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
+    public static string Require(string cache, Action<string> making, params IEnumerable<(string Name, RuntimeMember Target)> more)
+    {
+        var core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
+        var hooks = Hooks.For(Environment.Version).Select(hook => (hook.Method.Name, hook.Target)).Concat(more).ToList();
+        var frameworks = $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';').Select(file => Path.GetDirectoryName(file) ?? "")
+            .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == Path.GetFullPath("../..", core)).ToList();
+        var identity = $"{Revision} {typeof(object).Module.ModuleVersionId} {string.Join(' ', frameworks)} {string.Join(' ', hooks)}";
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..12];
+        var folder = Path.GetFullPath(Path.Combine(cache, $"{Prefix}{Environment.Version}-{hash}"));
+        try
+        {
+            MakePrivate(Directory.CreateDirectory(cache));
+            if (Directory.Exists(folder) && !(IsPrivate(new DirectoryInfo(folder)) && IsWhole(folder)))
+            {
+                Discard(folder);
+            }
+
+            if (!Directory.Exists(folder))
+            {
+                making(folder);
+                Make(folder, core, frameworks, hooks);
+            }
+
+            UseOnly(folder);
+            return Path.Combine(folder, Program);
+        }
+        catch (MissingMethodException e)
+        {
+            throw CannotSimulate.Without(e.Message);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new CannotSimulate($"A copy of .NET cannot be kept in {cache} ({e.Message}): name another folder in XDG_CACHE_HOME.");
+        }
+    }
+
+    private static IEnumerable<string> ContentsOf(string folder) => new DirectoryInfo(folder)
+        .EnumerateFiles("*", SearchOption.AllDirectories).Select(file => $"{file.Length} {Path.GetRelativePath(folder, file.FullName)}");
+
+    private static bool IsWhole(string folder)
+    {
+        try
+        {
+            return File.ReadAllLines(Path.Combine(folder, Contents)) is [_, ..] listed && !listed.Except(ContentsOf(folder)).Any();
+        }
+        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return false;
+        }
+    }
+
+    private static void Make(string folder, string core, List<string> frameworks, List<(string, RuntimeMember)> hooks)
+    {
+        var root = Path.GetFullPath("../../..", core);
+        var draft = DraftOf(folder);
+        try
+        {
+            var files = frameworks.Append(Path.Combine(root, "host"))
+                .SelectMany(one => Directory.EnumerateFiles(one, "*", SearchOption.AllDirectories));
+            foreach (var file in files.Append(Path.Combine(root, Program)))
+            {
+                var copy = Path.Combine(draft, Path.GetRelativePath(root, file));
+                Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+                File.Copy(file, copy);
+                new FileInfo(copy).IsReadOnly = false;
+            }
+
+            Patcher.Patch(core, Path.Combine(draft, Path.GetRelativePath(root, core)), hooks);
+            File.WriteAllLines(Path.Combine(draft, Contents), ContentsOf(draft).ToList());
+            var made = new DirectoryInfo(draft);
+            foreach (var entry in made.GetFileSystemInfos("*", SearchOption.AllDirectories).Append(made))
+            {
+                MakePrivate(entry);
+            }
+
+            Directory.Move(draft, folder);
+        }
+        catch (IOException) when (Directory.Exists(folder))
+        {
+            // Another process was faster, and made the same.
+        }
+        finally
+        {
+            if (Directory.Exists(draft))
+            {
+                Directory.Delete(draft, recursive: true);
+            }
+        }
+    }
+}

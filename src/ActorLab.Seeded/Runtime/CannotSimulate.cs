@@ -1,0 +1,11 @@
+using System.Runtime.InteropServices;
+
+namespace ActorLab.Seeded;
+
+/// <summary>The simulation cannot be done here. The message is a sentence for the user.</summary>
+internal sealed class CannotSimulate(string sentence) : Exception(sentence)
+{
+    public static CannotSimulate Without(string member) => new(
+        $"{RuntimeInformation.FrameworkDescription} lacks {member}, which the simulation relies on: "
+        + "use a newer ActorLab, or lab test --app, which needs no hooks.");
+}

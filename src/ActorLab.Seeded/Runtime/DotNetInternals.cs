@@ -1,0 +1,136 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
+namespace ActorLab.Seeded;
+
+/// <summary>
+/// Every private member of .NET and ASP.NET Core that the lab relies on. A missing one is refused by name. The rows are constants, so that
+/// attributes can name them, and so that the agent of a real process can use them without loading this assembly.
+/// </summary>
+internal static class DotNetInternals
+{
+    private const string WorkQueue = "System.Threading.ThreadPoolWorkQueue";
+    private const string Timer = "System.Threading.TimerQueueTimer";
+    private const string Kestrel = "Microsoft.AspNetCore.Server.Kestrel.Core";
+    private const string InCore = $", {RuntimeMember.CoreLibrary}";
+
+    // Replaced by hooks.
+
+    [MemberOf(WorkQueue)]
+    public const string Enqueue = "Enqueue(Object,Boolean)";
+
+    [MemberOf(WorkQueue)]
+    public const string EnqueueUrgent = "EnqueueAtHighPriority(Object)";
+
+    [MemberOf(Timer)]
+    public const string ChangeTimer = "Change(UInt32,UInt32)";
+
+    [MemberOf("Interop")]
+    public const string RandomBytes = "GetRandomBytes(Byte*,Int32)";
+
+    [MemberOf("System.Threading.WaitHandle")]
+    public const string WaitOne = "WaitOneNoCheck(Int32,Boolean,Object,WaitHandleWaitSourceMap)";
+
+    [MemberOf("System.Threading.WaitHandle")]
+    public const string WaitAny = "WaitMultiple(ReadOnlySpan`1,Boolean,Int32)";
+
+    [MemberOf("System.Threading.Monitor", Until = 10)]
+    public const string EnterMonitor = "Enter_Slowpath(Object)";
+
+    [MemberOf("System.Threading.Monitor", Until = 10)]
+    public const string TryEnterMonitor = "TryEnter_Slowpath(Object,Int32)";
+
+    [MemberOf("System.Threading.Lock", Until = 10)]
+    public const string TryEnterLock = "TryEnterSlow(Int32,ThreadId)";
+
+    [MemberOf("System.Threading.Lock", Since = 11)]
+    public const string TryEnterAnyLock = "TryEnterSlow(Int32,Int32)";
+
+    [MemberOf("System.Reflection.RuntimeAssembly")]
+    public const string ReadResource = "GetManifestResourceStream(String)";
+
+    [MemberOf("System.Threading.Thread")]
+    public const string StartThread = "StartCore()";
+
+    [MemberOf("System.Threading.ThreadPool")]
+    public const string RegisterWait = "RegisterWaitForSingleObject(WaitHandle,WaitOrTimerCallback,Object,UInt32,Boolean,Boolean)";
+
+    [MemberOf("System.Net.NameResolutionPal", "System.Net.NameResolution")]
+    public const string LookUpName = "TryGetAddrInfo(String,Boolean,AddressFamily,String&,String[]&,IPAddress[]&,Int32&)";
+
+    [MemberOf("System.Net.NameResolutionPal", "System.Net.NameResolution")]
+    public const string LookUpAddress = "TryGetNameInfo(IPAddress,SocketError&,Int32&)";
+
+    // Patched to return a constant.
+
+    [MemberOf("System.Marvin")]
+    public const string StringHashSeed = "GenerateSeed()";
+
+    [MemberOf("System.HashCode")]
+    public const string HashCodeSeed = "GenerateGlobalSeed()";
+
+    // Set by the agent of a real process.
+
+    [MemberOf($"{Kestrel}.KestrelServerOptions", Kestrel)]
+    public const string KestrelCertificate = "DevelopmentCertificate";
+
+    [MemberOf($"{Kestrel}.KestrelServerOptions", Kestrel)]
+    public const string KestrelHasCertificate = "IsDevelopmentCertificateLoaded";
+
+    // Reached through the accessors below.
+
+    [MemberOf(WorkQueue)]
+    public const string RunWorkItem = "DispatchWorkItem(Object,Thread)";
+
+    [MemberOf("System.Threading.ExecutionContext")]
+    public const string ResetThread = "ResetThreadPoolThread(Thread)";
+
+    [MemberOf(Timer)]
+    public const string FireTimer = "Fire(Boolean)";
+
+    [MemberOf(Timer)]
+    public const string TimerStart = "_startTicks";
+
+    [MemberOf(Timer)]
+    public const string TimerCanceled = "_canceled";
+
+    [MemberOf("System.Threading.Lock", Until = 10)]
+    public const string LockOwner = "_owningThreadId";
+
+    public static IReadOnlyList<RuntimeMember> All { get; } =
+    [
+        .. from row in typeof(DotNetInternals).GetFields()
+           select row.GetCustomAttribute<MemberOfAttribute>()!.Named((string)row.GetRawConstantValue()!),
+    ];
+
+    /// <param name="row">One of the constants.</param>
+    public static RuntimeMember Member(string row) => All.Single(member => member.Name == row);
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]
+    public static extern void DispatchWorkItem([UnsafeAccessorType(WorkQueue + InCore)] object? queue, object work, Thread thread);
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]
+    public static extern void ResetThreadPoolThread(ExecutionContext? context, Thread thread);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    public static extern void Fire([UnsafeAccessorType(Timer + InCore)] object timer, bool isThreadPool);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = TimerStart)]
+    public static extern ref long StartTicksOf([UnsafeAccessorType(Timer + InCore)] object timer);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = TimerCanceled)]
+    public static extern ref bool IsCanceled([UnsafeAccessorType(Timer + InCore)] object timer);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = LockOwner)]
+    public static extern ref uint OwnerOf(Lock gate);
+
+    [AttributeUsage(AttributeTargets.Field)]
+    private sealed class MemberOfAttribute(string type, string assembly = RuntimeMember.CoreLibrary) : Attribute
+    {
+        public int Since { get; init; }
+
+        public int Until { get; init; } = int.MaxValue;
+
+        public RuntimeMember Named(string name) => new(type, name, assembly) { Versions = (Since, Until) };
+    }
+}
