@@ -48,7 +48,7 @@ internal sealed class RunRecording(bool isFull)
     /// <summary>The sections of a test's stores that the lab has moved or replaced.</summary>
     public SortedSet<string> MovedStores { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>For <see cref="Guest.Sees"/>.</summary>
+    /// <summary>For <see cref="AgentChannel.OnLocalMessage"/>.</summary>
     public Action<string?, string, object>? Local => !isFull ? null : (from, to, message) =>
     {
         var sent = new RunEvent(TraceRing.Now, from ?? "test", TraceKind.Send, message) { Peer = to, Identity = new object() };
@@ -56,7 +56,7 @@ internal sealed class RunRecording(bool isFull)
         Add(sent with { Where = to, Kind = TraceKind.Deliver, Peer = sent.Where });
     };
 
-    public void Follow(AgentReports reports, SeededNetwork network)
+    public void Follow(AgentReports reports, SimulatedTcp network)
     {
         reports.Logged += Log;
         reports.Happened += (moment, node) =>
@@ -85,7 +85,7 @@ internal sealed class RunRecording(bool isFull)
         }
     }
 
-    public void Print(SeededProcess process, string? line, string? node = null)
+    public void Print(SimulatedProcess process, string? line, string? node = null)
     {
         if (!process.IsDead && !string.IsNullOrWhiteSpace(line))
         {

@@ -24,7 +24,7 @@ internal sealed class SeededCluster
     /// <param name="recording">Is told what happens.</param>
     public SeededCluster(Application application, string folder, RunRecording recording)
     {
-        (Application, _folder, Recording, Network) = (application, folder, recording, new SeededNetwork(_world));
+        (Application, _folder, Recording, Network) = (application, folder, recording, new SimulatedTcp(_world));
         _ports = Ids.Index().ToDictionary(one => one.Item.Name, one => FirstPort + one.Index);
         Reports = new(_ports.Count, port => _ports.FirstOrDefault(node => $"{node.Value}" == port).Key ?? $"port {port}");
         recording.Follow(Reports, Network);
@@ -41,7 +41,7 @@ internal sealed class SeededCluster
 
     public RunRecording Recording { get; }
 
-    public SeededNetwork Network { get; }
+    public SimulatedTcp Network { get; }
 
     /// <summary>The last process of each node.</summary>
     public IEnumerable<SeededNode> Nodes => _nodes.Values;
@@ -85,14 +85,14 @@ internal sealed class SeededCluster
             return;
         }
 
-        var (process, incarnation) = (new SeededProcess(_world, name), (last?.Incarnation ?? 0) + 1);
-        var guest = new Guest(process, Network)
+        var (process, incarnation) = (new SimulatedProcess(_world, name), (last?.Incarnation ?? 0) + 1);
+        var channel = new AgentChannel(process, Network)
         {
-            Orders = AgentJson.Write(ConfigOf(id, incarnation, program)),
+            ConfigJson = AgentJson.Write(ConfigOf(id, incarnation, program)),
             Arguments = [.. program.Arguments, .. Application.Request.Arguments],
-            Hear = (kind, subject, text) => Hear(process, new AgentEvent(TraceRing.Now, (AgentEventKind)kind, subject, text)),
+            OnEvent = (kind, subject, text) => Hear(process, new AgentEvent(TraceRing.Now, (AgentEventKind)kind, subject, text)),
         };
-        var node = _nodes[name] = new SeededNode(guest, incarnation);
+        var node = _nodes[name] = new SeededNode(channel, incarnation);
         Application.VariablesOf(name, program).ToList().ForEach(pair => process.Variables[pair.Key] = pair.Value);
         process.Print = line => Recording.Print(process, node.LastLine = line);
         process.Ended += (code, uncaught) => Ended(node, code, uncaught);
@@ -102,7 +102,7 @@ internal sealed class SeededCluster
             Recording.Note(name, TraceKind.Restart, $"{name} starts again");
         }
 
-        _world.Post(process, () => SeededProgram.Of(Application, program).Start(guest));
+        _world.Post(process, () => SeededProgram.Of(Application, program).Start(channel));
     }
 
     /// <summary>What each node is doing, and how it sees the others.</summary>
@@ -139,7 +139,7 @@ internal sealed class SeededCluster
         Faults = FaultsFor(node),
     };
 
-    private void Hear(SeededProcess process, AgentEvent told)
+    private void Hear(SimulatedProcess process, AgentEvent told)
     {
         if (process.IsDead)
         {
@@ -147,7 +147,7 @@ internal sealed class SeededCluster
         }
 
         var node = _nodes[process.Name];
-        _world.As(_world.Host, () => Reports.Hear(node.Name, told));
+        _world.As(_world.Driver, () => Reports.Hear(node.Name, told));
         Recording.Hear(node.Name, told);
         node.IsOrdered |= told.Kind == AgentEventKind.Killed;
         node.Cause ??= told.Kind == AgentEventKind.Ending ? AgentReports.CauseOf(told.Subject) : null;
@@ -169,10 +169,10 @@ internal sealed class SeededCluster
         var how = cause is null
             ? $"exited with code {code}{LastWords(node)}"
             : $"threw {cause.GetType().Name}: {SafeText.Shorten(cause.Message.TrimEnd('.'), 400)}";
-        Recording.Print(_world.Host, uncaught?.ToString(), node.Name);
+        Recording.Print(_world.Driver, uncaught?.ToString(), node.Name);
         Recording.Note(node.Name, code == 0 ? TraceKind.Stop : TraceKind.Crash, node switch
         {
-            { IsOrdered: true } => code == SeededProcess.Killed ? $"{node.Name} is killed" : $"{node.Name} has stopped",
+            { IsOrdered: true } => code == SimulatedProcess.Killed ? $"{node.Name} is killed" : $"{node.Name} has stopped",
             { Cause: { } why } => $"{node.Name} ends, because {why}",
             _ => $"{node.Name} {how}",
         });
@@ -184,7 +184,7 @@ internal sealed class SeededCluster
         {
             Mishap ??= node.Cause is not null ? null
                 : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
-            _world.After(RestartAfter, _world.Host, () =>
+            _world.After(RestartAfter, _world.Driver, () =>
             {
                 if (_nodes[node.Name] == node)
                 {

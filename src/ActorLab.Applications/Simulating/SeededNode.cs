@@ -14,19 +14,19 @@ internal sealed class SeededNode
     private readonly List<TaskCompletionSource<NodeAnswer>> _asked = [];
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public SeededNode(Guest guest, int incarnation)
+    public SeededNode(AgentChannel channel, int incarnation)
     {
-        (Guest, Incarnation) = (guest, incarnation);
+        (Channel, Incarnation) = (channel, incarnation);
         Process.Ended += (_, _) =>
         {
-            _asked.ToList().ForEach(asked => _world.Post(_world.Host, () => asked.TrySetException(new NodeSilent($"{Name} ended."))));
+            _asked.ToList().ForEach(asked => _world.Post(_world.Driver, () => asked.TrySetException(new NodeSilent($"{Name} ended."))));
             _ended.SetResult();
         };
     }
 
-    public Guest Guest { get; }
+    public AgentChannel Channel { get; }
 
-    public SeededProcess Process => Guest.Process;
+    public SimulatedProcess Process => Channel.Process;
 
     public string Name => Process.Name;
 
@@ -51,7 +51,7 @@ internal sealed class SeededNode
     /// <exception cref="NodeSilent">It does not answer.</exception>
     public async Task<NodeAnswer> Ask(NodeRequest request, CancellationToken stopped)
     {
-        if (Process.IsDead || Guest.Serve is not { } serve)
+        if (Process.IsDead || Channel.Serve is not { } serve)
         {
             throw new NodeSilent($"{Name} is not running.") { NeverAsked = true };
         }
@@ -62,7 +62,7 @@ internal sealed class SeededNode
         {
             var (status, json) = await serve(request.Body is null ? "GET" : "POST", request.Path, body).ConfigureAwait(false);
             _world.Log.Mix(status == NodeAnswer.Done && request.Body is not null ? json : "");
-            _world.Post(_world.Host, () => answer.TrySetResult(new NodeAnswer(Name, status, JsonNode.Parse(json))));
+            _world.Post(_world.Driver, () => answer.TrySetResult(new NodeAnswer(Name, status, JsonNode.Parse(json))));
         });
         try
         {
@@ -83,7 +83,7 @@ internal sealed class SeededNode
     public JsonNode? Peek(string method, string path, object? body = null)
     {
         var answer = (Status: 0, Json: "");
-        if (!Process.IsDead && Guest.Serve is { } serve)
+        if (!Process.IsDead && Channel.Serve is { } serve)
         {
             _world.As(Process, () => answer = serve(method, path, AgentJson.Write(body)).Result);
         }

@@ -4,7 +4,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>The <see cref="SeededEntry"/> of the agent's copy that is loaded beside a program.</summary>
+/// <summary>The <see cref="SimulationEntry"/> of the agent's copy that is loaded beside a program.</summary>
 internal sealed class SeededProgram
 {
     private static readonly Dictionary<string, SeededProgram> Known = [];
@@ -12,16 +12,16 @@ internal sealed class SeededProgram
     private readonly Type _entry;
 
     private SeededProgram(ProgramContext context) => _entry =
-        context.LoadFromAssemblyName(typeof(SeededEntry).Assembly.GetName()).GetType(typeof(SeededEntry).FullName!, throwOnError: true)!;
+        context.LoadFromAssemblyName(typeof(SimulationEntry).Assembly.GetName()).GetType(typeof(SimulationEntry).FullName!, throwOnError: true)!;
 
     public static SeededProgram Of(Application application, ProgramManifest program) => Known.GetValueOrDefault(program.Path)
         ?? (Known[program.Path] = new(ProgramContext.Of(program.Path, Path.GetDirectoryName(application.Description))));
 
-    public void Reset() => Call(nameof(SeededEntry.Reset));
+    public void Reset() => Call(nameof(SimulationEntry.Reset));
 
-    public void Start(Guest guest) => Call(nameof(SeededEntry.Start), guest);
+    public void Start(AgentChannel channel) => Call(nameof(SimulationEntry.Start), channel);
 
-    public Task Test(Guest guest) => (Task)Call(nameof(SeededEntry.Test), guest)!;
+    public Task Test(AgentChannel channel) => (Task)Call(nameof(SimulationEntry.Test), channel)!;
 
     private object? Call(string method, params object[] arguments) =>
         _entry.GetMethod(method)!.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null);

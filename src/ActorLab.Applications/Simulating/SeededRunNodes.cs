@@ -183,17 +183,17 @@ internal sealed class SeededRunNodes : IRunNodes
     private void Kill(NodeId node)
     {
         _cluster[node].IsOrdered = true;
-        _cluster[node].Process.Exit(SeededProcess.Killed);
+        _cluster[node].Process.Exit(SimulatedProcess.Killed);
     }
 
     private async Task Stop(SeededNode node)
     {
-        if (node is { IsRunning: true, IsOrdered: false, Guest.Terminate: { } terminate })
+        if (node is { IsRunning: true, IsOrdered: false, Channel.Terminate: { } terminate })
         {
             node.IsOrdered = true;
             _world.Post(node.Process, terminate);
             await node.Ended.WaitAsync(Application.StopLimit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            node.Process.Exit(SeededProcess.Killed);
+            node.Process.Exit(SimulatedProcess.Killed);
         }
     }
 

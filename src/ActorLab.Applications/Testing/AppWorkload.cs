@@ -86,7 +86,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
         return
         [
             .. _all.Select(client => Noting(
-                Plain(client, OperationHost.Membership, Whole, null), _ => WasWhole |= Interlocked.Increment(ref whole) == _all.Count)),
+                Plain(client, OperationRunner.Membership, Whole, null), _ => WasWhole |= Interlocked.Increment(ref whole) == _all.Count)),
             .. Reads(isFinal),
             .. from queue in _drawn
                where isFinal && queue.Kind == WorkloadKind.Queue
@@ -174,7 +174,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
     {
         if (_drawn.Count == 0)
         {
-            return Plain(client, OperationHost.Membership, "member", null);
+            return Plain(client, OperationRunner.Membership, "member", null);
         }
 
         var (dice, choice) = (new Random(seed), onlyReads && Readable.Any() ? [.. Readable] : _drawn);

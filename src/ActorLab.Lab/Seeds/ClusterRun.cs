@@ -45,7 +45,7 @@ internal static class ClusterRun
     }
 
     /// <summary>A judge may use threads and limits in real time.</summary>
-    private static JudgeOfRun Outside(JudgeOfRun judge) => (history, stopped) => Hooks.Outside(() => judge(history, stopped));
+    private static JudgeOfRun Outside(JudgeOfRun judge) => (history, stopped) => HookSwitch.Outside(() => judge(history, stopped));
 
     private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, RunRecording recording, long began)
     {

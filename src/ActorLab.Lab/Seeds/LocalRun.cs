@@ -26,13 +26,13 @@ internal static class LocalRun
     public static Task<Exception?> Start(Application application, string test, string scratch, RunRecording recording)
     {
         var (world, program) = (World.Current, SeededProgram.Of(application, application.Nodes[0]));
-        var (process, ended) = (new SeededProcess(world, "test") { Title = Judge }, new TaskCompletionSource<Exception?>());
-        var guest = new Guest(process, new SeededNetwork(world))
+        var (process, ended) = (new SimulatedProcess(world, "test") { Title = Judge }, new TaskCompletionSource<Exception?>());
+        var channel = new AgentChannel(process, new SimulatedTcp(world))
         {
-            Orders = test,
-            Sees = recording.Local,
+            TestName = test,
+            OnLocalMessage = recording.Local,
             Folder = scratch,
-            Hear = Hear,
+            OnEvent = Hear,
         };
         application.Request.Environment.ToList().ForEach(pair => process.Variables[pair.Key] = pair.Value);
         process.Print = line => recording.Print(process, line);
@@ -40,14 +40,14 @@ internal static class LocalRun
         process.Ended += (code, uncaught) =>
             ended.TrySetResult(uncaught ?? (hasReturned ? null : new InvalidOperationException($"It exited with code {code}.")));
         program.Reset();
-        world.Post(process, () => program.Test(guest).ContinueWith(
+        world.Post(process, () => program.Test(channel).ContinueWith(
             done =>
             {
                 hasReturned = true;
                 process.Exit(0, done.Exception?.InnerException ?? (done.IsCanceled ? new TaskCanceledException(done) : null));
             },
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default));
-        world.After(Limit, world.Host, () => ended.TrySetResult(
+        world.After(Limit, world.Driver, () => ended.TrySetResult(
             new TimeoutException("After an hour of virtual time it is still waiting: something that it awaits never comes.")));
         return ended.Task;
 
@@ -59,7 +59,7 @@ internal static class LocalRun
             }
             else if ((AgentEventKind)kind == AgentEventKind.Warning && test.Length == 0)
             {
-                using var outside = new Hooks.Off();
+                using var outside = new HookSwitch.Off();
                 World.Remark?.Invoke(text); // of the warm-up, so it concerns all runs
             }
             else if ((AgentEventKind)kind == AgentEventKind.Override)

@@ -51,7 +51,7 @@ internal static class ReplayApp
         }
 
         ReplayConsent.OfUser.Require(path, file.App, parsed.GetRequiredValue(Yes), io);
-        var (renderer, root, exit) = (Renderers.For(io, json: false), Path.GetFullPath(TestFolder.Usual), JudgeCommand.Undecided);
+        var (renderer, root, exit) = (Renderers.For(io, json: false), Path.GetFullPath(TestFolder.Usual), ExitCode.Undecided);
         var request = new TestRequest("replay", new Dictionary<string, string>(), file.Seed, file.Storm?.Time ?? default)
         {
             App = file.App,
@@ -122,7 +122,7 @@ internal static class ReplayApp
 
         // Processes keep no order of steps, so a run that holds there does not show that the failure is gone.
         return job.Trouble is { } trouble ? throw new CommandFailed(trouble)
-            : job.Exit == ExitCode.Success ? JudgeCommand.Undecided
+            : job.Exit == ExitCode.Success ? ExitCode.Undecided
             : job.Exit;
     }
 }

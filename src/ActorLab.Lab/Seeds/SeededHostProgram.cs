@@ -54,7 +54,7 @@ internal static class SeededHostProgram
         {
             runs?.LeaveLogs();
             output.WriteLine(
-                $"\n{Refusal}{(e is BadInput ? ExitCode.BadInput : JudgeCommand.Undecided)} {e.Message.ReplaceLineEndings(" ")}");
+                $"\n{Refusal}{(e is BadInput ? ExitCode.BadInput : ExitCode.Undecided)} {e.Message.ReplaceLineEndings(" ")}");
             return ExitCode.Failed;
         }
     }

@@ -62,14 +62,14 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
         Basis.Turns,
         verdict.Standing switch
         {
-            Standing.Holds => RunVerdict.Holds,
-            Standing.Broken => RunVerdict.Broken,
-            Standing.NotJudged => RunVerdict.Undecided,
+            RunVerdict.Holds => RunVerdict.Holds,
+            RunVerdict.Broken => RunVerdict.Broken,
+            RunVerdict.Undecided => RunVerdict.Undecided,
             _ => RunVerdict.NotReached,
         },
         verdict.Sentence)
     {
-        At = verdict.Standing == Standing.Broken ? verdict.At : null,
+        At = verdict.Verdict == RunVerdict.Broken ? verdict.At : null,
     };
 
     private async Task<IEnumerable<Link>> Unheard(string node, CancellationToken stopped) =>
