@@ -47,7 +47,7 @@ internal static class ClusterRun
     }
 
     /// <summary>Runs a judge outside the simulation, because it may use threads and real time limits.</summary>
-    private static JudgeOfRun Outside(JudgeOfRun judge) => (history, stopped) => Hooks.Outside(() => judge(history, stopped));
+    private static JudgeOfRun Outside(JudgeOfRun judge) => (history, stopped) => HookSwitch.Outside(() => judge(history, stopped));
 
     private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, RunRecording recording, long began)
     {

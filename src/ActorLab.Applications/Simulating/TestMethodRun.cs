@@ -24,14 +24,14 @@ internal static class TestMethodRun
     {
         var world = World.Current;
         var program = LoadedProgram.Of(application, application.Nodes[0]);
-        var process = new SeededProcess(world, "test") { Title = Judge };
+        var process = new SimulatedProcess(world, "test") { Title = Judge };
         var ended = new TaskCompletionSource<Exception?>();
-        var guest = new Guest(process, new SeededNetwork(world))
+        var channel = new AgentChannel(process, new SimulatedTcp(world))
         {
-            Orders = test,
-            Sees = recording.Local,
+            TestName = test,
+            OnLocalMessage = recording.Local,
             Folder = scratch,
-            Hear = Hear,
+            OnEvent = Hear,
         };
         foreach (var (name, value) in application.Request.Environment)
         {
@@ -43,14 +43,14 @@ internal static class TestMethodRun
         process.Ended += (code, uncaught) =>
             ended.TrySetResult(uncaught ?? (hasReturned ? null : new InvalidOperationException($"It exited with code {code}.")));
         program.Reset();
-        world.Post(process, () => program.Test(guest).ContinueWith(
+        world.Post(process, () => program.Test(channel).ContinueWith(
             done =>
             {
                 hasReturned = true;
                 process.Exit(0, done.Exception?.InnerException ?? (done.IsCanceled ? new TaskCanceledException(done) : null));
             },
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default));
-        world.After(Limit, world.Host, () => ended.TrySetResult(
+        world.After(Limit, world.Driver, () => ended.TrySetResult(
             new TimeoutException("After an hour of virtual time it is still waiting: something that it awaits never comes.")));
         return ended.Task;
 
@@ -62,7 +62,7 @@ internal static class TestMethodRun
             }
             else if ((AgentEventKind)kind == AgentEventKind.Warning && test.Length == 0)
             {
-                using var outside = new Hooks.Off();
+                using var outside = new HookSwitch.Off();
                 World.Remark?.Invoke(text); // of the warm-up, so it concerns all runs
             }
             else if ((AgentEventKind)kind == AgentEventKind.Override)

@@ -56,7 +56,7 @@ internal static class ReplayApp
         ReplayConsent.OfUser.Require(path, file.App, parsed.GetRequiredValue(Yes), io);
         var renderer = Renderers.For(io, json: false);
         var root = Path.GetFullPath(TestFolder.Usual);
-        var exit = JudgeCommand.Undecided;
+        var exit = ExitCode.Undecided;
         var request = new TestRequest("replay", new Dictionary<string, string>(), file.Seed, file.Storm?.Time ?? default)
         {
             UserCode = file.App,
@@ -131,7 +131,7 @@ internal static class ReplayApp
 
         // Processes keep no order of steps, so a run that holds there does not show that the failure is gone.
         return job.Trouble is { } trouble ? throw new CommandFailed(trouble)
-            : job.Exit == ExitCode.Success ? JudgeCommand.Undecided
+            : job.Exit == ExitCode.Success ? ExitCode.Undecided
             : job.Exit;
     }
 }
