@@ -1,5 +1,4 @@
 using System.Text;
-using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 
 namespace ActorLab.Checking;

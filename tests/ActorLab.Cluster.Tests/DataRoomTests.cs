@@ -65,11 +65,11 @@ public sealed class DataRoomTests : IDisposable
     public void The_message_of_a_replicator_is_the_part()
     {
         var all = Enumerable.Range(0, 9).ToImmutableDictionary(i => $"s{i}", _ => Envelope(SetOf(250)));
-        var gossip = GossipMessage.Create(all, sendBack: true, to: 7, from: 8);
+        var gossip = AkkaGossip.Create(all, sendBack: true, to: 7, from: 8);
         var serializer = Assert.IsType<ReplicatorSerializer>(_system.Serialization.FindSerializerFor(gossip));
         var back = serializer.FromBinary(serializer.ToBinary(gossip), serializer.Manifest(gossip));
-        Assert.Equal(4, GossipMessage.Data(back).Count);
-        Assert.Equal((true, (long?)7, (long?)8), (GossipMessage.SendBack(back), GossipMessage.To(back), GossipMessage.From(back)));
+        Assert.Equal(4, AkkaGossip.Data(back).Count);
+        Assert.Equal((true, (long?)7, (long?)8), (AkkaGossip.SendBack(back), AkkaGossip.To(back), AkkaGossip.From(back)));
     }
 
     [Fact]

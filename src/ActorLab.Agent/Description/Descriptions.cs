@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 internal static class Descriptions
 {
     /// <summary>Prints the manifest of a description in this program, or why there is none, and ends the process before its Main.</summary>
-    /// <param name="name">Of the type, with or without its namespace; <c>*</c> for the only one.</param>
+    /// <param name="name">The name of its class, with or without its namespace; <c>*</c> for the only one.</param>
     public static void Print(string name)
     {
         try

@@ -1,4 +1,3 @@
-using System.Text;
 using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 

@@ -22,6 +22,11 @@ internal static class DiskTroubles
     private const int SqliteFull = 13;
     private const int SqliteNotADatabase = 26;
 
+    /// <summary>The advice for a node that has lost its disk and cannot be replaced, with the reasons why it cannot.</summary>
+    public static string StartOver(string node, IEnumerable<string> obstacles) =>
+        "Without a copy, start over with lab up --fresh, which deletes the data of all nodes: "
+        + $"{string.Concat(obstacles.Select(obstacle => $"{obstacle}, and "))}with an empty disk {node} could break what it promised.";
+
     // SQLite cannot enlarge the shared-memory file of its write-ahead log.
     private const int SqliteIoErrorShmSize = 4874;
 

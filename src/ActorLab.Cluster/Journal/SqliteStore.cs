@@ -78,7 +78,7 @@ public static class SqliteStore
     /// <exception cref="NodeRefusal">It is damaged, somebody else's, no SQLite file, cannot be opened, or is missing though the node ran before.</exception>
     public static void Check(string folder, JournalOwner owner, long incarnation = 0, string? advice = null)
     {
-        advice ??= LostDisk.Advice(owner.Node, "");
+        advice ??= DiskTroubles.StartOver(owner.Node, []);
         var path = Path.Combine(folder, FileName);
         if (incarnation > 0 && !SqliteFile.HasData(path))
         {

@@ -19,8 +19,7 @@ internal static class LostDisk
         var obstacles = promising.Select(setup => Obstacle(setup, node)).OfType<string>().ToList();
         if (obstacles.Count > 0 || promising.Count == 0)
         {
-            var why = string.Concat(obstacles.Select(obstacle => $"{obstacle}, and "));
-            return $"Without a copy, start over with lab up --fresh, which deletes the data of all nodes: {why}with an empty disk {node} could break what it promised.";
+            return DiskTroubles.StartOver(node, obstacles);
         }
 
         var commands = promising.Select(setup => setup.Membership!(node)).ToList();

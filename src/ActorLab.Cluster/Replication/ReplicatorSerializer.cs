@@ -29,7 +29,7 @@ internal sealed class ReplicatorSerializer(ExtendedActorSystem system) : Seriali
 
     public override byte[] ToBinary(object obj)
     {
-        var message = GossipMessage.Is(obj) ? Part(obj) : obj;
+        var message = AkkaGossip.Is(obj) ? Part(obj) : obj;
         var bytes = _akka.ToBinary(message);
         if (bytes.Length > _frame)
         {
@@ -45,11 +45,11 @@ internal sealed class ReplicatorSerializer(ExtendedActorSystem system) : Seriali
 
     private static object Part(object gossip)
     {
-        var all = GossipMessage.Data(gossip);
+        var all = AkkaGossip.Data(gossip);
         var part = Part(all);
         return part.Count == all.Count
             ? gossip
-            : GossipMessage.Create(part, GossipMessage.SendBack(gossip), GossipMessage.To(gossip), GossipMessage.From(gossip));
+            : AkkaGossip.Create(part, AkkaGossip.SendBack(gossip), AkkaGossip.To(gossip), AkkaGossip.From(gossip));
     }
 
     /// <summary>
@@ -75,5 +75,6 @@ internal sealed class ReplicatorSerializer(ExtendedActorSystem system) : Seriali
         return part.Count == all.Count ? all : part.ToImmutable();
     }
 
-    private static string NameOf(object message) => GossipMessage.Is(message) ? string.Join(", ", GossipMessage.Data(message).Keys) : message.GetType().Name;
+    private static string NameOf(object message) =>
+        AkkaGossip.Is(message) ? string.Join(", ", AkkaGossip.Data(message).Keys) : message.GetType().Name;
 }

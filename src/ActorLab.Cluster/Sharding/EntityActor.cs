@@ -1,6 +1,5 @@
 using ActorLab.Core.Entities;
 using Akka.Actor;
-using MemoryPack;
 
 namespace ActorLab.Cluster;
 

@@ -1,5 +1,3 @@
-using ActorLab.Core.Entities;
-using Akka.Actor;
 using MemoryPack;
 
 namespace ActorLab.Cluster;

@@ -1,6 +1,3 @@
-using System.Threading.Channels;
-using ActorLab.Core;
-
 namespace ActorLab.Console;
 
 /// <summary>One call of a command, as a client sends it.</summary>

@@ -1,6 +1,3 @@
-using System.Reflection;
-using MemoryPack;
-
 namespace ActorLab.Core;
 
 /// <summary>A message that carries one of the role within, or none.</summary>

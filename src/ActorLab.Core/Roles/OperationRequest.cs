@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ActorLab.Core;
 
 /// <summary>A user's operation that is about to be delivered to a role.</summary>

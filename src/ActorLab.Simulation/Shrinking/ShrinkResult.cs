@@ -1,5 +1,3 @@
-using ActorLab.Core;
-
 namespace ActorLab.Simulation;
 
 /// <summary>Limits of shrinking.</summary>

@@ -13,7 +13,7 @@ internal sealed class GuardedConfig : Config
 
     private readonly Config? _plain;
 
-    /// <summary>Of a section; null for the whole settings.</summary>
+    /// <summary>The path of this section; null for the whole settings.</summary>
     private readonly string? _path;
 
     /// <summary>For a serializer, if a program puts settings into a message. That copy is a plain one.</summary>

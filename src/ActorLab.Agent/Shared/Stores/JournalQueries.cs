@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 /// Answers the query plug-ins of SQL Server and its relatives, MongoDB, Redis and Azure. Each asks its journal with message types of its
 /// own, but they all have the same names and fields. So a request is read by name, and its reply is a type from the same namespace.
 /// </summary>
-/// <param name="events">Of the journal.</param>
+/// <param name="events">The journal's events.</param>
 /// <param name="adapt">Applies its event adapters.</param>
 internal sealed class JournalQueries(EventTable events, Func<IPersistentRepresentation, IEnumerable<IPersistentRepresentation>> adapt)
 {

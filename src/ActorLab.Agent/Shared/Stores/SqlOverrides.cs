@@ -53,7 +53,7 @@ internal sealed class SqlOverrides(LabStores stores, CodedConnections coded)
 
     /// <param name="hocon">Gets the changes.</param>
     /// <param name="prefix">Stands before each key in <paramref name="hocon"/>.</param>
-    /// <param name="path">Of the plug-in.</param>
+    /// <param name="path">The path of the plug-in's section.</param>
     /// <param name="section">Its settings.</param>
     /// <param name="journal">For a query plug-in, the journal that it reads.</param>
     public void Redirect(SettingOverrides hocon, string prefix, string path, Config section, Config? journal = null)

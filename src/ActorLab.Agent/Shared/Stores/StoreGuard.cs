@@ -20,8 +20,8 @@ internal sealed class StoreGuard
     private readonly SqlOverrides _sql;
     private readonly FolderOverrides _folders;
 
-    /// <param name="settings">Of the actor system.</param>
-    /// <param name="stores">Of its process.</param>
+    /// <param name="settings">The actor system's settings.</param>
+    /// <param name="stores">The stores of its process.</param>
     /// <param name="isNode">Whether this is the actor system that the lab knows as the node.</param>
     public StoreGuard(Settings settings, LabStores stores, bool isNode)
     {
@@ -109,9 +109,9 @@ internal sealed class StoreGuard
         return hocon.Result;
     }
 
-    /// <param name="path">Of any section.</param>
+    /// <param name="path">The path of any section.</param>
     /// <param name="section">Its settings.</param>
-    /// <param name="all">Those of the actor system.</param>
+    /// <param name="all">All settings of the actor system.</param>
     /// <returns>The section as it is, unless it is that of a query plug-in with a connection of its own.</returns>
     public Config IfQuery(string path, Config section, Config all)
     {

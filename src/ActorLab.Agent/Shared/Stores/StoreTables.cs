@@ -11,7 +11,7 @@ internal sealed record StoredPayload(int Serializer, string Manifest, byte[] Byt
 
 /// <summary>One replaced store's way to the tables in which the lab keeps events and snapshots.</summary>
 /// <param name="system">Has the serializers.</param>
-/// <param name="section">Of the store.</param>
+/// <param name="section">The store's settings.</param>
 internal sealed class StoreTables(ExtendedActorSystem system, Config section)
 {
     public const string KeySetting = "actorlab-store";

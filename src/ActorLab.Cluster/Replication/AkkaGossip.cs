@@ -6,7 +6,7 @@ using Akka.DistributedData.Internal;
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>The message in which a replicator sends what another one lacks. Its type is internal to Akka.</summary>
-internal static class GossipMessage
+internal static class AkkaGossip
 {
     public static bool Is(object message) => message.GetType() == AkkaInternals.NewGossip.Info.DeclaringType;
 
