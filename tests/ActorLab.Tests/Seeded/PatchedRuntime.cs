@@ -1,0 +1,66 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Text.Json;
+using ActorLab.Seeded;
+
+namespace ActorLab.Tests.Seeded;
+
+/// <summary>
+/// A world needs the patched copy of .NET, so this starts the test assembly on that copy, once for all tests. A test sends it a static
+/// lambda by its metadata token, and the lambda's assertions run there.
+/// </summary>
+public sealed class PatchedRuntime : IDisposable
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+
+    private readonly Process _child = Process.Start(
+        new ProcessStartInfo(PrivateRuntime.Require(RuntimeCache.Usual, _ => { }), [typeof(PatchedRuntime).Assembly.Location])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        })!;
+
+    /// <summary>The child. It ends when its input does, so it cannot outlive the tests.</summary>
+    public static void Main()
+    {
+        Hooks.Install();
+        while (System.Console.ReadLine() is { } line)
+        {
+            var request = JsonSerializer.Deserialize<Request>(line)!;
+            var lambda = (MethodInfo)typeof(PatchedRuntime).Module.ResolveMethod(request.Token)!;
+            var body = lambda.CreateDelegate<Func<World, Task>>(Activator.CreateInstance(lambda.DeclaringType!));
+            var printed = new List<string>();
+            var world = new World(request.Seed) { Driver = { Print = printed.Add } };
+            var trouble = world.Run(() => body(world));
+            System.Console.WriteLine(JsonSerializer.Serialize(new Result(trouble?.ToString(), world.Log.Hash, string.Join(' ', printed))));
+        }
+    }
+
+    public void Dispose()
+    {
+        _child.Kill();
+        _child.Dispose();
+    }
+
+    /// <summary>Runs the lambda in a new world, and fails the test if that run ends with an exception.</summary>
+    internal async Task<Result> Run(Func<World, Task> lambda, long seed = 1)
+    {
+        var result = await Try(lambda, seed);
+        Assert.True(result.Trouble is null, result.Trouble);
+        return result;
+    }
+
+    internal async Task<Result> Try(Func<World, Task> lambda, long seed = 1)
+    {
+        await _child.StandardInput.WriteLineAsync(JsonSerializer.Serialize(new Request(lambda.Method.MetadataToken, seed)));
+        var line = await _child.StandardOutput.ReadLineAsync().WaitAsync(Limit);
+        return JsonSerializer.Deserialize<Result>(line ?? throw new IOException("The process on the patched runtime has ended."))!;
+    }
+
+    internal sealed record Result(string? Trouble, ulong Hash, string Printed);
+
+    private sealed record Request(int Token, long Seed);
+}
+
+[CollectionDefinition(nameof(PatchedRuntime))]
+public sealed class PatchedRuntimeCollection : ICollectionFixture<PatchedRuntime>;

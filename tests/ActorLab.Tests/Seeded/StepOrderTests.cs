@@ -1,0 +1,45 @@
+using ActorLab.Seeded;
+
+namespace ActorLab.Tests.Seeded;
+
+/// <summary>The seed decides the order of steps and every random number, and nothing else does.</summary>
+[Collection(nameof(PatchedRuntime))]
+public sealed class StepOrderTests(PatchedRuntime runtime)
+{
+    [Fact]
+    public async Task The_seed_decides_the_order_of_ready_work()
+    {
+        await DependsOnlyOnSeed(static world =>
+            Task.WhenAll(Enumerable.Range(0, 20).Select(number => Task.Run(() => world.Driver.Print!($"{number}")))));
+    }
+
+    [Fact]
+    public async Task The_seed_decides_random_numbers()
+    {
+        await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!($"{Guid.NewGuid()}")));
+        await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!($"{Random.Shared.NextInt64()}")));
+    }
+
+    [Fact]
+    public async Task The_hash_tells_runs_with_different_steps_apart()
+    {
+        var early = await runtime.Run(static _ => Task.Delay(1));
+        var late = await runtime.Run(static _ => Task.Delay(2));
+        Assert.NotEqual(early.Hash, late.Hash);
+    }
+
+    [Fact]
+    public async Task A_thread_of_the_programs_own_ends_the_run()
+    {
+        var result = await runtime.Try(static _ => Task.Run(() => new Thread(() => { }) { Name = "own" }.Start()));
+        Assert.Contains("starts a thread named \"own\"", result.Trouble, StringComparison.Ordinal);
+    }
+
+    private async Task DependsOnlyOnSeed(Func<World, Task> body)
+    {
+        var first = await runtime.Run(body, seed: 1);
+        var other = await runtime.Run(body, seed: 2);
+        Assert.Equal(first, await runtime.Run(body, seed: 1));
+        Assert.NotEqual(first.Printed, other.Printed);
+    }
+}
