@@ -14,6 +14,9 @@ public sealed class CommandContext(
     Func<CancellationToken, ValueTask>? room = null)
     : OutputWriter(write)
 {
+    /// <summary>A command that judges calls it with the word for <see cref="Output.Exit.Verdict"/>.</summary>
+    internal Action<string> Conclude { get; init; } = _ => { };
+
     public bool Has(string name) => arguments.Has(name);
 
     /// <summary>A text or a choice.</summary>

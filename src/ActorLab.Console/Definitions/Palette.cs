@@ -74,4 +74,5 @@ public static class ExitCode
     public const int Success = 0;
     public const int Failed = 1;
     public const int BadInput = 2;
+    internal const int Undecided = 3;
 }

@@ -112,13 +112,14 @@ public sealed class ConsoleHost(
         CancellationTokenSource stop,
         CancellationToken closing)
     {
-        var (exit, sentence) = await RunHandler(call, new Writer(events), stop, closing).ConfigureAwait(false);
+        var writer = new Writer(events);
+        var (exit, sentence) = await RunHandler(call, writer, stop, closing).ConfigureAwait(false);
         if (sentence is not null)
         {
             events.Writer.TryWrite(new Output.Error(sentence));
         }
 
-        events.Writer.TryWrite(new Output.Exit(exit));
+        events.Writer.TryWrite(new Output.Exit(exit) { Verdict = writer.Verdict });
         events.Writer.Complete();
         return exit;
     }
@@ -138,7 +139,8 @@ public sealed class ConsoleHost(
             var handler = command.Handler ?? throw new InvalidOperationException($"{name} has no handler.");
             limit = command.TimeLimit;
             stop.CancelAfter(limit);
-            handling = handler(new CommandContext(arguments, writer.Write, writer.Room), stop.Token);
+            var context = new CommandContext(arguments, writer.Write, writer.Room) { Conclude = verdict => writer.Verdict = verdict };
+            handling = handler(context, stop.Token);
             await handling.WaitAsync(limit + Grace, CancellationToken.None).ConfigureAwait(false);
             return (ExitCode.Success, null);
         }
@@ -172,6 +174,8 @@ public sealed class ConsoleHost(
     private sealed class Writer(Channel<Output> events)
     {
         private int _written;
+
+        public string? Verdict { get; set; }
 
         public void Write(Output output)
         {

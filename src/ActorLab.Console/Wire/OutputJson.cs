@@ -36,6 +36,7 @@ public static class OutputJson
         Output.Progress progress => new JsonObject { ["progress"] = progress.Text },
         Output.Data data => new JsonObject { ["data"] = data.Json.DeepClone() },
         Output.Error error => new JsonObject { ["error"] = error.Sentence },
+        Output.Exit { Verdict: { } verdict } exit => new JsonObject { ["exit"] = exit.Code, ["verdict"] = verdict },
         Output.Exit exit => new JsonObject { ["exit"] = exit.Code },
         _ => throw new ArgumentException($"There is no wire form for {output.GetType().Name}."),
     };
@@ -86,7 +87,7 @@ public static class OutputJson
 
         if (json["exit"] is { } exit)
         {
-            return new Output.Exit(exit.GetValue<int>());
+            return new Output.Exit(exit.GetValue<int>()) { Verdict = json["verdict"]?.GetValue<string>() };
         }
 
         throw new JsonException("An output event holds one of line, table, progress, data, error and exit.");

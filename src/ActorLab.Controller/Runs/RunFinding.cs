@@ -1,17 +1,6 @@
-using ActorLab.Checking;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
-
-/// <summary>From best to worst.</summary>
-internal enum RunVerdict
-{
-    /// <summary>Of a finding only: nothing that it is about happened, or no finite run can decide it.</summary>
-    NotReached,
-    Holds,
-    Undecided,
-    Broken,
-}
 
 /// <summary>What a finding rests on.</summary>
 internal enum Basis
@@ -48,15 +37,7 @@ internal sealed record RunFinding(string Name, Basis Basis, RunVerdict Verdict, 
     /// <param name="name">For people, such as <c>Linearizability</c>.</param>
     /// <param name="examined">What a judge of the history found.</param>
     public static RunFinding Of(string name, Examined examined) => new(
-        name,
-        Basis.Clients,
-        examined.Verdict.Standing switch
-        {
-            HistoryStanding.Holds => RunVerdict.Holds,
-            HistoryStanding.Broken => RunVerdict.Broken,
-            _ => RunVerdict.Undecided,
-        },
-        examined.Verdict.Sentence)
+        name, Basis.Clients, examined.Verdict.Standing.ToVerdict(), examined.Verdict.Sentence)
     {
         At = examined.Verdict.At,
         Evidence = examined,

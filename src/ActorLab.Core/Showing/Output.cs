@@ -93,5 +93,9 @@ public abstract record Output
     public sealed record Error(string Sentence) : Output;
 
     /// <summary>The last event, with the exit code: 0 for success, 1 for failure, 2 for bad input.</summary>
-    public sealed record Exit(int Code) : Output;
+    public sealed record Exit(int Code) : Output
+    {
+        /// <summary>What a command that judges has concluded: holds, broken or undecided. Null for any other command.</summary>
+        public string? Verdict { get; init; }
+    }
 }

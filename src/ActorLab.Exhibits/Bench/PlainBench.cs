@@ -69,7 +69,7 @@ internal static class PlainBench
             : PlainPage.Of(judge, file, verdict!, path);
         var html = page.ToHtml();
         var drawing = watch.Elapsed - judging;
-        if (page.Banner!.Standing == HistoryStanding.Broken)
+        if (page.Banner!.Verdict == RunVerdict.Broken)
         {
             throw new CommandFailed($"{name}: a correct history was judged broken. {page.Banner.Sentences[0]}");
         }

@@ -74,10 +74,10 @@ public static class LabCommandLine
             var reason = $"Not decided: the memory ran out. This process may use {GC.GetGCMemoryInfo().TotalAvailableMemoryBytes >> 20:N0} MiB; give it more, or less to do.";
             if (arguments.Contains("--json"))
             {
-                System.Console.Out.WriteLine(JsonSerializer.Serialize(new { Verdict = "unknown", Reason = reason, Exit = JudgeCommand.Undecided }, OutputJson.Options));
+                System.Console.Out.WriteLine(JsonSerializer.Serialize(new { Verdict = "unknown", Reason = reason, Exit = ExitCode.Undecided }, OutputJson.Options));
             }
 
-            return Fail(error, reason, JudgeCommand.Undecided);
+            return Fail(error, reason, ExitCode.Undecided);
         }
         catch (Exception e) when (e is BadInput or NoCodecException)
         {
@@ -135,7 +135,7 @@ public static class LabCommandLine
         error.HResult == 32 || error.Message.Contains("Broken pipe", StringComparison.Ordinal);
 
     /// <summary>Builds only the command that was asked for, if there is one: the help texts of others load every algorithm.</summary>
-    private static RootCommand Build(string first, AlgorithmSet known)
+    internal static RootCommand Build(string first, AlgorithmSet known)
     {
         var root = new RootCommand(
             "ActorLab: run classic distributed algorithms on a real cluster of processes on this machine, break them, and see whether their guarantees held.\n\n"

@@ -11,13 +11,12 @@ internal sealed record Grade(string Task, IReadOnlyList<PartGrade> Parts)
 
     public int MaxPoints => Parts.Sum(part => part.MaxPoints);
 
-    public RunVerdict Verdict => Parts.Any(part => part.Verdict == RunVerdict.Broken) ? RunVerdict.Broken
-        : Parts.All(part => part.Verdict == RunVerdict.Holds) ? RunVerdict.Holds
-        : RunVerdict.Undecided;
+    /// <summary>A part that was not run counts as undecided.</summary>
+    public RunVerdict Verdict => Parts.Select(part => part.Verdict == RunVerdict.NotReached ? RunVerdict.Undecided : part.Verdict).Worst();
 
     public double Seconds => Math.Round(Parts.Sum(part => part.Seconds), 3);
 
-    public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
+    public int Exit => Verdict.ToExitCode();
 
     /// <summary>Before any part has run.</summary>
     public static Grade Blank(ExerciseTask task) => new(task.Name, [.. task.Parts.Select(part => new PartGrade(

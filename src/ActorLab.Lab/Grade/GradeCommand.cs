@@ -12,8 +12,6 @@ namespace ActorLab.Lab;
 /// <summary><c>lab grade</c>.</summary>
 internal static class GradeCommand
 {
-    private const int Undecided = 3;
-
     private static readonly Argument<string> Solution = new("path")
     {
         Arity = ArgumentArity.ZeroOrOne,
@@ -76,7 +74,7 @@ internal static class GradeCommand
         catch (OperationCanceledException)
         {
             renderer.Show(new Output.Error(signals.Token.IsCancellationRequested ? "Grading was interrupted." : Grader.OutOfTime));
-            return Undecided;
+            return ExitCode.Undecided;
         }
 
         view.Show(grade);

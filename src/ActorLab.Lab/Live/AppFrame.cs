@@ -19,13 +19,7 @@ internal sealed class AppFrame(LabParts lab, AppNodes app)
     public static LiveVerdict VerdictOf(AgentReports reports, long now)
     {
         var finding = reports.Residences.Judge();
-        var standing = finding.Verdict switch
-        {
-            RunVerdict.Holds => Standing.Holds,
-            RunVerdict.Broken => Standing.Broken,
-            _ => Standing.Idle,
-        };
-        return new LiveVerdict(finding.Name, Residences.Claim, standing, finding.At ?? now, finding.Sentence);
+        return new LiveVerdict(finding.Name, Residences.Claim, finding.Verdict, finding.At ?? now, finding.Sentence);
     }
 
     /// <summary>One question to a node at a time, so a slow one holds up no frame.</summary>

@@ -44,11 +44,11 @@ internal sealed class JudgedLoad(Supervisor supervisor, Func<string, RunClients>
             var finding = judge(_stretch?.Lives == Lives ? history : History.Empty);
             if (finding.Verdict == RunVerdict.Broken)
             {
-                _broken ??= new(finding.Name, claim, Standing.Broken, _stretch!.Clients.Began + (finding.At ?? 0), finding.Sentence);
+                _broken ??= new(finding.Name, claim, RunVerdict.Broken, _stretch!.Clients.Began + (finding.At ?? 0), finding.Sentence);
             }
 
-            return _broken ?? (finding.Verdict == RunVerdict.Holds ? new(finding.Name, claim, Standing.Holds, now, finding.Sentence)
-                : new(finding.Name, claim, Standing.Idle, 0, history.Operations.IsEmpty ? "It is judged while the steady load runs." : finding.Sentence));
+            return _broken ?? (finding.Verdict == RunVerdict.Holds ? new(finding.Name, claim, RunVerdict.Holds, now, finding.Sentence)
+                : new(finding.Name, claim, RunVerdict.NotReached, 0, history.Operations.IsEmpty ? "It is judged while the steady load runs." : finding.Sentence));
         }
     }
 

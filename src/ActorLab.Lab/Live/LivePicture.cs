@@ -54,7 +54,7 @@ internal sealed class LivePicture
     public static async Task<Picture> Of(LabParts lab, LiveJudge judge, ScenarioPlan plan, string? property, CancellationToken stopped, ImpossibleAnswer? answer = null)
     {
         var watch = judge.Find(plan);
-        var broken = watch?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Name == property && verdict.Standing == Standing.Broken);
+        var broken = watch?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Name == property && verdict.Verdict == RunVerdict.Broken);
         var turns = broken is not null ? watch!.SceneOf(broken.Name) : watch is { HasGap: false } ? watch.Recent.All() : null;
         if (broken is not null && answer?.TurnAmong(watch!.Recent.All()) is { } answering)
         {

@@ -1,23 +1,18 @@
 namespace ActorLab.Lab;
 
 /// <summary>What is known of a property on the running cluster.</summary>
-internal enum Standing
-{
-    /// <summary>No finite run can decide it, or there is nothing to judge yet.</summary>
-    Idle,
-    Holds,
-    NotJudged,
-    Broken,
-}
-
 /// <param name="Name">The property's.</param>
 /// <param name="Claim">The property's.</param>
-/// <param name="Standing">What is known.</param>
+/// <param name="Verdict">What is known.</param>
 /// <param name="At">When it broke, or up to when it was judged, in microseconds since the Unix epoch; 0 if it never was.</param>
 /// <param name="Sentence">What was false, why it is not judged, or what it was judged on.</param>
-internal sealed record LiveVerdict(string Name, string Claim, Standing Standing, long At, string Sentence)
+internal sealed record LiveVerdict(string Name, string Claim, RunVerdict Verdict, long At, string Sentence)
 {
     private const long MaxLagMicros = 3_000_000;
+
+    /// <summary>The verdict in the words that the live page's feed was released with.</summary>
+    public string Standing =>
+        Verdict switch { RunVerdict.NotReached => "idle", RunVerdict.Undecided => "notJudged", _ => Verdict.ToWord() };
 
     /// <summary>Whether only a start with empty disks lets it be judged again.</summary>
     public bool NeedsFreshStart { get; init; }
@@ -27,9 +22,9 @@ internal sealed record LiveVerdict(string Name, string Claim, Standing Standing,
     /// <param name="gap">Why a node says that its feed ended; null if none does.</param>
     /// <param name="holdup">What the judge waits for; null if nothing.</param>
     public LiveVerdict AsOf(long now, string? gap, string? holdup = null) =>
-        Standing != Standing.Holds ? this
-        : gap is not null ? this with { Standing = Standing.NotJudged, At = 0, Sentence = gap, NeedsFreshStart = true }
-        : holdup is not null ? this with { Standing = Standing.NotJudged, Sentence = holdup }
-        : now - At > MaxLagMicros ? this with { Standing = Standing.NotJudged, Sentence = "The judge is catching up." }
+        Verdict != RunVerdict.Holds ? this
+        : gap is not null ? this with { Verdict = RunVerdict.Undecided, At = 0, Sentence = gap, NeedsFreshStart = true }
+        : holdup is not null ? this with { Verdict = RunVerdict.Undecided, Sentence = holdup }
+        : now - At > MaxLagMicros ? this with { Verdict = RunVerdict.Undecided, Sentence = "The judge is catching up." }
         : this;
 }

@@ -19,10 +19,10 @@ internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin)
     public static IReadOnlyList<LiveVerdict> VerdictsOf(LivePrograms bin) =>
     [
         .. bin.Diaries.FirstBreach is { } breach
-            ? [new LiveVerdict("Protocol", "Nodes write only well-formed messages.", Standing.Broken, breach.At, Shown(breach.Sentence))]
+            ? [new LiveVerdict("Protocol", "Nodes write only well-formed messages.", RunVerdict.Broken, breach.At, Shown(breach.Sentence))]
             : Array.Empty<LiveVerdict>(),
         .. bin.Load.Findings.Select(finding => new LiveVerdict(
-            finding.Name, bin.Workload.Promise, StandingOf(finding.Verdict), finding.At ?? 0, Shown(finding.Sentence))),
+            finding.Name, bin.Workload.Promise, finding.Verdict, finding.At ?? 0, Shown(finding.Sentence))),
     ];
 
     public ScenarioFrame Next(long now)
@@ -45,14 +45,6 @@ internal sealed class ProgramFrame(LabParts lab, LiveLab live, LivePrograms bin)
     }
 
     private static string Shown(string text) => SafeText.Escape(SafeText.Shorten(text, 1_000));
-
-    private static Standing StandingOf(RunVerdict verdict) => verdict switch
-    {
-        RunVerdict.Holds => Standing.Holds,
-        RunVerdict.Broken => Standing.Broken,
-        RunVerdict.Undecided => Standing.NotJudged,
-        _ => Standing.Idle,
-    };
 
     private PartFrame PartOf(string node, RecentActivity activity)
     {

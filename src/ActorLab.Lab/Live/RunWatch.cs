@@ -75,7 +75,7 @@ internal sealed class RunWatch : IDisposable
             verdicts = Judged();
         }
 
-        foreach (var broken in verdicts.Where(verdict => verdict.Standing == Standing.Broken))
+        foreach (var broken in verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken))
         {
             _scenes.GetOrAdd(broken.Name, _ => Recent.Around(broken.At));
         }
@@ -138,8 +138,8 @@ internal sealed class RunWatch : IDisposable
     ];
 
     private LiveVerdict? Of(Property property, Since? breach, Since? doubt) =>
-        breach is not null ? new(property.Name, property.Claim, Standing.Broken, breach.At, breach.Sentence)
-        : doubt is not null ? new(property.Name, property.Claim, Standing.NotJudged, doubt.At, doubt.Sentence) { NeedsFreshStart = doubt.At > 0 && CanBeJudged }
+        breach is not null ? new(property.Name, property.Claim, RunVerdict.Broken, breach.At, breach.Sentence)
+        : doubt is not null ? new(property.Name, property.Claim, RunVerdict.Undecided, doubt.At, doubt.Sentence) { NeedsFreshStart = doubt.At > 0 && CanBeJudged }
         : null;
 
     private static (long Count, string Sentence) EvidenceOf(HistoryWatch history) => (
@@ -148,7 +148,7 @@ internal sealed class RunWatch : IDisposable
         + (history.LeftOut == 0 ? "" : $" It promises nothing for {Counted.Of(history.LeftOut, "other")}."));
 
     private static LiveVerdict Unbroken(Property property, long through, (long Count, string Sentence) evidence) =>
-        evidence.Count == 0 ? Idle(property, evidence.Sentence) : new(property.Name, property.Claim, Standing.Holds, through, evidence.Sentence);
+        evidence.Count == 0 ? Idle(property, evidence.Sentence) : new(property.Name, property.Claim, RunVerdict.Holds, through, evidence.Sentence);
 
-    private static LiveVerdict Idle(Property property, string sentence) => new(property.Name, property.Claim, Standing.Idle, 0, sentence);
+    private static LiveVerdict Idle(Property property, string sentence) => new(property.Name, property.Claim, RunVerdict.NotReached, 0, sentence);
 }

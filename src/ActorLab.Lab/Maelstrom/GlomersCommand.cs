@@ -8,7 +8,6 @@ namespace ActorLab.Lab;
 /// <summary><c>lab glomers</c>.</summary>
 internal static class GlomersCommand
 {
-    private const int Undecided = 3;
     private const int MaxRemarkLetters = 70;
 
     private static readonly Argument<string> Name = new("challenge")
@@ -66,7 +65,7 @@ internal static class GlomersCommand
         });
         if (verdict == RunVerdict.Undecided)
         {
-            return Undecided;
+            return ExitCode.Undecided;
         }
 
         book.Note(challenge, new Attempt(verdict == RunVerdict.Holds, DateTimeOffset.Now, bin, remark));

@@ -49,7 +49,7 @@ internal static class BreakCommand
             {
                 lab.Board.RequireRunning(plan.Name);
                 await lab.Live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
-                if (lab.Live.Judge.Find(plan)?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Standing == Standing.Broken) is { } broken)
+                if (lab.Live.Judge.Find(plan)?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Verdict == RunVerdict.Broken) is { } broken)
                 {
                     return broken;
                 }

@@ -139,17 +139,18 @@ internal static class LivePalette
     private static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts)
     {
         c.Table(["property", "verdict", "why"], verdicts.Select(verdict => new[] { Cell.Strong(verdict.Name), WordsOf(verdict), verdict.Sentence }));
-        if (verdicts.MaxBy(verdict => verdict.Standing) is { Standing: not Standing.Holds } worst)
+        c.Conclude(verdicts.Select(verdict => verdict.Verdict).Worst().ToWord());
+        if (verdicts.MaxBy(verdict => verdict.Verdict) is { Verdict: not RunVerdict.Holds } worst)
         {
             throw new CommandFailed($"{worst.Name} is {WordsOf(worst).Text}.");
         }
     }
 
-    private static Cell WordsOf(LiveVerdict verdict) => verdict.Standing switch
+    private static Cell WordsOf(LiveVerdict verdict) => verdict.Verdict switch
     {
-        Standing.Holds => Cell.Good("holds"),
-        Standing.Broken => Cell.Bad($"broken since {LivePicture.TimeOf(verdict.At)}"),
-        Standing.NotJudged => Cell.Warn(verdict.At == 0 ? "not judged" : $"not judged since {LivePicture.TimeOf(verdict.At)}"),
+        RunVerdict.Holds => Cell.Good("holds"),
+        RunVerdict.Broken => Cell.Bad($"broken since {LivePicture.TimeOf(verdict.At)}"),
+        RunVerdict.Undecided => Cell.Warn(verdict.At == 0 ? "not judged" : $"not judged since {LivePicture.TimeOf(verdict.At)}"),
         _ => Cell.Dim("not judged"),
     };
 }

@@ -120,7 +120,7 @@ internal static class SimulateApp
         }
 
         reports.Write(records, trouble, io);
-        return records.MaxBy(record => record.Verdict)!.Exit;
+        return records.Select(record => record.Verdict).Worst().ToExitCode();
     }
 
     private static SeedRequest RequestOf(ParseResult parsed, AppRequest app)

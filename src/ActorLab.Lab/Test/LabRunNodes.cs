@@ -60,13 +60,7 @@ internal sealed class LabRunNodes(LabContext lab, ScenarioPlan first) : LabProce
     private static RunFinding FindingOf(LiveVerdict verdict) => new(
         verdict.Name == Recovery.Name ? $"{verdict.Name} (the property)" : verdict.Name,
         Basis.Turns,
-        verdict.Standing switch
-        {
-            RunVerdict.Holds => RunVerdict.Holds,
-            RunVerdict.Broken => RunVerdict.Broken,
-            RunVerdict.Undecided => RunVerdict.Undecided,
-            _ => RunVerdict.NotReached,
-        },
+        verdict.Verdict,
         verdict.Sentence)
     {
         At = verdict.Verdict == RunVerdict.Broken ? verdict.At : null,

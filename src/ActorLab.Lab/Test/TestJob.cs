@@ -5,8 +5,6 @@ namespace ActorLab.Lab;
 /// <summary>One call of <c>lab test</c>: its runs, and the shortening of the first that failed.</summary>
 internal sealed class TestJob(ITestHost host, TestView view, string root, CancellationToken stopped)
 {
-    private const int Undecided = 3;
-
     private (TestRequest Request, string Folder)? _pending;
     private TestRecord? _notMade;
 
@@ -20,9 +18,8 @@ internal sealed class TestJob(ITestHost host, TestView view, string root, Cancel
     /// <summary>Why not all was done, or not all is kept; null if it was.</summary>
     public string? Trouble { get; private set; }
 
-    public int Exit => Records.Any(record => record.Verdict == RunVerdict.Broken) ? ExitCode.Failed
-        : Trouble is not null || Records.Any(record => record.Verdict != RunVerdict.Holds) ? Undecided
-        : ExitCode.Success;
+    public int Exit =>
+        Records.Select(record => record.Verdict).Append(Trouble is null ? RunVerdict.Holds : RunVerdict.Undecided).Worst().ToExitCode();
 
     /// <exception cref="BadInput">The request makes no sense.</exception>
     public async Task Run(TestRequest first, int runs, TimeSpan shrinkTime)

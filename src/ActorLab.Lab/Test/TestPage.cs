@@ -64,7 +64,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         record.LastError is { } error ? Section("The last error that a node logged", Paragraph(Cell.Warn(error))) : Empty;
 
     public static Banner BannerOf(TestRecord record) => new(
-        record.Verdict switch { RunVerdict.Holds => HistoryStanding.Holds, RunVerdict.Broken => HistoryStanding.Broken, _ => HistoryStanding.Undecided },
+        record.Verdict,
         TestView.WordOf(record.Verdict).Text + (record.FailedAtSeconds is { } at ? $" at {at:0.0} s" : ""),
         record.Sentence);
 

@@ -67,7 +67,7 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? LastError { get; init; }
 
-    public int Exit => Verdict switch { RunVerdict.Holds => 0, RunVerdict.Broken => 1, _ => 3 };
+    public int Exit => Verdict.ToExitCode();
 
     /// <summary>For a run that could not be made, so that it is undecided and not simply missing.</summary>
     public static TestRecord NotMade(string name, long seed, string command, string why) =>

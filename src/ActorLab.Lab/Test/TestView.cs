@@ -16,13 +16,8 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal)
     private readonly Stopwatch _since = new();
     private readonly OutputWriter _output = new(renderer.Show);
 
-    public static Cell WordOf(RunVerdict verdict) => verdict switch
-    {
-        RunVerdict.Holds => Cell.Good("holds"),
-        RunVerdict.Broken => Cell.Bad("broken"),
-        RunVerdict.Undecided => Cell.Warn("undecided"),
-        _ => Cell.Dim("not judged"),
-    };
+    public static Cell WordOf(RunVerdict verdict) =>
+        verdict == RunVerdict.NotReached ? Cell.Dim("not judged") : new Cell(verdict.ToWord(), verdict.ToTone());
 
     public static string OperationsOf(TestRecord record) => record.Operations is var figures && figures.Succeeded == 0
         ? $"none succeeded, {figures.Failed:N0} failed, {UnknownOf(figures)}"

@@ -29,7 +29,7 @@ internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) :
 
     public override Claim Claim => new("Isolation", (history, stopped) => _levels
         .Select(level => Examine(level, history, stopped))
-        .MaxBy(one => one.Verdict.Standing switch { HistoryStanding.Broken => 2, HistoryStanding.Undecided => 1, _ => 0 }));
+        .MaxBy(one => one.Verdict.Standing.ToVerdict()));
 
     public override Seq<Claim> Stricter =>
     [

@@ -10,9 +10,6 @@ namespace ActorLab.Lab;
 /// <summary><c>lab check</c>.</summary>
 internal static class CheckCommand
 {
-    /// <summary>The exit code when a bound was hit, or the exploration was interrupted, before anything was found.</summary>
-    public const int Bounded = 3;
-
     /// <summary>An empty table has about that size.</summary>
     private const long LeastMemory = 1 << 20;
 
@@ -113,7 +110,7 @@ internal static class CheckCommand
 
         saved.ForEach(view.Saved);
         view.End(name, result);
-        return trouble is null ? CodeOf(result) : throw trouble;
+        return trouble is null ? VerdictOf(result).ToExitCode() : throw trouble;
     }
 
     /// <summary>Keeps a story for each violation: the first in the file, the others beside it.</summary>
@@ -127,7 +124,7 @@ internal static class CheckCommand
                 .Select(verdict => (verdict.Story!, (string?)verdict.Property.Name)).Concat(result.Failure?.Story is { } failed ? [(failed, null)] : []))
             {
                 var path = files.Count == 0 ? file : Path.ChangeExtension(file, $"{files.Count + 1}{Path.GetExtension(file)}");
-                files.Add(ReplayFile.Save(algorithms, path, request, story, property, CodeOf(result)));
+                files.Add(ReplayFile.Save(algorithms, path, request, story, property, VerdictOf(result).ToExitCode()));
             }
 
             return (files, null);
@@ -166,15 +163,14 @@ internal static class CheckCommand
             ValencyView.End(request.Name, result);
         }
 
-        return ValencyView.CodeOf(result);
+        return ValencyView.VerdictOf(result).ToExitCode();
     }
 
-    /// <summary>What a result means to a script.</summary>
-    public static int CodeOf(CheckResult result) =>
-        result.Passed ? ExitCode.Success
-        : result.Failure is not null || result.Verdicts.Any(verdict => verdict.Kind is VerdictKind.Violated or VerdictKind.NeverReached)
-            ? ExitCode.Failed
-            : Bounded;
+    public static RunVerdict VerdictOf(CheckResult result)
+    {
+        var ofSearch = result.Failure is not null ? RunVerdict.Broken : result.Complete ? RunVerdict.Holds : RunVerdict.Undecided;
+        return result.Verdicts.Select(verdict => verdict.Kind.ToVerdict()).Append(ofSearch).Worst();
+    }
 
     private static T Refused<T>(Func<T> check)
     {

@@ -165,7 +165,8 @@ internal sealed class CheckView(IRenderer renderer, bool json)
                     Steps = verdict.Story?.Steps.Count,
                     verdict.Error,
                 }).ToArray(),
-                Exit = CheckCommand.CodeOf(result),
+                Verdict = CheckCommand.VerdictOf(result),
+                Exit = CheckCommand.VerdictOf(result).ToExitCode(),
             },
             OutputJson.Options));
     }
@@ -212,12 +213,7 @@ internal sealed class CheckView(IRenderer renderer, bool json)
 
     private static string WordOf(Verdict verdict) => WordOf(verdict.Property is Property.OfRuns ? VerdictKind.NotJudged : verdict.Kind);
 
-    private static Cell CellOf(Verdict verdict) => verdict.Kind switch
-    {
-        VerdictKind.Holds or VerdictKind.Reached => Cell.Good(WordOf(verdict)),
-        VerdictKind.Violated or VerdictKind.NeverReached => Cell.Bad(WordOf(verdict)),
-        _ => Cell.Warn(WordOf(verdict)),
-    };
+    private static Cell CellOf(Verdict verdict) => new(WordOf(verdict), verdict.Kind.ToVerdict().ToTone());
 
     private static string Number(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 

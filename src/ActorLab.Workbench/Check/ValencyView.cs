@@ -9,9 +9,9 @@ namespace ActorLab.Lab;
 /// <summary><c>lab check --valency</c>, as people and programs read it.</summary>
 internal sealed class ValencyView(IRenderer renderer)
 {
-    /// <summary>0 when valencies were computed, whatever they are; 1 when a role failed; 3 when a bound was hit.</summary>
-    public static int CodeOf(ValencyResult result) =>
-        result.Complete ? ExitCode.Success : result.HasFailed ? ExitCode.Failed : CheckCommand.Bounded;
+    /// <summary>It holds if the valencies were computed, whatever they are. It is broken if a role failed.</summary>
+    public static RunVerdict VerdictOf(ValencyResult result) =>
+        result.Complete ? RunVerdict.Holds : result.HasFailed ? RunVerdict.Broken : RunVerdict.Undecided;
 
     public void Show(string name, ValencyResult result)
     {
@@ -94,7 +94,8 @@ internal sealed class ValencyView(IRenderer renderer)
                 result.ChoosingOut,
                 result.StoppedBecause,
                 Remarks = result.Remarks.ToArray(),
-                Exit = CodeOf(result),
+                Verdict = VerdictOf(result),
+                Exit = VerdictOf(result).ToExitCode(),
             },
             OutputJson.Options));
     }

@@ -1,4 +1,3 @@
-using ActorLab.Checking;
 using ActorLab.Core;
 using static ActorLab.Lab.ReportPart;
 
@@ -32,7 +31,7 @@ internal static class HistoryPage
         return new ReportPage($"Linearizability: {judged.Model.Name}", Section("", drawn, Lanes(judged, shown), hover))
         {
             Banner = new Banner(
-                judged.Standing, JudgeView.WordOf(judged.Result.Verdict), judged.Sentence,
+                judged.Verdict, JudgeView.WordOf(judged.Result.Verdict), judged.Sentence,
                 string.Join(' ', [$"{judged.Coverage}.", .. judged.Remarks])),
             Command = judged.Command,
         };
@@ -57,7 +56,7 @@ internal static class HistoryPage
         var lanes = LanesDrawing.Of(judged.Operations, bars, culprit?.Broken?.Operation);
         if (culprit?.Broken is not { } broken)
         {
-            var order = judged.Standing == HistoryStanding.Holds
+            var order = judged.Verdict == RunVerdict.Holds
                 ? Paragraph("The numbers give an order, per key, that explains every reply.")
                 : Empty;
             return Join(order, lanes, LanesDrawing.Legend(Place));

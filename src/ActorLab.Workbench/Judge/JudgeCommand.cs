@@ -12,9 +12,6 @@ namespace ActorLab.Lab;
 /// <summary><c>lab judge</c>, and what the commands of its judges share.</summary>
 internal static class JudgeCommand
 {
-    /// <summary>The exit code when there was nothing to judge, or a limit was reached first.</summary>
-    public const int Undecided = 3;
-
     public static readonly Argument<string> Path = new("file") { Description = "A history: what Jepsen writes, EDN, or JSON" };
     public static readonly Option<string> Format = Switches.Choice("--format", "The file's format", "auto", HistoryText.Formats);
     public static readonly Option<string> Keyed = Switches.Choice(
@@ -45,13 +42,6 @@ internal static class JudgeCommand
         command.SetAction(parsed => Pick(command, parsed, parsed.GetValue(words) ?? []));
         return command;
     }
-
-    public static int CodeOf(HistoryStanding standing) => standing switch
-    {
-        HistoryStanding.Holds => ExitCode.Success,
-        HistoryStanding.Broken => ExitCode.Failed,
-        _ => Undecided,
-    };
 
     /// <summary>The file for the page; null if none was asked for.</summary>
     /// <exception cref="BadInput">It cannot be written.</exception>

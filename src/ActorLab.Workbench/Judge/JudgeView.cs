@@ -15,12 +15,7 @@ internal sealed class JudgeView(IRenderer renderer)
     public void Show(Judgement judged)
     {
         var result = judged.Result;
-        Line(result.Verdict switch
-        {
-            LinearizabilityVerdict.Linearizable => Cell.Good("linearizable"),
-            LinearizabilityVerdict.NotLinearizable => Cell.Bad("not linearizable"),
-            _ => Cell.Warn("not decided"),
-        });
+        Line(new Cell(judged.Verdict == RunVerdict.Undecided ? "not decided" : WordOf(result.Verdict), judged.Verdict.ToTone()));
         if (result.Reason is { } reason)
         {
             Line(reason);
@@ -51,7 +46,7 @@ internal sealed class JudgeView(IRenderer renderer)
             {
                 Judge = JudgeChoice.Linearizable,
                 Model = model.Name,
-                Verdict = WordOf(result.Verdict),
+                Verdict = WordOf(result.Verdict), // released with these words, and not the usual three
                 result.Reason,
                 judged.Remarks,
                 Operations = judged.Operations.Count,
@@ -66,7 +61,7 @@ internal sealed class JudgeView(IRenderer renderer)
                 CannotBePlaced = culprit?.Broken is { } broken ? judged.Describe(broken.Operation) : null,
                 Open = culprit?.Broken?.Open.Select(place => judged.Describe(place)).ToArray(),
                 LongestPrefix = culprit?.Broken?.IsLongest,
-                Exit = JudgeCommand.CodeOf(judged.Standing),
+                Exit = judged.Verdict.ToExitCode(),
             },
             OutputJson.Options));
     }

@@ -34,12 +34,7 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
         }
     }
 
-    public HistoryStanding Standing => Result.Verdict switch
-    {
-        LinearizabilityVerdict.Linearizable => HistoryStanding.Holds,
-        LinearizabilityVerdict.NotLinearizable => HistoryStanding.Broken,
-        _ => HistoryStanding.Undecided,
-    };
+    public RunVerdict Verdict => Result.Verdict.ToVerdict();
 
     /// <summary>The impossible answer, or how much was judged, or why nothing was decided.</summary>
     public string Sentence => Result.Culprit?.Broken is { Operation: var place }

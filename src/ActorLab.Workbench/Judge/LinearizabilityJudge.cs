@@ -28,7 +28,8 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
             (history.Operations, new LinearizabilityOptions { TimeLimit = TimePerReport, MemoryBytes = 512 << 20, Cancellation = stopped });
         var places = Enumerable.Range(0, all.Count).Where(i => commands.IsInstanceOfType(all[i].Command)).ToList();
         var judged = JudgementOf(places.Select(i => all[i]), limits);
-        var verdict = new HistoryVerdict(JudgeChoice.Linearizable, judged.Standing, judged.Sentence, judged.Result.Judged)
+        var verdict = new HistoryVerdict(
+            JudgeChoice.Linearizable, judged.Result.Verdict.ToStanding(), judged.Sentence, judged.Result.Judged)
         {
             Figures = new Dictionary<string, double> { ["keys"] = judged.Objects, ["configurations"] = judged.Result.Configurations },
             Remarks = [.. judged.Remarks],

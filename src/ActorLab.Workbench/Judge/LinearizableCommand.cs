@@ -45,7 +45,7 @@ internal static class LinearizableCommand
             JudgeView.End(judged);
         }
 
-        return CodeOf(judged.Standing);
+        return judged.Verdict.ToExitCode();
     }
 
     /// <summary>Tries the value that the stray operation found as the initial one.</summary>

@@ -98,14 +98,12 @@ internal static class PlainCommand
             System.Console.Out.WriteLine(JsonOf(file, verdict, elapsed));
         }
 
-        return JudgeCommand.CodeOf(verdict.Standing);
+        return verdict.Standing.ToVerdict().ToExitCode();
     }
 
     private static IEnumerable<Cell> LinesOf(FileHistory file, HistoryVerdict verdict, TimeSpan elapsed) =>
     [
-        new Cell(
-            $"{verdict.Judge}: {Banner.WordOf(verdict.Standing)}",
-            verdict.Standing switch { HistoryStanding.Holds => Tone.Good, HistoryStanding.Broken => Tone.Bad, _ => Tone.Warn }),
+        new Cell($"{verdict.Judge}: {verdict.Standing.ToVerdict().ToWord()}", verdict.Standing.ToVerdict().ToTone()),
         verdict.Sentence,
         .. verdict.Proof.Select(i => new Cell($"  {PlainPage.Describe(file, i)}", i == verdict.Proof.Last ? Tone.Bad : default)),
         .. verdict.Remarks.Select(remark => Cell.Warn(remark)),
@@ -118,7 +116,7 @@ internal static class PlainCommand
         new
         {
             verdict.Judge,
-            Verdict = Banner.WordOf(verdict.Standing),
+            Verdict = verdict.Standing.ToVerdict(),
             verdict.Sentence,
             Proof = verdict.Proof.Select(i => PlainPage.Describe(file, i)),
             verdict.Figures,
@@ -127,7 +125,7 @@ internal static class PlainCommand
             verdict.Judged,
             Seconds = elapsed.TotalSeconds,
             SecondsOfReading = file.Reading.TotalSeconds,
-            Exit = JudgeCommand.CodeOf(verdict.Standing),
+            Exit = verdict.Standing.ToVerdict().ToExitCode(),
         },
         OutputJson.Options);
 

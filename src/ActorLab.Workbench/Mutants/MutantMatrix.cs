@@ -47,6 +47,9 @@ public sealed record MatrixRow(Mutant Mutant, IReadOnlyDictionary<Instrument, Ca
     /// <summary>It survives, and an instrument did not judge all: it might have caught it.</summary>
     public bool IsUndecided => Survives && Catches.Values.Any(one => one.Doubt is not null);
 
+    /// <summary>The verdict on the claim that the mutant is caught.</summary>
+    internal RunVerdict Verdict => IsUndecided ? RunVerdict.Undecided : Survives ? RunVerdict.Broken : RunVerdict.Holds;
+
     /// <summary>Whether a property should catch it: one of its own, or that of the clients' histories.</summary>
     public bool IsAsExpected(string? property) =>
         property is not null && (property is Mutant.Linearizability or Mutant.Isolation || Mutant.Breaks.Contains(property));

@@ -43,7 +43,7 @@ internal static class MutantsCommand
             ? TrySpread(mutants, trials, view, share, signals.Token)
             : TryHere(algorithms, mutants, trials, view, signals.Token);
         view.Show(rows, instruments);
-        return rows.Count < mutants.Count ? CheckCommand.Bounded : ExitOf(rows);
+        return rows.Count < mutants.Count ? ExitCode.Undecided : ExitOf(rows);
     }
 
     /// <summary>A machine takes a whole mutant: which seeds are tried depends on what the earlier ones found.</summary>
@@ -81,11 +81,8 @@ internal static class MutantsCommand
         return rows;
     }
 
-    /// <summary>A survivor counts before one that might have been caught.</summary>
-    public static int ExitOf(IReadOnlyCollection<MatrixRow> rows) =>
-        rows.Any(row => row.Survives && !row.IsUndecided) ? ExitCode.Failed
-        : rows.Any(row => row.IsUndecided) ? Undecided.Exit
-        : ExitCode.Success;
+    /// <summary>A program without mutants has no survivor, so it passes.</summary>
+    public static int ExitOf(IEnumerable<MatrixRow> rows) => rows.Select(row => row.Verdict).Append(RunVerdict.Holds).Worst().ToExitCode();
 
     private static IReadOnlyList<Mutant> Asked(AlgorithmSet algorithms, string? name)
     {
@@ -181,6 +178,7 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
             row.Mutant.Where,
             Role = row.Mutant.Role?.FullName,
             Breaks = row.Mutant.Breaks.ToArray(),
+            row.Verdict,
             row.Survives,
             row.IsUndecided,
             Catches = row.Catches.ToDictionary(

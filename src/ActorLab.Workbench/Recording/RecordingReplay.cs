@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 internal sealed class RecordingReplay(IRecordedScenarios scenarios)
 {
     /// <summary>The exit code where a replay neither shows what its file says nor the opposite.</summary>
-    public const int NotShown = 3;
+    public const int NotShown = ExitCode.Undecided;
 
     /// <exception cref="BadInput">There is no recording, or one cannot be used.</exception>
     public int Run(IReadOnlyList<string> paths, ParseResult parsed, IRenderer renderer)

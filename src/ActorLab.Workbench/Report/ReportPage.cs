@@ -7,14 +7,13 @@ using static ActorLab.Lab.ReportPart;
 namespace ActorLab.Lab;
 
 /// <summary>The verdict at the top of a page.</summary>
-/// <param name="Standing">Its colour.</param>
+/// <param name="Verdict">Its colour.</param>
 /// <param name="Headline">A word or a few.</param>
 /// <param name="Sentences">A paragraph each.</param>
-internal sealed record Banner(HistoryStanding Standing, string Headline, params IReadOnlyList<string> Sentences)
+internal sealed record Banner(RunVerdict Verdict, string Headline, params IReadOnlyList<string> Sentences)
 {
-    public static Banner Of(HistoryVerdict verdict) => new(verdict.Standing, WordOf(verdict.Standing), verdict.Sentence);
-
-    public static string WordOf(HistoryStanding standing) => standing.ToString().ToLowerInvariant();
+    public static Banner Of(HistoryVerdict verdict) =>
+        new(verdict.Standing.ToVerdict(), verdict.Standing.ToVerdict().ToWord(), verdict.Sentence);
 }
 
 /// <summary>
@@ -60,7 +59,7 @@ internal sealed record ReportPage(string Title, params IReadOnlyList<ReportPart>
     public string ToHtml()
     {
         var body = Join(Parts);
-        var banner = Banner is null ? "" : $"<div class=\"verdict {Banner.Standing}\"><b>{Escape(Banner.Headline)}</b>"
+        var banner = Banner is null ? "" : $"<div class=\"verdict {Banner.Verdict}\"><b>{Escape(Banner.Headline)}</b>"
             + $"{string.Concat(Banner.Sentences.Select(sentence => Paragraph(sentence).Html))}</div>\n";
         var again = string.IsNullOrEmpty(Command) ? "" : $"<p class=\"again\">To repeat: <code>{Escape(Command)}</code></p>\n";
         return $"{Head(Title, Colours + Resource("report/report.css"), body)}<h1>{Escape(Title)}</h1>\n{banner}{again}{body.Html}\n</html>\n";

@@ -72,7 +72,7 @@ internal static class RunReplay
             renderer.Show(new Output.Line([Cell.Warn(sentence)]));
         }
 
-        return undecided.IsEmpty ? file.Exit : Undecided.Exit;
+        return undecided.IsEmpty ? file.Exit : ExitCode.Undecided;
 
         void Progress(TimeSpan now) => view.Progress(now, file.Time, watch.Elapsed);
     }

@@ -142,15 +142,15 @@ internal sealed class SimulateJob(
         {
             var kept = result.Violation.Property == SimulationRun.Determinism ? null // it would take other steps
                 : Keep(Shrunk(request.Seed) ?? (SimulationFile.Of(algorithms, request, result), "The run"));
-            view.End(request, scenario, result, kept, ExitCode.Failed);
-            return ExitCode.Failed;
+            view.End(request, scenario, result, kept, RunVerdict.Broken);
+            return RunVerdict.Broken.ToExitCode();
         }
 
         var isWhole = !stopped.IsCancellationRequested;
-        var code = isWhole && Undecided.Of(scenario, result).IsEmpty ? ExitCode.Success : Undecided.Exit;
+        var verdict = isWhole && Undecided.Of(scenario, result).IsEmpty ? RunVerdict.Holds : RunVerdict.Undecided;
         var saved = file is not null && isWhole ? Keep((SimulationFile.Of(algorithms, request, result), "The run")) : null;
-        view.End(request, scenario, result, saved, code);
-        return code;
+        view.End(request, scenario, result, saved, verdict);
+        return verdict.ToExitCode();
     }
 
     public int RunMany(int runs, ShareWork<SeedRange, SummaryPart>? share = null)
@@ -164,11 +164,11 @@ internal sealed class SimulateJob(
             kept = Shrunk(Earliest(summary.Failures)) is { } shrunk ? Keep(shrunk) : null;
         }
 
-        var code = !summary.Failures.IsEmpty || summary.Estimates.Any(estimate => estimate.Holds == false) ? ExitCode.Failed
-            : summary.Runs < runs || !Undecided.Of(scenario, summary).IsEmpty ? Undecided.Exit
-            : ExitCode.Success;
-        view.End(request, scenario, options, summary, kept, code);
-        return code;
+        var verdict = !summary.Failures.IsEmpty || summary.Estimates.Any(estimate => estimate.Holds == false) ? RunVerdict.Broken
+            : summary.Runs < runs || !Undecided.Of(scenario, summary).IsEmpty ? RunVerdict.Undecided
+            : RunVerdict.Holds;
+        view.End(request, scenario, options, summary, kept, verdict);
+        return verdict.ToExitCode();
     }
 
     private SimulationSummary RunHere(int runs, Stopwatch watch) =>

@@ -187,7 +187,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         renderer.Show(new Output.Error(sentence));
     }
 
-    public void End(SimulationRequest request, Scenario scenario, SimulationResult result, string? file, int code) => Write(new
+    public void End(SimulationRequest request, Scenario scenario, SimulationResult result, string? file, RunVerdict verdict) => Write(new
     {
         request.Name,
         request.Seed,
@@ -195,36 +195,40 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         result.Turns,
         TraceHash = result.TraceHash.ToString("x32", CultureInfo.InvariantCulture),
         Counts = result.Counts,
-        Properties = result.Verdicts.Select(verdict => new { Name = verdict.Property, Verdict = WordOf(verdict.Finding) }).ToArray(),
+        Properties = result.Verdicts.Select(one => new { Name = one.Property, Verdict = WordOf(one.Finding) }).ToArray(),
         Violation = result.Violation?.ToString(),
         Undecided = Undecided.Of(scenario, result).ToArray(),
         File = file,
-        Exit = code,
+        Verdict = verdict,
+        Exit = verdict.ToExitCode(),
     });
 
-    public void End(SimulationRequest request, Scenario scenario, SimulationOptions options, SimulationSummary summary, string? file, int code) => Write(new
-    {
-        request.Name,
-        request.Seed,
-        summary.Runs,
-        VirtualHours = summary.VirtualTime.TotalHours,
-        summary.Turns,
-        summary.Operations,
-        summary.Completed,
-        summary.Crashes,
-        summary.Partitions,
-        Violations = summary.Failures.Select(failure => new { failure.Seed, failure.Property, failure.Reason }).ToArray(),
-        Violated = PropertiesOf(scenario, options).Where(property => property is not (Property.Sometimes or Property.OfRuns))
-            .Select(property => new { property.Name, Runs = summary.RunsThatViolated(property.Name) }).ToArray(),
-        Held = PropertiesOf(scenario, options).Where(property => property is not (Property.Sometimes or Property.OfRuns))
-            .Select(property => new { property.Name, Runs = summary.RunsThatHeld(property.Name) }).ToArray(),
-        Reached = PropertiesOf(scenario, options).OfType<Property.Sometimes>()
-            .Select(property => new { property.Name, Runs = summary.RunsThatReached(property.Name) }).ToArray(),
-        Estimates = EstimateText.Json(summary),
-        Undecided = Undecided.Of(scenario, summary).ToArray(),
-        File = file,
-        Exit = code,
-    });
+    public void End(
+        SimulationRequest request, Scenario scenario, SimulationOptions options, SimulationSummary summary, string? file,
+        RunVerdict verdict) => Write(new
+        {
+            request.Name,
+            request.Seed,
+            summary.Runs,
+            VirtualHours = summary.VirtualTime.TotalHours,
+            summary.Turns,
+            summary.Operations,
+            summary.Completed,
+            summary.Crashes,
+            summary.Partitions,
+            Violations = summary.Failures.Select(failure => new { failure.Seed, failure.Property, failure.Reason }).ToArray(),
+            Violated = PropertiesOf(scenario, options).Where(property => property is not (Property.Sometimes or Property.OfRuns))
+                .Select(property => new { property.Name, Runs = summary.RunsThatViolated(property.Name) }).ToArray(),
+            Held = PropertiesOf(scenario, options).Where(property => property is not (Property.Sometimes or Property.OfRuns))
+                .Select(property => new { property.Name, Runs = summary.RunsThatHeld(property.Name) }).ToArray(),
+            Reached = PropertiesOf(scenario, options).OfType<Property.Sometimes>()
+                .Select(property => new { property.Name, Runs = summary.RunsThatReached(property.Name) }).ToArray(),
+            Estimates = EstimateText.Json(summary),
+            Undecided = Undecided.Of(scenario, summary).ToArray(),
+            File = file,
+            Verdict = verdict,
+            Exit = verdict.ToExitCode(),
+        });
 
     public static Seq<Property> PropertiesOf(Scenario scenario, SimulationOptions options) => options.Properties ?? scenario.Properties;
 
@@ -259,12 +263,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         _ => $"an exception in a role ({violated})",
     };
 
-    public static Cell CellOf(Finding finding) => finding switch
-    {
-        Finding.Held or Finding.Reached => Cell.Good(WordOf(finding)),
-        Finding.Violated => Cell.Bad(WordOf(finding)),
-        _ => Cell.Warn(WordOf(finding)),
-    };
+    public static Cell CellOf(Finding finding) => new(WordOf(finding), finding.ToVerdict().ToTone());
 
     public static string WordOf(Finding finding) => finding switch
     {

@@ -7,9 +7,6 @@ namespace ActorLab.Lab;
 /// <summary>What was to be judged and could not: a sentence for each, with what to do about it. None where all was judged.</summary>
 internal static class Undecided
 {
-    /// <summary>The exit code then, where nothing is violated.</summary>
-    public const int Exit = JudgeCommand.Undecided;
-
     /// <summary>Of one run.</summary>
     public static Seq<string> Of(Scenario scenario, SimulationResult result) =>
         result.Violation is not null ? []

@@ -37,6 +37,7 @@ public sealed class AppUpSpecs
         Assert.Contains("7", await http.GetStringAsync(Url(3, "ann")), StringComparison.Ordinal);
         Assert.Contains("SBR took decision", await lab.Succeeds("log peek --lines 200"), StringComparison.Ordinal);
         Assert.Matches("One Instance +holds", await lab.Succeeds("live verdict"));
+        Assert.Contains("""{"exit":0,"verdict":"holds"}""", await lab.Succeeds("live verdict --json"), StringComparison.Ordinal);
 
         await lab.Succeeds("journal kill n2,n3");
         _ = http.PostAsync(Url(2, "ann/8"), null);

@@ -20,6 +20,9 @@ internal sealed record LockRow(
         && Result[DijkstraConditions.SomebodyInside].Kind == VerdictKind.Reached
         && Conditions.All(IsClaimed);
 
+    /// <summary>It holds if the lock is as claimed, also if the claim is that it breaks a condition.</summary>
+    public RunVerdict Verdict => IsAsClaimed ? RunVerdict.Holds : Result.Complete ? RunVerdict.Broken : RunVerdict.Undecided;
+
     /// <summary>Whether the verdict is the one to expect.</summary>
     public bool IsClaimed(Verdict verdict) =>
         verdict.Kind == (Breaks.Contains(verdict.Property.Name) ? VerdictKind.Violated : VerdictKind.Holds);

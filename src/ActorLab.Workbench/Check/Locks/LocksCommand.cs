@@ -34,11 +34,7 @@ internal static class LocksCommand
         return command;
     }
 
-    /// <summary>What a table means to a script.</summary>
-    public static int CodeOf(IReadOnlyCollection<LockRow> rows) =>
-        rows.All(row => row.IsAsClaimed) ? ExitCode.Success
-        : rows.Any(row => row.Result.Complete && !row.IsAsClaimed) ? ExitCode.Failed
-        : CheckCommand.Bounded;
+    public static RunVerdict VerdictOf(IEnumerable<LockRow> rows) => rows.Select(row => row.Verdict).Worst();
 
     private static int Run(AlgorithmSet algorithms, ParseResult parsed)
     {
@@ -62,7 +58,7 @@ internal static class LocksCommand
             LocksView.ShowJson(processes, rows);
         }
 
-        return CodeOf(rows);
+        return VerdictOf(rows).ToExitCode();
     }
 
     /// <summary>Switches of <c>lab check</c> before the name would be passed over in silence.</summary>

@@ -58,7 +58,8 @@ internal sealed class LocksView(IRenderer renderer)
                     verdict.Story?.LoopsTo,
                 }).ToArray(),
             }).ToArray(),
-            Exit = LocksCommand.CodeOf(rows.ToList()),
+            Verdict = LocksCommand.VerdictOf(rows),
+            Exit = LocksCommand.VerdictOf(rows).ToExitCode(),
         },
         OutputJson.Options));
 
@@ -67,13 +68,9 @@ internal sealed class LocksView(IRenderer renderer)
     private static Cell CellOf(LockRow row, Verdict verdict)
     {
         var word = CheckView.WordOf(verdict.Kind);
-        return verdict.Kind switch
-        {
-            _ when verdict.Kind is not VerdictKind.Undecided && !row.IsClaimed(verdict) => Cell.Bad($"{word}, unexpected"),
-            VerdictKind.Holds => Cell.Good(word),
-            VerdictKind.Violated => Cell.Bad(word),
-            _ => Cell.Warn(word),
-        };
+        return verdict.Kind is VerdictKind.Undecided || row.IsClaimed(verdict)
+            ? new Cell(word, verdict.Kind.ToVerdict().ToTone())
+            : Cell.Bad($"{word}, unexpected");
     }
 
     private void ShowStory(LockRow row, Verdict verdict, bool details)

@@ -19,7 +19,7 @@ internal static class IsolationPage
             .. report.Relevant.Select(anomaly => Section(IsolationReport.TitleOf(anomaly), Cycles(report, anomaly))),
         ])
     {
-        Banner = new Banner(report.Standing, report.Headline, [$"{report.Totals}.", .. report.Remarks]),
+        Banner = new Banner(report.Verdict, report.Headline, [$"{report.Totals}.", .. report.Remarks]),
     };
 
     /// <summary>What happened, each cycle as a picture and in words, and the transactions.</summary>

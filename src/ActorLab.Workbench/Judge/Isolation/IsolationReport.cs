@@ -17,10 +17,9 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
         : Result.Strongest is null ? null
         : Result.Holds[IsolationLevel.StrictSerializable] != false;
 
-    public HistoryStanding Standing =>
-        Passes switch { true => HistoryStanding.Holds, false => HistoryStanding.Broken, null => HistoryStanding.Undecided };
+    public RunVerdict Verdict => Passes switch { true => RunVerdict.Holds, false => RunVerdict.Broken, null => RunVerdict.Undecided };
 
-    public int Exit => JudgeCommand.CodeOf(Standing);
+    public int Exit => Verdict.ToExitCode();
 
     public string Headline => Level is null ? $"strongest level: {Result.Strongest ?? WordOf(null)}" : $"{Level}: {WordOf(Passes)}";
 

@@ -76,6 +76,7 @@ internal static class IsolationView
             report.Result.LeftOut,
             Seconds = report.Result.Elapsed.TotalSeconds,
             SecondsOfReading = report.File.Reading.TotalSeconds,
+            report.Verdict,
             report.Exit,
         },
         OutputJson.Options);

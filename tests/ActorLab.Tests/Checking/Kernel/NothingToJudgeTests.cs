@@ -11,7 +11,8 @@ public sealed class NothingToJudgeTests
     public void A_constraint_that_every_fair_behaviour_leaves_leaves_nothing_to_judge()
     {
         var result = ModelChecker.Check(Counter(limit: null));
-        Assert.Equal((VerdictKind.NotJudged, false, 3), (result["reaches -1"].Kind, result.Passed, CheckCommand.CodeOf(result)));
+        Assert.Equal(
+            (VerdictKind.NotJudged, false, 3), (result["reaches -1"].Kind, result.Passed, CheckCommand.VerdictOf(result).ToExitCode()));
         Assert.Equal(VerdictKind.Holds, result["is positive"].Kind); // of the worlds within
         Assert.Contains(result.Remarks, remark => remark.Contains("Every fair behaviour leaves the constraint", StringComparison.Ordinal));
     }

@@ -39,11 +39,11 @@ public sealed class LiveVerdictTests
     [Fact]
     public void Holds_expires_and_broken_does_not()
     {
-        var holds = new LiveVerdict("P", "", Standing.Holds, 1_000_000, "");
-        Assert.Equal(Standing.Holds, holds.AsOf(2_000_000, null).Standing);
-        Assert.Equal(Standing.NotJudged, holds.AsOf(9_000_000, null).Standing);
-        Assert.Equal(Standing.NotJudged, holds.AsOf(2_000_000, "A gap.").Standing);
-        Assert.Equal(Standing.Broken, (holds with { Standing = Standing.Broken }).AsOf(9_000_000, "A gap.").Standing);
+        var holds = new LiveVerdict("P", "", RunVerdict.Holds, 1_000_000, "");
+        Assert.Equal(RunVerdict.Holds, holds.AsOf(2_000_000, null).Verdict);
+        Assert.Equal(RunVerdict.Undecided, holds.AsOf(9_000_000, null).Verdict);
+        Assert.Equal(RunVerdict.Undecided, holds.AsOf(2_000_000, "A gap.").Verdict);
+        Assert.Equal(RunVerdict.Broken, (holds with { Verdict = RunVerdict.Broken }).AsOf(9_000_000, "A gap.").Verdict);
     }
 
     private static void Operate(HistoryWatch watch, int number, object command, object reply)

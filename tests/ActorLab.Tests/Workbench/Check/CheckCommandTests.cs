@@ -82,12 +82,13 @@ public sealed class CheckCommandTests
     public void A_lock_that_breaks_another_condition_than_is_known_of_it_is_1()
     {
         var rows = LockTable.Rows(ActorLab.Models.LockModel.All, 2, CheckOptions.Default, _ => { }).ToList();
-        Assert.Equal(0, LocksCommand.CodeOf(rows));
+        Assert.Equal(RunVerdict.Holds, LocksCommand.VerdictOf(rows));
         Assert.All(rows, row => Assert.Equal(
-            1, LocksCommand.CodeOf([row with { Breaks = DijkstraConditions.All.ToSet().Except(row.Breaks) }])));
+            RunVerdict.Broken, LocksCommand.VerdictOf([row with { Breaks = DijkstraConditions.All.ToSet().Except(row.Breaks) }])));
         using var stop = new CancellationTokenSource();
         stop.Cancel();
-        Assert.Equal(3, LocksCommand.CodeOf([.. LockTable.Rows(ActorLab.Models.LockModel.All, 2, new CheckOptions { Cancellation = stop.Token }, _ => { })]));
+        Assert.Equal(RunVerdict.Undecided, LocksCommand.VerdictOf(
+            [.. LockTable.Rows(ActorLab.Models.LockModel.All, 2, new CheckOptions { Cancellation = stop.Token }, _ => { })]));
     }
 
     [Fact]
