@@ -66,7 +66,8 @@ internal sealed class GateApi(LabNode node)
                     here => here.Scenario.Name == its && here.Placement.Address.ToString() == name);
                 return placement is null
                     ? ControlApi.Refusal(StatusCodes.Status404NotFound, $"{node.Node} hosts no role {name} of {its}.")
-                    : await RoleGate.Tell(node.System, scenario.Plan, placement.Address, command(placement.Role)).ConfigureAwait(false) is { } whyNot
+                    : await RoleGate.Tell(node.System, scenario.Plan, placement.Address, command(placement.Role))
+                        .ConfigureAwait(false) is { } whyNot
                         ? ControlApi.Refusal(StatusCodes.Status409Conflict, whyNot)
                         : ControlApi.Json(new { done = verb });
             }

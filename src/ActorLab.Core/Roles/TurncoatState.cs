@@ -4,7 +4,8 @@ namespace ActorLab.Core;
 /// <param name="Mask">The state that a loyal role would have in its place.</param>
 /// <param name="Strategy">The strategy's name.</param>
 /// <param name="Victims">
-/// How often it deceived each role, and the last lie. Null for a traitor from the start, because counting would multiply the checker's worlds.
+/// How often it deceived each role, and the last lie. Null for a traitor from the start, because counting would multiply the
+/// checker's worlds.
 /// </param>
 public sealed record TurncoatState(object Mask, string Strategy, Map<Address, (long Count, string Last)>? Victims)
 {

@@ -74,7 +74,8 @@ public static class LabCommandLine
             var reason = $"Not decided: the memory ran out. This process may use {GC.GetGCMemoryInfo().TotalAvailableMemoryBytes >> 20:N0} MiB; give it more, or less to do.";
             if (arguments.Contains("--json"))
             {
-                System.Console.Out.WriteLine(JsonSerializer.Serialize(new { Verdict = "unknown", Reason = reason, Exit = ExitCode.Undecided }, OutputJson.Options));
+                System.Console.Out.WriteLine(JsonSerializer.Serialize(
+                    new { Verdict = "unknown", Reason = reason, Exit = ExitCode.Undecided }, OutputJson.Options));
             }
 
             return Fail(error, reason, ExitCode.Undecided);

@@ -150,5 +150,6 @@ internal sealed class RunWatch : IDisposable
     private static LiveVerdict Unbroken(Property property, long through, (long Count, string Sentence) evidence) =>
         evidence.Count == 0 ? Idle(property, evidence.Sentence) : new(property.Name, property.Claim, RunVerdict.Holds, through, evidence.Sentence);
 
-    private static LiveVerdict Idle(Property property, string sentence) => new(property.Name, property.Claim, RunVerdict.NotReached, 0, sentence);
+    private static LiveVerdict Idle(Property property, string sentence) =>
+        new(property.Name, property.Claim, RunVerdict.NotReached, 0, sentence);
 }
