@@ -9,7 +9,6 @@ namespace ActorLab.Lab;
 /// <summary><c>lab glomers</c>.</summary>
 internal static class GlomersCommand
 {
-    private const int Undecided = 3;
     private const int MaxRemarkLetters = 70;
 
     private static readonly Argument<string> Name = new("challenge")
@@ -69,7 +68,7 @@ internal static class GlomersCommand
         });
         if (verdict == RunVerdict.Undecided)
         {
-            return Undecided;
+            return ExitCode.Undecided;
         }
 
         store.Save(challenge, new ChallengeAttempt(verdict == RunVerdict.Holds, DateTimeOffset.Now, bin, remark));

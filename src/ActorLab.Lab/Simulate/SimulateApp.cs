@@ -104,7 +104,7 @@ internal static class SimulateApp
         }
 
         reports.Write(records, trouble, io);
-        return records.MaxBy(record => record.Verdict)!.Exit;
+        return records.Select(record => record.Verdict).Worst().ToExitCode();
     }
 
     private static SearchRequest RequestOf(ParseResult parsed, AppRequest app)

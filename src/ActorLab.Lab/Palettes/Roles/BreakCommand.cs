@@ -51,7 +51,7 @@ internal sealed class BreakCommand(
             {
                 board.RequireRunning(plan.Name);
                 await live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
-                if (live.Judge.Find(plan)?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Standing == Standing.Broken) is { } broken)
+                if (live.Judge.Find(plan)?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Verdict == RunVerdict.Broken) is { } broken)
                 {
                     return broken;
                 }
