@@ -30,7 +30,8 @@ internal sealed record SearchRequest(AppRequest App, StormOptions StormOptions, 
         (string Name, object? Value)[] switches =
         [
             ("--nodes", Nodes), ("--faults", App.Test is null ? StormOptions.Faults : null), ("--plan", PlanFile),
-            ("--time", Text(StormOptions.Time)), ("--rate", StormOptions.Rate), ("--recovery", Text(StormOptions.Recovery)), ("--seed", seed),
+            ("--time", Text(StormOptions.Time)), ("--rate", StormOptions.Rate), ("--recovery", Text(StormOptions.Recovery)),
+            ("--seed", seed),
         ];
         var words = switches.Where(one => one.Value is not null)
             .SelectMany(one => new[] { one.Name, Convert.ToString(one.Value, CultureInfo.InvariantCulture)! });

@@ -46,7 +46,8 @@ internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request,
         var stormOptions = AgentJson.Write(request.StormOptions);
         var build = spread is null ? "" : pool.Build;
         var work = new SpreadWork(
-            request.Runs, WorkerPool.MaxSeedsPerJob, (first, count) => new SpreadJob(App: new(build, stormOptions, request.Seed + first, count)),
+            request.Runs, WorkerPool.MaxSeedsPerJob,
+            (first, count) => new SpreadJob(App: new(build, stormOptions, request.Seed + first, count)),
             (_, result) =>
             {
                 var records = result.AppRuns!.Select(SimulationOutcome.RecordIn).ToList();

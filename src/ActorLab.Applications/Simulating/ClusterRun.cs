@@ -27,7 +27,8 @@ internal static class ClusterRun
                 run.SetBreakpoint(cluster.Describe);
             };
             await cluster.Start().ConfigureAwait(false);
-            var plan = AppRuns.Of(nodes, run.Application, cluster.Reports, storm, run.Job.StormOptions.Recovery, patience, run.Recording.Aims);
+            var plan = AppRuns.Of(
+                nodes, run.Application, cluster.Reports, storm, run.Job.StormOptions.Recovery, patience, run.Recording.Aims);
             Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
             result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
             run.World.Log.Mix(result.Sentence);

@@ -12,7 +12,8 @@ internal sealed class LoadedProgram
     private readonly Type _entry;
 
     private LoadedProgram(ProgramContext context) => _entry =
-        context.LoadFromAssemblyName(typeof(SimulationEntry).Assembly.GetName()).GetType(typeof(SimulationEntry).FullName!, throwOnError: true)!;
+        context.LoadFromAssemblyName(typeof(SimulationEntry).Assembly.GetName())
+            .GetType(typeof(SimulationEntry).FullName!, throwOnError: true)!;
 
     public static LoadedProgram Of(Application application, ProgramManifest program) => Known.GetValueOrDefault(program.Path)
         ?? (Known[program.Path] = new(ProgramContext.Of(program.Path, Path.GetDirectoryName(application.Description))));

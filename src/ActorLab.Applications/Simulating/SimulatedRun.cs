@@ -4,7 +4,9 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>One job in a simulated world of its own: what a <see cref="ClusterRun"/> and a <see cref="TestMethodRun"/> have in common.</summary>
+/// <summary>
+/// One job in a simulated world of its own: what a <see cref="ClusterRun"/> and a <see cref="TestMethodRun"/> have in common.
+/// </summary>
 /// <param name="application">What runs.</param>
 /// <param name="job">What was asked for.</param>
 /// <param name="time">How long the faults go on.</param>

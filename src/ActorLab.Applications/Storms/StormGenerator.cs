@@ -138,7 +138,8 @@ internal static class StormGenerator
     }
 
     /// <summary>A write to each workload at the given times, and bursts, so that operations overlap although they are few.</summary>
-    private static Seq<ScheduledOperation> Operations(ref Dice dice, AppWorkload workload, IEnumerable<TimeSpan> writes, TimeSpan time, double rate)
+    private static Seq<ScheduledOperation> Operations(
+        ref Dice dice, AppWorkload workload, IEnumerable<TimeSpan> writes, TimeSpan time, double rate)
     {
         const int largestBurst = 4;
         var operations = new List<ScheduledOperation>();

@@ -48,7 +48,8 @@ internal static class JUnitFile
 
     /// <summary>XML has no way to write some characters.</summary>
     private static string Text(string text) =>
-        string.Concat(SafeText.Escape(text).EnumerateRunes().Select(rune => !rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value) ? rune.ToString() : "\uFFFD"));
+        string.Concat(SafeText.Escape(text).EnumerateRunes()
+            .Select(rune => !rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value) ? rune.ToString() : "\uFFFD"));
 }
 
 /// <summary>One test case. Its failure is the name of what broke, and its details are lines.</summary>

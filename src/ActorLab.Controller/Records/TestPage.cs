@@ -28,25 +28,32 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
 
     public ReportPage ToPage() => new(
         $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
-        Section("", Paragraph(Cell.Strong("Promise. "), Record.Promise), Paragraph(Cell.Strong("Operations. "), $"{TestWords.OperationsOf(Record)}."),
+        Section("", Paragraph(Cell.Strong("Promise. "), Record.Promise),
+            Paragraph(Cell.Strong("Operations. "), $"{TestWords.OperationsOf(Record)}."),
             Paragraph(Cell.Strong("Faults. "), $"{TestWords.FaultsOf(Record)}."),
             Record.Program is { } program ? Of(program) : Empty, Plots(TestPlots.Of(Result))),
         LastErrorOf(Record),
         Story.Count > 0 ? Section("The messages that led to it, and what the nodes logged", StoryOf(Story)) : Empty,
         Record.Simulation is { Story.Count: > 0 } simulation ? Section("What happened", StoryOf(simulation.Story)) : Empty,
         Result.Failure is { } failure ? Around(failure) : Empty,
-        Picture is null ? Empty : Section(Record.Simulation is null ? "The space-time diagram at that moment" : "The space-time diagram", DiagramHtml.Embedded(Picture)),
-        Section("Judges", Table(new Output.Table(["judge", "verdict", "reads", "why"], [.. Result.Findings.OrderByDescending(one => one.Verdict).Select(RowOf)]))),
+        Picture is null ? Empty
+            : Section(Record.Simulation is null ? "The space-time diagram at that moment" : "The space-time diagram",
+                DiagramHtml.Embedded(Picture)),
+        Section("Judges",
+            Table(new Output.Table(
+                ["judge", "verdict", "reads", "why"], [.. Result.Findings.OrderByDescending(one => one.Verdict).Select(RowOf)]))),
         Record.Recovery.Count == 0 ? Empty : Section("Recovery", Table(new Output.Table(
             ["node", "served after the faults ended"],
-            [.. Record.Recovery.Select(node => new[] { Cell.Strong(node.Key), node.Value is { } seconds ? $"{seconds:0.0} s" : Cell.Bad("not in time") })]))),
+            [.. Record.Recovery.Select(
+                node => new[] { Cell.Strong(node.Key), node.Value is { } seconds ? $"{seconds:0.0} s" : Cell.Bad("not in time") })]))),
         Record.Faults.Count == 0 ? Empty : Section("What each fault did", Faults()),
         Record.Application is not { } application ? Empty : Join(
             Section("What the resolver decided", application.Decisions.DefaultIfEmpty("Nothing.").Select(decision => Paragraph(decision))),
             Section(
                 "What the lab overrode",
                 Join([.. application.Warnings.Select(warning => Paragraph(Cell.Warn(warning)))]),
-                Table(new Output.Table(["setting", "value"], [.. application.Overrides.Select(pair => new Cell[] { pair.Key, pair.Value })])))),
+                Table(new Output.Table(
+                    ["setting", "value"], [.. application.Overrides.Select(pair => new Cell[] { pair.Key, pair.Value })])))),
         Section("The nodes' logs", LogsOfRun.GroupBy(line => line.Node).Select(LogOf)
             .DefaultIfEmpty(Paragraph(Cell.Dim("No node wrote a line.")))))
     {
@@ -129,18 +136,21 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         var judged = Result.Findings.FirstOrDefault(one => one is { Verdict: RunVerdict.Broken, Evidence: not null });
         if (judged is not null)
         {
-            return Section(title, judged == failure ? Empty : Paragraph(Cell.Bad($"{judged.Name}: "), judged.Sentence), judged.Evidence!.Picture);
+            return Section(
+                title, judged == failure ? Empty : Paragraph(Cell.Bad($"{judged.Name}: "), judged.Sentence), judged.Evidence!.Picture);
         }
 
         var operations = Result.History.Operations;
-        var near = operations.Take(operations.Count(one => one.InvokedAt <= (failure.At ?? long.MaxValue)) + OperationsAfter).TakeLast(OperationsBefore + OperationsAfter);
+        var near = operations.Take(operations.Count(one => one.InvokedAt <= (failure.At ?? long.MaxValue)) + OperationsAfter)
+            .TakeLast(OperationsBefore + OperationsAfter);
         return operations.IsEmpty ? Empty : Section(title, Table(new Output.Table(
             [Column.Right("from (s)"), Column.Right("to (s)"), "client", "asked", "answer"],
             [
                 .. near.Select(one => new Cell[]
                 {
                     $"{one.InvokedAt / 1e6:0.000}", $"{one.CompletedAt / 1e6:0.000}", $"{one.Client}", TextOf(one.Command),
-                    one.Outcome == Outcome.Ok ? TextOf(one.Reply) : Cell.Warn($"{(one.Outcome == Outcome.Failed ? "failed" : "unknown")}: {TextOf(one.Reason)}"),
+                    one.Outcome == Outcome.Ok ? TextOf(one.Reply)
+                        : Cell.Warn($"{(one.Outcome == Outcome.Failed ? "failed" : "unknown")}: {TextOf(one.Reason)}"),
                 }),
             ])));
     }
@@ -151,10 +161,12 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
             [
                 .. Record.Faults.Take(MaxFaults).Select(fault => new Cell[]
                 {
-                    $"{fault.From:0.0}", $"{fault.To:0.0}", fault.Fault, fault.DidBite ? fault.Effect : Cell.Warn($"did nothing: {fault.Effect}"),
+                    $"{fault.From:0.0}", $"{fault.To:0.0}", fault.Fault,
+                    fault.DidBite ? fault.Effect : Cell.Warn($"did nothing: {fault.Effect}"),
                 }),
             ])),
-        Record.Faults.Count > MaxFaults ? Paragraph(Cell.Dim($"The first {MaxFaults} of {Record.Faults.Count:N0}; {TestFolder.Result} has all.")) : Empty);
+        Record.Faults.Count > MaxFaults ? Paragraph(
+            Cell.Dim($"The first {MaxFaults} of {Record.Faults.Count:N0}; {TestFolder.Result} has all.")) : Empty);
 
     /// <summary>The last lines up to shortly after the failure, or up to the end.</summary>
     private ReportPart LogOf(IGrouping<string, LogLine> node)

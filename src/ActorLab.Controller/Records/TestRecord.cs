@@ -31,7 +31,9 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
 
     public IReadOnlyList<FaultRow> Faults { get; init; } = [];
 
-    /// <summary>Seconds from the end of the faults until each node served; null for one that did not. Empty for a run that ended early.</summary>
+    /// <summary>
+    /// Seconds from the end of the faults until each node served; null for one that did not. Empty for a run that ended early.
+    /// </summary>
     public IReadOnlyDictionary<string, double?> Recovery { get; init; } = new Dictionary<string, double?>();
 
     public IReadOnlyList<JudgeRow> Judges { get; init; } = [];
@@ -84,7 +86,8 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
             Promise = promise,
             Operations = OperationFigures.Of(result),
             Faults = [.. result.Faults.Select(RowOf)],
-            Recovery = (result.Recovery?.Served ?? []).ToDictionary(one => one.Node.Name, one => one.After is { } micros ? SecondsOf(micros) : (double?)null),
+            Recovery = (result.Recovery?.Served ?? [])
+                .ToDictionary(one => one.Node.Name, one => one.After is { } micros ? SecondsOf(micros) : (double?)null),
             Judges = [.. result.Findings.Select(one => new JudgeRow(one.Name, one.Basis, one.Verdict, one.Sentence))],
         };
 
@@ -115,9 +118,11 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
 
     public static OperationFigures Of(RunResult result)
     {
-        var micros = result.History.Operations.Where(one => one.Outcome == Outcome.Ok).Select(one => one.CompletedAt!.Value - one.InvokedAt).Order().ToList();
+        var micros = result.History.Operations.Where(one => one.Outcome == Outcome.Ok)
+            .Select(one => one.CompletedAt!.Value - one.InvokedAt).Order().ToList();
         return new(
-            micros.Count, result.Count(Outcome.Failed), result.Count(Outcome.Unknown), Math.Round(micros.Count * 1e6 / Math.Max(1, result.Ended), 1),
+            micros.Count, result.Count(Outcome.Failed), result.Count(Outcome.Unknown),
+            Math.Round(micros.Count * 1e6 / Math.Max(1, result.Ended), 1),
             Millis(micros, 0.5), Millis(micros, 0.99))
         {
             SucceededUnderFaults = result.History.Operations.Count(one => one.Outcome == Outcome.Ok && one.CompletedAt <= result.HealedAt),
@@ -128,7 +133,8 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
     }
 
     /// <summary>A percentile of sorted times; 0 of none.</summary>
-    public static double Millis(List<long> micros, double share) => micros.Count == 0 ? 0 : micros[(int)(share * (micros.Count - 1))] / 1000.0;
+    public static double Millis(List<long> micros, double share) => micros.Count == 0 ? 0
+        : micros[(int)(share * (micros.Count - 1))] / 1000.0;
 }
 
 /// <summary>A <see cref="Bite"/>, with its times in seconds.</summary>
@@ -143,7 +149,9 @@ internal sealed record ShorterRun(int Faults, string Folder);
 
 internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, string Sentence);
 
-/// <summary>What the lab changed in an application, what it warned of, and what the application's resolver decided during the run.</summary>
+/// <summary>
+/// What the lab changed in an application, what it warned of, and what the application's resolver decided during the run.
+/// </summary>
 internal sealed record AppRecord(
     IReadOnlyDictionary<string, string> Overrides, IReadOnlyList<string> Warnings, IReadOnlyList<string> Decisions);
 

@@ -96,7 +96,8 @@ internal sealed class TestSeries(ITester tester, ITestView view, string root, Ca
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
-            Trouble = Records.Count == 0 ? "The test was interrupted before it began." : "The test was interrupted before all its runs were made.";
+            Trouble = Records.Count == 0 ? "The test was interrupted before it began."
+                : "The test was interrupted before all its runs were made.";
         }
         catch (Exception e) when (e is CommandFailed or IOException || (e is BadInput && Records.Count > 0))
         {

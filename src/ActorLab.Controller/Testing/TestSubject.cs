@@ -4,11 +4,16 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
+/// <summary>Makes the workload of a scenario on these nodes, and the judges of its history.</summary>
+internal delegate (IWorkload Workload, Seq<JudgeOfRun> Judges) MakeWorkload(
+    ScenarioEntry form, Scenario scenario, ScenarioPlan plan, Set<NodeId> nodes);
+
 /// <summary>What a name means to <c>lab test</c>: a scenario for nodes, and the faults that it gets unless the user names some.</summary>
 /// <param name="Form">What the nodes run.</param>
+/// <param name="WorkloadOf">Makes its workload.</param>
 /// <param name="Parameters">The values of its parameters.</param>
 /// <param name="Nodes">How many nodes it wants.</param>
-internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<string, int> Parameters, int Nodes)
+internal sealed record TestSubject(ScenarioEntry Form, MakeWorkload WorkloadOf, IReadOnlyDictionary<string, int> Parameters, int Nodes)
 {
     public const int MaxNodes = 9;
 
@@ -64,7 +69,8 @@ internal sealed record TestSubject(ScenarioEntry Form, IReadOnlyDictionary<strin
             return null;
         }
 
-        var shared = (Recipe is null ? Parameters.ToMap(pair => pair.Key, pair => pair.Value) : ScenarioArguments.Read(Recipe.Arguments(nodes)))
+        var shared = (
+            Recipe is null ? Parameters.ToMap(pair => pair.Key, pair => pair.Value) : ScenarioArguments.Read(Recipe.Arguments(nodes)))
             .Where(pair => family.Parameters.Any(known => known.Name == pair.Key)).ToMap(pair => pair.Key, pair => pair.Value);
         return family.Parameters.Select(one => shared.Set(one.Name, nodes)).Prepend(shared)
             .Select(values => values.ToDictionary(pair => pair.Key, pair => pair.Value)).FirstOrDefault(HasTheNodes);

@@ -60,7 +60,8 @@ internal static partial class Suggestions
         _ => ["node list"],
     };
 
-    private static LabScenario? FirstOf(UpOptions options) => options.Run.Select(AlgorithmIndex.FindForm).OfType<LabScenario>().FirstOrDefault();
+    private static LabScenario? FirstOf(UpOptions options) => options.Run.Select(AlgorithmIndex.FindForm).OfType<LabScenario>()
+        .FirstOrDefault();
 
     [GeneratedRegex(@"\bn[1-9]\b")]
     private static partial Regex NodeName();

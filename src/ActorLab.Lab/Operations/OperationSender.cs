@@ -32,7 +32,8 @@ internal sealed class OperationSender(
         catch (CommandFailed e) when (Stopwatch.GetElapsedTime(began) < limit) // a node that is only slow reports it itself
         {
             operationLog.Unanswered(operation.Scenario.Name, node, operation.Kind.Name, e.Message);
-            throw orderedCrash is null ? e : new CommandFailed($"{node} reached its crash point before it answered. It is unknown whether this took effect.");
+            throw orderedCrash is null ? e
+                : new CommandFailed($"{node} reached its crash point before it answered. It is unknown whether this took effect.");
         }
         finally
         {

@@ -126,7 +126,8 @@ internal static class SimulateApp
             Time("--time"), parsed.GetValue(Rate), Time(Recovery.Name));
         return parsed.GetValue<string>("name") is not null ? throw new BadInput("lab simulate takes a scenario or --app, not both.")
             : runs > MaxRuns ? throw new BadInput($"An application takes up to {MaxRuns:N0} runs at a time: go on with a later --seed.")
-            : new SearchRequest(app, stormOptions, GivenSwitches.SeedOf(seed), runs, Path.GetFullPath(Given(parsed, "--out") ?? TestFolder.Usual))
+            : new SearchRequest(
+                app, stormOptions, GivenSwitches.SeedOf(seed), runs, Path.GetFullPath(Given(parsed, "--out") ?? TestFolder.Usual))
             {
                 PlanFile = plan,
                 Threads = parsed.GetRequiredValue<int>("--threads"),

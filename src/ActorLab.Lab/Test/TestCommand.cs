@@ -96,7 +96,7 @@ internal static class TestCommand
     private static ITester RoleTesterOf(ParseResult parsed) =>
         !parsed.GetRequiredValue(Against) ? new Option[] { Data, Port }.FirstOrDefault(option => parsed.IsGiven(option)) is { } stray
             ? throw new BadInput($"{stray.Name} names a running lab: add --against.")
-            : new TemporaryLabTester()
+            : LiveScenarios.NewTester()
         : parsed.IsGiven(Nodes) ? throw new BadInput("--against uses all nodes of the running lab: leave --nodes out.")
         : new RunningLabTester(RunningLab(parsed));
 

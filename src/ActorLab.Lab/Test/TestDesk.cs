@@ -12,7 +12,7 @@ internal sealed record TestOrder(string Version, TestRequest Request, string Fol
 /// A running lab's side of <c>lab test --against</c>. The run takes place in the lab's process, which reaches the nodes of all machines.
 /// It tests a copy of the scenario, with disks of its own, so the user's data is never written to.
 /// </summary>
-internal sealed class TestDesk(RunningLab lab)
+internal sealed class TestDesk(LabParts lab, ILiveScenarios scenarios, string? whyNotTestable)
 {
     private CancellationTokenSource? _running;
     private string _progress = "";
@@ -34,7 +34,7 @@ internal sealed class TestDesk(RunningLab lab)
             throw new BadInput($"The lab runs ActorLab {LabVersion.WithBuild(AlgorithmIndex.Known)} and this program is {SafeText.Shorten(order.Version, 100)}: restart the lab with this build.");
         }
 
-        if (lab.WhyNotTestable is { } why)
+        if (whyNotTestable is { } why)
         {
             throw new BadInput(why);
         }
@@ -64,39 +64,39 @@ internal sealed class TestDesk(RunningLab lab)
     private async Task<TestRecord> Test(TestRequest request, string folder, CancellationToken stopped)
     {
         var subject = TestSubjects.Of(request);
-        if (subject.Form.Name.StartsWith(AlgorithmIndex.AsChecked, StringComparison.Ordinal) && subject.Nodes > lab.Parts.Survey.Ids.Count)
+        if (subject.Form.Name.StartsWith(AlgorithmIndex.AsChecked, StringComparison.Ordinal) && subject.Nodes > lab.Survey.Ids.Count)
         {
-            throw new BadInput($"{request.Name} needs {subject.Nodes} nodes, and that lab has {lab.Parts.Survey.Ids.Count}: leave --against out.");
+            throw new BadInput($"{request.Name} needs {subject.Nodes} nodes, and that lab has {lab.Survey.Ids.Count}: leave --against out.");
         }
 
         var hasRoles = subject.Form.Started is null; // others keep their data under names of the run
         var name = hasRoles ? AlgorithmIndex.AsTested + subject.Form.Name : subject.Form.Name;
-        var ranBefore = !hasRoles && lab.Parts.Board.Runs(name);
+        var ranBefore = !hasRoles && lab.Board.Runs(name);
         try
         {
-            return await new LabTester(lab, subject, request).Test(name, folder, text => _progress = text, stopped).ConfigureAwait(false);
+            return await new RoleTest(lab, scenarios, subject, request).Test(name, folder, text => _progress = text, stopped).ConfigureAwait(false);
         }
         finally
         {
-            if (!ranBefore && lab.Parts.Board.Runs(name))
+            if (!ranBefore && lab.Board.Runs(name))
             {
-                lab.Parts.Board.Stop(name);
-                await lab.Parts.Board.Fan(CancellationToken.None).ConfigureAwait(false);
+                lab.Board.Stop(name);
+                await lab.Board.Fan(CancellationToken.None).ConfigureAwait(false);
             }
 
-            await new FaultStriker(lab.Parts.Supervisor, lab.Parts.Faults).Strike(new FaultAction.RestartAll(), CancellationToken.None).ConfigureAwait(false);
+            await new FaultStriker(lab.Supervisor, lab.Faults).Strike(new FaultAction.RestartAll(), CancellationToken.None).ConfigureAwait(false);
         }
     }
 
     /// <summary>A test judges recovery from its own faults, and takes back only those.</summary>
     private void RequireHealthy()
     {
-        if (lab.Parts.Supervisor.Names.Except(lab.Parts.Survey.Running).FirstOrDefault() is { } node)
+        if (lab.Supervisor.Names.Except(lab.Survey.Running).FirstOrDefault() is { } node)
         {
             throw new BadInput($"{node} of that lab is not running, and a test needs all nodes: pbm node list shows them.");
         }
 
-        if (lab.Parts.Player.IsPlaying || lab.Parts.Faults.Flapping is not null || lab.Parts.Faults.Current is not { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true })
+        if (lab.Player.IsPlaying || lab.Faults.Flapping is not null || lab.Faults.Current is not { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true })
         {
             throw new BadInput("Faults are in force in that lab: end them first, with pbm fault stop, partition heal and link clear.");
         }

@@ -11,7 +11,8 @@ internal static class TestSubjects
     {
         if (AlgorithmIndex.FindForm(Aliases.Scenario(request.Name)) is { } form)
         {
-            return new(form, CheckCommand.Values(form.Name, form.Parameters, request.Values), request.Nodes ?? form.Test.Nodes);
+            return new(
+                form, Workloads.Of, CheckCommand.Values(form.Name, form.Parameters, request.Values), request.Nodes ?? form.Test.Nodes);
         }
 
         var name = request.Name.StartsWith(AlgorithmIndex.AsChecked, StringComparison.Ordinal)
@@ -24,7 +25,7 @@ internal static class TestSubjects
         if (request.Values.Count == 0
             && LiveMutants.All.FirstOrDefault(one => one.Recipe.Mutant.Family.Name == family.Name) is { Recipe: { } recipe } live)
         {
-            return new(live.Scenario, new Dictionary<string, int>(), request.Nodes ?? live.Scenario.Test.Nodes)
+            return new(live.Scenario, Workloads.Of, new Dictionary<string, int>(), request.Nodes ?? live.Scenario.Test.Nodes)
             {
                 Mutant = mutant,
                 Recipe = recipe,
@@ -41,6 +42,6 @@ internal static class TestSubjects
         return request.Nodes is { } asked && asked != nodes
             ? throw new BadInput($"{family.Name} has {Counted.Of(nodes, "node")} with these parameters, not {asked}: "
                 + "use --set, as lab simulate --list shows.")
-            : new(AlgorithmIndex.Catalogue.Find(AlgorithmIndex.AsChecked + family.Name), values, nodes) { Mutant = mutant };
+            : new(AlgorithmIndex.Catalogue.Find(AlgorithmIndex.AsChecked + family.Name), Workloads.Of, values, nodes) { Mutant = mutant };
     }
 }

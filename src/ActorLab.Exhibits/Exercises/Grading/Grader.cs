@@ -4,14 +4,11 @@ using ActorLab.Exercises;
 
 namespace ActorLab.Lab;
 
-/// <summary>Grades the part of a task that runs on processes, which only the lab's program can start.</summary>
-internal delegate Task<PartGrade> GradeOnProcesses(Submission submission, PartGrade blank, CancellationToken late);
-
 /// <summary>Takes a solution through the parts of its task.</summary>
 /// <param name="submission">The task and the roles.</param>
 /// <param name="limit">For all parts together. What does not end in time is undecided.</param>
-/// <param name="onProcesses">Grades the last part.</param>
-internal sealed class Grader(Submission submission, TimeSpan limit, GradeOnProcesses onProcesses)
+/// <param name="newTester">Makes the tester for the part that runs on processes.</param>
+internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester> newTester)
 {
     public const string OutOfTime = "The time was up before this part could be decided: give lab grade a longer --time.";
 
@@ -39,7 +36,7 @@ internal sealed class Grader(Submission submission, TimeSpan limit, GradeOnProce
             var blank = grade.Parts[index];
             var clock = Stopwatch.StartNew();
             var work = late.IsCancellationRequested ? Task.FromResult(blank.As(RunVerdict.Undecided, OutOfTime))
-                : part is Part.OnProcesses ? onProcesses(submission, blank, late.Token)
+                : part is Part.OnProcesses ? ProcessGrader.Grade(submission, newTester, blank, late.Token)
                 : Task.Factory.StartNew(
                     () => InProcess(part, blank, late.Token),
                     CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);

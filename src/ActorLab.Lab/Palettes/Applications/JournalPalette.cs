@@ -60,7 +60,8 @@ internal sealed class JournalPalette(Supervisor supervisor, NodeSurvey survey, F
     {
         var actions = (c.Has("nodes") ? c.Nodes("nodes") : supervisor.Names).Select(node => faultOf(new NodeId(node))).ToList();
         var what = string.Join("; ", actions.Select(FaultWords.Of));
-        var (_, missing) = await faults.Change(what, plan => actions.Aggregate(plan, FaultsInForce.WithJournalFault), stopped).ConfigureAwait(false);
+        var (_, missing) = await faults.Change(what, plan => actions.Aggregate(plan, FaultsInForce.WithJournalFault), stopped)
+            .ConfigureAwait(false);
         c.Line(what);
         PartitionPalette.Tell(c, missing);
     }

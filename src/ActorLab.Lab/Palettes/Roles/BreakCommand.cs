@@ -47,7 +47,8 @@ internal sealed class BreakCommand(
         try
         {
             SetLoad(Rate);
-            for (var deadline = DateTimeOffset.Now + Limit; DateTimeOffset.Now < deadline; await Task.Delay(Pause, stopped).ConfigureAwait(false))
+            for (var deadline = DateTimeOffset.Now + Limit; DateTimeOffset.Now < deadline; await Task.Delay(Pause, stopped)
+                .ConfigureAwait(false))
             {
                 board.RequireRunning(plan.Name);
                 await live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);

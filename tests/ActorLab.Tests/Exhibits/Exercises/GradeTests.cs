@@ -58,7 +58,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     public async Task The_skeleton_does_nothing_and_gets_no_points(string task)
     {
         Grade? last = null;
-        await foreach (var grade in new Grader(Solutions.Of(task, Solutions.Skeleton), Grading.NoHurry, ProcessGrader.Grade).Grades())
+        await foreach (var grade in new Grader(Solutions.Of(task, Solutions.Skeleton), Grading.NoHurry, LiveScenarios.NewTester).Grades())
         {
             last = grade;
         }
@@ -126,7 +126,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     public async Task Without_time_the_grade_is_undecided_and_never_green()
     {
         Grade? last = null;
-        await foreach (var grade in new Grader(Solutions.Of("mutex", Solutions.Reference), TimeSpan.Zero, ProcessGrader.Grade).Grades())
+        await foreach (var grade in new Grader(Solutions.Of("mutex", Solutions.Reference), TimeSpan.Zero, LiveScenarios.NewTester).Grades())
         {
             last = grade;
         }

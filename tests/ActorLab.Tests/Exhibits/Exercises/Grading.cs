@@ -12,7 +12,7 @@ internal static class Grading
     public static async Task<Grade> UntilBroken(Submission solution, bool shrinks, TurnWatchdog? watch = null)
     {
         Grade? last = null;
-        var grader = new Grader(solution, NoHurry, ProcessGrader.Grade) { Watch = watch ?? new(patience: 600), Shrinks = shrinks };
+        var grader = new Grader(solution, NoHurry, LiveScenarios.NewTester) { Watch = watch ?? new(patience: 600), Shrinks = shrinks };
         await foreach (var grade in grader.Grades())
         {
             last = grade;

@@ -20,16 +20,19 @@ public sealed class SuggestionTests
     [Theory]
     [InlineData("raft", "", "raft put colour blue, raft get colour --node n3, raft log n3, raft transfer n1, node kill n1")]
     [InlineData("raft", "n1", "raft put colour blue, raft get colour --node n3, raft log n3")]
-    [InlineData("hybrid", "", "hybrid send n2 --node n1, clocks skew n2 400ms, hybrid send n1 --node n2, hybrid event --node n1, clocks skew n2 5m")]
+    [InlineData("hybrid", "",
+        "hybrid send n2 --node n1, clocks skew n2 400ms, hybrid send n1 --node n2, hybrid event --node n1, clocks skew n2 5m")]
     public void A_lab_suggests_the_first_commands_of_its_lesson(string scenario, string without, string expected) =>
         Assert.Equal(expected, string.Join(", ", For(scenario, 5, "sqlite", without)));
 
     [Fact]
     public void In_the_usual_lab_every_scenario_with_a_lesson_suggests_only_its_commands() =>
         Assert.All(Course.All.Select(Course.ScenarioOf).OfType<string>().Distinct(), scenario =>
-            Assert.Subset(Course.Of(scenario)!.Commands.Select(command => command.Line).ToHashSet(), For(scenario, 5, "sqlite", "").ToHashSet()));
+            Assert.Subset(
+                Course.Of(scenario)!.Commands.Select(command => command.Line).ToHashSet(), For(scenario, 5, "sqlite", "").ToHashSet()));
 
     private static IEnumerable<string> For(string scenario, int nodes, string store, string without) => Suggestions.For(
-        new UpOptions { Shape = new LabShape(nodes, store), Data = "", Run = [scenario], Without = without == "" ? [] : without.Split(',') },
+        new UpOptions { Shape = new LabShape(nodes, store), Data = "", Run = [scenario],
+            Without = without == "" ? [] : without.Split(',') },
         hasResolver: scenario == "tx");
 }

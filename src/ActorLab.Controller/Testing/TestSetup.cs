@@ -18,12 +18,13 @@ internal sealed record TestSetup(Func<IRunNodes, Run> On)
     public static TestSetup Of(TestSubject subject, TestRequest request, ScenarioBoard board, ScenarioPlan plan, Set<NodeId> ids, LabShape shape)
     {
         var scenario = board.Build(plan);
-        var (workload, judges) = Workloads.Of(subject.Form, scenario, plan, ids);
+        var (workload, judges) = subject.WorkloadOf(subject.Form, scenario, plan, ids);
 
         // A mutant whose roles act by themselves can still be caught. It cannot be found to hold.
         if (workload.Clients.IsEmpty && workload.First.IsEmpty && subject.Mutant is null)
         {
-            throw new BadInput($"{request.Name} has no workload, so a test would have nothing to judge: give its family a Load, or its scenario a Workload.");
+            throw new BadInput($"{request.Name} has no workload, so a test would have nothing to judge: "
+                + "give its family a Load, or its scenario a Workload.");
         }
 
         var faults = subject.PlanFor(request, scenario, ids);

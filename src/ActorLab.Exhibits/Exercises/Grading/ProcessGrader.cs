@@ -10,7 +10,7 @@ internal static class ProcessGrader
     private static readonly TimeSpan TimeOnProcesses = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan RecoveryOnProcesses = TimeSpan.FromSeconds(15);
 
-    public static async Task<PartGrade> Grade(Submission submission, PartGrade blank, CancellationToken late)
+    public static async Task<PartGrade> Grade(Submission submission, Func<ITester> newTester, PartGrade blank, CancellationToken late)
     {
         var request = new TestRequest(submission.Task.Name, new Dictionary<string, string>(), 1, TimeOnProcesses)
         {
@@ -22,8 +22,9 @@ internal static class ProcessGrader
         var folder = Directory.CreateTempSubdirectory("actorlab-grade-");
         try
         {
-            await using var host = new TemporaryLabTester();
-            var record = await host.Test(request, TestFolder.For(folder.FullName, request.Name, request.Seed), _ => { }, late).ConfigureAwait(false);
+            await using var tester = newTester();
+            var record = await tester.Test(request, TestFolder.For(folder.FullName, request.Name, request.Seed), _ => { }, late)
+                .ConfigureAwait(false);
             var sentence = record.Verdict switch
             {
                 RunVerdict.Holds => $"No violation in {Counted.Of(record.Operations.Succeeded, "operation")} on {record.Nodes} processes.",

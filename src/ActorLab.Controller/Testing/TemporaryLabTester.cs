@@ -4,25 +4,26 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>A temporary lab. It serves the next run too, with empty disks, unless the last one left it in doubt.</summary>
-internal sealed class TemporaryLabTester : ITester
+/// <summary>Tests an algorithm on a temporary lab. The lab serves the next run too, unless a node has not recovered.</summary>
+internal sealed class TemporaryLabTester(
+    ScenarioCatalogue catalogue, Func<TestRequest, TestSubject> subjectOf, Func<LabParts, ILiveScenarios> scenariosOf) : ITester
 {
-    private TemporaryLab? _lab;
-
-    private RunningLab Lab { get; set; } = null!;
+    private (TemporaryLab Lab, ILiveScenarios Scenarios)? _running;
 
     public async Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
-        var subject = TestSubjects.Of(request);
-        if (_lab is null)
+        var subject = subjectOf(request);
+        if (_running is null)
         {
-            _lab = await Start(subject, request, folder, progress, stopped).ConfigureAwait(false);
-            Lab = RunningLab.Over(_lab.Parts);
-            Lab.Parts.Supervisor.RestartFailed = true;
+            var started = await Start(subject, request, folder, progress, stopped).ConfigureAwait(false);
+            started.Parts.Supervisor.RestartFailed = true;
+            _running = (started, scenariosOf(started.Parts));
         }
 
-        var record = await new LabTester(Lab, subject, request).Test(subject.Form.Name, folder, progress, stopped).ConfigureAwait(false);
-        var statuses = await Lab.Parts.Survey.Statuses(CancellationToken.None).ConfigureAwait(false);
+        var (lab, scenarios) = _running.Value;
+        var test = new RoleTest(lab.Parts, scenarios, subject, request);
+        var record = await test.Test(subject.Form.Name, folder, progress, stopped).ConfigureAwait(false);
+        var statuses = await lab.Parts.Survey.Statuses(CancellationToken.None).ConfigureAwait(false);
         if (record.Recovery.Values.Contains(null) || statuses.Any(status => status.Answer?.ClusterStatus != "Up"))
         {
             await DisposeAsync().ConfigureAwait(false);
@@ -33,15 +34,15 @@ internal sealed class TemporaryLabTester : ITester
 
     public async ValueTask DisposeAsync()
     {
-        if (_lab is not null)
+        if (_running is var (lab, scenarios))
         {
-            await Lab.Live.DisposeAsync().ConfigureAwait(false);
-            await _lab.DisposeAsync().ConfigureAwait(false);
-            _lab = null;
+            await scenarios.DisposeAsync().ConfigureAwait(false);
+            await lab.DisposeAsync().ConfigureAwait(false);
+            _running = null;
         }
     }
 
-    private static async Task<TemporaryLab> Start(
+    private async Task<TemporaryLab> Start(
         TestSubject subject, TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
         var options = new UpOptions
@@ -55,7 +56,7 @@ internal sealed class TemporaryLabTester : ITester
         try
         {
             return await TemporaryLab.StartOrSalvage(
-                AlgorithmIndex.Catalogue, options, Prepare, parts => KeptLogs.Keep(parts, folder), stopped).ConfigureAwait(false);
+                catalogue, options, Prepare, parts => KeptLogs.Keep(parts, folder), stopped).ConfigureAwait(false);
         }
         catch (BadInput e) when (isSensible)
         {
@@ -66,7 +67,8 @@ internal sealed class TemporaryLabTester : ITester
         // What makes no sense is refused before any process starts.
         void Prepare(ScenarioBoard board)
         {
-            TestSetup.Of(subject, request, board, new ScenarioPlan(subject.Form.Name, subject.Parameters), NodeId.Range(subject.Nodes).ToSet(), options.Shape);
+            var plan = new ScenarioPlan(subject.Form.Name, subject.Parameters);
+            TestSetup.Of(subject, request, board, plan, NodeId.Range(subject.Nodes).ToSet(), options.Shape);
             isSensible = true;
             progress($"starting {Counted.Of(subject.Nodes, "node")}");
         }
