@@ -11,12 +11,22 @@ internal sealed class LoadedProgram
 
     private readonly Type _entry;
 
-    private LoadedProgram(ProgramContext context) => _entry =
-        context.LoadFromAssemblyName(typeof(SimulationEntry).Assembly.GetName())
-            .GetType(typeof(SimulationEntry).FullName!, throwOnError: true)!;
+    private LoadedProgram(ProgramContext context)
+    {
+        var agent = context.LoadFromAssemblyName(typeof(SimulationEntry).Assembly.GetName());
+        _entry = agent.GetType(typeof(SimulationEntry).FullName!, throwOnError: true)!;
+    }
 
-    public static LoadedProgram Of(Application application, ProgramManifest program) => Known.GetValueOrDefault(program.Path)
-        ?? (Known[program.Path] = new(ProgramContext.Of(program.Path, Path.GetDirectoryName(application.Description))));
+    public static LoadedProgram Of(Application application, ProgramManifest program)
+    {
+        if (!Known.TryGetValue(program.Path, out var loaded))
+        {
+            loaded = new LoadedProgram(ProgramContext.Of(program.Path, Path.GetDirectoryName(application.Description)));
+            Known[program.Path] = loaded;
+        }
+
+        return loaded;
+    }
 
     public void Reset() => Call(nameof(SimulationEntry.Reset));
 

@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using ActorLab.Agent;
 using ActorLab.Console;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;

@@ -165,8 +165,9 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
                     fault.DidBite ? fault.Effect : Cell.Warn($"did nothing: {fault.Effect}"),
                 }),
             ])),
-        Record.Faults.Count > MaxFaults ? Paragraph(
-            Cell.Dim($"The first {MaxFaults} of {Record.Faults.Count:N0}; {TestFolder.Result} has all.")) : Empty);
+        Record.Faults.Count > MaxFaults
+            ? Paragraph(Cell.Dim($"The first {MaxFaults} of {Record.Faults.Count:N0}; {TestFolder.Result} has all."))
+            : Empty);
 
     /// <summary>The last lines up to shortly after the failure, or up to the end.</summary>
     private ReportPart LogOf(IGrouping<string, LogLine> node)

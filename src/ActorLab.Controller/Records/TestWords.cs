@@ -1,4 +1,3 @@
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;

@@ -69,8 +69,10 @@ internal sealed record TestSubject(ScenarioEntry Form, MakeWorkload WorkloadOf, 
             return null;
         }
 
-        var shared = (
-            Recipe is null ? Parameters.ToMap(pair => pair.Key, pair => pair.Value) : ScenarioArguments.Read(Recipe.Arguments(nodes)))
+        var given = Recipe is null
+            ? Parameters.ToMap(pair => pair.Key, pair => pair.Value)
+            : ScenarioArguments.Read(Recipe.Arguments(nodes));
+        var shared = given
             .Where(pair => family.Parameters.Any(known => known.Name == pair.Key)).ToMap(pair => pair.Key, pair => pair.Value);
         return family.Parameters.Select(one => shared.Set(one.Name, nodes)).Prepend(shared)
             .Select(values => values.ToDictionary(pair => pair.Key, pair => pair.Value)).FirstOrDefault(HasTheNodes);

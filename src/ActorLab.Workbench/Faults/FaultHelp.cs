@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorLab.Console;
-using ActorLab.Core;
 
 namespace ActorLab.Lab;
 

@@ -12,7 +12,7 @@ internal enum FaultHosts
     ProgramProcesses = 16,
 
     Roles = SimulatedRoles | RoleProcesses,
-    Applications = SimulatedApplication | ApplicationProcesses,
+    Apps = SimulatedApplication | ApplicationProcesses,
     Simulations = SimulatedRoles | SimulatedApplication,
     Processes = RoleProcesses | ApplicationProcesses | ProgramProcesses,
     Everywhere = Simulations | Processes,

@@ -46,7 +46,7 @@ internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Name
             var rate = halves.ElementAtOrDefault(1);
 
             // Released commands for applications accept a repeated name, and take the first.
-            if (!names.Add(name) && !FaultHosts.Applications.HasFlag(host))
+            if (!names.Add(name) && !FaultHosts.Apps.HasFlag(host))
             {
                 throw new BadInput($"--faults names {SafeText.Shorten(name, 40)} twice.");
             }

@@ -29,7 +29,7 @@ internal static class FaultTable
         OfMessages(
             "corrupt", Roles | ProgramProcesses, "messages change on the way, and are thrown away",
             usual => usual.Corrupt, (faults, rate) => faults with { Corrupt = rate }),
-        Delay("delay", "messages are delayed by up to this much; long delays are rare", hasTail: true) with { NotInAll = Applications },
+        Delay("delay", "messages are delayed by up to this much; long delays are rare", hasTail: true) with { NotInAll = Apps },
         Delay("delay.uniform", "the same, all delays equally likely", hasTail: false) with { NotInAll = Everywhere },
 
         WithTime(
@@ -51,7 +51,7 @@ internal static class FaultTable
             "power", Everywhere, "this share of crashes hits all nodes at once", _ => 1, (faults, rate) => faults with { PowerCut = rate })
             with { NeedsCrashes = true, NotInAll = SimulatedApplication },
         Episodes(
-            "stop", Applications, "a node is asked to end, as by SIGTERM, and is started again",
+            "stop", Apps, "a node is asked to end, as by SIGTERM, and is started again",
             (node, _, usual) => new(new Stop(node), new Restart(node), usual.Downtime))
             with { Owns = action => action is Stop, WhyNotElsewhere = "only an application stops gracefully" },
         WithTime(
@@ -78,7 +78,7 @@ internal static class FaultTable
             _ => 0.2, (faults, rate) => faults with { DiskLies = rate })
             with { NotInAll = Everywhere },
 
-        new("journal", Applications, "both of the next two")
+        new("journal", Apps, "both of the next two")
         {
             RateKind = RateKind.Time,
             StandsFor = ["journal.slow", "journal.fail"],
@@ -86,16 +86,16 @@ internal static class FaultTable
             WhyNotElsewhere = NoJournal,
         },
         Episodes(
-            "journal.slow", Applications, "one node's writes are acknowledged up to 2.7 s late",
+            "journal.slow", Apps, "one node's writes are acknowledged up to 2.7 s late",
             (node, random, _) => new(
                 new Journal(node, TimeSpan.FromMilliseconds(random.Between(200, 2_700))), new Journal(node), Wait.Millis(1_000, 5_000)))
             with { WhyNotElsewhere = NoJournal },
         Episodes(
-            "journal.fail", Applications, "one node's writes and recoveries fail",
+            "journal.fail", Apps, "one node's writes and recoveries fail",
             (node, _, _) => new(new Journal(node, Fails: true), new Journal(node), Wait.Millis(1_000, 5_000)))
             with { WhyNotElsewhere = NoJournal },
         Episodes(
-            "crash.write", Applications, "a node is killed at a write: before it is stored, or before it is acknowledged",
+            "crash.write", Apps, "a node is killed at a write: before it is stored, or before it is acknowledged",
             (node, random, _) => new(new CrashAtWrite(node, IsStored: random.Next(3) == 0), new Restart(node), Wait.Millis(2_000, 5_000)))
             with { Owns = action => action is CrashAtWrite, WhyNotElsewhere = NoJournal },
 
@@ -141,10 +141,12 @@ internal static class FaultTable
 
     private static Fault OfMessages(
         string name, FaultHosts hosts, string help,
-        Func<MessageFaults, double> byDefault, Func<MessageFaults, double, MessageFaults> set) =>
-        WithProbability(
-            name, hosts, help, usual => byDefault(usual.Messages), (faults, rate) => faults with { Messages = set(faults.Messages, rate) })
-            with { NotInAll = Applications, WhyNotElsewhere = OnlyPackets };
+        Func<MessageFaults, double> byDefault, Func<MessageFaults, double, MessageFaults> set)
+    {
+        var fault = WithProbability(
+            name, hosts, help, usual => byDefault(usual.Messages), (faults, rate) => faults with { Messages = set(faults.Messages, rate) });
+        return fault with { NotInAll = Apps, WhyNotElsewhere = OnlyPackets };
+    }
 
     private static Fault OfDisks(
         string name, string help, Func<FaultOptions, double> byDefault, Func<FaultOptions, double, FaultOptions> set) =>

@@ -95,5 +95,13 @@ public sealed class LayerTests
         Assert.Empty(projects.Except(Allowed.Keys));
     }
 
+    [Fact]
+    public void The_picture_of_the_architecture_has_every_project()
+    {
+        var picture = File.ReadAllText(Path.Combine(Repository.Root, "docs", "internals", "architecture.svg"));
+        var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*");
+        Assert.All(projects, folder => Assert.Contains($">{Path.GetExtension(folder)[1..]}<", picture, StringComparison.Ordinal));
+    }
+
     private static Assembly Load(string name) => Assembly.Load(new AssemblyName(name));
 }

@@ -47,8 +47,8 @@ internal sealed class BreakCommand(
         try
         {
             SetLoad(Rate);
-            for (var deadline = DateTimeOffset.Now + Limit; DateTimeOffset.Now < deadline; await Task.Delay(Pause, stopped)
-                .ConfigureAwait(false))
+            var deadline = DateTimeOffset.Now + Limit;
+            for (; DateTimeOffset.Now < deadline; await Task.Delay(Pause, stopped).ConfigureAwait(false))
             {
                 board.RequireRunning(plan.Name);
                 await live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);

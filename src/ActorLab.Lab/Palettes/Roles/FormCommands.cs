@@ -55,8 +55,8 @@ internal sealed class FormCommands(
         var command = operations.For(scenario, kind);
         return !kind.NamesNode ? command : command with
         {
-            Parameters = [Parameter.Node("node", "the node that does it"),
-                .. command.Parameters.Where(parameter => parameter.Name != "node")],
+            Parameters =
+                [Parameter.Node("node", "the node that does it"), .. command.Parameters.Where(parameter => parameter.Name != "node")],
             Example = command.Example.Insert($"{scenario.Name} {kind.Name}".Length, " n1"),
         };
     }

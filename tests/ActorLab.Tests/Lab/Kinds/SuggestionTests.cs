@@ -32,7 +32,12 @@ public sealed class SuggestionTests
                 Course.Of(scenario)!.Commands.Select(command => command.Line).ToHashSet(), For(scenario, 5, "sqlite", "").ToHashSet()));
 
     private static IEnumerable<string> For(string scenario, int nodes, string store, string without) => Suggestions.For(
-        new UpOptions { Shape = new LabShape(nodes, store), Data = "", Run = [scenario],
-            Without = without == "" ? [] : without.Split(',') },
+        new UpOptions
+        {
+            Shape = new LabShape(nodes, store),
+            Data = "",
+            Run = [scenario],
+            Without = without == "" ? [] : without.Split(','),
+        },
         hasResolver: scenario == "tx");
 }
