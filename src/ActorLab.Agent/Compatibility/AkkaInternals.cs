@@ -9,6 +9,9 @@ namespace ActorLab.Agent;
 /// </summary>
 internal static class AkkaInternals
 {
+    /// <summary>The name of the one child of a shard that is not an entity. It is not a member, so it cannot be looked up.</summary>
+    public const string RememberedEntitiesActor = "RememberEntitiesStore";
+
     private const string Data = "Akka.DistributedData";
     private const string Sharding = "Akka.Cluster.Sharding";
     private const string InstanceField = "<Instance>k__BackingField";
@@ -33,6 +36,7 @@ internal static class AkkaInternals
 
     // To start every simulated run in the same state, and to show what its packets carry.
     public static readonly AkkaMember RandomSeed = new(AkkaUse.Simulation, "Akka", "Util.ThreadLocalRandom", "_seed", "Int32");
+    public static readonly AkkaMember StreamNames = new(AkkaUse.Simulation, "Akka.Streams", "Implementation.EnumerableActorName");
     public static readonly AkkaMember StreamNameCounter =
         new(AkkaUse.Simulation, "Akka.Streams", "Implementation.EnumerableActorNameImpl", "_counter", "AtomicCounterLong");
     public static readonly AkkaMember RemoteMessage = new(AkkaUse.Simulation, "Akka.Remote", "EndpointManager+Send", "Message", "Object");

@@ -80,7 +80,7 @@ internal static class ActorTree
     private static bool IsSingleton(IActorRef child) => !child.Path.Name.StartsWith('$');
 
     /// <summary>A shard's store of remembered entities is its child too.</summary>
-    private static bool IsEntity(IActorRef child) => child.Path.Name != "RememberEntitiesStore";
+    private static bool IsEntity(IActorRef child) => child.Path.Name != AkkaInternals.RememberedEntitiesActor;
 
     private static string NameOf(IActorRef actor) => Uri.UnescapeDataString(actor.Path.Name);
 

@@ -48,7 +48,7 @@ internal static class AkkaStatics
     private static Action? ResetOf(FieldInfo field)
     {
         var type = field.FieldType;
-        if (type.Name == "EnumerableActorName" && field.GetValue(null) is { } names)
+        if (type.FullName == AkkaInternals.StreamNames.TypeName && field.GetValue(null) is { } names)
         {
             return ResetOf(AkkaInternals.StreamNameCounter.Get<AtomicCounterLong>(names));
         }

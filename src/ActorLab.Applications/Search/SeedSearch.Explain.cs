@@ -17,7 +17,7 @@ internal sealed partial class SeedSearch
 
         if (worst.Verdict != RunVerdict.Broken)
         {
-            // What escaped or does not repeat would only do so again.
+            // A run that left the simulation, or did not repeat, is not run again for its report.
             var isJudged = worst.Verdict == RunVerdict.Holds || (worst.Judges.Count > 0 && !worst.Sentence.StartsWith(Repeatability.Name));
             var reported = isJudged ? (await pool.Do(Reported(worst.Seed), stopped).ConfigureAwait(false)).Record : worst;
             _records[worst.Seed] = WithLogs(reported);
@@ -62,7 +62,7 @@ internal sealed partial class SeedSearch
         }
     }
 
-    /// <summary>A test whose store was moved may fail for that alone. A schedule under which it passes shows that it does not.</summary>
+    /// <summary>Moving its store may be what breaks a test. So its failure counts only if it passes under another schedule.</summary>
     private async Task DoubtMovedStores()
     {
         const int trials = 20;
@@ -87,7 +87,7 @@ internal sealed partial class SeedSearch
         }
     }
 
-    /// <summary>Keeps what there is of a search that was cut short: the run that did not hold, or else the one under way.</summary>
+    /// <summary>After an interrupted search, saves the worst run. If all held, it saves the one that was under way.</summary>
     private void KeepAfter(string trouble)
     {
         var worst = Records.Where(record => record.Verdict != RunVerdict.Holds).MaxBy(record => record.Verdict);

@@ -78,7 +78,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request,
         }
         catch (OperationCanceledException) when (stopped.IsCancellationRequested)
         {
-            // The sum is shown all the same.
+            // After Ctrl-C, the runs so far are still summed up.
         }
 
         // The runs of a job that was interrupted count too.

@@ -40,8 +40,11 @@ internal static class StormGenerator
         var hasAims = (dice.Chance(0.6) && faults.HasAll) || aimed is not null;
         var swarm = faults.HasAll ? Swarm(ref dice, UsualTime(patience)) : [];
         var timed = faults.Named.Where(one => one != clock && one != aimed).Concat(swarm).DistinctBy(one => one.Fault.Name);
-        var plan = RealTimeNemesis.Draw(new FaultList(faults.Host, [.. timed]), AppFaults.PaceFor(time, patience), nodes, seed, time);
-        plan = faults.HasAll ? InTurn(plan, patience) : plan;
+
+        // The faults are moved behind the opening, so they are drawn for the time that is left after it.
+        var left = time > Opening ? time - Opening : time;
+        var plan = FaultPlanner.Draw(new FaultList(faults.Host, [.. timed]), AppFaults.PaceFor(time, patience), nodes, seed, left);
+        plan = faults.HasAll ? OneAtATime(plan, patience) : plan;
         var later = plan.Schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At + Opening } : fault)
             .Where(fault => fault.At < time).ToList();
 
@@ -86,7 +89,7 @@ internal static class StormGenerator
     /// Leaves out each fault of a member or a link that comes before the cluster has got over the last. Akka's resolver promises nothing
     /// if the picture changes while it decides, and a search that stops at that would hide the application's own mistakes.
     /// </summary>
-    private static FaultPlan InTurn(FaultPlan plan, TimeSpan patience)
+    private static FaultPlan OneAtATime(FaultPlan plan, TimeSpan patience)
     {
         var kept = new List<ScriptedFault>();
         var calmAt = TimeSpan.Zero;

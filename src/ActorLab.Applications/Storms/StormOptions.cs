@@ -18,6 +18,6 @@ internal sealed record StormOptions(string Faults, string? Plan, TimeSpan? Time,
         var given = Plan is null ? FaultPlan.None : FaultJson.Read(Plan);
         AppFaults.Require(given, NodeId.Range(application.Nodes.Count).ToSet(), FaultHosts.SimulatedApplication);
         var storm = StormGenerator.Draw(FaultList.Parse(Faults, FaultHosts.SimulatedApplication), application, seed, time, patience, Rate);
-        return storm with { Plan = RealTimeNemesis.Merge(given, storm.Plan.Schedule, time) };
+        return storm with { Plan = FaultPlanner.Merge(given, storm.Plan.Schedule, time) };
     }
 }

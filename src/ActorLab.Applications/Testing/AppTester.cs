@@ -84,7 +84,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         var given = request.ReadPlan();
         AppFaults.Require(given, nodes, FaultHosts.ApplicationProcesses);
         var pace = AppFaults.PaceFor(request.Time, patience).PausingIf(Posix.HasSignals);
-        var drawn = RealTimeNemesis.Draw(request.FaultsOn(FaultHosts.ApplicationProcesses), pace, nodes, request.Seed, request.Time);
-        return RealTimeNemesis.Merge(given, drawn.Schedule, request.Time);
+        var drawn = FaultPlanner.Draw(request.FaultsOn(FaultHosts.ApplicationProcesses), pace, nodes, request.Seed, request.Time);
+        return FaultPlanner.Merge(given, drawn.Schedule, request.Time);
     }
 }

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace ActorLab.Lab;
 
-/// <summary>Starts processes that end with this one. It is the released door to <see cref="ChildProcesses"/>.</summary>
+/// <summary>Starts processes that end with this one. It is the public, released wrapper of <see cref="ChildProcesses"/>.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Spawner : IDisposable
 {

@@ -8,7 +8,7 @@ namespace ActorLab.Lab;
 /// </summary>
 internal static class PlanShrinker
 {
-    /// <summary>Before the first fault, and after the moment of the failure.</summary>
+    /// <summary>The time that a trial keeps before its first fault, and after the failure.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(3);
 
     /// <param name="Plan">The faults.</param>
@@ -57,7 +57,7 @@ internal static class PlanShrinker
         return items;
     }
 
-    /// <summary>Without the idle time before the first fault that is kept.</summary>
+    /// <summary>Makes a trial of these faults, and cuts the idle time before the first.</summary>
     private static Trial TrialOf(FaultPlan plan, List<ScriptedFault> kept, TimeSpan end)
     {
         var schedule = FaultSpans.Keeping(plan, kept).Schedule.Where(fault => fault.At <= end).ToList();

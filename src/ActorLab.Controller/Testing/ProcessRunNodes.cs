@@ -77,7 +77,7 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
 
     protected abstract bool IsReady(NodeStatus status);
 
-    /// <summary>Adds what only this kind of node knows. When the glance is over, it returns what it has.</summary>
+    /// <summary>Adds what only this kind of node knows. If it is cancelled, it returns the facts so far.</summary>
     protected abstract Task<NodeFacts> Look(NodeFacts facts, CancellationToken glance);
 
     /// <summary>Why a process ended by itself, as the end of a sentence.</summary>

@@ -4,7 +4,7 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>A run without its nodes, so that what makes no sense is refused before any has started.</summary>
+/// <summary>The settings of a run. They need no nodes, so bad input is refused before any process starts.</summary>
 internal sealed record TestSetup(Func<IRunNodes, Run> On)
 {
     private const int UsersPerClient = 2;

@@ -43,10 +43,10 @@ internal sealed record TestSubject(ScenarioEntry Form, MakeWorkload WorkloadOf, 
         if (Mutant is null || request is not { Faults: null, Plan: null })
         {
             var given = request.ReadPlan();
-            var drawn = RealTimeNemesis.Draw(
+            var drawn = FaultPlanner.Draw(
                 request.FaultsOn(FaultHosts.RoleProcesses), ProcessPace.For(Form.Test, request.Time),
                 nodes, request.Seed, request.Time, scenario, clockError);
-            return RealTimeNemesis.Merge(given, drawn.Schedule, request.Time);
+            return FaultPlanner.Merge(given, drawn.Schedule, request.Time);
         }
 
         // By default, a mutant gets the faults that are known to provoke it.
@@ -56,9 +56,9 @@ internal sealed record TestSubject(ScenarioEntry Form, MakeWorkload WorkloadOf, 
         }
 
         var options = ProcessPace.Like(Mutant.Simulate.Faults, scenario);
-        var provoking = RealTimeNemesis.WithAFault(
-            request.Seed, request.Time, seed => RealTimeNemesis.Draw(nodes, options, seed, request.Time, clockError));
-        return RealTimeNemesis.Merge(FaultPlan.None, provoking.Schedule, request.Time);
+        var provoking = FaultPlanner.WithAFault(
+            request.Seed, request.Time, seed => FaultPlanner.Draw(nodes, options, seed, request.Time, clockError));
+        return FaultPlanner.Merge(FaultPlan.None, provoking.Schedule, request.Time);
     }
 
     /// <summary>The parameters with which <see cref="Family"/> has the same nodes; null if no single parameter gives it those.</summary>

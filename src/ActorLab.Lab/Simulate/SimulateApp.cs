@@ -39,7 +39,8 @@ internal static class SimulateApp
         var ofRoles = (SynchronousCommandLineAction)simulate.Action!;
         Option[] own = [.. Subject, Rate, Recovery, KeepGoing, JUnit];
         Array.ForEach(own, simulate.Options.Add);
-        simulate.Description += "\n\nWith --app, your own Akka.NET application runs from the seed. All faults are the default. "
+        simulate.Description += "\n\nWith --app, your own Akka.NET application runs from the seed. All faults are the default, their rates "
+            + "follow its cluster's settings, and clock=1s says how far its clocks may be off. "
             + "--out is a folder, --json prints a line for each run, "
             + "and the first failure ends the search.";
         simulate.SetAction(

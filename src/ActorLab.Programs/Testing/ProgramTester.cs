@@ -115,9 +115,9 @@ internal sealed class ProgramTester(
         var given = request.ReadPlan();
         new FaultPlanCheck(nodes, "the test", null!, () => []) { Host = FaultHosts.ProgramProcesses }.Require(given);
         var pace = ProcessPace.For(new TestForm(), request.Time);
-        var drawn = RealTimeNemesis.Draw(request.FaultsOn(FaultHosts.ProgramProcesses), pace, nodes, request.Seed, request.Time);
-        var byTurns = Nemesis.Kinds.SelectMany(kind => RealTimeNemesis.ByTurns(nodes, kind, request.Seed, request.Time, Nemesis.Interval));
-        var plan = RealTimeNemesis.Merge(given, drawn.Schedule.Concat(byTurns.Take(FaultJson.MostScheduled + 1)), request.Time);
+        var drawn = FaultPlanner.Draw(request.FaultsOn(FaultHosts.ProgramProcesses), pace, nodes, request.Seed, request.Time);
+        var byTurns = Nemesis.Kinds.SelectMany(kind => FaultPlanner.ByTurns(nodes, kind, request.Seed, request.Time, Nemesis.Interval));
+        var plan = FaultPlanner.Merge(given, drawn.Schedule.Concat(byTurns.Take(FaultJson.MostScheduled + 1)), request.Time);
         FaultStriker.RequirePossible(plan);
         if (!Posix.HasSignals && plan.Schedule.FirstOrDefault(fault => fault.Action is FaultAction.Pause) is { } pause)
         {

@@ -24,7 +24,7 @@ internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
     public string? MaelstromName { get; init; }
 
     /// <summary>Why the other hosts cannot strike it, as a clause.</summary>
-    public string WhyNotElsewhere { get; init; } = "it has no such fault";
+    public string WhyNotElsewhere { get; init; } = "that kind of run lacks it";
 
     /// <summary>Whether an action in a fault plan belongs to this fault, and so needs one of its hosts.</summary>
     public Func<FaultAction, bool> Owns { get; init; } = _ => false;
@@ -38,15 +38,20 @@ internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
     /// <summary>For a fault that holds one node for a while: draws one such episode.</summary>
     public DrawEpisode? Episode { get; init; }
 
+    /// <summary>Whether an episode may begin on a node that is still in one.</summary>
+    public bool MayOverlap { get; init; }
+
     /// <summary>For a name that stands for several faults: their names.</summary>
     public IReadOnlyList<string> StandsFor { get; init; } = [];
 
     public bool IsInAll(FaultHosts host) => (Hosts & ~NotInAll).HasFlag(host);
 
     /// <summary>The sentence with which another host refuses it.</summary>
-    public string RefusalBy(string refuser) =>
-        $"{refuser} cannot strike {Name}, because {WhyNotElsewhere}: "
-        + $"{string.Join(" or ", HostName.Of(Hosts).Select(host => host.Command))} can.";
+    public string RefusalBy(FaultHosts host)
+    {
+        var others = string.Join(", or ", HostLabel.Of(Hosts).Select(other => other.Run));
+        return $"The lab cannot strike {Name} in {HostLabel.Of(host).Single().Run}, because {WhyNotElsewhere}. It can in {others}.";
+    }
 }
 
 /// <summary>What may follow a fault's name, after an equals sign.</summary>

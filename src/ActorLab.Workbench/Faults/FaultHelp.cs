@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -9,11 +10,12 @@ internal static class FaultHelp
     /// <summary>A line for each fault that the hosts of one command can strike.</summary>
     public static string For(FaultHosts hosts) => string.Join('\n', FaultTable.Of(hosts).Select(fault => LineOf(fault, hosts)));
 
-    /// <summary>Such as <c>crash=2s</c>. Only the simulator of roles has fixed default rates, so others get <c>crash=TIME</c>.</summary>
+    /// <summary>Such as <c>crash=2s</c>. A default that depends on the run is shown as <c>crash=TIME</c>.</summary>
     public static string UsageOf(Fault fault, FaultHosts hosts)
     {
-        var isFixed = (fault.Hosts & hosts).HasFlag(FaultHosts.SimulatedRoles);
         var rate = fault.DefaultRate(FaultPace.OfSimulator.Usual);
+        var ignoresPace = rate != default && rate == fault.DefaultRate(FaultOptions.None);
+        var isFixed = ignoresPace || (fault.Hosts & hosts).HasFlag(FaultHosts.SimulatedRoles);
         return fault.RateKind switch
         {
             RateKind.Probability => string.Create(CultureInfo.InvariantCulture, $"{fault.Name}={rate.Probability}"),
@@ -24,7 +26,7 @@ internal static class FaultHelp
 
     private static string LineOf(Fault fault, FaultHosts hosts)
     {
-        var nodes = string.Join(" or ", HostName.Of(fault.Hosts & hosts).Select(host => host.Nodes));
+        var nodes = string.Join(" or ", HostLabel.Of(fault.Hosts & hosts).Select(host => host.Nodes));
         return $"  {UsageOf(fault, hosts)}  {fault.Help}{(fault.Hosts.HasFlag(hosts) ? "" : $" (for {nodes})")}";
     }
 }

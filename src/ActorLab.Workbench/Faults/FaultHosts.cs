@@ -19,9 +19,9 @@ internal enum FaultHosts
 }
 
 /// <summary>One of the <see cref="FaultHosts"/>, as messages, help and the manual name it.</summary>
-internal sealed record HostName(FaultHosts Host, string Command, string Nodes)
+internal sealed record HostLabel(FaultHosts Host, string Command, string Nodes)
 {
-    private static readonly HostName[] All =
+    private static readonly HostLabel[] All =
     [
         new(FaultHosts.SimulatedRoles, "lab simulate", "an algorithm"),
         new(FaultHosts.RoleProcesses, "lab test", "an algorithm"),
@@ -30,5 +30,8 @@ internal sealed record HostName(FaultHosts Host, string Command, string Nodes)
         new(FaultHosts.ProgramProcesses, "lab test --bin", "a program"),
     ];
 
-    public static IEnumerable<HostName> Of(FaultHosts hosts) => All.Where(name => hosts.HasFlag(name.Host));
+    /// <summary>Such as "a simulation of an algorithm".</summary>
+    public string Run => FaultHosts.Simulations.HasFlag(Host) ? $"a simulation of {Nodes}" : $"the processes of {Nodes}";
+
+    public static IEnumerable<HostLabel> Of(FaultHosts hosts) => All.Where(name => hosts.HasFlag(name.Host));
 }

@@ -44,9 +44,7 @@ internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Name
             var halves = part.Split('=', 2, StringSplitOptions.TrimEntries);
             var name = halves[0].Length > 0 ? halves[0] : part.Trim();
             var rate = halves.ElementAtOrDefault(1);
-
-            // Released commands for applications accept a repeated name, and take the first.
-            if (!names.Add(name) && !FaultHosts.Apps.HasFlag(host))
+            if (!names.Add(name) && !MayRepeat(name, host))
             {
                 throw new BadInput($"--faults names {SafeText.Shorten(name, 40)} twice.");
             }
@@ -143,11 +141,19 @@ internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Name
         }
     }
 
+    /// <summary>Some repeats were accepted when the commands for applications were released. The first one counts.</summary>
+    private static bool MayRepeat(string name, FaultHosts host) => host switch
+    {
+        FaultHosts.SimulatedApplication => name != None,
+        FaultHosts.ApplicationProcesses => FaultTable.Find(name) is { Hosts: FaultHosts.Apps },
+        _ => false,
+    };
+
     private static Fault Find(string name, FaultHosts host)
     {
         var fault = FaultTable.Find(name)
             ?? throw new BadInput(Suggest.Unknown("fault", name, [.. FaultTable.Of(host).Select(known => known.Name), All, None]));
-        return fault.Hosts.HasFlag(host) ? fault : throw new BadInput(fault.RefusalBy(HostName.Of(host).Single().Command));
+        return fault.Hosts.HasFlag(host) ? fault : throw new BadInput(fault.RefusalBy(host));
     }
 
     private static IEnumerable<Fault> Expand(Fault fault) =>

@@ -30,8 +30,7 @@ internal sealed class FaultPlanCheck(
         {
             if (FaultTable.All.FirstOrDefault(fault => fault.Owns(action)) is { } owner && !owner.Hosts.HasFlag(Host))
             {
-                var refuser = FaultHosts.Simulations.HasFlag(Host) ? "this simulation" : "this lab";
-                throw new BadInput($"The fault plan cannot be run: {At("schedule", i)}: {owner.RefusalBy(refuser)}");
+                throw new BadInput($"The fault plan cannot be run: {At("schedule", i)}: {owner.RefusalBy(Host)}");
             }
         }
 

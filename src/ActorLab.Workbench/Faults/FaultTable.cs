@@ -14,7 +14,7 @@ internal static class FaultTable
     public const string AimedName = "aimed";
 
     private const string OnlyPackets = "the links of an application only delay or drop packets";
-    private const string RealDisks = "it does not damage real disks";
+    private const string NoDisks = "only the simulated disks of roles can be damaged";
     private const string NoJournal = "only an application has a journal";
 
     public static IReadOnlyList<Fault> All { get; } =
@@ -89,20 +89,20 @@ internal static class FaultTable
             "journal.slow", Apps, "one node's writes are acknowledged up to 2.7 s late",
             (node, random, _) => new(
                 new Journal(node, TimeSpan.FromMilliseconds(random.Between(200, 2_700))), new Journal(node), Wait.Millis(1_000, 5_000)))
-            with { WhyNotElsewhere = NoJournal },
+            with { MayOverlap = true, WhyNotElsewhere = NoJournal },
         Episodes(
             "journal.fail", Apps, "one node's writes and recoveries fail",
             (node, _, _) => new(new Journal(node, Fails: true), new Journal(node), Wait.Millis(1_000, 5_000)))
-            with { WhyNotElsewhere = NoJournal },
+            with { MayOverlap = true, WhyNotElsewhere = NoJournal },
         Episodes(
             "crash.write", Apps, "a node is killed at a write: before it is stored, or before it is acknowledged",
             (node, random, _) => new(new CrashAtWrite(node, IsStored: random.Next(3) == 0), new Restart(node), Wait.Millis(2_000, 5_000)))
             with { Owns = action => action is CrashAtWrite, WhyNotElsewhere = NoJournal },
 
         WithTime(
-            ClockName, Roles | SimulatedApplication, "clocks jump and drift; an application's are off by up to this much, by default 1s",
+            ClockName, Roles | SimulatedApplication, "the nodes' clocks are wrong",
             usual => usual.ClockEvery, (faults, every) => faults with { ClockEvery = every })
-            with { Owns = action => action is Clock, WhyNotElsewhere = "its processes share this machine's clock" },
+            with { Owns = action => action is Clock, WhyNotElsewhere = "they share this machine's clock" },
         new(AimedName, SimulatedApplication, "heals, kills or cuts just as the resolver decides, a member changes or a singleton starts"),
     ];
 
@@ -150,7 +150,7 @@ internal static class FaultTable
 
     private static Fault OfDisks(
         string name, string help, Func<FaultOptions, double> byDefault, Func<FaultOptions, double, FaultOptions> set) =>
-        WithProbability(name, SimulatedRoles, help, byDefault, set) with { NeedsCrashes = true, WhyNotElsewhere = RealDisks };
+        WithProbability(name, SimulatedRoles, help, byDefault, set) with { NeedsCrashes = true, WhyNotElsewhere = NoDisks };
 
     private static Fault Delay(string name, string help, bool hasTail) =>
         WithTime(name, Everywhere, help, _ => TimeSpan.FromMilliseconds(10), (faults, max) => faults with

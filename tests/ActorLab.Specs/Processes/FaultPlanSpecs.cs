@@ -117,7 +117,7 @@ public sealed class FaultPlanSpecs
         ("{\"schedule\": [{\"at\": \"-00:00:01\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0]: a fault is scheduled at -00:00:01"),
         ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"crash\", \"node\": \"n9\"}}]}", "no such node (schedule[0])"),
         ("{\"links\": [{\"do\": \"drop\", \"message\": \"Nonsense\"}]}", "links[0]: Unknown message type \"Nonsense\""),
-        ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"bitRot\", \"node\": \"n1\"}}]}", "schedule[0]: this lab cannot strike disk.rot"),
+        ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"bitRot\", \"node\": \"n1\"}}]}", "schedule[0]: The lab cannot strike disk.rot"),
         ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"restart\", \"node\": \"n1\"}}]}", "schedule[0]: this lab keeps its disks in memory"),
         ("{\"schedule\": [{\"at\": \"02:00:00\", \"action\": {\"do\": \"heal\"}}]}", "schedule[0]: it is scheduled at 2h"),
         ("{\"schedule\": [{\"at\": \"00:00:01\", \"action\": {\"do\": \"flap\", \"links\": [\"n1>n2\"], \"period\": \"00:00:00.01\"}}]}", "schedule[0]: the flap period must be"),

@@ -58,7 +58,7 @@ public sealed class AppInputTests
     {
         var time = TimeSpan.FromMinutes(20);
         var all = FaultList.Parse("all", FaultHosts.ApplicationProcesses);
-        FaultPlan Draw(long seed) => RealTimeNemesis.Draw(all, AppFaults.PaceFor(time, Patience), Nodes, seed, time);
+        FaultPlan Draw(long seed) => FaultPlanner.Draw(all, AppFaults.PaceFor(time, Patience), Nodes, seed, time);
         Assert.Equal(Draw(1), Draw(1));
         Assert.NotEqual(Draw(1), Draw(2));
         var actions = Draw(1).Schedule.Select(fault => fault.Action).ToList();

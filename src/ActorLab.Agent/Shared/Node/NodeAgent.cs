@@ -153,7 +153,7 @@ internal abstract class NodeAgent
     public TimeSpan Patience()
     {
         var cluster = System!.Settings.Config.GetConfig("akka.cluster");
-        var decides = Cluster.Settings.DowningProviderType?.Name == "AutoDowning"
+        var decides = Cluster.Settings.DowningProviderType?.Name == nameof(AutoDowning)
             ? "auto-down-unreachable-after"
             : "split-brain-resolver.stable-after";
         return cluster.GetTimeSpan("failure-detector.acceptable-heartbeat-pause") + (2 * Cluster.Settings.HeartbeatInterval)

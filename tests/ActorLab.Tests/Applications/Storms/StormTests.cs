@@ -37,6 +37,16 @@ public sealed class StormTests
     }
 
     [Fact]
+    public void A_short_storm_still_has_a_fault_after_its_opening()
+    {
+        var crashes = FaultList.Parse("crash", FaultHosts.SimulatedApplication);
+        foreach (var seed in Enumerable.Range(1, 50))
+        {
+            Assert.NotEqual(0, StormGenerator.Draw(crashes, Shop, seed, TimeSpan.FromSeconds(2), Patience, null).CountFaults());
+        }
+    }
+
+    [Fact]
     public void Every_workload_is_written_to_before_the_first_fault()
     {
         var first = new AppWorkload(Shop) { Script = Draw(1).Operations }.First.Take(2).ToList();

@@ -17,12 +17,12 @@ public sealed class ProcessPaceTests
         var crashes = FaultList.Parse("crash", FaultHosts.ApplicationProcesses);
         foreach (var seed in Enumerable.Range(1, 40))
         {
-            var own = RealTimeNemesis.Draw(Nodes, faults.OptionsAt(Pace), seed, Time, default);
-            var plan = RealTimeNemesis.Draw(faults, Pace, Nodes, seed, Time);
+            var own = FaultPlanner.Draw(Nodes, faults.OptionsAt(Pace), seed, Time, default);
+            var plan = FaultPlanner.Draw(faults, Pace, Nodes, seed, Time);
 
             Assert.NotEmpty(FaultSpans.FaultsOf(plan));
             Assert.Equal(FaultSpans.FaultsOf(own).Any(fault => fault.At.TotalSeconds < 11), own.Schedule == plan.Schedule);
-            Assert.NotEmpty(FaultSpans.FaultsOf(RealTimeNemesis.Draw(crashes, AppFaults.PaceFor(Time, Time), Nodes, seed, Time)));
+            Assert.NotEmpty(FaultSpans.FaultsOf(FaultPlanner.Draw(crashes, AppFaults.PaceFor(Time, Time), Nodes, seed, Time)));
         }
     }
 

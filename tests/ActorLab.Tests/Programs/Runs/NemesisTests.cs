@@ -13,7 +13,7 @@ public sealed class NemesisTests
     [InlineData(25)]
     public void Every_run_gets_a_partition_that_cuts_something(int nodes) => Assert.All(Enumerable.Range(0, 100), seed =>
     {
-        var first = RealTimeNemesis.ByTurns(NodeId.Range(nodes), "partition", seed, 2 * Interval, Interval).First();
+        var first = FaultPlanner.ByTurns(NodeId.Range(nodes), "partition", seed, 2 * Interval, Interval).First();
 
         Assert.NotEmpty(Assert.IsType<FaultAction.Cut>(first.Action).Links);
         Assert.InRange(first.At, TimeSpan.Zero, Interval);
@@ -22,12 +22,12 @@ public sealed class NemesisTests
     [Fact]
     public void Cuts_of_four_shapes_and_healings_take_turns()
     {
-        var faults = RealTimeNemesis.ByTurns(NodeId.Range(9), "partition", 1, TimeSpan.FromHours(3), Interval).ToList();
+        var faults = FaultPlanner.ByTurns(NodeId.Range(9), "partition", 1, TimeSpan.FromHours(3), Interval).ToList();
 
         Assert.All(faults.Index(), one => Assert.Equal(one.Index % 2 == 1, one.Item.Action is FaultAction.Heal));
         Assert.InRange(faults.Count, 1_000, 1_160);
         Assert.Equal(
             [16, 28, 36, 40], faults.Select(one => one.Action).OfType<FaultAction.Cut>().Select(cut => cut.Links.Count).Distinct().Order());
-        Assert.Equal(faults, RealTimeNemesis.ByTurns(NodeId.Range(9), "partition", 1, TimeSpan.FromHours(3), Interval));
+        Assert.Equal(faults, FaultPlanner.ByTurns(NodeId.Range(9), "partition", 1, TimeSpan.FromHours(3), Interval));
     }
 }

@@ -12,7 +12,7 @@ public sealed class FaultTableTests
 {
     private static readonly Set<NodeId> Nodes = NodeId.Range(5).ToSet();
     private static readonly TimeSpan Time = TimeSpan.FromMinutes(10);
-    private static readonly HostName[] Hosts = [.. HostName.Of(FaultHosts.Everywhere)];
+    private static readonly HostLabel[] Hosts = [.. HostLabel.Of(FaultHosts.Everywhere)];
 
     public static TheoryData<string> Names => [.. FaultTable.All.Select(fault => fault.Name)];
 
@@ -25,7 +25,7 @@ public sealed class FaultTableTests
         {
             if (!fault.Hosts.HasFlag(host))
             {
-                Assert.StartsWith($"{command} cannot strike {name},", Assert.Throws<BadInput>(() => FaultList.Parse(name, host)).Message);
+                Assert.StartsWith($"The lab cannot strike {name} in ", Assert.Throws<BadInput>(() => FaultList.Parse(name, host)).Message);
             }
             else if (host == FaultHosts.SimulatedRoles)
             {
@@ -82,11 +82,24 @@ public sealed class FaultTableTests
         Assert.Equal(drop, FaultList.Parse(list, FaultHosts.SimulatedRoles).OptionsAt(FaultPace.OfSimulator).Messages.Drop);
 
     [Fact]
+    public void A_repeated_name_is_refused_unless_a_release_accepted_it()
+    {
+        Assert.Throws<BadInput>(() => FaultList.Parse("crash,crash=2s", FaultHosts.ApplicationProcesses));
+        Assert.Throws<BadInput>(() => FaultList.Parse("none,none", FaultHosts.SimulatedApplication));
+        Assert.Null(Assert.Single(FaultList.Parse("stop,stop=2s", FaultHosts.ApplicationProcesses).Named).Rate);
+        Assert.Null(Assert.Single(FaultList.Parse("crash,crash=2s", FaultHosts.SimulatedApplication).Named).Rate);
+    }
+
+    [Fact]
+    public void Faults_of_a_journal_come_at_the_rate_that_was_asked_for() =>
+        Assert.InRange(Draw("journal.fail=200ms", FaultHosts.ApplicationProcesses).CountFaults(), 2_800, 3_200);
+
+    [Fact]
     public void A_plan_is_refused_where_its_fault_is()
     {
         var plan = FaultPlan.None with { Schedule = [new(TimeSpan.Zero, new FaultAction.Stop(Nodes[0]))] };
         var refusal = Assert.Throws<BadInput>(() => Check(plan, FaultHosts.ProgramProcesses));
-        Assert.Contains("schedule[0]: this lab cannot strike stop", refusal.Message);
+        Assert.Contains("schedule[0]: The lab cannot strike stop in the processes of a program", refusal.Message);
 
         var raft = AlgorithmIndex.Family("raft").With([]);
         var unknown = Assert.Throws<ArgumentException>(() => Simulator.Run(raft, new SimulationOptions { Script = plan.Schedule }));
@@ -133,6 +146,6 @@ public sealed class FaultTableTests
         }
 
         var pace = host == FaultHosts.ApplicationProcesses ? AppFaults.PaceFor(Time, patience) : ProcessPace.For(new TestForm(), Time);
-        return new Storm(seed, Time, RealTimeNemesis.Draw(faults, pace, Nodes, seed, Time, clockError: FaultList.UsualClockError), [], []);
+        return new Storm(seed, Time, FaultPlanner.Draw(faults, pace, Nodes, seed, Time, clockError: FaultList.UsualClockError), [], []);
     }
 }

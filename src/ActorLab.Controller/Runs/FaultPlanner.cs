@@ -8,7 +8,7 @@ namespace ActorLab.Lab;
 /// Draws the faults of a run beforehand, as a plan, for every host but the simulator of roles. The faults that the simulator has are
 /// drawn by its own nemesis, on idle nodes. So a seed gives the same plan on any machine, and the simulator can play that plan too.
 /// </summary>
-internal static class RealTimeNemesis
+internal static class FaultPlanner
 {
     private const int MaxDraws = 100;
 
@@ -61,7 +61,8 @@ internal static class RealTimeNemesis
             [
                 .. always.Where(action => !FaultSpans.IsRepair(action)).Select(action => new ScriptedFault(TimeSpan.Zero, action)),
                 .. drawn.Decisions!.Faults.Where(fault => fault.At < time)
-                    .Select(fault => new ScriptedFault(TimeSpan.FromMilliseconds((long)fault.At.TotalMilliseconds), ForProcesses(fault.Action))),
+                    .Select(fault => new ScriptedFault(
+                        TimeSpan.FromMilliseconds((long)fault.At.TotalMilliseconds), ForProcesses(fault.Action))),
             ],
         };
     }
@@ -98,7 +99,7 @@ internal static class RealTimeNemesis
         return plan;
     }
 
-    /// <summary>One kind of fault and its repair by turns, as Jepsen schedules them. The first strikes in the first half of the time.</summary>
+    /// <summary>Alternates a fault and its repair, as Jepsen does. The first strikes in the first half of the time.</summary>
     /// <param name="nodes">Whom the faults strike.</param>
     /// <param name="kind">A fault's <see cref="Fault.MaelstromName"/>.</param>
     /// <param name="seed">Decides them.</param>
@@ -115,7 +116,8 @@ internal static class RealTimeNemesis
             IEnumerable<(FaultAction Fault, FaultAction Repair)> pairs = kind switch
             {
                 "partition" => [(new FaultAction.Cut(CutOf(order, dice.Next(4))), new FaultAction.Heal())],
-                "kill" => [.. struck.Select(node => ((FaultAction)new FaultAction.Crash(node), (FaultAction)new FaultAction.Restart(node)))],
+                "kill" =>
+                    [.. struck.Select(node => ((FaultAction)new FaultAction.Crash(node), (FaultAction)new FaultAction.Restart(node)))],
                 _ => [.. struck.Select(node => ((FaultAction)new FaultAction.Pause(node), (FaultAction)new FaultAction.Resume(node)))],
             };
             foreach (var fault in pairs.Select(pair => new ScriptedFault(at, pair.Fault))
@@ -140,7 +142,7 @@ internal static class RealTimeNemesis
         for (var millis = random.Between(1, maxGap); millis < time.TotalMilliseconds; millis += random.Between(1, maxGap))
         {
             var node = nodes[random.Next(nodes.Count)];
-            if (millis > heldUntil.GetValueOrDefault(node))
+            if (fault.MayOverlap || millis > heldUntil.GetValueOrDefault(node))
             {
                 var episode = fault.Episode!(node, random, pace.Usual);
                 heldUntil[node] = millis + (random.Between(episode.Lasts.Least, episode.Lasts.Most) / 1_000);

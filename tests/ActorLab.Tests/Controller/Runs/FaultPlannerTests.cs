@@ -4,7 +4,7 @@ using ActorLab.Lab;
 
 namespace ActorLab.Tests.Runs;
 
-public sealed class RealTimeNemesisTests
+public sealed class FaultPlannerTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
@@ -41,6 +41,6 @@ public sealed class RealTimeNemesisTests
         Assert.Equal([crash.Action, new FaultAction.Restart(((FaultAction.Crash)crash.Action).Node)], kept.Select(fault => fault.Action));
     }
 
-    private static FaultPlan Draw(long seed) => RealTimeNemesis.Draw(
+    private static FaultPlan Draw(long seed) => FaultPlanner.Draw(
         NodeId.Range(5).ToSet(), FaultOptions.All with { FlapPeriod = Wait.Millis(100, 400) }, seed, Minute, TimeSpan.FromMilliseconds(50));
 }
