@@ -58,6 +58,14 @@ public static class LabTest
     /// <exception cref="SpecFailure">The file is not a run of this program.</exception>
     public static Task<LabTestResult> Replay(Type program, string file) => Start([LibraryOf(program), "replay", file]);
 
+    /// <summary>
+    /// Runs <c>lab replay</c> on the <c>run.json</c> of a simulated application. If the steps differ from the file's, as they do after a
+    /// change, its faults and operations are played under 100 schedules. The result counts as broken if one of them fails.
+    /// </summary>
+    /// <typeparam name="TTests">Any type of the calling test project.</typeparam>
+    /// <param name="file">A kept run, which names its application by a path relative to itself.</param>
+    public static Task<LabTestResult> Replay<TTests>(string file) => StartLab(typeof(TTests), ["replay", file, "--yes"]);
+
     private static string[] Test(string[] arguments) => Kept("test", [.. arguments, .. Unless(arguments, "--shrink-time", "0")]);
 
     private static string[] Kept(string command, string[] arguments) =>

@@ -22,7 +22,7 @@ internal sealed class SlowFinalizer(Action<Action> hold, StrongBox<bool> isInsid
         GC.Collect(1);
         while (!Volatile.Read(ref isInside.Value))
         {
-            Thread.Yield();
+            // Yielding would let virtual time pass.
         }
 
         hold(() => Assert.Equal(TimeSpan.Zero, watch.Elapsed));
@@ -37,9 +37,9 @@ internal sealed class SlowFinalizer(Action<Action> hold, StrongBox<bool> isInsid
         {
             Drop(hold, isInside);
             GC.Collect(1);
-            for (var turn = 0; turn < 2_000; turn++)
+            for (var turn = 0; turn < 200; turn++)
             {
-                Thread.Yield(); // real time, for the finalizer to be the first in the queue
+                _ = Environment.WorkingSet; // real time, for the finalizer to be the first in the queue
             }
 
             waiter = Task.Run(() => hold(() => Assert.Equal(1, (int)watch.Elapsed.TotalSeconds)));

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using Akka.Actor;
 using Xunit;
 
@@ -10,6 +10,8 @@ namespace LocalActors;
 public static class Wrong
 {
     private static int _runs;
+    private static int _ticks;
+    private static Timer? _ticker;
 
     public static async Task Race()
     {
@@ -27,11 +29,11 @@ public static class Wrong
 
     public static Task Deadlock() => new TaskCompletionSource().Task;
 
-    public static void Thread() => new Thread(() => { }) { Name = "mailer" }.Start();
+    public static void Udp() => new UdpClient().Dispose();
 
-    public static void Socket() => new TcpListener(IPAddress.Loopback, 0).Dispose();
+    public static void UnixSocket() => new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified).Dispose();
 
-    public static void Name() => Dns.GetHostEntry("localhost");
+    public static void NativeSocket() => _ = socket(domain: 2, type: 1, protocol: 0);
 
     public static void Program() => Process.Start("true").Dispose();
 
@@ -52,5 +54,20 @@ public static class Wrong
 
     public static Task Static() => Task.Delay(++_runs);
 
-    public static void FailsLater() => Assert.True(++_runs < 3);
+    public static void FailsLater() => Assert.True(++_runs < 4);
+
+    /// <summary>Correct in a real process. The timer dies with the first simulated one.</summary>
+    public static async Task StaticTimer()
+    {
+        var before = _ticks;
+        _ticker ??= new Timer(_ => _ticks++, null, 10, 10);
+        await Task.Delay(100);
+        Assert.True(_ticks > before);
+    }
+
+    /// <summary>Correct in a real process, and it fails alike in every simulated one but the first.</summary>
+    public static void StaticFlag() => Assert.Equal(1, ++_runs);
+
+    [DllImport("libc")]
+    private static extern int socket(int domain, int type, int protocol);
 }

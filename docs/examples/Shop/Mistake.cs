@@ -17,4 +17,5 @@ public enum Mistake
     NoBackoff,
     HashCodeShard,
     DefaultReplayFilter,
+    ChargedTwice,
 }

@@ -9,6 +9,7 @@ var fencesReads = builder.Configuration.GetValue<bool>("FENCED_READS");
 builder.Services.AddAkka("shop", akka => akka.AddShop(builder.Configuration.GetConnectionString("Shop")!, mistake, fencesReads));
 builder.Services.AddSingleton(services => new Baskets(services.GetRequiredService<IRequiredActor<Basket>>(), mistake));
 builder.Services.AddSingleton(services => new Prices(services.GetRequiredService<Akka.Actor.ActorSystem>(), clockError, mistake));
+builder.Services.AddSingleton(_ => new Payments(new HttpClient { Timeout = TimeSpan.FromSeconds(1) }, mistake));
 
 var app = builder.Build();
 app.MapPost("/baskets/{basket}/{item}", (Baskets baskets, string basket, long item) => baskets.Add(basket, item));

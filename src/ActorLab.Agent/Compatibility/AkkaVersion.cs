@@ -53,7 +53,8 @@ internal static class AkkaVersion
     /// <returns>Null if the agent can run on it.</returns>
     internal static string? WhyNot(Version? version, Func<string?> missing) => version switch
     {
-        null => "It does not use Akka.NET: name the project that creates the actor system.",
+        null => "It does not use Akka.NET: name the project that creates the actor system, "
+            + "or write a description and run it with lab simulate.",
         { Major: 1, Minor: 5 } => version < OldestTested && missing() is { } member ? Lacks(version, member) : null,
         _ when version < OldestTested => $"It uses Akka.NET {version.ToString(3)}, and the lab needs a 1.5: update its packages.",
         _ => $"It uses Akka.NET {version.ToString(3)}, and this version of the lab has an agent only for 1.5.",

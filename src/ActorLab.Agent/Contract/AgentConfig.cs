@@ -14,11 +14,18 @@ internal sealed record AgentConfig
     /// <summary>How often the lab has started this node, from 1.</summary>
     public required long Incarnation { get; init; }
 
-    /// <summary>The remoting port of each node, on loopback.</summary>
+    /// <summary>The remoting port of each node.</summary>
     public required Dictionary<string, int> Ports { get; init; }
+
+    /// <summary>How the addresses of each simulated node begin, such as <c>10.0.2.</c> Real processes all have loopback.</summary>
+    public Dictionary<string, string> Subnets { get; init; } = [];
+
+    /// <summary>False for a program without Akka.NET, which only a simulation runs.</summary>
+    public bool HasCluster { get; init; } = true;
 
     public required int ControlPort { get; init; }
 
+    /// <summary>For the program's web server; 0 to leave it where it is.</summary>
     public required int HttpPort { get; init; }
 
     /// <summary>The nodes to join, in order; null to keep the order of the application's own list.</summary>
@@ -56,6 +63,18 @@ internal sealed record AgentConfig
 
     /// <summary>In force before remoting starts.</summary>
     public required AgentFaults Faults { get; init; }
+
+    public string SubnetOf(string node) => Subnets.GetValueOrDefault(node, "127.0.0.");
+
+    /// <summary>The address of a node's first actor system, or of a further one.</summary>
+    public string HostOf(string node, int system = 1) => $"{SubnetOf(node)}{system}";
+
+    /// <returns>Null if no actor system of the lab's nodes can have this address.</returns>
+    public (string Node, int System)? SystemAt(string? host, int? port) =>
+        Ports.FirstOrDefault(one => one.Value == port).Key is { } node && host?.StartsWith(SubnetOf(node), StringComparison.Ordinal) == true
+            && byte.TryParse(host.AsSpan(SubnetOf(node).Length), out var system)
+            ? (node, system)
+            : null;
 }
 
 /// <summary>The faults that concern one node.</summary>

@@ -8,6 +8,9 @@ internal sealed record AppManifest(string Type, ProgramManifest[] Programs, Work
 {
     /// <summary>The environment variable that makes the agent print a manifest. It holds the type's name, or <c>*</c>.</summary>
     public const string Variable = "ACTORLAB_DESCRIBE";
+
+    /// <summary>The hosts of its services.</summary>
+    public string[] Services { get; init; } = [];
 }
 
 internal sealed record ProgramManifest(string Path, int Count, string[] Roles, string[] Arguments, Dictionary<string, string> Environment)

@@ -7,23 +7,32 @@ namespace ActorLab.Agent;
 /// <summary>The node on which an operation runs. The operation runs inside the application's process, and dies with it.</summary>
 public sealed class AppNode
 {
+    private readonly ActorSystem? _system;
     private readonly IServiceProvider? _services;
     private readonly Lazy<HttpClient> _http;
 
-    internal AppNode(string name, ActorSystem system, IServiceProvider? services, Lazy<HttpClient> http, TimeSpan limit) =>
-        (Name, System, _services, _http, Limit) = (name, system, services, http, limit);
+    internal AppNode(string name, ActorSystem? system, IServiceProvider? services, Lazy<HttpClient> http, TimeSpan limit) =>
+        (Name, _system, _services, _http, Limit) = (name, system, services, http, limit);
 
     /// <summary>The lab's name for the node, such as <c>n1</c>.</summary>
     public string Name { get; }
 
     /// <summary>The application's actor system.</summary>
-    public ActorSystem System { get; }
+    /// <exception cref="OperationRefusedException">The program does not use Akka.NET.</exception>
+    public ActorSystem System => _system ?? throw new OperationRefusedException($"{Name} has no actor system.");
 
     /// <summary>How long the operation may take. After that, its outcome is unknown.</summary>
     public TimeSpan Limit { get; }
 
     /// <summary>A client of this node's own web server, with its base address set.</summary>
     public HttpClient Http => _http.Value;
+
+    internal Func<string, IReadOnlyList<ServiceRequest>> ReceivedBy { get; init; } = _ => [];
+
+    /// <summary>The requests that a service has handled so far, from all nodes, oldest first. They include those whose answer was lost.</summary>
+    /// <param name="host">As it was given to <see cref="ClusterApp.Service"/>.</param>
+    /// <exception cref="OperationRefusedException">The description has no such service.</exception>
+    public IReadOnlyList<ServiceRequest> Received(string host) => ReceivedBy(host);
 
     /// <summary>The actor that Akka.Hosting's registry has under this key.</summary>
     /// <exception cref="OperationRefusedException">This node has none.</exception>

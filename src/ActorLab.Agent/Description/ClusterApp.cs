@@ -13,12 +13,15 @@ namespace ActorLab.Agent;
 public abstract class ClusterApp
 {
     private const int MaxKeys = 1_000;
+    private const int MaxServices = 20;
 
     private readonly List<NodeGroup> _groups = [];
     private readonly Dictionary<string, (WorkloadManifest Manifest, Func<AppNode, OperationOrder, Task<object?>> Run)> _workloads = [];
 
     /// <summary>Not by their type, which a program without a host does not have.</summary>
     internal List<Delegate> Replacements { get; } = [];
+
+    internal List<ServiceHandler> Services { get; } = [];
 
     /// <summary>Adds nodes that run a program. They are named n1, n2 and so on, in the order of these calls.</summary>
     /// <typeparam name="TProgram">Any public type of the program's own project.</typeparam>
@@ -90,12 +93,38 @@ public abstract class ClusterApp
 
     /// <summary>
     /// Changes the services of every node's host under <c>lab simulate</c>, after the program has added its own. Use it to put a stand-in
-    /// in the place of what needs a socket or a thread.
+    /// in the place of what cannot be simulated, such as a native client.
     /// </summary>
     protected void ReplaceInSimulation(Action<IServiceCollection> replace) => Replacements.Add(replace);
 
+    /// <summary>
+    /// Gives a host outside the application a web server under <c>lab simulate</c>. It can be slow, be down, or lose its answer, and
+    /// <see cref="AppNode.Received"/> tells a check what it got. One instance of the description serves it for a whole run, so the handler
+    /// may keep state in its closure.
+    /// </summary>
+    /// <param name="host">
+    /// A name, which is served on ports 80 and 443, or one with a scheme and a port, such as <c>https://payments.example:8443</c>.
+    /// </param>
+    /// <param name="answer">
+    /// Returns a <see cref="System.Net.HttpStatusCode"/>, a string, an <see cref="HttpResponseMessage"/>, null for an empty answer, or any
+    /// other value, which is sent as JSON. If it throws, the status is 500.
+    /// </param>
+    protected void Service(string host, Func<ServiceRequest, object?> answer)
+    {
+        var service = ServiceHandler.For(host, answer);
+        if (Services.Count == MaxServices || Services.Exists(other => other.Host == service.Host))
+        {
+            throw new ArgumentException($"A description has at most {MaxServices} services, and one for each host: leave \"{host}\" out.");
+        }
+
+        Services.Add(service);
+    }
+
     internal AppManifest ToManifest() =>
-        new(GetType().FullName!, [.. _groups.Select(group => group.Program)], [.. _workloads.Values.Select(one => one.Manifest)]);
+        new(GetType().FullName!, [.. _groups.Select(group => group.Program)], [.. _workloads.Values.Select(one => one.Manifest)])
+        {
+            Services = [.. Services.Select(service => service.Host)],
+        };
 
     internal Task<object?> Run(AppNode node, OperationOrder order) => _workloads.TryGetValue(order.Workload, out var workload)
         ? workload.Run(node, order)

@@ -5,7 +5,7 @@ using Akka.Util.Internal;
 
 namespace ActorLab.Agent;
 
-/// <summary>Akka's static counters end up in actors' names and on the wire, so every run must find them as the first one did.</summary>
+/// <summary>Akka's static counters end up in actors' names and on the wire, so every process must find them as the first one did.</summary>
 internal static class AkkaStatics
 {
     private const BindingFlags Statics = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
@@ -18,7 +18,7 @@ internal static class AkkaStatics
 
     private static List<Action>? _resets;
 
-    public static void Reset(ProgramContext program)
+    public static void Reset(ProgramContext program, int seed)
     {
         _resets ??= [.. Assemblies.Where(program.Has).SelectMany(FieldsOf).Select(field => ResetOf(field)).OfType<Action>()];
         foreach (var reset in _resets)
@@ -26,7 +26,7 @@ internal static class AkkaStatics
             reset();
         }
 
-        AkkaInternals.RandomSeed.Set(null, (int)World.Current.DiceFor(2).Below(1 << 30));
+        AkkaInternals.RandomSeed.Set(null, seed);
     }
 
     private static IEnumerable<FieldInfo> FieldsOf(string assembly)

@@ -1,16 +1,12 @@
 using ActorLab.Seeded;
-using Akka.Actor;
+using Akka.Actor.Internal;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using static ActorLab.Agent.SettingOverrides;
 
 namespace ActorLab.Agent;
 
-/// <summary>The agent of a simulated process: network, web server and database are in memory.</summary>
+/// <summary>The agent of a simulated process. The lab calls it directly, and its databases are in memory.</summary>
 internal sealed class SimulatedAgent : NodeAgent
 {
-    private const int Terminated = 143;
-
     public SimulatedAgent(AgentChannel channel, AgentConfig config)
         : base(config, new InMemoryStores(config.Folder, config.Node))
     {
@@ -19,13 +15,18 @@ internal sealed class SimulatedAgent : NodeAgent
         var latency = TimeSpan.FromMilliseconds(2 << (int)World.Current.DiceFor(3).Below(4));
         Channel = channel;
         Journal.Latency = () => TimeSpan.FromMilliseconds(1) + dice.UpTo(latency);
+        Links.Sending = channel.OnPacketSent is null ? null : ReportPacket;
+        Links.Received = channel.OnPacketReceived;
         channel.Serve = (method, path, body) => routes.Answer(method, path, _ => $"{Config.Incarnation}", body);
-        channel.Terminate = Terminate;
     }
 
     public AgentChannel Channel { get; }
 
-    public override void Configure(object services) => GenericHostOverrides.Configure((IServiceCollection)services, Config.Description);
+    public override void Configure(object services)
+    {
+        base.Configure(services);
+        GenericHostOverrides.Configure((IServiceCollection)services, Config.Description);
+    }
 
     public override void OnHostBuilt(IServiceProvider services, Func<bool> isStarted)
     {
@@ -33,44 +34,18 @@ internal sealed class SimulatedAgent : NodeAgent
         GenericHostOverrides.ReleaseAfterRun(services);
     }
 
-    public override HttpClient NewHttpClient() =>
-        new(GenericHostOverrides.HandlerOf(Services)) { BaseAddress = new Uri("http://127.0.0.1/") };
-
-    public override void Override(SettingOverrides hocon)
-    {
-        foreach (var (path, _) in AkkaDefaults.DispatchersIn(hocon))
-        {
-            hocon.Set($"{path}.type", AkkaDefaults.Dispatcher);
-        }
-
-        hocon.Set($"{ClusterOverrides.Tcp}.transport-class", $"{typeof(SimulatedTransport)}, ActorLab.Agent");
-        hocon.Set($"{ClusterOverrides.Tcp}.applied-adapters", Array.Empty<string>());
-        hocon.Set("akka.coordinated-shutdown.run-by-clr-shutdown-hook", false);
-        Say("transport, dispatchers and scheduler", "the simulation's");
-    }
+    public override IReadOnlyList<ServiceRequest> ReceivedBy(string host) =>
+        Channel.Services.TryGetValue(ServiceHandler.HostOf(host), out var service)
+            ? service.Received.ConvertAll(AgentJson.Read<ServiceRequest>)
+            : base.ReceivedBy(host);
 
     public override Akka.Configuration.Config Finish(Akka.Configuration.Config settings) => new FlatConfig(settings);
 
-    protected override void Repeat(TimeSpan every, Func<bool> work)
+    private void ReportPacket(string peer, ReadOnlyMemory<byte> bytes)
     {
-        if (work())
+        if (UserMessages.Within(InternalCurrentActorCellKeeper.Current?.CurrentMessage) is { } message)
         {
-            World.Current.After(every, Channel.Process, () => Repeat(every, work));
+            Channel.OnPacketSent!(peer, bytes, message);
         }
-    }
-
-    /// <summary>A host stops its services. Without one, Akka runs its coordinated shutdown as the process exits.</summary>
-    private void Terminate()
-    {
-        if (Services?.GetService(typeof(IHostApplicationLifetime)) is IHostApplicationLifetime lifetime)
-        {
-            lifetime.StopApplication();
-            return;
-        }
-
-        var shutdown = System is null
-            ? Task.CompletedTask
-            : CoordinatedShutdown.Get(System).Run(CoordinatedShutdown.ClrExitReason.Instance);
-        shutdown.ContinueWith(_ => Channel.Process.Exit(Terminated), TaskScheduler.Default);
     }
 }

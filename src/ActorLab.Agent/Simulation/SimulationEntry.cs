@@ -25,33 +25,52 @@ internal static class SimulationEntry
         var agent => ((SimulatedAgent)agent!).Channel,
     };
 
-    /// <summary>Undoes what earlier runs left in static fields. Call it first in each run.</summary>
-    public static void Reset()
+    /// <summary>Undoes what earlier processes left in static fields. It is the first step of a process.</summary>
+    public static void Prepare(AgentChannel channel)
     {
-        AssemblyFallback.Has = Context.Has;
+        var seed = Random.Shared.Next(1 << 30);
+        Context.SetUp(channel.Process);
+        channel.Process.LocalState = channel;
+        channel.Process.ReadResource = (assembly, name, own) => AkkaDefaults.Read(assembly, name, own, hasAgent: channel.ConfigJson != "");
+        AgentEvent.Sink = (kind, subject, text) => Channel.OnEvent((int)kind, subject, text);
+        AssemblyFallback.Has = name => Context.Has(name) || name == "Microsoft.AspNetCore.Hosting";
+        CurrentProcess.Killer = Kill;
+        World.Current.Finished += ClosePools;
 
-        // Any other program is refused as soon as one of its processes starts.
+        // Any other program is refused in its next step.
         if (AkkaVersion.WhyNot(Uses) is null)
         {
-            AkkaStatics.Reset(Context);
+            AkkaStatics.Reset(Context, seed);
         }
     }
 
-    /// <summary>Runs the program's Main, as the first step of a node's process.</summary>
+    /// <summary>Runs the program's Main, and ends its process as .NET would.</summary>
     public static void Start(AgentChannel channel)
     {
-        Enter(channel, needsCluster: true);
-        StartAgent(channel);
+        var config = AgentJson.Read<AgentConfig>(channel.ConfigJson);
+        if (config.HasCluster)
+        {
+            AkkaVersion.Require(Uses, needsCluster: true);
+        }
+
+        StartAgent(channel, config);
         var main = Context.Program.EntryPoint!;
-        var code = main.Invoke(
-            null, BindingFlags.DoNotWrapExceptions, null, main.GetParameters().Length == 0 ? [] : [channel.Arguments], null);
-        channel.Process.Exit(code as int? ?? 0);
+        object[] arguments = main.GetParameters().Length == 0 ? [] : [channel.Process.Environment.Arguments];
+        channel.Process.RunMain(() => main.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null) as int? ?? 0);
     }
 
-    /// <summary>Runs a test method, as the first step of its process.</summary>
+    /// <summary>Serves one of a description's services, under the name of the process.</summary>
+    public static Task Serve(AgentChannel channel, string description)
+    {
+        var host = channel.Process.Name;
+        Context.SetUp(channel.Process);
+        return new ServiceServer(Descriptions.Load(description).Services.Single(one => one.Host == host), channel.Services[host]).Start();
+    }
+
+    /// <summary>Runs a test method.</summary>
     public static Task Test(AgentChannel channel)
     {
-        Enter(channel, needsCluster: false);
+        AkkaVersion.Require(Uses, needsCluster: false);
         channel.Process.LocalState = new TestProcess(channel, new InMemoryStores(channel.Folder, channel.Process.Name) { IsOfTest = true });
         if (!_isInstalled)
         {
@@ -63,30 +82,29 @@ internal static class SimulationEntry
         return TestMethodRunner.Run(Context.Program, channel);
     }
 
-    private static void Enter(AgentChannel channel, bool needsCluster)
+    private static void Kill()
     {
-        channel.Process.LocalState = channel;
-        channel.Process.ReadResource = (assembly, name, own) => AkkaDefaults.Read(assembly, name, own, hasAgent: needsCluster);
-        AgentEvent.Sink = (kind, subject, text) => Channel.OnEvent((int)kind, subject, text);
-        CurrentProcess.Killer = () => throw World.Current.Process.Exit(SimulatedProcess.Killed);
-        channel.Process.Assemblies = Context;
-        Context.Enter();
-        AkkaVersion.Require(Uses, needsCluster);
+        World.Current.Process.Exit(SimulatedProcess.Killed);
+        World.Current.Halt();
     }
 
+    /// <summary>A pooled connection to SQLite would lead the next run to this one's file.</summary>
+    private static void ClosePools() => Context.Assemblies.FirstOrDefault(one => one.GetName().Name == "Microsoft.Data.Sqlite")
+        ?.GetExportedTypes().Single(type => type.Name == "SqliteConnection").GetMethod("ClearAllPools")?.Invoke(null, null);
+
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void StartAgent(AgentChannel channel)
+    private static void StartAgent(AgentChannel channel, AgentConfig config)
     {
-        if (!_isInstalled)
+        if (!_isInstalled && config.HasCluster)
         {
             LabStores.Find = () => NodeAgent.Current.Stores;
             AkkaInjection.Install();
-            GenericHostObserver.Install();
-            NodeAgent.Find = () => World.Current.Process.LocalState as NodeAgent;
             _isInstalled = true;
         }
 
-        channel.Process.LocalState = new SimulatedAgent(channel, AgentJson.Read<AgentConfig>(channel.ConfigJson));
+        NodeAgent.Find = () => World.Current.Process.LocalState as NodeAgent;
+        channel.Process.LocalState = new SimulatedAgent(channel, config);
+        GenericHostObserver.Install();
     }
 }
 

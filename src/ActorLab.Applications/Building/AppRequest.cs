@@ -7,6 +7,7 @@ namespace ActorLab.Applications;
 internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
 {
     public const string AsConfigured = "as-configured";
+    public const string LoadAfresh = "--load-afresh";
 
     /// <summary>For the command line of every node.</summary>
     public IReadOnlyList<string> Arguments { get; init; } = [];
@@ -22,6 +23,9 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
 
     /// <summary>Whether connections to anything outside the lab fail. In a simulation none is ever made.</summary>
     public bool RefusesConnections { get; init; }
+
+    /// <summary>Whether a simulation loads the program anew for every start of a process, so that no static field survives.</summary>
+    public bool LoadsAfresh { get; init; }
 
     /// <summary>A method with local actors, which is simulated in the place of a cluster; null for none.</summary>
     public string? Test { get; init; }
@@ -39,5 +43,6 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. KeepsSeeds ? new[] { "--seed-nodes", AsConfigured } : [],
         .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
         .. RefusesConnections ? new[] { "--refuse-connections" } : [],
+        .. LoadsAfresh ? new[] { LoadAfresh } : [],
     ];
 }

@@ -23,6 +23,12 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
 
     public IReadOnlyList<WorkloadManifest> Workloads { get; init; } = [];
 
+    /// <summary>The hosts of the description's services.</summary>
+    public IReadOnlyList<string> Services { get; init; } = [];
+
+    /// <summary>False for a description whose programs do not use Akka.NET.</summary>
+    public bool HasCluster { get; init; } = true;
+
     /// <summary>Builds what needs building, and reads the description if there is one.</summary>
     /// <param name="request">What to build.</param>
     /// <param name="nodes">What <c>--nodes</c> says; null if it is not given.</param>
@@ -63,7 +69,19 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         {
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
+            Services = described?.Manifest.Services ?? [],
+            HasCluster = described is null || programs.Exists(one => File.Exists(Path.Combine(Path.GetDirectoryName(one.Path)!, "Akka.dll"))),
         };
+    }
+
+    /// <summary>Like <see cref="Of"/>, for real processes.</summary>
+    /// <exception cref="BadInput">It has services, so its nodes would reach the real ones.</exception>
+    public static async Task<Application> OnProcesses(AppRequest request, int? nodes, Action<string> progress, CancellationToken stopped)
+    {
+        var application = await Of(request, nodes, progress, stopped).ConfigureAwait(false);
+        return application.Services is [var host, ..]
+            ? throw new BadInput($"{application.Name} has the service {host}, and real processes would reach the real one: use lab simulate.")
+            : application;
     }
 
     /// <summary>See <see cref="AgentConfig.SameProgram"/>.</summary>

@@ -20,7 +20,7 @@ internal static class AppJudges
     [
         .. workload.Application.Workloads.Where(one => one.Kind != WorkloadKind.Operation)
             .Select<WorkloadManifest, JudgeOfRun>(one => (history, stopped) => Judge(workload, one, Only(one, history), stopped)),
-        (history, _) => JudgeWhole(workload, history),
+        .. workload.Application.HasCluster ? [(history, _) => JudgeWhole(workload, history)] : Seq<JudgeOfRun>.Empty,
         .. workload.Reads(isFinal: false).Any() ? [(history, _) => JudgeAnswers(workload, history)] : Seq<JudgeOfRun>.Empty,
     ];
 

@@ -110,7 +110,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                     Log(node, told);
                     break;
                 default:
-                    break; // for the residences, or for whoever watches the process
+                    break; // for the judge of single instances, or for whoever watches the process
             }
         }
     }

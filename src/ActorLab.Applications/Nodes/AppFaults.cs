@@ -69,6 +69,18 @@ internal static class AppFaults
     }
 
     /// <inheritdoc cref="Require(LinkRule)"/>
+    public static void RequireSimulated(FaultPlan plan, Application application)
+    {
+        Require(plan, NodeId.Range(application.Nodes.Count).ToSet(), FaultHosts.SimulatedApplication);
+        var services = plan.Schedule.Select(fault => fault.Action).OfType<FaultAction.Service>();
+        if (services.FirstOrDefault(one => !application.Services.Contains(one.Host)) is { } unknown)
+        {
+            throw new BadInput(
+                $"The fault plan strikes the service \"{SafeText.Shorten(unknown.Host ?? "", 80)}\", which the description does not have.");
+        }
+    }
+
+    /// <inheritdoc cref="Require(LinkRule)"/>
     public static void Require(FaultPlan plan, Set<NodeId> nodes, FaultHosts host)
     {
         foreach (var (_, action) in FaultPlayer.ScheduleOf(plan))

@@ -23,8 +23,13 @@ internal sealed record SearchRequest(AppRequest App, StormOptions StormOptions, 
     /// <summary>Whether all seeds run, even after one has failed.</summary>
     public bool GoesOn { get; init; }
 
+    /// <summary>The command that stands for all seeds; null if each has its own.</summary>
+    public string? Command { get; init; }
+
     /// <summary>The command that runs one seed again.</summary>
-    public string CommandFor(long seed)
+    public string CommandFor(long seed) => Command ?? SimulateCommandFor(seed);
+
+    private string SimulateCommandFor(long seed)
     {
         static string? Text(TimeSpan? time) => time is null ? null : Durations.Format(time.Value);
         (string Name, object? Value)[] switches =

@@ -125,16 +125,24 @@ internal sealed partial class SeedSearch
 
     /// <summary>
     /// Runs a failure again in a fresh process, as its replay will. If the steps differ, earlier runs may have left something in the
-    /// first process. The failure then counts if two fresh processes agree.
+    /// first process. The failure then counts if two fresh processes agree. It must also happen when no static field survives anything.
     /// </summary>
     private async Task<SimulationOutcome> Confirm(SimulationOutcome found, SimulationJob job)
     {
-        var fresh = await pool.DoFresh(job with { KeepsSteps = true }, stopped).ConfigureAwait(false);
+        var inFreshProcess = pool.DoFresh(job with { KeepsSteps = true }, stopped);
+        var failsAfresh = FailsAfresh(job with { Storm = found.Storm ?? job.Storm, Folder = null });
+        await Task.WhenAll(inFreshProcess, failsAfresh).ConfigureAwait(false);
+        var fresh = await inFreshProcess.ConfigureAwait(false);
         var difference = Repeatability.Difference(found, fresh);
         if (difference is not null && fresh.Record.Verdict == RunVerdict.Broken)
         {
             view.Remark(difference);
             difference = Repeatability.Difference(fresh, await pool.DoFresh(job with { Folder = null }, stopped).ConfigureAwait(false));
+        }
+
+        if (difference is null && fresh.Record.Verdict == RunVerdict.Broken && !await failsAfresh.ConfigureAwait(false))
+        {
+            difference = $"It does not happen when each process loads the program afresh. {Repeatability.Cause(fresh.ChangedFields)}";
         }
 
         if (difference is not null && fresh.Record.Folder is { } folder)
@@ -144,6 +152,20 @@ internal sealed partial class SeedSearch
 
         return difference is null ? fresh : new(Repeatability.Undecided(
             found.Record with { Command = job.Command }, $"A failure ({found.Record.Sentence}) was not confirmed. {difference}").ToJson());
+    }
+
+    /// <summary>A package that does something only once in a process shifts the schedule, so a few others are tried too.</summary>
+    private async Task<bool> FailsAfresh(SimulationJob job)
+    {
+        const int schedules = 4;
+        var fails = request.App.LoadsAfresh;
+        for (var trial = 0; trial < schedules && !fails; trial++)
+        {
+            var outcome = await pool.Do(job with { Seed = job.Seed + trial, LoadsAfresh = true }, stopped).ConfigureAwait(false);
+            fails = outcome.Record.Verdict == RunVerdict.Broken;
+        }
+
+        return fails;
     }
 
     private TestRecord Kept(SimulationOutcome outcome) => outcome.Record.Folder is null ? outcome.Record : outcome.Record with

@@ -11,15 +11,14 @@ internal static class ClusterRun
     /// <param name="run">Its world.</param>
     /// <param name="storm">The faults and operations.</param>
     /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
-    /// <param name="scratch">For the nodes' files.</param>
-    public static TestRecord Do(SimulatedRun run, Storm storm, TimeSpan patience, string scratch)
+    public static TestRecord Do(SimulatedRun run, Storm storm, TimeSpan patience)
     {
         SimulatedCluster? cluster = null;
         RunResult? result = null;
         long? began = null;
         var trouble = run.World.Run(async () =>
         {
-            cluster = new SimulatedCluster(run.Application, scratch, run.Recording);
+            cluster = new SimulatedCluster(run.Hosts, run.Recording);
             var nodes = new SimulatedRunNodes(cluster);
             nodes.Began += () =>
             {
@@ -43,7 +42,8 @@ internal static class ClusterRun
             return run.Undecided(result.Sentence) with { Folder = null };
         }
 
-        var record = run.Measured(AppRuns.RecordOf(run.Request, run.Application, cluster!.Reports, result));
+        cluster!.ReportMissingHosts();
+        var record = run.Measured(AppRuns.RecordOf(run.Request, run.Application, cluster.Reports, result));
         return record.Folder is null ? record : Keep(record, result, storm, run.Recording, began.Value);
     }
 

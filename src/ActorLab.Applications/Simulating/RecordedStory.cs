@@ -19,7 +19,9 @@ internal sealed class RecordedStory(RunRecording recording, long began)
     {
         var asked = result.History.Operations.Where(one => one.InvokedAt <= time.TotalMicroseconds).ToList();
         var subject = result.Failure?.Name == SingleInstanceJudge.Name ? result.Failure.Sentence : "";
-        var lines = recording.Events.Where(one => one.At >= began && (one.IsTold || IsAbout(one, subject)))
+        var servedUntil = asked.Count > MaxToldOperations ? 0 : began + (long)time.TotalMicroseconds;
+        var lines = recording.Events
+            .Where(one => one.At >= began && (one.IsTold || IsAbout(one, subject) || (one.IsOfService && one.At <= servedUntil)))
             .Select(one => (At: one.At - began, Text: $"{one.What}"))
             .Concat(asked.Count > MaxToldOperations ? [] : asked.Select(one => (At: one.InvokedAt, Text: TextOf(one))))
             .Where(line => line.At <= (result.Failure?.At + (subject.Length > 0 ? AfterMicros : 0) ?? long.MaxValue))

@@ -22,6 +22,9 @@ internal sealed record RunEvent(long At, string Where, TraceKind Kind, object Wh
     /// <summary>The entity or singleton that starts or stops; null for other events.</summary>
     public string? Actor { get; init; }
 
+    /// <summary>Whether it is a request that a service has handled. The story tells those if it tells the operations.</summary>
+    public bool IsOfService { get; init; }
+
     /// <summary>The cuts from here on; null if they do not change.</summary>
     public Set<Link>? Cuts { get; init; }
 
@@ -39,6 +42,7 @@ internal sealed class RunRecording(bool isFull)
 
     private readonly List<LogLine> _logs = [];
     private readonly List<RunEvent> _events = [];
+    private readonly Dictionary<(string From, string To, ulong Hash), Queue<RunEvent>> _inFlight = [];
     private string _aim = "";
 
     public IReadOnlyList<LogLine> Logs => _logs;
@@ -56,7 +60,29 @@ internal sealed class RunRecording(bool isFull)
         Add(sent with { Where = to, Kind = TraceKind.Deliver, Peer = sent.Where });
     };
 
-    public void Follow(AgentReports reports, SimulatedTcp network)
+    /// <summary>For <see cref="AgentChannel.OnPacketSent"/>.</summary>
+    public Action<string, ReadOnlyMemory<byte>, object>? PacketsFrom(string node) => !isFull ? null : (peer, bytes, message) =>
+    {
+        var sent = new RunEvent(TraceRing.Now, node, TraceKind.Send, message) { Peer = peer, Identity = new object() };
+        var key = (node, peer, HashOf(bytes));
+        _inFlight.TryAdd(key, []);
+        _inFlight[key].Enqueue(sent);
+        Add(sent);
+    };
+
+    /// <summary>For <see cref="AgentChannel.OnPacketReceived"/>. A packet is known again by its bytes.</summary>
+    public Action<string, ReadOnlyMemory<byte>>? PacketsTo(string node) => !isFull ? null : (peer, bytes) =>
+    {
+        if (_inFlight.GetValueOrDefault((peer, node, HashOf(bytes)))?.TryDequeue(out var sent) == true)
+        {
+            Add(sent! with { At = TraceRing.Now, Where = node, Kind = TraceKind.Deliver, Peer = peer });
+        }
+    };
+
+    public void Serves(string host, string clause) =>
+        Add(new(TraceRing.Now, host, TraceKind.Note, SafeText.Shorten(clause, 200)) { IsOfService = true });
+
+    public void Follow(AgentReports reports)
     {
         reports.Logged += Log;
         reports.Happened += (moment, node) =>
@@ -65,15 +91,6 @@ internal sealed class RunRecording(bool isFull)
             {
                 Note(node, TraceKind.Note, last.Sentence);
             }
-        };
-        network.Observer = !isFull ? null : (end, packet, hasArrived) =>
-        {
-            var (from, to) = (end.Owner.Name, end.Peer.Owner.Name);
-            Add(new(TraceRing.Now, hasArrived ? to : from, hasArrived ? TraceKind.Deliver : TraceKind.Send, packet.Label!)
-            {
-                Peer = hasArrived ? from : to,
-                Identity = packet,
-            });
         };
     }
 
@@ -151,6 +168,8 @@ internal sealed class RunRecording(bool isFull)
             Add(new(TraceRing.Now, "", TraceKind.Fault, "all faults end") { IsTold = true, Cuts = [] });
         }
     }
+
+    private static ulong HashOf(ReadOnlyMemory<byte> bytes) => System.IO.Hashing.XxHash3.HashToUInt64(bytes.Span);
 
     private void Add(RunEvent one)
     {

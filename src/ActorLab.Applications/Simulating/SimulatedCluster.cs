@@ -13,27 +13,32 @@ internal sealed class SimulatedCluster
 
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90), RestartAfter = TimeSpan.FromSeconds(1);
 
+    /// <summary>Sets the pace of faults for programs whose own time limits the lab cannot read.</summary>
+    private static readonly TimeSpan PatienceWithoutCluster = TimeSpan.FromSeconds(5);
+
     private readonly World _world = World.Current;
     private readonly OrderedDictionary<string, SimulatedNode> _nodes = [];
     private readonly Dictionary<string, int> _ports;
-    private readonly string _folder;
+    private readonly Dictionary<string, string> _subnets;
+    private readonly SimulatedHosts _hosts;
     private bool _isUp;
 
-    /// <param name="application">What runs.</param>
-    /// <param name="folder">For the files of this run. No other run has its name.</param>
-    /// <param name="recording">Is told what happens.</param>
-    public SimulatedCluster(Application application, string folder, RunRecording recording)
+    public SimulatedCluster(SimulatedHosts hosts, RunRecording recording)
     {
-        (Application, _folder, Recording, Network) = (application, folder, recording, new SimulatedTcp(_world));
+        _hosts = hosts;
+        Recording = recording;
         _ports = Ids.Index().ToDictionary(one => one.Item.Name, one => FirstPort + one.Index);
+        _subnets = _ports.Keys.ToDictionary(node => node, node => Network.HostNamed(node).Subnet);
         Reports = new(_ports.Count, port => _ports.FirstOrDefault(node => $"{node.Value}" == port).Key ?? $"port {port}");
-        recording.Follow(Reports, Network);
+        Services = Application.Services.ToDictionary(
+            host => host, host => new ServiceChannel { Handled = clause => recording.Serves(host, clause) });
+        recording.Follow(Reports);
     }
 
     /// <summary>A process is about to take its first step.</summary>
     public event Action<SimulatedNode>? Starting;
 
-    public Application Application { get; }
+    public Application Application => _hosts.Application;
 
     public Set<NodeId> Ids => NodeId.Range(Application.Nodes.Count).ToSet();
 
@@ -41,7 +46,9 @@ internal sealed class SimulatedCluster
 
     public RunRecording Recording { get; }
 
-    public SimulatedTcp Network { get; }
+    public SimulatedNetwork Network { get; } = SimulatedNetwork.Current;
+
+    public IReadOnlyDictionary<string, ServiceChannel> Services { get; }
 
     /// <summary>The last process of each node.</summary>
     public IEnumerable<SimulatedNode> Nodes => _nodes.Values;
@@ -58,20 +65,33 @@ internal sealed class SimulatedCluster
     /// <returns>How long a cut must last before this cluster gives up on a node.</returns>
     public async Task<TimeSpan> Start()
     {
-        Application.Nodes.DistinctBy(program => program.Path).ToList().ForEach(program => LoadedProgram.Of(Application, program).Reset());
-        Ids.ToList().ForEach(Start);
+        foreach (var host in Services.Keys)
+        {
+            await StartService(host).ConfigureAwait(false);
+        }
+
+        foreach (var id in Ids)
+        {
+            Start(id);
+        }
+
         while (Nodes.FirstOrDefault(node => node.Status() is not ("Up", true)) is { } late)
         {
             if (_world.Now > StartLimit)
             {
                 throw new CannotSimulate($"{late.Name} is not up after {StartLimit.TotalSeconds} s of virtual time{LastWords(late)}: "
-                    + "check what its start waits for.");
+                    + $"check what its start waits for.{FirstMissingHost()}");
             }
 
             await Task.Delay(250).ConfigureAwait(false);
         }
 
         _isUp = true;
+        if (!Application.HasCluster)
+        {
+            return PatienceWithoutCluster;
+        }
+
         _ = KeepFounded();
         return TimeSpan.Parse((string)Nodes.First().Peek("GET", "patience")!, System.Globalization.CultureInfo.InvariantCulture);
     }
@@ -87,16 +107,18 @@ internal sealed class SimulatedCluster
             return;
         }
 
-        var process = new SimulatedProcess(_world, name);
+        var process = _hosts.NewProcess(name, Application.VariablesOf(name, program));
         var incarnation = (last?.Incarnation ?? 0) + 1;
-        var channel = new AgentChannel(process, Network)
+        var channel = new AgentChannel(process)
         {
             ConfigJson = AgentJson.Write(ConfigOf(id, incarnation, program)),
-            Arguments = [.. program.Arguments, .. Application.Request.Arguments],
+            Services = Services,
+            OnPacketSent = Recording.PacketsFrom(name),
+            OnPacketReceived = Recording.PacketsTo(name),
             OnEvent = (kind, subject, text) => Hear(process, new AgentEvent(TraceRing.Now, (AgentEventKind)kind, subject, text)),
         };
-        var node = _nodes[name] = new SimulatedNode(channel, incarnation);
-        Application.VariablesOf(name, program).ToList().ForEach(pair => process.Variables[pair.Key] = pair.Value);
+        var node = _nodes[name] = new SimulatedNode(channel, incarnation, Application.HasCluster);
+        process.Environment.Arguments = [.. program.Arguments, .. Application.Request.Arguments];
         process.Print = line => Recording.Print(process, node.LastLine = line);
         process.Ended += (code, uncaught) => Ended(node, code, uncaught);
         Starting?.Invoke(node);
@@ -105,13 +127,22 @@ internal sealed class SimulatedCluster
             Recording.Note(name, TraceKind.Restart, $"{name} starts again");
         }
 
-        _world.Post(process, () => LoadedProgram.Of(Application, program).Start(channel));
+        _hosts.Start(channel, program, loaded => loaded.Start(channel));
+    }
+
+    /// <summary>Adds a warning for each address that the nodes have tried in vain. Call it after the run.</summary>
+    public void ReportMissingHosts()
+    {
+        foreach (var (address, caller) in Network.Missing)
+        {
+            Reports.Hear(Ids[0].Name, new AgentEvent(0, AgentEventKind.Warning, AgentEvent.Outside, MissingHost(address, caller)));
+        }
     }
 
     /// <summary>What each node is doing, and how it sees the others.</summary>
     public string Describe() => string.Join(' ', Nodes.Select(node => node.Peek("GET", "status")?["members"]!.AsArray() switch
     {
-        null => $"{node.Name} is {(node.Process.IsDead ? "down" : "starting")}.",
+        null => $"{node.Name} is {(node.Process.IsDead ? "down" : Application.HasCluster ? "starting" : "running")}.",
         [] => $"{node.Name} is in no cluster.",
         var members => $"{node.Name}{(node.IsRunning ? "" : ", paused,")} sees " + string.Join(", ", members.Select(member =>
             $"{member!["node"]} {member["status"]}{((bool)member["reachable"]! ? "" : " and unreachable")}")) + ".",
@@ -120,13 +151,35 @@ internal sealed class SimulatedCluster
     private static string LastWords(SimulatedNode node) =>
         node.LastLine.Length == 0 ? "" : $" after printing \"{SafeText.Shorten(node.LastLine, 300)}\"";
 
+    private static string MissingHost(string address, string caller) =>
+        $"The simulation has no {address}, so it refused the application's connection{caller}.";
+
+    private string FirstMissingHost() => string.Concat(Network.Missing.Take(1).Select(one => $" {MissingHost(one.Address, one.Caller)}"));
+
+    private Task StartService(string host)
+    {
+        var listens = new TaskCompletionSource();
+        var process = _hosts.NewProcess(host, Application.Request.Environment);
+        var channel = new AgentChannel(process) { Services = Services, OnEvent = (_, _, _) => { } };
+        process.Print = line => Recording.Print(process, line);
+        process.Ended += (_, uncaught) => _world.End(new CannotSimulate($"The service {host} has ended: {uncaught?.Message}"));
+        _hosts.Start(channel, Application.Nodes[0], async loaded =>
+        {
+            await loaded.Serve(channel, Application.Description!).ConfigureAwait(false);
+            _world.Post(_world.Driver, listens.SetResult);
+        });
+        return listens.Task;
+    }
+
     private AgentConfig ConfigOf(NodeId node, int incarnation, ProgramManifest program) => new()
     {
         Node = node.Name,
         Incarnation = incarnation,
         Ports = _ports,
         ControlPort = 0,
-        HttpPort = 80,
+        HttpPort = 0,
+        Subnets = _subnets,
+        HasCluster = Application.HasCluster,
 
         // As on processes, a node founds a cluster only if no other can be in one.
         Seeds = Application.Request.KeepsSeeds ? null
@@ -135,7 +188,7 @@ internal sealed class SimulatedCluster
         Roles = program.Roles,
         SameProgram = Application.NodesLike(node.Name),
         Settings = new(Application.Request.Settings),
-        Folder = _folder,
+        Folder = _hosts.Folder,
         TokenFile = "",
         ParentPid = 0,
         Description = Application.Description,
@@ -162,7 +215,7 @@ internal sealed class SimulatedCluster
 
     private CannotSimulate DoesNotStart(SimulatedNode node, string why) => new(
         $"{Path.GetFileNameWithoutExtension(Application.Nodes[_ports[node.Name] - FirstPort].Path)} does not start as {node.Name}: "
-        + $"{char.ToLowerInvariant(why[0])}{why[1..]}");
+        + $"{char.ToLowerInvariant(why[0])}{why[1..]}{FirstMissingHost()}");
 
     private void Ended(SimulatedNode node, int code, Exception? uncaught)
     {

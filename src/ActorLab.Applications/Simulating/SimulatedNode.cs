@@ -10,13 +10,14 @@ internal sealed class SimulatedNode
 {
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2);
 
+    private readonly bool _hasCluster;
     private readonly World _world = World.Current;
     private readonly List<TaskCompletionSource<NodeAnswer>> _asked = [];
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public SimulatedNode(AgentChannel channel, int incarnation)
+    public SimulatedNode(AgentChannel channel, int incarnation, bool hasCluster)
     {
-        (Channel, Incarnation) = (channel, incarnation);
+        (Channel, Incarnation, _hasCluster) = (channel, incarnation, hasCluster);
         Process.Ended += (_, _) =>
         {
             _asked.ToList().ForEach(asked => _world.Post(_world.Driver, () => asked.TrySetException(new NodeSilent($"{Name} ended."))));
@@ -92,7 +93,11 @@ internal sealed class SimulatedNode
         return answer.Status is >= 200 and < 300 ? JsonNode.Parse(answer.Json) : null;
     }
 
-    /// <summary>Its member's status, or null; and whether its host has started.</summary>
-    public (string? Member, bool HasStarted) Status() =>
-        Peek("GET", "status") is { } status ? ((string?)status["clusterStatus"], (bool)status["roles"]![0]!["running"]!) : (null, false);
+    /// <summary>Its member's status, or null; and whether its host has started. A program without a cluster is up once it runs.</summary>
+    public (string? Member, bool HasStarted) Status() => Peek("GET", _hasCluster ? "status" : "ready") switch
+    {
+        null => (null, false),
+        JsonObject status => ((string?)status["clusterStatus"], (bool)status["roles"]![0]!["running"]!),
+        var isReady => ("Up", (bool)isReady),
+    };
 }

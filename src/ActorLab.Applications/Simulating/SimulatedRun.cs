@@ -10,7 +10,8 @@ namespace ActorLab.Applications;
 /// <param name="application">What runs.</param>
 /// <param name="job">What was asked for.</param>
 /// <param name="time">How long the faults go on.</param>
-internal sealed class SimulatedRun(Application application, SimulationJob job, TimeSpan time)
+/// <param name="scratch">For the files of this run. No other run has its name.</param>
+internal sealed class SimulatedRun(Application application, SimulationJob job, TimeSpan time, string scratch)
 {
     private readonly TimeSpan _cpuAtStart = Environment.CpuUsage.TotalTime;
 
@@ -18,7 +19,9 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
 
     public SimulationJob Job => job;
 
-    public World World { get; } = new(job.Seed);
+    public World World => Hosts.World;
+
+    public SimulatedHosts Hosts { get; } = new(application, job.Seed, scratch, job.LoadsAfresh || application.Request.LoadsAfresh);
 
     public RunRecording Recording { get; } = new(isFull: job.Folder is not null);
 

@@ -12,7 +12,7 @@ internal sealed class SimulatedRunNodes : IRunNodes
     private readonly SimulatedCluster _cluster;
     private readonly Dictionary<NodeId, FaultAction.Clock> _clocks = [];
     private readonly SortedDictionary<string, long> _hits = new(StringComparer.Ordinal);
-    private readonly Dictionary<SimulatedNode, long> _journalHits = [];
+    private readonly Dictionary<(SimulatedNode Process, string Rule, string To), long> _agentHits = [];
     private readonly string[] _names;
     private FaultPlan _plan = FaultPlan.None;
     private Dice _dice = World.Current.DiceFor(4);
@@ -21,7 +21,7 @@ internal sealed class SimulatedRunNodes : IRunNodes
     public SimulatedRunNodes(SimulatedCluster cluster)
     {
         (_cluster, Ids, _names) = (cluster, cluster.Ids, [.. cluster.Ids.Select(node => node.Name)]);
-        cluster.FaultsFor = node => AppFaults.For(node, _names, _plan);
+        cluster.FaultsFor = node => ForAgent(AppFaults.For(node, _names, _plan));
         cluster.Starting += node => Skew(_clocks.GetValueOrDefault(new NodeId(node.Name)));
     }
 
@@ -47,23 +47,34 @@ internal sealed class SimulatedRunNodes : IRunNodes
             .Set(NodeFacts.Cuts, _cluster.Network.Routes.Sum(route => route.Stalled));
         foreach (var id in Ids)
         {
-            // A process counts from 0, and the counts of all its lives are wanted.
             var node = _cluster[id];
-            var journal = NodeFacts.JournalOf(id);
-            if (node.Peek("GET", "faults")?["rules"]!.AsArray().Single(rule => (string?)rule!["rule"] == journal) is { } counted)
+            foreach (var rule in node.Peek("GET", "faults")?["rules"]!.AsArray() ?? [])
             {
-                _journalHits[node] = (long)counted["hit"]!;
+                _agentHits[(node, (string)rule!["rule"]!, (string)rule["to"]!)] = (long)rule["hit"]!;
             }
 
-            hits = hits.Set(journal, _journalHits.Where(life => life.Key.Name == id.Name).Sum(life => life.Value))
-                .Set(NodeFacts.KillsOf(id), _cluster.Reports.Kills.FindOr(id.Name, 0));
+            hits = hits.Set(NodeFacts.KillsOf(id), _cluster.Reports.Kills.FindOr(id.Name, 0));
+        }
+
+        // A process counts from 0, and the counts of all its lives are wanted.
+        foreach (var ((_, rule, _), count) in _agentHits)
+        {
+            hits = hits.Set(rule, hits.FindOr(rule, 0) + count);
+        }
+
+        foreach (var (host, service) in _cluster.Services)
+        {
+            hits = hits.Set(NodeFacts.ServiceAt(host), service.Struck + _cluster.Network.HostNamed(host).Refused);
         }
 
         return Task.FromResult(new NodeFacts(Ids.Where(node => _cluster[node].IsRunning).ToSet(), null, hits));
     }
 
-    public Task<Seq<RunFinding>> Judge(CancellationToken stopped) =>
-        Task.FromResult(Seq.Of(_cluster.Reports.SingleInstanceJudge.Judge(), _cluster.Mishap ?? AppJudges.KeptRunning));
+    public Task<Seq<RunFinding>> Judge(CancellationToken stopped) => Task.FromResult<Seq<RunFinding>>(
+    [
+        .. _cluster.Application.HasCluster ? [_cluster.Reports.SingleInstanceJudge.Judge()] : Seq<RunFinding>.Empty,
+        _cluster.Mishap ?? AppJudges.KeptRunning,
+    ]);
 
     public Task Strike(FaultAction action, CancellationToken stopped)
     {
@@ -106,6 +117,9 @@ internal sealed class SimulatedRunNodes : IRunNodes
             case FaultAction.Flap flap:
                 _ = Flap(flap);
                 break;
+            case FaultAction.Service service:
+                SetHealth(service);
+                break;
             default:
                 _lastCut = action is FaultAction.Cut or FaultAction.Heal ? action : _lastCut;
                 Change(With(action));
@@ -121,6 +135,11 @@ internal sealed class SimulatedRunNodes : IRunNodes
         _cluster.Recording.Heals(_plan != FaultPlan.None with { Version = _plan.Version } || _cluster.Nodes.Any(node => !node.IsRunning));
         _lastCut = null;
         Change(FaultPlan.None);
+        foreach (var host in _cluster.Services.Keys)
+        {
+            SetHealth(new FaultAction.Service(host));
+        }
+
         foreach (var node in _cluster.Nodes.ToList())
         {
             node.Process.Resume();
@@ -146,33 +165,44 @@ internal sealed class SimulatedRunNodes : IRunNodes
         _ => throw new CannotSimulate($"\"{FaultWords.Of(action)}\" cannot strike a simulated application."),
     };
 
-    /// <summary>The network takes the cuts and the rules, and each agent the faults of its journal.</summary>
+    /// <summary>TCP loses nothing, so Akka's packets are dropped by the agent, as on processes. The network does the rest.</summary>
+    private static AgentFaults ForAgent(AgentFaults all) => all with { Mute = [], Deaf = [], Rules = [.. all.Rules.Where(rule => rule.Drops)] };
+
     private void Change(FaultPlan plan)
     {
         _plan = plan with { Version = _plan.Version + 1 };
         foreach (var node in Ids)
         {
-            var faults = _cluster.FaultsFor(node);
-            _cluster[node].Peek("PUT", "faults", faults);
+            var faults = AppFaults.For(node, _names, _plan);
+            _cluster[node].Peek("PUT", "faults", ForAgent(faults));
             foreach (var peer in _names)
             {
                 var route = _cluster.Network.RouteOf(node.Name, peer);
-                var rules = faults.Rules.Where(rule => rule.To == peer).ToList();
-                (route.IsCut, route.Rule) = (faults.Mute.Contains(peer), rules.Count == 0 ? null : () => Fate(rules));
+                var delays = faults.Rules.Where(rule => rule.To == peer && !rule.Drops).ToList();
+                route.IsCut = faults.Mute.Contains(peer);
+                route.Delay = delays.Count == 0 ? null : () => DelayBy(delays);
             }
         }
     }
 
-    private TimeSpan? Fate(List<PacketRule> rules)
+    private TimeSpan DelayBy(List<PacketRule> rules)
     {
-        TimeSpan? delay = TimeSpan.Zero;
+        var delay = TimeSpan.Zero;
         foreach (var rule in rules.Where(rule => !(_hits.GetValueOrDefault(rule.Id) >= rule.Limit) && _dice.Chance(rule.Probability)))
         {
             _hits[rule.Id] = _hits.GetValueOrDefault(rule.Id) + 1;
-            delay += rule.Drops ? null : rule.Delay - rule.Jitter + _dice.UpTo(2 * rule.Jitter);
+            delay += rule.Delay - rule.Jitter + _dice.UpTo(2 * rule.Jitter);
         }
 
         return delay < TimeSpan.Zero ? TimeSpan.Zero : delay;
+    }
+
+    private void SetHealth(FaultAction.Service health)
+    {
+        var service = _cluster.Services[health.Host];
+        service.Delay = health.Delay;
+        service.LosesAnswers = health.LosesAnswers;
+        _cluster.Network.HostNamed(health.Host).SetDown(health.IsDown);
     }
 
     private async Task Flap(FaultAction.Flap flap)
@@ -201,10 +231,10 @@ internal sealed class SimulatedRunNodes : IRunNodes
 
     private async Task Stop(SimulatedNode node)
     {
-        if (node is { IsRunning: true, IsOrdered: false, Channel.Terminate: { } terminate })
+        if (node is { IsRunning: true, IsOrdered: false })
         {
             node.IsOrdered = true;
-            _world.Post(node.Process, terminate);
+            _world.Post(node.Process, node.Process.Terminate);
             await node.Ended.WaitAsync(Application.StopLimit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             node.Process.Exit(SimulatedProcess.Killed);
         }

@@ -18,6 +18,9 @@ internal sealed record SimulationJob(long Seed, StormOptions StormOptions)
     /// <summary>Whether the steps are written down even if the run holds.</summary>
     public bool KeepsSteps { get; init; }
 
+    /// <summary>See <see cref="AppRequest.LoadsAfresh"/>.</summary>
+    public bool LoadsAfresh { get; init; }
+
     /// <summary>When to stop, or to break into the debugger, counted from the start of the storm.</summary>
     public TimeSpan? Until { get; init; }
 
@@ -40,10 +43,13 @@ internal sealed record SimulationOutcome(string Json)
     /// <summary>A file with a line for each step; null if none was written.</summary>
     public string? Steps { get; init; }
 
+    /// <summary>The user's static fields that the run has changed, if its steps were asked for.</summary>
+    public string[] ChangedFields { get; init; } = [];
+
     /// <summary>The live heap of the worker, as of its last full collection.</summary>
     public long HeapBytes { get; init; }
 
-    /// <summary>Whether the worker is stuck, and must be replaced.</summary>
+    /// <summary>Whether the worker is stuck or worn out, and must be replaced.</summary>
     public bool IsLast { get; init; }
 
     [System.Text.Json.Serialization.JsonIgnore]

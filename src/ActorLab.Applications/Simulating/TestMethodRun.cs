@@ -18,32 +18,25 @@ internal static class TestMethodRun
 
     private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
 
-    /// <summary>Starts a test method in a simulated process, with its stores in the scratch folder.</summary>
+    /// <summary>Starts a test method in a simulated process.</summary>
     /// <returns>What the test threw; null if it returned.</returns>
-    public static Task<Exception?> Start(Application application, string test, string scratch, RunRecording recording)
+    public static Task<Exception?> Start(SimulatedHosts hosts, string test, RunRecording recording)
     {
-        var world = World.Current;
-        var program = LoadedProgram.Of(application, application.Nodes[0]);
-        var process = new SimulatedProcess(world, "test") { Title = Judge };
+        var (world, application) = (hosts.World, hosts.Application);
+        var process = hosts.NewProcess("test", application.Request.Environment, Judge);
         var ended = new TaskCompletionSource<Exception?>();
-        var channel = new AgentChannel(process, new SimulatedTcp(world))
+        var channel = new AgentChannel(process)
         {
             TestName = test,
             OnLocalMessage = recording.Local,
-            Folder = scratch,
+            Folder = hosts.Folder,
             OnEvent = Hear,
         };
-        foreach (var (name, value) in application.Request.Environment)
-        {
-            process.Variables[name] = value;
-        }
-
         process.Print = line => recording.Print(process, line);
         var hasReturned = false;
         process.Ended += (code, uncaught) =>
             ended.TrySetResult(uncaught ?? (hasReturned ? null : new InvalidOperationException($"It exited with code {code}.")));
-        program.Reset();
-        world.Post(process, () => program.Test(channel).ContinueWith(
+        hosts.Start(channel, application.Nodes[0], program => program.Test(channel).ContinueWith(
             done =>
             {
                 hasReturned = true;
@@ -72,7 +65,7 @@ internal static class TestMethodRun
         }
     }
 
-    public static TestRecord Do(SimulatedRun run, string scratch)
+    public static TestRecord Do(SimulatedRun run)
     {
         var world = run.World;
         var began = 0L;
@@ -81,7 +74,7 @@ internal static class TestMethodRun
         {
             began = TraceRing.Now;
             run.SetBreakpoint(() => "");
-            thrown = await Start(run.Application, run.Application.Request.Test!, scratch, run.Recording).ConfigureAwait(false);
+            thrown = await Start(run.Hosts, run.Application.Request.Test!, run.Recording).ConfigureAwait(false);
             world.Log.Mix(thrown?.GetType().Name ?? "");
         });
         if (trouble is Console.BadInput)

@@ -38,19 +38,27 @@ internal static class StormGenerator
         var aimed = faults.Find(FaultTable.AimedName);
         var hasSkews = (dice.Chance(0.25) && faults.HasAll) || clock is not null;
         var hasAims = (dice.Chance(0.6) && faults.HasAll) || aimed is not null;
-        var swarm = faults.HasAll ? Swarm(ref dice, UsualTime(patience)) : [];
+        var services = application.Services.Select(host => new NodeId(host)).ToSet();
+        if (services.IsEmpty && faults.Named.FirstOrDefault(one => one.Fault.StrikesServices) is { } stray)
+        {
+            throw new BadInput($"The fault {stray.Fault.Name} needs a service: give the description one with Service(host, handler).");
+        }
+
+        var swarm = faults.HasAll ? Swarm(ref dice, UsualTime(patience), application) : [];
         var timed = faults.Named.Where(one => one != clock && one != aimed).Concat(swarm).DistinctBy(one => one.Fault.Name);
 
         // The faults are moved behind the opening, so they are drawn for the time that is left after it.
         var left = time > Opening ? time - Opening : time;
-        var plan = FaultPlanner.Draw(new FaultList(faults.Host, [.. timed]), AppFaults.PaceFor(time, patience), nodes, seed, left);
+        var pace = AppFaults.PaceFor(time, patience) with { Services = services };
+        var plan = FaultPlanner.Draw(new FaultList(faults.Host, [.. timed]), pace, nodes, seed, left);
         plan = faults.HasAll ? OneAtATime(plan, patience) : plan;
         var later = plan.Schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At + Opening } : fault)
             .Where(fault => fault.At < time).ToList();
 
-        // A fault of a journal does nothing unless something is written meanwhile.
+        // A fault of a journal or a service does nothing unless something is written meanwhile.
         var writes = later.Where(
-            fault => fault.Action is FaultAction.Journal or FaultAction.CrashAtWrite && !FaultSpans.IsRepair(fault.Action))
+            fault => fault.Action is FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service
+                && !FaultSpans.IsRepair(fault.Action))
             .Select(fault => fault.At + TimeSpan.FromMilliseconds(100)).Where(at => at < time).Prepend(TimeSpan.Zero);
         var skews = hasSkews ? Skews(ref dice, clock?.Rate?.Time ?? UsualClockOffset, nodes) : [];
         return new Storm(
@@ -60,12 +68,15 @@ internal static class StormGenerator
     }
 
     /// <summary>Picks a few kinds of fault, with rates that give about five faults in a period.</summary>
-    private static List<NamedFault> Swarm(ref Dice dice, TimeSpan period)
+    private static List<NamedFault> Swarm(ref Dice dice, TimeSpan period, Application application)
     {
+        var possible = FaultTable.All.Where(fault => fault.StormWeight > 0 && fault.IsInAll(FaultHosts.SimulatedApplication))
+            .Where(fault => !fault.StrikesServices || application.Services.Count > 0)
+            .Where(fault => !fault.NeedsJournal || application.HasCluster).ToList();
         var chosen = new List<Fault>();
         while (chosen.Count == 0)
         {
-            foreach (var fault in FaultTable.All.Where(fault => fault.StormWeight > 0 && fault.IsInAll(FaultHosts.SimulatedApplication)))
+            foreach (var fault in possible)
             {
                 // After partitions of any shape, naming one shape would take the others away.
                 if (dice.Chance(0.4) && !chosen.Exists(one => fault.Name == $"{one.Name}.isolate"))
@@ -95,7 +106,7 @@ internal static class StormGenerator
         var calmAt = TimeSpan.Zero;
         foreach (var fault in FaultSpans.FaultsOf(plan))
         {
-            if (fault.Action is FaultAction.Journal or FaultAction.Slow or FaultAction.Messages)
+            if (fault.Action is FaultAction.Journal or FaultAction.Service or FaultAction.Slow or FaultAction.Messages)
             {
                 kept.Add(fault);
             }

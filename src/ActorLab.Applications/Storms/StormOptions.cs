@@ -11,12 +11,20 @@ namespace ActorLab.Applications;
 /// <param name="Recovery">See <see cref="Run.RecoversWithin"/>.</param>
 internal sealed record StormOptions(string Faults, string? Plan, TimeSpan? Time, int? Rate, TimeSpan? Recovery)
 {
+    /// <summary>The one storm that every seed gets, as JSON, so that the seed decides only the schedule; null to draw each.</summary>
+    public string? FixedStorm { get; init; }
+
     /// <exception cref="Console.BadInput">It makes no sense for this application.</exception>
     public Storm StormOf(long seed, Application application, TimeSpan patience)
     {
+        if (FixedStorm is not null)
+        {
+            return Storm.Read(FixedStorm) with { Seed = seed };
+        }
+
         var time = Time ?? StormGenerator.UsualTime(patience);
         var given = Plan is null ? FaultPlan.None : FaultJson.Read(Plan);
-        AppFaults.Require(given, NodeId.Range(application.Nodes.Count).ToSet(), FaultHosts.SimulatedApplication);
+        AppFaults.RequireSimulated(given, application);
         var storm = StormGenerator.Draw(FaultList.Parse(Faults, FaultHosts.SimulatedApplication), application, seed, time, patience, Rate);
         return storm with { Plan = FaultPlanner.Merge(given, storm.Plan.Schedule, time) };
     }

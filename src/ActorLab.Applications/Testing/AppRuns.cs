@@ -52,7 +52,9 @@ internal static class AppRuns
 
     public static TestRecord RecordOf(TestRequest request, Application application, AgentReports reports, RunResult result)
     {
-        var promise = $"{SingleInstanceJudge.Claim} After any faults the cluster becomes whole again, and no node crashes by itself.";
+        var promise = application.HasCluster
+            ? $"{SingleInstanceJudge.Claim} After any faults the cluster becomes whole again, and no node crashes by itself."
+            : "After any faults every key answers again, and no node crashes by itself.";
         return TestRecord.Of(request, promise, application.Nodes.Count, result) with
         {
             Application = new AppRecord(

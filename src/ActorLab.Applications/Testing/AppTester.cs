@@ -22,7 +22,8 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
 
     public async Task<TestRecord> Test(TestRequest request, string folder, Action<string> progress, CancellationToken stopped)
     {
-        var application = _application ??= await Application.Of(named, request.Nodes, progress, stopped).ConfigureAwait(false);
+        var application = _application
+            ??= await Application.OnProcesses(named, request.Nodes, progress, stopped).ConfigureAwait(false);
         var app = new AppNodes(application);
         var workload = new AppWorkload(application);
         app.WentOutside = warn;

@@ -10,6 +10,9 @@ internal sealed class JobRunner(WorkerSetup setup)
     /// <summary>Only the first seed that does not hold is reported.</summary>
     private const int MaxLeftLogs = 20;
 
+    /// <summary>.NET frees neither threads that will not end nor loaded programs, so a worker with too many is replaced.</summary>
+    private const int MaxAbandonedThreads = 500, MaxLoadedPrograms = 40;
+
     private readonly WorkerLogs _logs = new(setup.Scratch);
     private readonly Application _application = setup.Application;
     private TimeSpan _patience;
@@ -27,36 +30,27 @@ internal sealed class JobRunner(WorkerSetup setup)
     }
 
     /// <summary>
-    /// Starts the application once, with no operation that writes. Code that runs only once in a process, such as a static
-    /// constructor, is mostly done after that, so a seed's run does not depend on which runs came before it.
+    /// Starts the application once, with no operation that writes, or runs the test once. Code that runs only once in a process, such as a
+    /// static constructor, is mostly done after that, so a seed's run does not depend on which runs came before it.
     /// </summary>
     /// <exception cref="CannotSimulate">It does not start.</exception>
     /// <exception cref="Escaped">Its start leaves the simulation.</exception>
     public void WarmUp()
     {
-        var world = new World(0);
-        var recording = new RunRecording(isFull: false);
-        _underWay = recording;
-        var trouble = world.Run(async () =>
+        if (_application.Request.Test is { } test)
         {
-            _ = TraceRing.Now; // so that its clock is the simulation's
-            if (_application.Request.Test is not null)
-            {
-                await TestMethodRun.Start(_application, "", NextFolder(), recording).ConfigureAwait(false);
-                return;
-            }
+            WarmUp((hosts, recording) => TestMethodRun.Start(hosts, "", recording));
+            WarmUp((hosts, recording) => TestMethodRun.Start(hosts, test, recording));
+            return;
+        }
 
-            var cluster = new SimulatedCluster(_application, NextFolder(), recording);
+        WarmUp(async (hosts, recording) =>
+        {
+            var cluster = new SimulatedCluster(hosts, recording);
             var nodes = new SimulatedRunNodes(cluster);
             _patience = await cluster.Start().ConfigureAwait(false);
             await nodes.Begin(CancellationToken.None).ConfigureAwait(false);
         });
-        if (trouble is not null)
-        {
-            throw trouble is CannotSimulate or Escaped or Console.BadInput
-                ? trouble
-                : new CannotSimulate($"The simulation failed at its start: {trouble}");
-        }
     }
 
     /// <exception cref="Console.BadInput">The faults make no sense.</exception>
@@ -65,12 +59,19 @@ internal sealed class JobRunner(WorkerSetup setup)
         var storm = _application.Request.Test is not null ? null
             : job.Storm is null ? job.StormOptions.StormOf(job.Seed, _application, _patience)
             : Storm.Read(job.Storm);
-        var run = new SimulatedRun(_application, job, storm?.Time ?? default);
-        var world = run.World;
         var folder = NextFolder();
+        var run = new SimulatedRun(_application, job, storm?.Time ?? default, folder);
+        var world = run.World;
+        var before = job.KeepsSteps && !run.Hosts.LoadsAfresh ? LoadedProgram.Statics() : null;
         _underWay = run.Recording;
-        var record = storm is null ? TestMethodRun.Do(run, folder) : ClusterRun.Do(run, storm, _patience, folder);
+        var record = storm is null ? TestMethodRun.Do(run) : ClusterRun.Do(run, storm, _patience);
         _underWay = null;
+        var after = before is null || world.IsStuck ? null : LoadedProgram.Statics();
+        if (after?.StaleSince(before!).ToList() is [_, ..] stale && record.Verdict != RunVerdict.Undecided)
+        {
+            record = Repeatability.Undecided(record, Repeatability.Stale(stale));
+        }
+
         if (Directory.Exists(folder))
         {
             Directory.Delete(folder, recursive: true);
@@ -93,8 +94,26 @@ internal sealed class JobRunner(WorkerSetup setup)
             Storm = record.Verdict == RunVerdict.Holds && job.Folder is null ? null : storm?.ToJson(),
             Steps = steps,
             HeapBytes = job.Collects ? GC.GetTotalMemory(forceFullCollection: true) : GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes,
-            IsLast = world.IsStuck,
+            ChangedFields = [.. after?.ChangedSince(before!) ?? []],
+            IsLast = world.IsStuck || World.AbandonedThreads > MaxAbandonedThreads || LoadedProgram.Count > MaxLoadedPrograms,
         };
+    }
+
+    private void WarmUp(Func<SimulatedHosts, RunRecording, Task> start)
+    {
+        var hosts = new SimulatedHosts(_application, seed: 0, NextFolder(), _application.Request.LoadsAfresh);
+        var recording = _underWay = new RunRecording(isFull: false);
+        var trouble = hosts.World.Run(() =>
+        {
+            _ = TraceRing.Now; // so that its clock is the simulation's
+            return start(hosts, recording);
+        });
+        if (trouble is not null)
+        {
+            throw trouble is CannotSimulate or Escaped or Console.BadInput
+                ? trouble
+                : new CannotSimulate($"The simulation failed at its start: {trouble}");
+        }
     }
 
     private string NextFolder() => Path.Combine(setup.Scratch, $"{Environment.ProcessId}-{_runs++}");

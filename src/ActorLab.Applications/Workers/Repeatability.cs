@@ -8,6 +8,8 @@ internal static class Repeatability
     public const string Name = "Repeatability";
 
     private const int HashLetters = 17;
+    private const int MaxNamed = 4;
+    private const string Advice = $"add {AppRequest.LoadAfresh}, which is slower.";
 
     /// <returns>Null if they took the same steps; otherwise a sentence with the first that differs.</returns>
     public static string? Difference(SimulationOutcome first, SimulationOutcome second)
@@ -25,11 +27,24 @@ internal static class Repeatability
             : one[HashLetters..] == other[HashLetters..]
                 ? $"They part at step {index + 1:N0}, where {one[HashLetters..]}, with other contents"
             : $"They part at step {index + 1:N0}: in one, {one[HashLetters..]}; in the other, {other[HashLetters..]}";
-        return $"Two runs of seed {first.Record.Seed} differ. {where}. Look there for a static field that outlives a run, a file, "
-            + "RandomNumberGenerator, or an object's default hash code.";
+        return $"Two runs of seed {first.Record.Seed} differ. {where}. {Cause(first.ChangedFields.Union(second.ChangedFields))}";
     }
+
+    /// <summary>Says what may have carried over from earlier processes, and what to do.</summary>
+    /// <param name="fields">The user's static fields that a run has changed.</param>
+    public static string Cause(IEnumerable<string> fields) => fields.ToList() is [_, ..] changed
+        ? $"{Subject(changed, "outlives", "outlive")} a simulated process: {Advice}"
+        : $"Look there for an object's default hash code, or a thread's id. For a static field of a package, {Advice}";
+
+    /// <param name="fields">Those that hold something of a process that has ended.</param>
+    public static string Stale(List<string> fields) =>
+        $"{Subject(fields, "keeps", "keep")} a timer, thread, task or socket that has died with an earlier simulated process: {Advice}";
 
     /// <summary>A run that does not repeat is undecided, whatever its judges found.</summary>
     public static TestRecord Undecided(TestRecord record, string difference) =>
         record with { Verdict = RunVerdict.Undecided, Sentence = $"{Name}: {difference}", Failure = null, FailedAtSeconds = null };
+
+    private static string Subject(List<string> fields, string verbOfOne, string verbOfMany) => fields is [var only]
+        ? $"The static field {only} {verbOfOne}"
+        : $"The static fields {string.Join(", ", fields.Take(MaxNamed))}{(fields.Count > MaxNamed ? " and more" : "")} {verbOfMany}";
 }

@@ -31,11 +31,12 @@ internal static class WorkerMain
         using var ctrlC = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true); // the lab gets it too
         try
         {
-            Terminal.Install();
             Hooks.Install();
             AppContext.SetSwitch("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", true); // it compiles anew for each host
             World.Remark = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
-            runs = new JobRunner(AgentJson.Read<WorkerSetup>(lines.Take()));
+            var setup = AgentJson.Read<WorkerSetup>(lines.Take());
+            SimulatedSqlite.Install();
+            runs = new JobRunner(setup);
             runs.WarmUp();
             while (true)
             {

@@ -129,8 +129,8 @@ internal sealed class WorkerPool : IDisposable
     }
 
     /// <summary>Starts a worker outside the pool. The caller disposes of it.</summary>
-    public WorkerProcess Fresh(bool isDebugged = false, int processors = 1) =>
-        new(_dotnet, new WorkerSetup(Application, _scratch.FullName), RemarkOnce, isDebugged, processors);
+    public WorkerProcess Fresh(bool isDebugged = false) =>
+        new(_dotnet, new WorkerSetup(Application, _scratch.FullName), RemarkOnce, isDebugged);
 
     public void Dispose()
     {

@@ -19,11 +19,13 @@ internal sealed class WorkerProcess : IDisposable
 
     private static readonly (string Name, string Value)[] Variables =
     [
-        ("TZ", "UTC"), ("DOTNET_gcServer", "0"), ("DOTNET_TC_DelaySingleProcMultiplier", "1"),
-        ("DOTNET_SYSTEM_GLOBALIZATION_PREDEFINED_CULTURES_ONLY", "0"),
+        ("TZ", "UTC"), ("DOTNET_gcServer", "0"),
 
-        // Watching files would start a thread.
-        ("DOTNET_USE_POLLING_FILE_WATCHER", "1"), ("DOTNET_hostBuilder__reloadConfigOnChange", "false"),
+        // The number is fixed, so that a seed is the same on every machine.
+        ("DOTNET_PROCESSOR_COUNT", "4"),
+
+        // DotNetty's static pool would keep the buffers of every killed process, and start a thread that only the first one has.
+        ("io.netty.allocator.type", "unpooled"),
     ];
 
     private readonly Process _process;
@@ -35,8 +37,7 @@ internal sealed class WorkerProcess : IDisposable
     /// <param name="setup">What it runs.</param>
     /// <param name="remark">Told what the user must know at once.</param>
     /// <param name="isDebugged">Whether a debugger may attach.</param>
-    /// <param name="processors">How many processors it sees. The number is fixed, so that a seed is the same on every machine.</param>
-    public WorkerProcess(string dotnet, WorkerSetup setup, Action<string> remark, bool isDebugged, int processors)
+    public WorkerProcess(string dotnet, WorkerSetup setup, Action<string> remark, bool isDebugged)
     {
         var start = new ProcessStartInfo(dotnet, [.. OwnProgram.HostArguments(), WorkerMain.Name])
         {
@@ -51,7 +52,10 @@ internal sealed class WorkerProcess : IDisposable
             start.Environment[name] = value;
         }
 
-        start.Environment["DOTNET_PROCESSOR_COUNT"] = $"{processors}";
+        // .NET decides once for a real process whether it has the data of cultures.
+        var isInvariant = setup.Application.Nodes.DistinctBy(program => program.Path).All(program => ProgramFiles.Of(program.Path).IsInvariant);
+        start.Environment["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = setup.Application.Request.Environment
+            .GetValueOrDefault("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", isInvariant ? "1" : "0");
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", isDebugged ? "1" : "0");
         start.Environment.TryAdd("DOTNET_GCgen0size", "2000000");
         start.Environment.TryAdd("DOTNET_TieredPGO", "0");
@@ -94,6 +98,11 @@ internal sealed class WorkerProcess : IDisposable
 
         // Ctrl-C reaches the child too, and maybe first.
         await Task.Delay(200, stopped).ConfigureAwait(false);
+        if (_process.HasExited && _process.ExitCode == Confinement.KilledForSocket)
+        {
+            throw new CannotSimulate($"A thread of a native library opens a socket, which a simulation cannot control: {Escaped.StandIn}.");
+        }
+
         var errors = (await _errors.ConfigureAwait(false)).Select(line => line.Trim()).ToArray();
         throw new CannotSimulate($"The simulation's process died in the run of seed {job.Seed}"
             + (errors.Length == 0 ? "." : $": {SafeText.Shorten(string.Join(' ', errors.Take(4)), 600)}"));

@@ -30,6 +30,10 @@ internal static class FaultWords
         FaultAction.Journal { Delay.Ticks: 0 } journal => $"the journal of {journal.Node} is healthy",
         FaultAction.Journal journal => $"the journal of {journal.Node} is slow by {Durations.Format(journal.Delay)}",
         FaultAction.CrashAtWrite crash => $"crash {crash.Node} {(crash.IsStored ? "after" : "before")} its next write",
+        FaultAction.Service { IsDown: true } service => $"{service.Host} is down",
+        FaultAction.Service { LosesAnswers: true } service => $"{service.Host} loses its answers",
+        FaultAction.Service { Delay.Ticks: 0 } service => $"{service.Host} is healthy",
+        FaultAction.Service service => $"{service.Host} is slow by {Durations.Format(service.Delay)}",
         IOfNode fault => $"{action.GetType().Name} {fault.Node}",
         _ => action.GetType().Name,
     };

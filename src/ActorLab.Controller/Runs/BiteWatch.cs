@@ -96,6 +96,8 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
             FaultAction.CrashAtWrite crash => hits.FindOr(NodeFacts.KillsOf(crash.Node), 0) > 0
                 ? ("crash", $"killed {crash.Node} at a write", true)
                 : ("crash", $"{crash.Node} wrote nothing meanwhile", false),
+            FaultAction.Service service when hits.FindOr(NodeFacts.ServiceAt(service.Host), 0) is var requests =>
+                ("service fault", $"met {Counted.Of(requests, "request")}", requests > 0),
             FaultAction.Clock clock => Skewing(clock.Node),
             _ => ("other fault", "its effect is not measured", true),
         };

@@ -28,7 +28,8 @@ internal static class FaultPlanner
         var options = faults.OptionsAt(pace, scenario);
         return faults.IsEmpty ? FaultPlan.None : WithAFault(seed, time, derived =>
         {
-            var episodes = faults.EpisodesAt(pace).SelectMany(one => Episodes(one.Fault, one.Every, pace, nodes, derived, time));
+            var episodes = faults.EpisodesAt(pace)
+                .SelectMany(one => Episodes(one.Fault, one.Every, pace, one.Fault.StrikesServices ? pace.Services : nodes, derived, time));
             var schedule = Draw(nodes, options, derived, time, clockError).Schedule.Concat(episodes);
             return FaultPlan.None with { Schedule = [.. schedule.Where(fault => fault.At < time).OrderBy(fault => fault.At)] };
         });

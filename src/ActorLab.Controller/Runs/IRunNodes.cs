@@ -35,6 +35,9 @@ internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string
     /// <summary>The key in <see cref="Hits"/> for the calls to a node's journal that were struck.</summary>
     public static string JournalOf(NodeId node) => $"journal {node}";
 
+    /// <summary>The key for the requests and connections that a fault of a service has met.</summary>
+    public static string ServiceAt(string host) => $"service {host}";
+
     /// <summary>The key in <see cref="Hits"/> for the kills that met a write.</summary>
     public static string KillsOf(NodeId node) => $"kills {node}";
 

@@ -25,6 +25,7 @@ namespace ActorLab.Core;
 [MemoryPackUnion(17, typeof(Journal))]
 [MemoryPackUnion(18, typeof(CrashAtWrite))]
 [MemoryPackUnion(19, typeof(Stop))]
+[MemoryPackUnion(20, typeof(Service))]
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(Crash), "crash")]
 [JsonDerivedType(typeof(PowerCut), "powerCut")]
@@ -46,6 +47,7 @@ namespace ActorLab.Core;
 [JsonDerivedType(typeof(Journal), "journal")]
 [JsonDerivedType(typeof(CrashAtWrite), "crashAtWrite")]
 [JsonDerivedType(typeof(Stop), "stop")]
+[JsonDerivedType(typeof(Service), "service")]
 public abstract partial record FaultAction
 {
     private FaultAction()
@@ -148,6 +150,14 @@ public abstract partial record FaultAction
     /// <summary>An application's node is asked to end, as by SIGTERM, and stays down until a <see cref="Restart"/>.</summary>
     [MemoryPackable]
     public sealed partial record Stop(NodeId Node) : FaultAction, IOfNode;
+
+    /// <summary>Sets the health of a service that an application's description has. With only its host, it is healthy again.</summary>
+    /// <param name="Host">Its name, such as <c>payments.example</c>.</param>
+    /// <param name="Delay">How much later it answers.</param>
+    /// <param name="IsDown">Whether it refuses connections.</param>
+    /// <param name="LosesAnswers">Whether it does the work, and then resets the connection.</param>
+    [MemoryPackable]
+    public sealed partial record Service(string Host, TimeSpan Delay = default, bool IsDown = false, bool LosesAnswers = false) : FaultAction;
 }
 
 /// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>

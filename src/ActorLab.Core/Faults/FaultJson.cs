@@ -186,6 +186,8 @@ public static class FaultJson
             $"{slow.Node} is slow by {slow.By}: a negative time.",
         { Action: FaultAction.Journal journal } when journal.Delay < TimeSpan.Zero || journal.Delay > LinkRule.LongestDelay =>
             $"the journal of {journal.Node} is slow by {journal.Delay}: write a time from 0 to {LinkRule.LongestDelay}.",
+        { Action: FaultAction.Service service } when service.Delay < TimeSpan.Zero || service.Delay > LinkRule.LongestDelay =>
+            $"a service is slow by {service.Delay}: write a time from 0 to {LinkRule.LongestDelay}.",
         { Action: FaultAction.Slow slow } when slow.By.Least > slow.By.Most =>
             $"{slow.Node} is slow by {slow.By}: write the smaller end first.",
         _ => null,

@@ -92,7 +92,8 @@ internal static class UpCommand
             return await Up(options with { AppWords = [.. request.Words(), .. count] }).ConfigureAwait(false);
         }
 
-        var application = await UserUp.Built((say, stopped) => Application.Of(request, nodes, say, stopped)).ConfigureAwait(false);
+        var application = await UserUp.Built((say, stopped) => Application.OnProcesses(request, nodes, say, stopped))
+            .ConfigureAwait(false);
         return await Up(options with
         {
             Shape = options.Shape with { Nodes = application.Nodes.Count },

@@ -7,7 +7,7 @@ using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
 
-/// <summary><c>lab bench seeded</c>: the same seeds in one process, and backwards in another that sees four processors.</summary>
+/// <summary><c>lab bench seeded</c>: the same seeds in one process, and backwards in another.</summary>
 internal static class AppBench
 {
     private static readonly Option<int> Runs = Switches.Number("--runs", "How many seeds", 200, 4, 1_000_000);
@@ -41,7 +41,7 @@ internal static class AppBench
                 .ConfigureAwait(false);
             var seeds = Enumerable.Range(1, runs).ToList();
             var passes = await Task.WhenAll(
-                Pass.Of(pool, 1, seeds, signals.Token), Pass.Of(pool, 4, [.. seeds.AsEnumerable().Reverse()], signals.Token))
+                Pass.Of(pool, seeds, signals.Token), Pass.Of(pool, [.. seeds.AsEnumerable().Reverse()], signals.Token))
                 .ConfigureAwait(false);
             differing.AddRange(passes[0].Records.Where((one, place) => one.TraceHash != passes[1].Records[^(place + 1)].TraceHash)
                 .Select(one => one.Seed));
@@ -74,18 +74,20 @@ internal static class AppBench
 
     private sealed record Pass(List<TestRecord> Records, TimeSpan First, List<long> Heap)
     {
-        public static async Task<Pass> Of(WorkerPool pool, int processors, List<int> seeds, CancellationToken stopped)
+        public static async Task<Pass> Of(WorkerPool pool, List<int> seeds, CancellationToken stopped)
         {
             var watch = Stopwatch.StartNew();
             var pass = new Pass([], default, []);
             var stormOptions = new StormOptions(FaultList.All, null, null, null, null);
-            using var worker = pool.Fresh(processors: processors);
+            using var worker = pool.Fresh();
             foreach (var (place, seed) in seeds.Index())
             {
                 var collects = place == seeds.Count / 2 || place == seeds.Count - 1;
                 var outcome = await worker.Do(new SimulationJob(seed, stormOptions) { Collects = collects }, stopped).ConfigureAwait(false);
                 pass = place == 0 ? pass with { First = watch.Elapsed } : pass;
-                pass.Records.Add(outcome.IsLast ? throw new CommandFailed(outcome.Record.Sentence) : outcome.Record);
+                pass.Records.Add(outcome is { IsLast: true, Record.Verdict: RunVerdict.Undecided }
+                    ? throw new CommandFailed(outcome.Record.Sentence)
+                    : outcome.Record);
                 pass.Heap.AddRange(collects ? [outcome.HeapBytes] : []);
             }
 

@@ -10,6 +10,8 @@ namespace ActorLab.Lab;
 /// <summary>Adds the runs of <c>lab simulate --app</c> to <c>lab replay</c>.</summary>
 internal static class ReplayApp
 {
+    private const int Schedules = 100;
+
     private static readonly Option<string> Until = Switches.Text(
         "--until", "Stop an application's run at this time of its story, and show what each node sees", "TIME", "the end");
 
@@ -25,7 +27,7 @@ internal static class ReplayApp
         replay.Options.Add(Debug);
         replay.Options.Add(Yes);
         replay.Description += "\nThe run.json of lab simulate --app builds and runs the application that it names: 1 if it fails, 0 if it "
-            + "holds, 3 if undecided.";
+            + "holds, 3 if undecided. If its steps have changed, the same faults and operations get 100 schedules.";
         replay.SetAction((parsed, stopped) =>
             parsed.GetRequiredValue<string[]>("file") is [var path] && StormFile.IsOne(path) ? Run(parsed, path)
             : new Option[] { Until, Debug }.FirstOrDefault(parsed.IsGiven) is { } stray
@@ -90,8 +92,7 @@ internal static class ReplayApp
     private static async Task<int> Simulate(StormFile file, SimulationJob job, SearchView view, CancellationToken stopped)
     {
         using var pool = await WorkerPool.Start(file.App, file.Nodes, view.Remark, stopped).ConfigureAwait(false);
-        var nodes = NodeId.Range(pool.Application.Nodes.Count).ToSet();
-        AppFaults.Require(file.Storm?.Plan ?? FaultPlan.None, nodes, FaultHosts.SimulatedApplication);
+        AppFaults.RequireSimulated(file.Storm?.Plan ?? FaultPlan.None, pool.Application);
         var record = TestRecord.NotMade(pool.Application.Name, job.Seed, job.Command, "");
         var trouble = await SimulationTrouble.Of(
             async () => record = (await pool.DoFresh(job, stopped).ConfigureAwait(false)).Record, stopped).ConfigureAwait(false);
@@ -100,15 +101,34 @@ internal static class ReplayApp
             record = pool.Logs.Keep(record with { Sentence = trouble ?? record.Sentence }, job.Folder!);
         }
 
-        view.Show(record);
-        view.ShowStory(record);
-        if (record.TraceHash != file.TraceHash && record.Verdict != RunVerdict.Undecided)
+        var wasCutShort = record is { Verdict: RunVerdict.Undecided, Judges.Count: 0 };
+        if (record.TraceHash == file.TraceHash || wasCutShort || job.Until is not null || job.WaitsForDebugger)
         {
-            view.Warn($"The faults and operations were the same, but not the steps (the file has {file.TraceHash}): "
-                + "the application, its packages, .NET or the lab has changed since.");
+            view.Show(record);
+            view.ShowStory(record);
+            return record.Exit;
         }
 
-        return record.Exit;
+        view.Warn($"The faults and operations are the same, but not the steps (the file has {file.TraceHash}): "
+            + $"the application, its packages, .NET or the lab has changed since. So they get {Schedules} schedules.");
+        if (record.Folder is not null)
+        {
+            Directory.Delete(record.Folder, recursive: true); // the search reports the schedule that matters
+        }
+
+        var request = new SearchRequest(
+            file.App, job.StormOptions with { FixedStorm = job.Storm }, file.Seed, Schedules, Path.GetFullPath(TestFolder.Usual))
+        {
+            Nodes = file.Nodes,
+            Threads = Environment.ProcessorCount,
+            GoesOn = true,
+            Command = job.Command,
+        };
+        var search = new SeedSearch(pool, request, view, stopped);
+        await search.Run(spread: null).ConfigureAwait(false);
+        var failed = search.Records.Count(one => one.Verdict == RunVerdict.Broken);
+        view.Warn($"{failed} of {search.Records.Count} schedules fail.");
+        return search.Records.Select(one => one.Verdict).Worst().ToExitCode();
     }
 
     private static async Task<int> OnCluster(

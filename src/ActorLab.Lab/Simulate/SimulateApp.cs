@@ -28,11 +28,13 @@ internal static class SimulateApp
 
     private static readonly Option<bool> KeepGoing = Switches.Flag(
         "--keep-going", "Run all of the application's seeds, even after one has failed");
+    private static readonly Option<bool> LoadAfresh = Switches.Flag(
+        AppRequest.LoadAfresh, "Load the application anew for every start of a node, so that no static field survives; slower");
     private static readonly Option<string> JUnit = Switches.Text(
         "--junit", "Also write the application's verdicts as JUnit XML", "FILE", "none");
 
     /// <summary>The switches that say what runs. A machine that shares the work has them too.</summary>
-    public static IEnumerable<Option> Subject => [.. AppSwitches.All, AppSwitches.Settings, Nodes, Test];
+    public static IEnumerable<Option> Subject => [.. AppSwitches.All, AppSwitches.Settings, Nodes, Test, LoadAfresh];
 
     public static Command AddTo(Command simulate)
     {
@@ -40,7 +42,7 @@ internal static class SimulateApp
         Option[] own = [.. Subject, Rate, Recovery, KeepGoing, JUnit];
         Array.ForEach(own, simulate.Options.Add);
         simulate.Description += "\n\nWith --app, your own Akka.NET application runs from the seed. All faults are the default, their rates "
-            + "follow its cluster's settings, and clock=1s says how far its clocks may be off. "
+            + "follow its cluster's settings, and the time after clock= is how far its clocks may be off (1s by default). "
             + "--out is a folder, --json prints a line for each run, "
             + "and the first failure ends the search.";
         simulate.SetAction(
@@ -72,7 +74,7 @@ internal static class SimulateApp
 
         return parsed.GetValue(Test) is { } test && (app.Apps.Count > 1 || test.Length == 0)
             ? throw new BadInput("--test needs the name of a method, and one --app with the project or file that has it.")
-            : (app with { Test = parsed.GetValue(Test) }, parsed.GetValue(Nodes));
+            : (app with { Test = parsed.GetValue(Test), LoadsAfresh = parsed.GetValue(LoadAfresh) }, parsed.GetValue(Nodes));
     }
 
     private static async Task<int> Run(ParseResult parsed, AppRequest app, int? nodes)

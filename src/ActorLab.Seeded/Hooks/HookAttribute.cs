@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>Marks a method that replaces one of .NET's on the threads of a run. It gets <c>this</c> as an object.</summary>
-[AttributeUsage(AttributeTargets.Method)]
+[AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
 internal sealed class HookAttribute : Attribute
 {
     /// <summary>Replaces a public method.</summary>
@@ -12,4 +12,7 @@ internal sealed class HookAttribute : Attribute
     public HookAttribute(string row) => Target = DotNetInternals.Member(row);
 
     public RuntimeMember Target { get; }
+
+    /// <summary>Whether .NET's own code still runs after the hook, which gets every argument by reference and may change it.</summary>
+    public bool IsBefore { get; init; }
 }

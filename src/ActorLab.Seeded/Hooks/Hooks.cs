@@ -1,41 +1,58 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using System.Reflection;
+using System.Security.Cryptography;
 
 namespace ActorLab.Seeded;
 
 /// <summary>Connects the patched runtime to this assembly.</summary>
 internal static class Hooks
 {
+    private static readonly Type[] Owners =
+    [
+        typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ThreadHooks), typeof(ProcessHooks), typeof(EnvironmentHooks),
+        typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks), typeof(EscapeHooks),
+    ];
+
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
-    public static IEnumerable<(MethodInfo Method, RuntimeMember Target)> For(Version runtime) =>
-        from owner in new[] { typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ProcessHooks), typeof(EscapeHooks) }
+    public static IEnumerable<(MethodInfo Method, HookSite Site)> For(Version runtime, bool isUnix) =>
+        from owner in Owners
         from method in owner.GetMethods().OrderBy(one => one.Name, StringComparer.Ordinal)
-        let hook = method.GetCustomAttribute<HookAttribute>()
-        where hook is not null && hook.Target.IsExpectedIn(runtime)
-        select (method, hook.Target);
+        from hook in method.GetCustomAttributes<HookAttribute>().OrderBy(one => $"{one.Target}", StringComparer.Ordinal).Index()
+        where hook.Item.Target.IsExpectedIn(runtime, isUnix)
+        select (method, new HookSite($"{owner.Name}_{method.Name}{hook.Index}", hook.Item.Target, hook.Item.IsBefore));
 
     /// <summary>Call it once, at the start of a process that runs on the <see cref="PrivateRuntime"/>.</summary>
     /// <exception cref="CannotSimulate">A private member is missing, or a hook has no effect.</exception>
     public static void Install()
     {
-        // The rows of other assemblies are checked when they are patched, or by the agent.
+        // The rows of ASP.NET Core are checked by the agent.
         foreach (var member in DotNetInternals.All)
         {
-            if (member.Assembly == RuntimeMember.CoreLibrary && member.IsExpectedIn(Environment.Version))
+            if (member.Assembly.StartsWith("System.", StringComparison.Ordinal) && member.IsExpectedHere)
             {
                 member.Require();
             }
         }
 
         var pointers = typeof(object).Assembly.GetType(HookSwitch.AddedClass);
-        foreach (var (method, target) in For(Environment.Version))
+        foreach (var (method, site) in For(Environment.Version, isUnix: !OperatingSystem.IsWindows()))
         {
-            var pointer = pointers?.GetField(method.Name) ?? throw CannotSimulate.Without($"{target}");
+            var pointer = pointers?.GetField(site.Name) ?? throw CannotSimulate.Without($"{site.Target}");
             pointer.SetValue(null, method.MethodHandle.GetFunctionPointer());
         }
 
         // The first call spins until the stopwatch moves, and every timer makes it.
         Thread.GetCurrentProcessorId();
+
+        // The first handle of a socket starts threads that wait in native code, which must not be those of a run.
+        new SafeSocketHandle(-1, ownsHandle: false).Dispose();
+        Terminal.Install();
+        EnvironmentHooks.Install();
+        ThreadHooks.Install();
+        HttpClient.DefaultProxy = new DirectProxy();
+        AppContext.SetSwitch("System.Net.Security.DisableTlsResume", true); // a session would outlive its process
         var trial = new World(0);
         if (trial.Run(() => TryOut(trial)) is { } trouble)
         {
@@ -62,7 +79,16 @@ internal static class Hooks
         var drawn = world.Draws;
         _ = Guid.NewGuid();
         _ = new Random();
-        Require(world.Draws == drawn + 2, "random numbers");
+        _ = RandomNumberGenerator.GetBytes(1);
+        Require(world.Draws == drawn + 3, "random numbers");
+        var own = new Thread(() => Thread.Sleep(5));
+        own.Start();
+        Require(!own.Join(4) && own.Join(2), "threads");
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        using var client = new TcpClient();
+        listener.Start();
+        await client.ConnectAsync((IPEndPoint)listener.LocalEndpoint).ConfigureAwait(false);
+        Require(listener.Pending() && client.Client.Handle >= SimulatedNetwork.FirstDescriptor, "sockets");
 
         void Hold(Action work)
         {

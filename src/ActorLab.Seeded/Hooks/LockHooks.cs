@@ -45,7 +45,7 @@ internal static class LockHooks
             return true;
         }
 
-        private bool AwaitFree(object gate, int millis) => World.Current.Block(
+        private bool AwaitFree(object gate, int millis) => World.Current.Poll(
             () =>
             {
                 var isFree = Take(gate);

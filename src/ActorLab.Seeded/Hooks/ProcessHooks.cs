@@ -1,60 +1,103 @@
-using System.Collections;
+using System.Diagnostics;
 using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 
 namespace ActorLab.Seeded;
 
-/// <summary>Gives each simulated process its own exit, environment variables, assemblies and resources.</summary>
+/// <summary>Gives each simulated process its own end, signals, assemblies and resources.</summary>
 internal static class ProcessHooks
 {
+    private const string Domain = "System.AppDomain";
+    private const string Signals = "System.Runtime.InteropServices.PosixSignalRegistration";
+
+    private static SimulatedProcess Own => World.Current.Process;
+
     [Hook("System.Environment", "Exit(Int32)")]
-    public static void Exit(int code) => throw World.Current.Process.Exit(code);
-
-    /// <summary>These events are the real process's. Their handlers would never run, and would keep every run alive.</summary>
-    [Hook("System.AppDomain", "add_ProcessExit(EventHandler)")]
-    public static void OnExit(object domain, EventHandler handler)
+    public static void Exit(int code)
     {
+        Own.ExitInOrder(code);
+        World.Current.Halt();
     }
 
-    /// <inheritdoc cref="OnExit"/>
-    [Hook("System.Console", "add_CancelKeyPress(ConsoleCancelEventHandler)", assembly: "System.Console")]
-    public static void OnCancelKey(ConsoleCancelEventHandler handler)
+    [Hook("System.Environment", "FailFast(String)")]
+    public static void FailFast(string? message) => FailFastFor(message, null);
+
+    [Hook("System.Environment", "FailFast(String,Exception)")]
+    public static void FailFastFor(string? message, Exception? cause)
     {
+        Own.Exit(SimulatedProcess.Aborted, cause ?? new InvalidOperationException(message));
+        World.Current.Halt();
     }
 
-    [Hook("System.Environment", "GetEnvironmentVariable(String)")]
-    public static string? Variable(string name) => World.Current.Process.Variables.TryGetValue(name, out var value)
-        ? value
-        : HookSwitch.Outside(() => Environment.GetEnvironmentVariable(name));
-
-    [Hook("System.Environment", "SetEnvironmentVariable(String,String)")]
-    public static void SetVariable(string name, string? value) => World.Current.Process.Variables[name] = value;
-
-    [Hook("System.Environment", "GetEnvironmentVariables()")]
-    public static IDictionary Variables()
+    [Hook("System.Diagnostics.Process", "Kill()", assembly: "System.Diagnostics.Process")]
+    public static void Kill(object process)
     {
-        var all = HookSwitch.Outside(Environment.GetEnvironmentVariables);
-        foreach (var (name, value) in World.Current.Process.Variables)
+        if (((Process)process).Id != Environment.ProcessId)
         {
-            all.Remove(name);
-            if (value is not null)
-            {
-                all[name] = value;
-            }
+            throw World.Current.Escape("kills another process", Escaped.StandIn);
         }
 
-        return all;
+        Own.Exit(SimulatedProcess.Killed);
+        World.Current.Halt();
     }
+
+    [Hook(Domain, "add_ProcessExit(EventHandler)")]
+    public static void AddExitHandler(object domain, EventHandler handler) => Own.Exiting += handler;
+
+    [Hook(Domain, "remove_ProcessExit(EventHandler)")]
+    public static void RemoveExitHandler(object domain, EventHandler handler) => Own.Exiting -= handler;
+
+    [Hook(Domain, "add_UnhandledException(UnhandledExceptionEventHandler)")]
+    public static void AddExceptionHandler(object domain, UnhandledExceptionEventHandler handler) => Own.Unhandled += handler;
+
+    [Hook(Domain, "remove_UnhandledException(UnhandledExceptionEventHandler)")]
+    public static void RemoveExceptionHandler(object domain, UnhandledExceptionEventHandler handler) => Own.Unhandled -= handler;
+
+    /// <summary>Nobody presses Ctrl-C in a simulation, and the real event would keep every run alive.</summary>
+    [Hook("System.Console", "add_CancelKeyPress(ConsoleCancelEventHandler)", assembly: "System.Console")]
+    public static void AddCancelKeyHandler(ConsoleCancelEventHandler handler)
+    {
+    }
+
+    [Hook(Signals, "Create(PosixSignal,Action`1)")]
+    public static PosixSignalRegistration AddSignalHandler(PosixSignal signal, Action<PosixSignalContext> handler)
+    {
+        var registration = (PosixSignalRegistration)RuntimeHelpers.GetUninitializedObject(typeof(PosixSignalRegistration));
+        if (signal == PosixSignal.SIGTERM)
+        {
+            Own.TerminationHandlers.Add((registration, handler));
+        }
+
+        return registration;
+    }
+
+    [Hook(Signals, "Dispose()")]
+    public static void RemoveSignalHandler(object registration) => Own.TerminationHandlers.RemoveAll(one => one.Registration == registration);
+
+    [Hook("System.Runtime.InteropServices.SafeHandle", ".ctor(IntPtr,Boolean)", IsBefore = true)]
+    public static void CreateHandle(object handle, ref nint invalid, ref bool owns) => Own.HandleCreated?.Invoke((SafeHandle)handle);
 
     /// <summary>Otherwise .NET would look for the argument of a <c>List&lt;IActorRef&gt;</c> among the lab's assemblies.</summary>
     [Hook("System.Runtime.Loader.AssemblyLoadContext", "get_CurrentContextualReflectionContext()")]
     public static AssemblyLoadContext? ReflectionContext() =>
-        HookSwitch.Outside(() => AssemblyLoadContext.CurrentContextualReflectionContext) ?? World.Current.Process.Assemblies;
+        HookSwitch.Outside(() => AssemblyLoadContext.CurrentContextualReflectionContext) ?? Own.Assemblies;
+
+    /// <summary>A library that looks for a type in all assemblies must not find another node's, or the lab's.</summary>
+    [Hook(Domain, "GetAssemblies()")]
+    public static Assembly[] Assemblies(object domain)
+    {
+        var all = HookSwitch.Outside(((AppDomain)domain).GetAssemblies);
+        var frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
+        return Own.Assemblies is not { } context ? all : Array.FindAll(
+            all, one => AssemblyLoadContext.GetLoadContext(one) == context || one.Location.StartsWith(frameworks, StringComparison.Ordinal));
+    }
 
     [Hook(DotNetInternals.ReadResource)]
     public static Stream? Resource(object assembly, string name)
     {
         var own = HookSwitch.Outside(() => ((Assembly)assembly).GetManifestResourceStream(name));
-        return own is null ? null : World.Current.Process.ReadResource?.Invoke((Assembly)assembly, name, own) ?? own;
+        return own is null ? null : Own.ReadResource?.Invoke((Assembly)assembly, name, own) ?? own;
     }
 }

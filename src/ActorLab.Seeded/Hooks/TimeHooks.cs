@@ -46,9 +46,10 @@ internal static unsafe class TimeHooks
     public static int TickCount() => (int)TickCount64();
 
     [Hook(DotNetInternals.RandomBytes)]
+    [Hook(DotNetInternals.SecretBytes)]
     public static void RandomBytes(byte* buffer, int length) => World.Current.Fill(new Span<byte>(buffer, length));
 
-    /// <summary>A GUID of version 4, like .NET's own. The cryptography library has a source of its own, which stays real.</summary>
+    /// <summary>A GUID of version 4, like .NET's own.</summary>
     [Hook("System.Guid", "NewGuid()")]
     public static Guid NewGuid()
     {

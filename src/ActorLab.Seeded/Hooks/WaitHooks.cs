@@ -8,35 +8,22 @@ internal static class WaitHooks
 {
     private const string Monitors = "System.Threading.Monitor";
 
-    [Hook("System.Threading.Thread", "Sleep(Int32)")]
-    public static void Sleep(int millis)
-    {
-        if (millis != 0)
-        {
-            World.Current.Block(() => false, millis);
-        }
-    }
-
     [Hook(Monitors, "Wait(Object,Int32)")]
     public static bool Wait(object gate, int millis)
     {
         RequireEntered(gate);
-        var sleepers = World.Current.Sleepers;
-        var sleeper = new Sleeper(gate);
         var depth = 0;
         for (; Monitor.IsEntered(gate); depth++)
         {
             Monitor.Exit(gate);
         }
 
-        sleepers.Add(sleeper);
         try
         {
-            return World.Current.Block(() => sleeper.IsPulsed, millis);
+            return World.Current.Wait([gate], null, millis);
         }
         finally
         {
-            sleepers.Remove(sleeper);
             for (; depth > 0; depth--)
             {
                 Monitor.Enter(gate);
@@ -70,7 +57,7 @@ internal static class WaitHooks
             throw World.Current.Escape("waits for a Mutex", "use lock or SemaphoreSlim");
         }
 
-        World.Current.Block(Poll, millis);
+        World.Current.Wait([.. list.Select(one => one.SafeWaitHandle)], Poll, millis);
         return signalled;
 
         bool Poll()
@@ -79,6 +66,24 @@ internal static class WaitHooks
             signalled = all ? (WaitHandle.WaitAll(list, 0) ? 0 : WaitHandle.WaitTimeout) : WaitHandle.WaitAny(list, 0);
             return signalled != WaitHandle.WaitTimeout;
         }
+    }
+
+    [Hook("System.Threading.EventWaitHandle", "Set()")]
+    public static bool Set(object handle)
+    {
+        var signal = (EventWaitHandle)handle;
+        HookSwitch.Outside(signal.Set);
+        World.Current.Signal(signal.SafeWaitHandle);
+        return true;
+    }
+
+    [Hook(DotNetInternals.ReleaseSemaphore)]
+    public static int Release(object handle, int count)
+    {
+        var semaphore = (Semaphore)handle;
+        var before = HookSwitch.Outside(() => semaphore.Release(count));
+        World.Current.Signal(semaphore.SafeWaitHandle, count);
+        return before;
     }
 
     private static void RequireEntered(object gate)
@@ -92,9 +97,6 @@ internal static class WaitHooks
     private static void Wake(object gate, int count)
     {
         RequireEntered(gate);
-        foreach (var sleeper in World.Current.Sleepers.Where(one => one.Gate == gate && !one.IsPulsed).Take(count))
-        {
-            sleeper.IsPulsed = true;
-        }
+        World.Current.Signal(gate, count);
     }
 }

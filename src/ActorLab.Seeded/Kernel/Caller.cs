@@ -1,31 +1,45 @@
 using System.Diagnostics;
 using System.Reflection;
+using System.Runtime.Loader;
 using System.Text.RegularExpressions;
 
 namespace ActorLab.Seeded;
 
-/// <summary>Names the code that makes a call, for a sentence. Nothing is decided by it.</summary>
+/// <summary>A load context that can tell the user's own assemblies from packages.</summary>
+internal interface IUsersAssemblies
+{
+    bool IsUsers(Assembly assembly);
+}
+
+/// <summary>Names the code that makes a call, for a sentence.</summary>
 internal static partial class Caller
 {
     /// <returns>Such as <c> in Mailer.Send (Mailer.cs, line 12), through TcpClient.Connect</c>; empty if nothing is known.</returns>
     public static string Here() => In(new StackTrace(fNeedFileInfo: true));
 
-    /// <inheritdoc cref="Here"/>
+    /// <summary>Names the user's innermost method, or else a package's, and the method of another assembly that it called.</summary>
     public static string In(StackTrace stack)
     {
         var frames = stack.GetFrames()
-            .Where(frame => frame.GetMethod()?.DeclaringType is { } type && !IsOf(type, "ActorLab.")).ToList();
-        var own = frames.FindIndex(
-            frame => frame.GetMethod()!.DeclaringType! is var type && !IsOf(type, "System") && !IsOf(type, "Microsoft."));
+            .Where(frame => frame.GetMethod()?.DeclaringType is { } type && (IsUsers(type) || !IsOf(type, "ActorLab."))).ToList();
+        var own = frames.FindIndex(frame => IsUsers(TypeOf(frame)));
+        own = own >= 0 ? own : frames.FindIndex(frame => !IsOf(TypeOf(frame), "System") && !IsOf(TypeOf(frame), "Microsoft."));
         var outermost = frames.Take(own < 0 ? frames.Count : own).LastOrDefault(frame =>
-            frame.GetMethod()!.DeclaringType!.Namespace is not ("System.Runtime.CompilerServices" or "System.Threading.Tasks" or null)
-            && (own >= 0 || frame.GetMethod()!.DeclaringType!.Namespace != "System.Threading"));
+            TypeOf(frame).Namespace is { } space and not "System.Threading.Tasks" && !space.StartsWith("System.Runtime", StringComparison.Ordinal)
+            && TypeOf(frame) != typeof(AppContext) && (own >= 0 || TypeOf(frame).Namespace != "System.Threading"));
         var through = outermost is null ? "" : $" through {NameOf(outermost.GetMethod()!)}";
         var line = frames.ElementAtOrDefault(own)?.GetFileName() is { } file
-            ? $" ({Path.GetFileName(file)}, line {frames[own].GetFileLineNumber()})"
+            ? $" ({file[(file.LastIndexOfAny(['/', '\\']) + 1)..]}, line {frames[own].GetFileLineNumber()})"
             : "";
         return own < 0 ? through : $"{through} in {NameOf(frames[own].GetMethod()!)}{line}";
     }
+
+    public static bool IsStaticConstructor() => new StackTrace().GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor");
+
+    private static Type TypeOf(StackFrame frame) => frame.GetMethod()!.DeclaringType!;
+
+    private static bool IsUsers(Type type) =>
+        AssemblyLoadContext.GetLoadContext(type.Assembly) is IUsersAssemblies context && context.IsUsers(type.Assembly);
 
     private static bool IsOf(Type type, string prefix) => type.Assembly.GetName().Name!.StartsWith(prefix, StringComparison.Ordinal);
 
@@ -39,7 +53,12 @@ internal static partial class Caller
             type = outer;
         }
 
-        return name == ".ctor" ? $"new {type.Name}" : $"{type.Name}.{name}";
+        return name switch
+        {
+            ".ctor" => $"new {type.Name}",
+            ".cctor" => $"static {type.Name}",
+            _ => $"{type.Name}.{name}",
+        };
     }
 
     [GeneratedRegex(@"<([\w.]+)>")]

@@ -1,52 +1,86 @@
 using System.Reflection;
+using System.Runtime.InteropServices;
 
 namespace ActorLab.Seeded;
 
-/// <summary>Unwinds a thread whose process has ended.</summary>
+/// <summary>Unwinds a thread after its run.</summary>
 internal sealed class ProcessEnded() : Exception("The simulated process has ended.");
 
 /// <summary>A simulated process. Work belongs to the process whose work queued it, and dies or pauses with it.</summary>
-internal sealed class SimulatedProcess(World world, string name)
+internal sealed class SimulatedProcess
 {
-    public const int Killed = 137;
     public const int Aborted = 134;
+    public const int Killed = 137;
+    public const int Terminated = 143;
 
+    private readonly World _world;
+    private readonly List<Action> _releases = [];
     private (long Since, long Offset, long DriftPerSecond) _skew;
+    private bool _isExiting;
+
+    /// <param name="world">Its run.</param>
+    /// <param name="name">That of its host. A process with the name of an earlier one has the same address.</param>
+    public SimulatedProcess(World world, string name)
+    {
+        _world = world;
+        Name = name;
+        world.Finished += Release;
+    }
 
     /// <summary>Raised in the middle of a step, with the exit code and any uncaught exception.</summary>
     public event Action<int, Exception?>? Ended;
 
-    public string Name => name;
+    /// <summary>The program's handlers of <see cref="AppDomain.ProcessExit"/>.</summary>
+    public event EventHandler? Exiting;
+
+    /// <summary>The program's handlers of <see cref="AppDomain.UnhandledException"/>.</summary>
+    public event UnhandledExceptionEventHandler? Unhandled;
+
+    public string Name { get; }
 
     /// <summary>What a sentence for the user calls it.</summary>
-    public string Title { get => field ?? name; init; }
+    public string Title { get => field ?? Name; init; }
 
     /// <summary>After the run every process is dead, so nothing is recorded while its threads unwind.</summary>
-    public bool IsDead { get => field || world.IsOver; private set; }
+    public bool IsDead { get => field || _world.IsOver; private set; }
 
     /// <summary>The work that became ready during a pause; null while it runs.</summary>
     public List<object>? Held { get; private set; }
 
-    /// <summary>Its environment variables, which override those of the real process. A null value unsets one.</summary>
-    public Dictionary<string, string?> Variables { get; } = [];
+    public ProcessEnvironment Environment { get; } = new();
+
+    /// <summary>Null if it uses the real files, as the lab's own process does.</summary>
+    public VirtualDisk? Disk { get; set; }
+
+    /// <summary>The program's handlers of SIGTERM, each with its registration.</summary>
+    public List<(object Registration, Action<PosixSignalContext> Handle)> TerminationHandlers { get; } = [];
 
     /// <summary>Gets each line of its standard output and error.</summary>
     public Action<string>? Print { get; set; }
 
+    /// <summary>What it has printed since the last line break.</summary>
+    public System.Text.StringBuilder OpenLine { get; } = new();
+
     /// <summary>May return another stream for an assembly's resource.</summary>
     public Func<Assembly, string, Stream, Stream?>? ReadResource { get; set; }
+
+    /// <summary>Told of each handle of a native resource that it creates.</summary>
+    public Action<SafeHandle>? HandleCreated { get; set; }
 
     /// <summary>Where its code finds an assembly by name; null for the lab's own process.</summary>
     public System.Runtime.Loader.AssemblyLoadContext? Assemblies { get; set; }
 
-    /// <summary>State that belongs to this simulated process. A static field would be shared by all of them.</summary>
+    /// <summary>Whether its assemblies were loaded for it alone, so that it runs their static constructors.</summary>
+    public bool IsLoadedAfresh { get; set; }
+
+    /// <summary>State of the lab's agent in this process.</summary>
     public object? LocalState { get; set; }
 
     /// <summary>What its wall clock shows at a virtual time, both in ticks.</summary>
     public long Clock(long now) =>
-        now + _skew.Offset + (long)((Int128)(now - _skew.Since) * _skew.DriftPerSecond / TimeSpan.TicksPerSecond);
+        now + _skew.Offset + (_skew.DriftPerSecond == 0 ? 0 : (long)((Int128)(now - _skew.Since) * _skew.DriftPerSecond / TimeSpan.TicksPerSecond));
 
-    public void Skew(TimeSpan offset, TimeSpan driftPerSecond) => _skew = (world.Now.Ticks, offset.Ticks, driftPerSecond.Ticks);
+    public void Skew(TimeSpan offset, TimeSpan driftPerSecond) => _skew = (_world.Now.Ticks, offset.Ticks, driftPerSecond.Ticks);
 
     public void Pause() => Held ??= [];
 
@@ -56,20 +90,89 @@ internal sealed class SimulatedProcess(World world, string name)
         Held = null;
         foreach (var work in held)
         {
-            world.Post(this, work);
+            _world.Post(this, work);
         }
     }
 
-    /// <returns>An exception for the process's own code to throw, so that it goes no further.</returns>
-    public ProcessEnded Exit(int code, Exception? uncaught = null)
+    /// <summary>Adds to what an operating system does for a process that has ended, such as closing a file.</summary>
+    public void ReleaseAtEnd(Action release) => _releases.Add(release);
+
+    /// <summary>Ends it at once. None of its code runs. If the calling thread is one of its own, it must <see cref="World.Halt"/>.</summary>
+    public void Exit(int code, Exception? uncaught = null)
     {
         if (!IsDead)
         {
             IsDead = true;
-            Resume();
-            world.As(world.Driver, () => Ended?.Invoke(code, uncaught));
+            Held = null;
+            _world.As(_world.Driver, () =>
+            {
+                Release();
+                Ended?.Invoke(code, uncaught);
+            });
+        }
+    }
+
+    /// <summary>Runs a program's <c>Main</c>, waits for its foreground threads, and ends the process with its result.</summary>
+    public void RunMain(Func<int> main)
+    {
+        var code = main();
+        _world.JoinForegroundThreads();
+        ExitInOrder(code);
+    }
+
+    /// <summary>Ends it as <see cref="System.Environment.Exit"/> does, after its handlers. Call it on one of its threads.</summary>
+    public void ExitInOrder(int code)
+    {
+        if (!_isExiting && !IsDead)
+        {
+            _isExiting = true;
+            Exiting?.Invoke(AppDomain.CurrentDomain, EventArgs.Empty);
+            Exit(code);
+        }
+    }
+
+    /// <summary>What SIGTERM does. Call it on one of its threads.</summary>
+    public void Terminate()
+    {
+        var signal = new PosixSignalContext(PosixSignal.SIGTERM);
+        foreach (var (_, handle) in Enumerable.Reverse(TerminationHandlers).ToList())
+        {
+            handle(signal);
         }
 
-        return new ProcessEnded();
+        if (!signal.Cancel)
+        {
+            Exit(Terminated);
+        }
+    }
+
+    /// <summary>Ends it for an exception that nothing catches.</summary>
+    /// <returns>True, for an exception filter.</returns>
+    public bool Abort(Exception uncaught)
+    {
+        try
+        {
+            if (!IsDead)
+            {
+                Unhandled?.Invoke(AppDomain.CurrentDomain, new UnhandledExceptionEventArgs(uncaught, isTerminating: true));
+            }
+        }
+        catch (Exception)
+        {
+            // .NET ignores what these handlers throw, too.
+        }
+
+        Exit(Aborted, uncaught);
+        return true;
+    }
+
+    private void Release()
+    {
+        foreach (var release in _releases)
+        {
+            release();
+        }
+
+        _releases.Clear();
     }
 }

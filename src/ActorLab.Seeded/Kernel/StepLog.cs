@@ -31,7 +31,7 @@ internal sealed partial class StepLog
             Steps.Add(_step with { Hash = Hash });
         }
 
-        _step = new Step(now, process.Name, work.GetType(), null, null, 0);
+        _step = new Step(now, process.Name, (work as Thread)?.Name ?? (object)work.GetType(), null, null, 0);
         Mix((ulong)now + ((ulong)process.Name[^1] << 56));
     }
 
@@ -75,15 +75,19 @@ internal sealed partial class StepLog
     /// <summary>A line for each step: the hash after it, a space, and what it did.</summary>
     public IEnumerable<string> Lines() => Steps.Append(_step with { Hash = Hash }).Select(step => $"{step.Hash:x16} {TextOf(step)}");
 
-    private static string TextOf(Step step) => string.Create(CultureInfo.InvariantCulture, $"{step.Process} at {step.At / 1e7:0.000000} s ")
-        + (step.Message is not null ? $"sends {step.Message.Name} to {step.To}"
-            : step.Work?.GenericTypeArguments is [.., { DeclaringType: { } owner } machine]
-                && Method().Match(machine.Name) is { Success: true } name
-                ? $"continues {owner.Name}.{name.Groups[1]}"
-            : $"runs {step.Work?.Name}");
+    private static string TextOf(Step step) =>
+        string.Create(CultureInfo.InvariantCulture, $"{step.Process} at {step.At / 1e7:0.000000} s ") + step switch
+        {
+            { Message: { } message } => $"sends {message.Name} to {step.To}",
+            { Work: Type { GenericTypeArguments: [.., { DeclaringType: { } owner } machine] } }
+                when Method().Match(machine.Name) is { Success: true } name => $"continues {owner.Name}.{name.Groups[1]}",
+            { Work: Type type } => $"runs {type.Name}",
+            _ => $"continues the thread {step.Work}",
+        };
 
     [GeneratedRegex(@"^<+([^>]+)>")]
     private static partial Regex Method();
 
-    private record struct Step(long At, string Process, Type Work, Type? Message, object? To, ulong Hash);
+    /// <summary>Its work is a type, or the name of a thread.</summary>
+    private record struct Step(long At, string Process, object Work, Type? Message, object? To, ulong Hash);
 }

@@ -1,88 +1,84 @@
 namespace ActorLab.Seeded;
 
 /// <summary>
-/// A real thread of a run. Only one goes at a time, and hands the turn to the next itself, so the operating system decides nothing.
-/// A run has one for each blocked wait, and one that takes steps.
+/// A real thread of a run: one that a program started, or one of the pool. Only one goes at a time, and hands the turn to the next
+/// itself, so the operating system decides nothing.
 /// </summary>
-internal sealed class Strand
+internal sealed class Strand(Thread thread)
 {
-    private const int StackBytes = 8 << 20;
+    private static readonly Baton Answered = new();
 
-    private readonly object _gate = new();
-    private readonly Thread _thread;
-    private bool _hasTurn;
+    private readonly Baton _turn = new();
+    private Action? _question;
 
-    /// <summary>The lock that it was last asked about. The answer is null until it is given, and is good until its next turn.</summary>
-    private (object? Lock, bool? IsHeld) _asked;
+    /// <summary>The lock that it was last asked about. The answer is good until its next turn.</summary>
+    private (object? Lock, bool IsHeld) _asked;
 
-    /// <param name="body">Runs when the strand first gets the turn.</param>
-    public Strand(Action<Strand> body) => _thread = new Thread(
-        () =>
-        {
-            AwaitTurn();
-            HookSwitch.IsOn = true;
-            body(this);
-            HookSwitch.IsOn = false;
-        },
-        StackBytes)
-    { IsBackground = true, Name = "simulation" };
+    public Thread Thread => thread;
 
-    public void GiveTurn()
-    {
-        using var outside = new HookSwitch.Off();
-        lock (_gate)
-        {
-            _hasTurn = true;
-            Monitor.Pulse(_gate);
-        }
+    /// <summary>The process in whose code it waits; null while it is idle in the pool.</summary>
+    public SimulatedProcess? Owner { get; set; }
 
-        if (_thread.ThreadState.HasFlag(ThreadState.Unstarted))
-        {
-            _thread.UnsafeStart();
-        }
-    }
+    public void GiveTurn() => _turn.Pass();
 
-    /// <summary>Blocks the strand's own thread until its turn, and answers <see cref="Holds"/> meanwhile.</summary>
+    /// <summary>Blocks the strand's own thread until its turn, and answers questions meanwhile.</summary>
     public void AwaitTurn()
     {
-        using var outside = new HookSwitch.Off();
-        lock (_gate)
+        for (_turn.Await(); _question is { } question; _turn.Await())
         {
-            while (!_hasTurn)
-            {
-                if (_asked is ({ } gate, null))
-                {
-                    _asked.IsHeld = Monitor.IsEntered(gate) || gate is Lock { IsHeldByCurrentThread: true };
-                    Monitor.Pulse(_gate);
-                }
-
-                Monitor.Wait(_gate);
-            }
-
-            _hasTurn = false;
-            _asked = default;
+            using var outside = new HookSwitch.Off();
+            _question = null;
+            question();
+            Answered.Pass();
         }
+
+        _asked = default;
     }
 
-    /// <summary>Asks a strand that awaits its turn, because .NET tells only a thread itself which locks it has.</summary>
+    /// <summary>Has a strand that awaits its turn work something out. .NET tells only a thread itself its locks and its stack.</summary>
+    public T Ask<T>(Func<T> question)
+    {
+        var answer = default(T)!;
+        _question = () => answer = question();
+        _turn.Pass();
+        Answered.Await();
+        return answer;
+    }
+
+    /// <summary>The thread of a dead process gives the lock up when it is asked, because a real one would have died with its locks.</summary>
     /// <param name="gate">A monitor or a <see cref="Lock"/>.</param>
     public bool Holds(object gate)
     {
-        using var outside = new HookSwitch.Off();
-        lock (_gate)
+        if (Owner is null)
         {
-            if (_asked.Lock != gate)
-            {
-                _asked = (gate, null);
-            }
-
-            while (_asked.IsHeld is null)
-            {
-                Monitor.Pulse(_gate);
-                Monitor.Wait(_gate);
-            }
-
-            return _asked.IsHeld.Value;
+            return false;
         }
+
+        if (Owner.IsDead)
+        {
+            return Ask(() => Release(gate));
+        }
+
+        if (_asked.Lock != gate)
+        {
+            _asked = (gate, Ask(() => Monitor.IsEntered(gate) || gate is Lock { IsHeldByCurrentThread: true }));
+        }
+
+        return _asked.IsHeld;
+    }
+
+    private static bool Release(object gate)
+    {
+        while (Monitor.IsEntered(gate))
+        {
+            Monitor.Exit(gate);
+        }
+
+        while (gate is Lock { IsHeldByCurrentThread: true } held)
+        {
+            held.Exit();
+        }
+
+        return false;
     }
 }

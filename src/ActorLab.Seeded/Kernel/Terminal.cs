@@ -17,20 +17,32 @@ internal static class Terminal
     {
         private const int MaxLine = 4_000;
 
-        private readonly StringBuilder _line = new();
-
         public override Encoding Encoding => Encoding.UTF8;
 
-        public override void Write(char value)
+        public override void Write(char value) => Write(new ReadOnlySpan<char>(in value));
+
+        public override void Write(string? value) => Write(value.AsSpan());
+
+        public override void Write(char[] buffer, int index, int count) => Write(buffer.AsSpan(index, count));
+
+        public override void Write(ReadOnlySpan<char> buffer)
         {
-            if (value == '\n' && HookSwitch.IsOn)
+            if (!HookSwitch.IsOn)
             {
-                World.Current.Process.Print?.Invoke(_line.ToString());
-                _line.Clear();
+                return;
             }
-            else if (value != '\r' && _line.Length < MaxLine && HookSwitch.IsOn)
+
+            var process = World.Current.Process;
+            var line = process.OpenLine;
+            foreach (var range in buffer.Split('\n'))
             {
-                _line.Append(value);
+                var part = buffer[range].TrimEnd('\r');
+                line.Append(part[..Math.Min(part.Length, MaxLine - line.Length)]);
+                if (range.End.Value < buffer.Length)
+                {
+                    process.Print?.Invoke(line.ToString());
+                    line.Clear();
+                }
             }
         }
     }

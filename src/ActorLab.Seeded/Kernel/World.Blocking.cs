@@ -1,135 +1,158 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace ActorLab.Seeded;
 
-// A step that blocks keeps its thread, with its stack and its locks, and another thread takes the next steps. When the wait is over,
+// A step that blocks keeps its thread, with its stack and its locks, and other threads take the next steps. When the wait is over,
 // going on is a step like any other. So waits end in the order of their causes, and a lock keeps others out.
 internal sealed partial class World
 {
-    /// <summary>How often a dead process's thread may catch <see cref="ProcessEnded"/> and wait again before it is abandoned.</summary>
-    private const int MaxUnwinds = 100;
+    /// <summary>.NET's own waits spin a few dozen times before they block. A thread that spins longer is waiting for another.</summary>
+    private const int FreeSpins = 1_000;
 
-    private readonly List<Blocked> _blocked = [];
-    private readonly List<Strand> _strands = [];
-    private readonly Stack<Strand> _idle = new();
-    private Strand _strand = null!;
-    private int _unwinds;
+    /// <summary>The threads that wait for a <see cref="Signal"/>, oldest first.</summary>
+    private readonly List<Waiter> _waiters = [];
 
-    /// <summary>The threads in <c>Monitor.Wait</c>, oldest first.</summary>
-    public List<Sleeper> Sleepers { get; } = [];
+    /// <summary>The threads that wait for something that gives no signal, so they are asked after every step.</summary>
+    private readonly List<Waiter> _polled = [];
+
+    /// <summary>Blocks the calling thread until one of the subjects is signalled, and lets the rest of the world run.</summary>
+    /// <param name="subjects">None, to wait only for the time.</param>
+    /// <param name="isDone">Asked at each signal, on any thread of the run, until it says yes. Null takes any signal.</param>
+    /// <param name="millis">At most this long; -1 for no limit.</param>
+    /// <returns>False if the time ran out.</returns>
+    /// <exception cref="ProcessEnded">The run has ended meanwhile.</exception>
+    public bool Wait(object[] subjects, Func<bool>? isDone, int millis) =>
+        Block(new Waiter(this, _strand, Process, subjects, isDone), subjects.Length == 0 ? null : _waiters, millis);
+
+    /// <summary>Like <see cref="Wait"/>, for a condition that nothing signals.</summary>
+    public bool Poll(Func<bool> isDone, int millis) => Block(new Waiter(this, _strand, Process, [], isDone), _polled, millis);
+
+    public void Sleep(int millis) => Wait([], null, millis);
+
+    /// <summary>Counts a sign that the calling thread is busy waiting. After many in one step, the others get a turn.</summary>
+    public void Spin(int weight = 1)
+    {
+        _inStep.Spins += weight;
+        if (_inStep.Spins > FreeSpins)
+        {
+            Sleep(1);
+        }
+    }
+
+    /// <summary>The calling thread goes no further, because its process has ended.</summary>
+    [DoesNotReturn]
+    public void Halt()
+    {
+        Sleep(Timeout.Infinite);
+        throw new ProcessEnded();
+    }
+
+    /// <summary>Wakes the threads that wait for this subject and are done, oldest first.</summary>
+    public void Signal(object subject, int maxWoken = int.MaxValue)
+    {
+        for (var i = 0; i < _waiters.Count && maxWoken > 0; i++)
+        {
+            if (_waiters[i].WaitsFor(subject) && _waiters[i].TryWake())
+            {
+                _waiters.RemoveAt(i--);
+                maxWoken--;
+            }
+        }
+    }
 
     /// <summary>Whether another thread of the run has this monitor or <see cref="Lock"/>.</summary>
     public bool IsHeld(object gate) => _strands.Exists(strand => strand != _strand && strand.Holds(gate));
 
-    /// <summary>Blocks the calling thread, and lets the rest of the world run.</summary>
-    /// <param name="isDone">Asked between steps, on any thread of the run, and not again once it has said yes.</param>
-    /// <param name="millis">At most this long; -1 for no limit.</param>
-    /// <returns>False if the time ran out.</returns>
-    /// <exception cref="ProcessEnded">The process or the run has ended meanwhile.</exception>
-    public bool Block(Func<bool> isDone, int millis)
+    private bool Block(Waiter waiter, List<Waiter>? list, int millis)
     {
         var self = _strand;
-        var owner = Process;
-        if (owner.IsDead && _unwinds++ < MaxUnwinds)
+        if (_isOver)
         {
-            throw new ProcessEnded();
+            Unwind(self);
         }
 
-        var blocked = new Blocked(self, owner, isDone);
-        if (!owner.IsDead)
+        if (!waiter.Owner.IsDead)
         {
-            _blocked.Add(blocked);
+            list?.Add(waiter);
         }
 
         if (millis >= 0)
         {
-            After(TimeSpan.FromMilliseconds(millis), owner, new Timeout(blocked));
+            Schedule(TimeSpan.FromMilliseconds(millis), waiter);
         }
 
-        HandOver(self, _idle.TryPop(out var idle) ? idle : new Strand(Drive));
-        Process = owner;
-        _unwinds = 0;
-        return owner.IsDead ? throw new ProcessEnded() : blocked.IsDone;
+        // The thread picks the next step itself. Going through a thread of the pool would double the switches.
+        self.Owner = waiter.Owner;
+        if (Next() is { } work && work != waiter)
+        {
+            PassOn(work);
+            AwaitTurn(self);
+        }
+
+        Process = waiter.Owner;
+        return _isOver ? throw new ProcessEnded() : waiter.IsDone;
     }
 
-    private void Drive(Strand self)
+    private void WakePolled()
     {
-        _strand = self;
-        _strands.Add(self);
-        var thread = Thread.CurrentThread;
-        while (Next() is { } work)
+        for (var i = 0; i < _polled.Count; i++)
         {
-            if (work is Blocked blocked)
+            if (_polled[i].TryWake())
             {
-                _blocked.Remove(blocked);
-                _idle.Push(self);
-                HandOver(self, blocked.Strand);
-            }
-            else
-            {
-                _unwinds = 0;
-                Execute(Process, work, thread);
-            }
-        }
-
-        // Each thread that ends lets the next one unwind.
-        _strands.Remove(self);
-        if (_blocked is [.., var last])
-        {
-            _blocked.Remove(last);
-            last.Strand.GiveTurn();
-        }
-        else if (_idle.TryPop(out var idle))
-        {
-            idle.GiveTurn();
-        }
-        else
-        {
-            using var outside = new HookSwitch.Off();
-            _finished.Set();
-        }
-    }
-
-    private void HandOver(Strand self, Strand next)
-    {
-        next.GiveTurn();
-        self.AwaitTurn();
-        _strand = self;
-    }
-
-    private void WakeBlocked()
-    {
-        for (var i = 0; i < _blocked.Count; i++)
-        {
-            if (_blocked[i] is { IsReady: false } blocked && (blocked.Owner.IsDead || blocked.Poll()))
-            {
-                blocked.IsReady = true;
-                _ready.Add((blocked.Owner, blocked));
+                _polled.RemoveAt(i--);
             }
         }
     }
 
-    private sealed class Blocked(Strand strand, SimulatedProcess owner, Func<bool> isDone)
+    /// <summary>A blocked thread. As an event, it is its own time limit.</summary>
+    private sealed class Waiter(World world, Strand strand, SimulatedProcess owner, object[] subjects, Func<bool>? isDone) : IKernelEvent
     {
+        private bool _isAwake;
+
         public Strand Strand => strand;
 
         public SimulatedProcess Owner => owner;
 
         public bool IsDone { get; private set; }
 
-        public bool IsLate { get; set; }
-
-        public bool IsReady { get; set; }
-
-        public bool Poll()
+        public bool WaitsFor(object subject)
         {
-            IsDone = isDone();
-            return IsDone || IsLate;
+            foreach (var one in subjects)
+            {
+                if (ReferenceEquals(one, subject))
+                {
+                    return true;
+                }
+            }
+
+            return false;
         }
-    }
 
-    private sealed class Timeout(Blocked blocked) : Alarm
-    {
-        public override bool IsOff => blocked.IsReady;
+        public bool TryWake()
+        {
+            IsDone = !owner.IsDead && (isDone is null || isDone());
+            if (IsDone)
+            {
+                Wake();
+            }
 
-        public override void Execute() => blocked.IsLate = true;
+            return IsDone;
+        }
+
+        public void Happen()
+        {
+            if (!_isAwake)
+            {
+                world._waiters.Remove(this);
+                world._polled.Remove(this);
+                Wake();
+            }
+        }
+
+        private void Wake()
+        {
+            _isAwake = true;
+            world._ready.Add((owner, this));
+        }
     }
 }

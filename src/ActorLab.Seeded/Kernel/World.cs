@@ -1,9 +1,11 @@
-using System.Diagnostics;
-
 namespace ActorLab.Seeded;
 
 /// <summary>Something left the simulation, or would keep it from ending. The message is a sentence for the user.</summary>
-internal sealed class Escaped(string sentence) : Exception(sentence);
+internal sealed class Escaped(string sentence) : Exception(sentence)
+{
+    /// <summary>The usual advice.</summary>
+    public const string StandIn = "switch that off, or give it a stand-in with ReplaceInSimulation in a description";
+}
 
 /// <summary>Work that waits for a time, and may be called off until then.</summary>
 internal abstract class Alarm : IThreadPoolWorkItem
@@ -11,6 +13,12 @@ internal abstract class Alarm : IThreadPoolWorkItem
     public abstract bool IsOff { get; }
 
     public abstract void Execute();
+}
+
+/// <summary>Something that the machine does at a time, such as moving a packet. It runs no code of a program, so it is not a step.</summary>
+internal interface IKernelEvent
+{
+    void Happen();
 }
 
 /// <summary>
@@ -27,17 +35,15 @@ internal sealed partial class World
     /// <summary>A step that reads the clock more often than this is waiting for it.</summary>
     private const long FreeClockReads = 1_000;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(30);
-
     private readonly List<(SimulatedProcess Owner, object Work)> _ready = [];
     private readonly PriorityQueue<(SimulatedProcess Owner, object Work), (long Due, long Order)> _timers = new();
     private readonly ManualResetEventSlim _finished = new();
     private readonly ulong _seed;
     private Dice _picks;
-    private (long Step, long Draws, long ClockReads) _inStep;
+    private (long Step, long Draws, long ClockReads, long Spins) _inStep;
     private long _now;
     private long _order;
+    private long _constructorDraws;
     private long _restedAt;
     private Exception? _trouble;
     private bool _isOver;
@@ -82,6 +88,9 @@ internal sealed partial class World
     /// <summary>Called once, before the first step at or after its time, and not as a step, so that the run stays the same.</summary>
     public (TimeSpan At, Action Reached)? Breakpoint { get; set; }
 
+    /// <summary>Runs first on the run's first thread, from which all its other threads descend.</summary>
+    public Action? Confine { get; set; }
+
     /// <summary>Dice for one purpose, which other purposes do not disturb.</summary>
     public Dice DiceFor(int purpose) => new(Dice.Scramble(_seed) + (ulong)purpose);
 
@@ -93,22 +102,11 @@ internal sealed partial class World
         Post(Driver, () => body().ContinueWith(
             done => End(done.Exception?.InnerException ?? (done.IsCanceled ? new TaskCanceledException(done) : null)),
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default));
-        new Strand(Drive).GiveTurn();
-        var seen = -1L;
-        var still = TimeSpan.Zero;
-        while (!_finished.Wait(LookEvery))
+        NewPoolStrand(first: Confine).GiveTurn();
+        if (Watch() is { } stuck)
         {
-            still = seen == Log.Count && !Debugger.IsAttached ? still + LookEvery : TimeSpan.Zero;
-            seen = Log.Count;
-            if (still >= StepLimit)
-            {
-                IsStuck = true;
-                return _trouble ?? new Escaped(
-                    $"One step has taken more than {StepLimit.TotalSeconds} s of real time ({Log.Current}): look there for an endless "
-                    + "loop, or for a wait in native code, and replace it.");
-            }
-
-            Remark?.Invoke($"a long run is at step {Log.Count:N0}: {Log.Current}");
+            IsStuck = true;
+            return _trouble ?? stuck;
         }
 
         Finished?.Invoke();
@@ -128,7 +126,7 @@ internal sealed partial class World
     /// <summary>Makes work ready to run: an item of the thread pool, a task or an <see cref="Action"/>.</summary>
     public void Post(SimulatedProcess owner, object work)
     {
-        if (!_isOver && (!Process.IsDead || work is Blocked))
+        if (!_isOver && !Process.IsDead)
         {
             _ready.Add((owner, work));
         }
@@ -140,6 +138,8 @@ internal sealed partial class World
     public void After(TimeSpan delay, SimulatedProcess owner, Action work) => Arm(delay, owner, work);
 
     public void After(TimeSpan delay, SimulatedProcess owner, Alarm work) => Arm(delay, owner, work);
+
+    public void Schedule(TimeSpan delay, IKernelEvent happening) => _timers.Enqueue((Driver, happening), (_now + delay.Ticks, _order++));
 
     /// <summary>Does something at once, in this step, as another process.</summary>
     public void As(SimulatedProcess other, Action work)
@@ -195,7 +195,9 @@ internal sealed partial class World
     /// </summary>
     public void Fill(Span<byte> bytes)
     {
-        var dice = new Dice(Dice.Scramble(~_seed) + ((ulong)_inStep.Step << 24) + (ulong)_inStep.Draws++);
+        // In a process that is loaded afresh, static constructors do not change the draws of their own step either.
+        var draw = Process.IsLoadedAfresh && HookSwitch.Outside(Caller.IsStaticConstructor) ? --_constructorDraws : _inStep.Draws++;
+        var dice = new Dice(Dice.Scramble(~_seed) + ((ulong)_inStep.Step << 24) + (ulong)draw);
         foreach (ref var one in bytes)
         {
             one = (byte)dice.Next();
@@ -215,7 +217,8 @@ internal sealed partial class World
     {
         while (!_isOver)
         {
-            WakeBlocked();
+            Process = Driver;
+            WakePolled();
             if (_ready.Count == 0 && !Rest())
             {
                 End(new Escaped("Nothing is left to run, and nothing waits for a time: the test waits for something that never comes."));
@@ -225,7 +228,11 @@ internal sealed partial class World
             while (_timers.TryPeek(out var timer, out var when) && when.Due <= _now)
             {
                 _timers.Dequeue();
-                if (timer.Work is not Alarm { IsOff: true })
+                if (timer.Work is IKernelEvent happening)
+                {
+                    happening.Happen();
+                }
+                else if (timer.Work is not Alarm { IsOff: true })
                 {
                     _ready.Add(timer);
                 }
@@ -264,13 +271,13 @@ internal sealed partial class World
         var (owner, work) = _ready[place];
         _ready[place] = _ready[^1];
         _ready.RemoveAt(_ready.Count - 1);
-        if (owner.Held is not null || (owner.IsDead && work is not Blocked))
+        if (owner.Held is not null || owner.IsDead)
         {
             owner.Held?.Add(work);
             return null;
         }
 
-        if (Log.Count - _restedAt > MaxRestlessSteps && work is not Blocked)
+        if (Log.Count - _restedAt > MaxRestlessSteps)
         {
             End(new Escaped($"The run has not come to rest for {MaxRestlessSteps:N0} steps, so its time stands almost still "
                 + $"({Log.Current}): let that loop wait for a timer."));
@@ -279,30 +286,8 @@ internal sealed partial class World
 
         Process = owner;
         _now = _now + TimeSpan.TicksPerMicrosecond;
-        Log.Begin(_now, owner, work);
-        _inStep = (Log.Count, 0, 0);
+        Log.Begin(_now, owner, work is Waiter waiter ? waiter.Strand.Thread : work);
+        _inStep = (Log.Count, 0, 0, 0);
         return work;
-    }
-
-    /// <summary>As on a thread of the pool, an exception that nothing catches ends the process.</summary>
-    private static void Execute(SimulatedProcess owner, object work, Thread thread)
-    {
-        try
-        {
-            if (work is Action action)
-            {
-                action();
-            }
-            else
-            {
-                DotNetInternals.DispatchWorkItem(null, work, thread);
-            }
-        }
-        catch (Exception e)
-        {
-            owner.Exit(SimulatedProcess.Aborted, e);
-        }
-
-        DotNetInternals.ResetThreadPoolThread(null, thread);
     }
 }

@@ -8,9 +8,9 @@ internal static class Patcher
 {
     /// <param name="from">The folder of the installed runtime, which is only read.</param>
     /// <param name="to">Gets the changed assemblies.</param>
-    /// <param name="hooks">The methods to divert, each with the name of its hook's pointer.</param>
+    /// <param name="hooks">The methods to divert.</param>
     /// <exception cref="MissingMethodException">The runtime lacks a method. The message is its name.</exception>
-    public static void Patch(string from, string to, IReadOnlyList<(string Name, RuntimeMember Target)> hooks)
+    public static void Patch(string from, string to, IReadOnlyList<HookSite> hooks)
     {
         using var resolver = new DefaultAssemblyResolver();
         resolver.AddSearchDirectory(from);
@@ -26,14 +26,21 @@ internal static class Patcher
             core.Types.Add(table);
             var isOn = AddField(table, nameof(HookSwitch.IsOn), core.TypeSystem.Boolean);
             isOn.CustomAttributes.Add(new CustomAttribute(Find(core, new RuntimeMember("System.ThreadStaticAttribute", ".ctor()"))));
-            foreach (var (name, target) in hooks)
+            foreach (var hook in hooks)
             {
-                Divert(Find(modules[target.Assembly], target), isOn, AddField(table, name, core.TypeSystem.IntPtr));
+                Divert(Find(modules[hook.Target.Assembly], hook.Target), isOn, AddField(table, hook.Name, core.TypeSystem.IntPtr), hook.IsBefore);
             }
 
             // The order of immutable sets and maps follows these.
             Fix(Find(core, DotNetInternals.Member(DotNetInternals.StringHashSeed)), Instruction.Create(OpCodes.Ldc_I8, 0x5EED5EED5EEDL));
             Fix(Find(core, DotNetInternals.Member(DotNetInternals.HashCodeSeed)), Instruction.Create(OpCodes.Ldc_I4, 0x5EED));
+
+            // Otherwise a seed would depend on whether the real machine has IPv6.
+            foreach (var row in new[] { DotNetInternals.SocketsHaveFamily, DotNetInternals.NamesHaveFamily }.Select(DotNetInternals.Member))
+            {
+                Fix(Find(modules[row.Assembly], row), Instruction.Create(OpCodes.Ldc_I4_1));
+            }
+
             foreach (var (name, module) in modules)
             {
                 // This drops the precompiled code, which would bypass the hooks.
@@ -58,20 +65,23 @@ internal static class Patcher
     }
 
     private static MethodDefinition Find(ModuleDefinition module, RuntimeMember wanted) =>
-        module.GetType(wanted.Type)?.Methods.FirstOrDefault(method => method.HasBody
+        module.GetType(wanted.Type.Replace('+', '/'))?.Methods.FirstOrDefault(method => method.HasBody
             && $"{method.Name}({string.Join(',', method.Parameters.Select(one => one.ParameterType.Name))})" == wanted.Name)
         ?? throw new MissingMethodException($"{wanted}");
 
     private static void Fix(MethodDefinition method, Instruction value) =>
         method.Body = new MethodBody(method) { Instructions = { value, Instruction.Create(OpCodes.Ret) } };
 
-    /// <summary>Puts <c>if (IsOn) return pointer(this, arguments);</c> before the method's code.</summary>
-    private static void Divert(MethodDefinition method, FieldReference isOn, FieldReference pointer)
+    /// <summary>
+    /// Puts <c>if (IsOn) return pointer(this, arguments);</c> before the method's code, or for a hook that only runs before it,
+    /// <c>if (IsOn) pointer(this, ref arguments);</c>.
+    /// </summary>
+    private static void Divert(MethodDefinition method, FieldReference isOn, FieldReference pointer, bool isBefore)
     {
         var il = method.Body.GetILProcessor();
         var module = method.Module;
         var original = method.Body.Instructions[0];
-        var site = new CallSite(method.ReturnType);
+        var site = new CallSite(isBefore ? module.TypeSystem.Void : method.ReturnType);
         List<Instruction> code = [il.Create(OpCodes.Ldsfld, module.ImportReference(isOn)), il.Create(OpCodes.Brfalse, original)];
         if (method.HasThis)
         {
@@ -81,11 +91,13 @@ internal static class Patcher
 
         foreach (var parameter in method.Parameters)
         {
-            code.Add(il.Create(OpCodes.Ldarg, parameter));
-            site.Parameters.Add(new ParameterDefinition(parameter.ParameterType));
+            var takesAddress = isBefore && !parameter.ParameterType.IsByReference;
+            code.Add(il.Create(takesAddress ? OpCodes.Ldarga : OpCodes.Ldarg, parameter));
+            site.Parameters.Add(new(takesAddress ? new ByReferenceType(parameter.ParameterType) : parameter.ParameterType));
         }
 
-        code.AddRange([il.Create(OpCodes.Ldsfld, module.ImportReference(pointer)), il.Create(OpCodes.Calli, site), il.Create(OpCodes.Ret)]);
+        code.AddRange([il.Create(OpCodes.Ldsfld, module.ImportReference(pointer)), il.Create(OpCodes.Calli, site)]);
+        code.AddRange(isBefore ? [] : [il.Create(OpCodes.Ret)]);
         foreach (var instruction in code)
         {
             il.InsertBefore(original, instruction);

@@ -9,7 +9,7 @@ namespace ActorLab.Seeded;
 internal static class PrivateRuntime
 {
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
-    private const int Revision = 1;
+    private const int Revision = 2;
 
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
 
@@ -21,10 +21,10 @@ internal static class PrivateRuntime
     /// <param name="more">Hooks beside the usual ones.</param>
     /// <returns>The copy's <c>dotnet</c>.</returns>
     /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
-    public static string Require(string cache, Action<string> making, params IEnumerable<(string Name, RuntimeMember Target)> more)
+    public static string Require(string cache, Action<string> making, params IEnumerable<HookSite> more)
     {
         var core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
-        var hooks = Hooks.For(Environment.Version).Select(hook => (hook.Method.Name, hook.Target)).Concat(more).ToList();
+        var hooks = Hooks.For(Environment.Version, isUnix: !OperatingSystem.IsWindows()).Select(hook => hook.Site).Concat(more).ToList();
         var frameworks = $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';').Select(file => Path.GetDirectoryName(file) ?? "")
             .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == Path.GetFullPath("../..", core)).ToList();
         var identity = $"{Revision} {typeof(object).Module.ModuleVersionId} {string.Join(' ', frameworks)} {string.Join(' ', hooks)}";
@@ -72,7 +72,7 @@ internal static class PrivateRuntime
         }
     }
 
-    private static void Make(string folder, string core, List<string> frameworks, List<(string, RuntimeMember)> hooks)
+    private static void Make(string folder, string core, List<string> frameworks, List<HookSite> hooks)
     {
         var root = Path.GetFullPath("../../..", core);
         var draft = DraftOf(folder);

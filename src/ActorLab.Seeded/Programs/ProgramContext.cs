@@ -1,66 +1,81 @@
 using System.Reflection;
+using System.Reflection.PortableExecutable;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 
 namespace ActorLab.Seeded;
 
 /// <summary>
-/// A user's program with its own packages, unchanged, beside the lab's in one real process. All nodes that run the program share it.
+/// One copy of a user's program and its packages, unchanged, beside the lab's in one real process. It has static fields of its own.
 /// </summary>
-internal sealed class ProgramContext : AssemblyLoadContext
+internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 {
-    private static readonly Dictionary<string, ProgramContext> Known = [];
-
     private static readonly Dictionary<string, string> OfLab = Listed("TRUSTED_PLATFORM_ASSEMBLIES")
         .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
 
     private static readonly string Frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
-    private static readonly string[] Shared = ["ActorLab.Seeded", "Microsoft.AspNetCore.TestHost"];
     private static readonly string[] Lent = ["Microsoft.Data.Sqlite", "SQLitePCLRaw."];
+    private static readonly HashSet<string> LoadedPaths = [];
 
     private readonly AssemblyDependencyResolver _resolver;
+    private readonly ProgramFiles _files;
     private readonly string? _extraFolder;
-
-    /// <summary>The frameworks look an application's parts up by name, in their own context.</summary>
-    static ProgramContext() => Default.Resolving += (_, name) =>
-        Entered?.Has(name.Name!) == true ? Entered.LoadFromAssemblyName(name) : null;
-
-    private ProgramContext(string library, string? extraFolder)
-        : base(library)
-    {
-        _resolver = new AssemblyDependencyResolver(library);
-        _extraFolder = extraFolder;
-        Program = LoadFromAssemblyPath(library);
-    }
-
-    public Assembly Program { get; }
-
-    private static ProgramContext? Entered { get; set; }
+    private readonly string _scratch;
 
     /// <param name="library">The program's dll.</param>
     /// <param name="extraFolder">A folder with more assemblies, such as the description's.</param>
-    public static ProgramContext Of(string library, string? extraFolder) =>
-        Known.GetValueOrDefault(library) ?? (Known[library] = new ProgramContext(library, extraFolder));
+    /// <param name="scratch">A folder for copies of assemblies.</param>
+    public ProgramContext(string library, string? extraFolder, string scratch)
+        : base(library)
+    {
+        _resolver = new AssemblyDependencyResolver(library);
+        _files = ProgramFiles.Of(library);
+        _extraFolder = extraFolder;
+        _scratch = scratch;
+        Program = LoadFromAssemblyPath(library);
+    }
+
+    /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
+    public static string? SqliteLibrary { get; } = Listed("NATIVE_DLL_SEARCH_DIRECTORIES").Where(Directory.Exists)
+        .SelectMany(folder => Directory.EnumerateFiles(folder, "*e_sqlite3.*")).FirstOrDefault();
+
+    public Assembly Program { get; }
 
     /// <summary>Whether the program itself brings this assembly.</summary>
-    public bool Has(string name) => _resolver.ResolveAssemblyToPath(new AssemblyName(name)) is not null;
+    public bool Has(string name)
+    {
+        using var outside = new HookSwitch.Off();
+        return _resolver.ResolveAssemblyToPath(new AssemblyName(name)) is not null;
+    }
 
-    /// <summary>Makes this the real process's entry assembly and base folder, which a generic host reads while it starts.</summary>
-    public void Enter()
+    public bool IsUsers(Assembly assembly) => assembly == Program || _files.Projects.Contains(assembly.GetName().Name!);
+
+    /// <summary>Gives a process what <c>dotnet</c> would give this program, if it were started in its own folder.</summary>
+    public void SetUp(SimulatedProcess process)
     {
         var folder = Path.GetDirectoryName(Program.Location)!;
-        Entered = this;
-        Environment.CurrentDirectory = folder;
-        Assembly.SetEntryAssembly(Program);
-        AppContext.SetData("APP_CONTEXT_BASE_DIRECTORY", folder + Path.DirectorySeparatorChar);
+        process.Assemblies = this;
+        process.Environment.EntryAssembly = Program;
+        process.Environment.Directory = folder;
+        process.Environment.AppData["APP_CONTEXT_BASE_DIRECTORY"] = folder + Path.DirectorySeparatorChar;
+        foreach (var (name, value) in _files.Switches)
+        {
+            process.Environment.AppData[name] = value;
+        }
+
+        if (OperatingSystem.IsWindows())
+        {
+            Environment.CurrentDirectory = folder; // no hook gives it one of its own there
+        }
     }
 
     /// <summary>It never falls back to the lab's own packages, which may be of other versions.</summary>
     protected override Assembly? Load(AssemblyName assemblyName)
     {
+        using var outside = new HookSwitch.Off();
         var name = assemblyName.Name!;
         var labs = OfLab.GetValueOrDefault(name);
-        if (Shared.Contains(name) || labs?.StartsWith(Frameworks, StringComparison.Ordinal) == true)
+        if (name == "ActorLab.Seeded" || labs?.StartsWith(Frameworks, StringComparison.Ordinal) == true)
         {
             return Default.LoadFromAssemblyName(new AssemblyName(name));
         }
@@ -68,30 +83,42 @@ internal sealed class ProgramContext : AssemblyLoadContext
         var path = PathOf(assemblyName, labs);
         if (File.Exists(path))
         {
-            return LoadFromAssemblyPath(path);
+            return LoadFromAssemblyPath(_files.Projects.Contains(name) ? path : WithMachineCode(path, isLabs: path == labs));
         }
 
         // Returning null would make .NET load the lab's copy.
         return labs is null ? null : throw new FileNotFoundException($"The program has no assembly {name}.", name);
     }
 
-    /// <summary>All programs get the lab's SQLite, because they share its databases in memory.</summary>
     protected override nint LoadUnmanagedDll(string unmanagedDllName)
     {
-        var path = unmanagedDllName == "e_sqlite3"
-            ? Listed("NATIVE_DLL_SEARCH_DIRECTORIES").Where(Directory.Exists)
-                .SelectMany(folder => Directory.EnumerateFiles(folder, $"*{unmanagedDllName}.*")).FirstOrDefault()
-            : _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
+        using var outside = new HookSwitch.Off();
+        var path = unmanagedDllName == "e_sqlite3" ? SqliteLibrary : _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
         return path is null ? 0 : LoadUnmanagedDllFromPath(path);
     }
 
+    /// <summary>A program without Akka.NET gets the lab's, because the agent's code names its types.</summary>
     private string? PathOf(AssemblyName assembly, string? labsCopy) => assembly.Name! switch
     {
         "ActorLab.Agent" => labsCopy,
         _ when _resolver.ResolveAssemblyToPath(assembly) is { } own => own,
-        var name when Lent.Any(name.StartsWith) => labsCopy,
+        var name when Lent.Any(name.StartsWith) || (name.StartsWith("Akka", StringComparison.Ordinal) && !Has("Akka")) => labsCopy,
         var name => _extraFolder is null ? null : Path.Combine(_extraFolder, $"{name}.dll"),
     };
+
+    /// <summary>Precompiled code serves only the first context that loads a file, so the others get copies.</summary>
+    private string WithMachineCode(string path, bool isLabs)
+    {
+        using var file = new PEReader(File.OpenRead(path));
+        if ((LoadedPaths.Add(path) && !isLabs) || file.PEHeaders.CorHeader?.ManagedNativeHeaderDirectory.Size is null or 0)
+        {
+            return path;
+        }
+
+        var copy = Path.Combine(Directory.CreateDirectory(_scratch).FullName, Path.GetFileName(path));
+        File.Copy(path, copy, overwrite: true);
+        return copy;
+    }
 
     private static string[] Listed(string name) =>
         $"{AppContext.GetData(name)}".Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);

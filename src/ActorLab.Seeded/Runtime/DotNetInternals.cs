@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace ActorLab.Seeded;
 
@@ -7,7 +8,7 @@ namespace ActorLab.Seeded;
 /// Every private member of .NET and ASP.NET Core that the lab relies on. A missing one is refused by name. The rows are constants, so that
 /// attributes can name them, and so that the agent of a real process can use them without loading this assembly.
 /// </summary>
-internal static class DotNetInternals
+internal static partial class DotNetInternals
 {
     private const string WorkQueue = "System.Threading.ThreadPoolWorkQueue";
     private const string Timer = "System.Threading.TimerQueueTimer";
@@ -55,11 +56,20 @@ internal static class DotNetInternals
     [MemberOf("System.Threading.ThreadPool")]
     public const string RegisterWait = "RegisterWaitForSingleObject(WaitHandle,WaitOrTimerCallback,Object,UInt32,Boolean,Boolean)";
 
-    [MemberOf("System.Net.NameResolutionPal", "System.Net.NameResolution")]
-    public const string LookUpName = "TryGetAddrInfo(String,Boolean,AddressFamily,String&,String[]&,IPAddress[]&,Int32&)";
+    [MemberOf("System.Threading.Semaphore")]
+    public const string ReleaseSemaphore = "ReleaseCore(Int32)";
 
-    [MemberOf("System.Net.NameResolutionPal", "System.Net.NameResolution")]
-    public const string LookUpAddress = "TryGetNameInfo(IPAddress,SocketError&,Int32&)";
+    [MemberOf("System.Security.Cryptography.RandomNumberGeneratorImplementation", "System.Security.Cryptography")]
+    public const string SecretBytes = "GetBytes(Byte*,Int32)";
+
+    [MemberOf("System.TimeZoneInfo+CachedData")]
+    public const string LocalZone = "get_Local()";
+
+    [MemberOf("System.TimeZoneInfo+CachedData")]
+    public const string KindOfZone = "GetCorrespondingKind(TimeZoneInfo)";
+
+    [MemberOf("System.Diagnostics.DiagnosticListener+AllListenerObservable", "System.Diagnostics.DiagnosticSource")]
+    public const string SubscribeToListeners = "Subscribe(IObserver`1)";
 
     // Patched to return a constant.
 
@@ -97,14 +107,54 @@ internal static class DotNetInternals
     [MemberOf("System.Threading.Lock", Until = 10)]
     public const string LockOwner = "_owningThreadId";
 
-    public static IReadOnlyList<RuntimeMember> All { get; } =
-    [
-        .. from row in typeof(DotNetInternals).GetFields()
-           select row.GetCustomAttribute<MemberOfAttribute>()!.Named((string)row.GetRawConstantValue()!),
-    ];
+    [MemberOf("System.Threading.Thread")]
+    public const string StartRoutine = "_startHelper";
+
+    [MemberOf("System.Threading.Thread")]
+    public const string NativeThread = "GetNativeHandle()";
+
+    [MemberOf("System.Threading.Thread+StartHelper")]
+    public const string NewStartRoutine = ".ctor(Delegate)";
+
+    [MemberOf("System.Threading.Thread+StartHelper")]
+    public const string RunStartRoutine = "Run()";
+
+    [MemberOf("System.Runtime.ControlledExecution")]
+    public const string AbortThread = "AbortThread(ThreadHandle)";
+
+    [MemberOf("System.Runtime.CompilerServices.MethodTable")]
+    public const string TypeState = "AuxiliaryData";
+
+    [MemberOf("System.Runtime.CompilerServices.MethodTableAuxiliaryData")]
+    public const string TypeIsInitialized = "IsClassInited";
+
+    private static readonly Dictionary<string, RuntimeMember> Rows = typeof(DotNetInternals).GetFields().ToDictionary(
+        row => (string)row.GetRawConstantValue()!, row => row.GetCustomAttribute<MemberOfAttribute>()!.Named((string)row.GetRawConstantValue()!));
+
+    public static IEnumerable<RuntimeMember> All => Rows.Values;
 
     /// <param name="row">One of the constants.</param>
-    public static RuntimeMember Member(string row) => All.Single(member => member.Name == row);
+    public static RuntimeMember Member(string row) => Rows[row];
+
+    /// <summary>Makes a thread that has not started run something else, which gets its own start routine.</summary>
+    public static void WrapStart(Thread thread, Func<Action, ThreadStart> wrap)
+    {
+        var field = (FieldInfo)Member(StartRoutine).Require();
+        var body = ((MethodInfo)Member(RunStartRoutine).Require()).CreateDelegate<Action>(field.GetValue(thread));
+        field.SetValue(thread, ((ConstructorInfo)Member(NewStartRoutine).Require()).Invoke([wrap(body)]));
+    }
+
+    /// <summary>Throws a <see cref="ThreadAbortException"/> in another thread, and waits until that has happened.</summary>
+    public static void Abort(Thread thread) =>
+        ((MethodInfo)Member(AbortThread).Require()).Invoke(null, [((MethodInfo)Member(NativeThread).Require()).Invoke(thread, null)]);
+
+    /// <summary>Whether the type's static constructor has run. Reading one of its fields would run it.</summary>
+    public static unsafe bool IsInitialized(Type type)
+    {
+        var offset = Member(TypeState).Require().GetCustomAttribute<FieldOffsetAttribute>()!.Value;
+        var property = (PropertyInfo)Member(TypeIsInitialized).Require();
+        return (bool)property.GetValue(RuntimeHelpers.Box(ref **(byte**)(type.TypeHandle.Value + offset), property.DeclaringType!.TypeHandle))!;
+    }
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]
     public static extern void DispatchWorkItem([UnsafeAccessorType(WorkQueue + InCore)] object? queue, object work, Thread thread);
@@ -131,6 +181,9 @@ internal static class DotNetInternals
 
         public int Until { get; init; } = int.MaxValue;
 
-        public RuntimeMember Named(string name) => new(type, name, assembly) { Versions = (Since, Until) };
+        public bool IsUnixOnly { get; init; }
+
+        /// <summary>Two rows for members with the same name differ in their trailing spaces.</summary>
+        public RuntimeMember Named(string row) => new(type, row.TrimEnd(), assembly) { Versions = (Since, Until), IsUnixOnly = IsUnixOnly };
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 
 namespace ActorLab.Seeded;
@@ -12,24 +13,37 @@ internal sealed record RuntimeMember(string Type, string Name, string Assembly =
 
     private const BindingFlags Any = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
+    private static readonly ConcurrentDictionary<RuntimeMember, MemberInfo> Found = [];
+
     /// <summary>The first and the last major version of .NET that have it.</summary>
     public (int Since, int Until) Versions { get; init; } = (0, int.MaxValue);
 
-    public bool IsExpectedIn(Version runtime) => Versions.Since <= runtime.Major && runtime.Major <= Versions.Until;
+    /// <summary>Whether the .NET of Windows lacks it.</summary>
+    public bool IsUnixOnly { get; init; }
+
+    public bool IsExpectedHere => IsExpectedIn(Environment.Version, isUnix: !OperatingSystem.IsWindows());
+
+    public bool IsExpectedIn(Version runtime, bool isUnix) =>
+        Versions.Since <= runtime.Major && runtime.Major <= Versions.Until && (isUnix || !IsUnixOnly);
 
     /// <exception cref="CannotSimulate">The running .NET lacks it.</exception>
-    public void Require()
-    {
-        var overloads = System.Type.GetType($"{Type}, {Assembly}")?.GetMember(Name.Split('(')[0], Any) ?? [];
-        if (!overloads.Any(member => NameOf(member) == Name))
-        {
-            throw CannotSimulate.Without($"{this}");
-        }
-    }
+    public MemberInfo Require() => Found.GetOrAdd(this, member => member.Find());
 
     public override string ToString() => $"{Type}.{Name}";
+
+    private MemberInfo Find()
+    {
+        var overloads = System.Type.GetType($"{Type}, {Assembly}")?.GetMember(Name.Split('(')[0], Any) ?? [];
+        return overloads.FirstOrDefault(member => NameOf(member) == Name) ?? throw CannotSimulate.Without($"{this}");
+    }
 
     private static string NameOf(MemberInfo member) => member is MethodBase method
         ? $"{method.Name}({string.Join(',', method.GetParameters().Select(parameter => parameter.ParameterType.Name))})"
         : member.Name;
 }
+
+/// <summary>A method that the patcher diverts.</summary>
+/// <param name="Name">That of the field with the pointer to its hook.</param>
+/// <param name="Target">The method.</param>
+/// <param name="IsBefore">Whether the method's own code still runs, after the hook.</param>
+internal sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore = false);

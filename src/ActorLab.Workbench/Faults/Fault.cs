@@ -41,6 +41,12 @@ internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
     /// <summary>Whether an episode may begin on a node that is still in one.</summary>
     public bool MayOverlap { get; init; }
 
+    /// <summary>Whether its episodes hold one of <see cref="FaultPace.Services"/>, and not a node.</summary>
+    public bool StrikesServices { get; init; }
+
+    /// <summary>Whether it strikes Akka's journal, so that storms leave it out for a program without Akka.NET.</summary>
+    public bool NeedsJournal { get; init; }
+
     /// <summary>For a name that stands for several faults: their names.</summary>
     public IReadOnlyList<string> StandsFor { get; init; } = [];
 

@@ -9,6 +9,9 @@ internal sealed record FaultPace(FaultOptions Usual, FaultOptions All)
 {
     public static readonly FaultPace OfSimulator = new(FaultOptions.All, FaultOptions.All);
 
+    /// <summary>The hosts of the services that an application's description has.</summary>
+    public Set<NodeId> Services { get; init; } = [];
+
     /// <summary>Takes pauses out of <c>all</c> on a system that cannot pause a process.</summary>
     public FaultPace PausingIf(bool canPause) => canPause ? this : this with { All = All with { PauseEvery = TimeSpan.Zero } };
 }

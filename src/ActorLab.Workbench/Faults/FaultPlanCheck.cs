@@ -30,7 +30,8 @@ internal sealed class FaultPlanCheck(
         {
             if (FaultTable.All.FirstOrDefault(fault => fault.Owns(action)) is { } owner && !owner.Hosts.HasFlag(Host))
             {
-                throw new BadInput($"The fault plan cannot be run: {At("schedule", i)}: {owner.RefusalBy(Host)}");
+                var kin = action is FaultAction.Repair ? $"A repair ends the fault {owner.Name}. " : "";
+                throw new BadInput($"The fault plan cannot be run: {At("schedule", i)}: {kin}{owner.RefusalBy(Host)}");
             }
         }
 

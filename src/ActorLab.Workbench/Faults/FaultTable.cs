@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Simulation;
 using static ActorLab.Core.FaultAction;
 using static ActorLab.Lab.FaultHosts;
 
@@ -16,6 +17,7 @@ internal static class FaultTable
     private const string OnlyPackets = "the links of an application only delay or drop packets";
     private const string NoDisks = "only the simulated disks of roles can be damaged";
     private const string NoJournal = "only an application has a journal";
+    private const string NoServices = "only a simulated application has the services of its description";
 
     public static IReadOnlyList<Fault> All { get; } =
     [
@@ -89,15 +91,28 @@ internal static class FaultTable
             "journal.slow", Apps, "one node's writes are acknowledged up to 2.7 s late",
             (node, random, _) => new(
                 new Journal(node, TimeSpan.FromMilliseconds(random.Between(200, 2_700))), new Journal(node), Wait.Millis(1_000, 5_000)))
-            with { MayOverlap = true, WhyNotElsewhere = NoJournal },
+            with { MayOverlap = true, NeedsJournal = true, WhyNotElsewhere = NoJournal },
         Episodes(
             "journal.fail", Apps, "one node's writes and recoveries fail",
             (node, _, _) => new(new Journal(node, Fails: true), new Journal(node), Wait.Millis(1_000, 5_000)))
-            with { MayOverlap = true, WhyNotElsewhere = NoJournal },
+            with { MayOverlap = true, NeedsJournal = true, WhyNotElsewhere = NoJournal },
         Episodes(
             "crash.write", Apps, "a node is killed at a write: before it is stored, or before it is acknowledged",
             (node, random, _) => new(new CrashAtWrite(node, IsStored: random.Next(3) == 0), new Restart(node), Wait.Millis(2_000, 5_000)))
-            with { Owns = action => action is CrashAtWrite, WhyNotElsewhere = NoJournal },
+            with { Owns = action => action is CrashAtWrite, NeedsJournal = true, WhyNotElsewhere = NoJournal },
+
+        new("service", SimulatedApplication, "all of the next three")
+        {
+            RateKind = RateKind.Time,
+            StandsFor = ["service.slow", "service.down", "service.lost"],
+            Owns = action => action is Service,
+            WhyNotElsewhere = NoServices,
+        },
+        OfServices(
+            "service.slow", "a service of the description answers up to 5 s late",
+            (host, random) => new(host, TimeSpan.FromMilliseconds(random.Between(200, 5_000)))),
+        OfServices("service.down", "a service refuses connections", (host, _) => new(host, IsDown: true)),
+        OfServices("service.lost", "a service does the work, and its answer is lost", (host, _) => new(host, LosesAnswers: true)),
 
         WithTime(
             ClockName, Roles | SimulatedApplication, "the nodes' clocks are wrong",
@@ -138,6 +153,14 @@ internal static class FaultTable
             StormWeight = 1,
             Episode = draw,
         };
+
+    private static Fault OfServices(string name, string help, Func<string, RandomStream, Service> draw)
+    {
+        var fault = Episodes(
+            name, SimulatedApplication, help,
+            (host, random, _) => new(draw(host.Name, random), new Service(host.Name), Wait.Millis(500, 5_000)));
+        return fault with { StrikesServices = true, WhyNotElsewhere = NoServices };
+    }
 
     private static Fault OfMessages(
         string name, FaultHosts hosts, string help,

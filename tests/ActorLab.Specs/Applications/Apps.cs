@@ -18,6 +18,8 @@ internal static class Apps
 
     public static string LocalActors => Path.Combine(Root, "tests/LocalActors", Built, "LocalActors.dll");
 
+    public static string Reality => Path.Combine(Root, "tests/Reality", Built, "Reality.dll");
+
     public static string ProgramNodes => Path.Combine(Root, "tests/ProgramNodes", Built, "ProgramNodes");
 
     public static string Example(string name) => Path.Combine(Root, "docs/examples", name);

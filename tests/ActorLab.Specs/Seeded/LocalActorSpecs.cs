@@ -20,17 +20,23 @@ public sealed class LocalActorSpecs : IDisposable
         Assert.Contains("2 seeds ran twice", await Simulate(0, test, "--runs", "45"), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("Wrong.Thread", @"starts a thread named ""mailer"" through Thread.Start in Wrong.Thread \(Wrong.cs, line \d+\)")]
-    [InlineData("Wrong.Socket", "opens a socket through new TcpListener in Wrong.Socket")]
-    [InlineData("Wrong.Name", "looks up the host localhost through Dns.GetHostEntry")]
+    [InlineData("Wrong.Udp", @"opens a UDP socket through new UdpClient in Wrong.Udp \(Wrong.cs, line \d+\)")]
+    [InlineData("Wrong.UnixSocket", "opens a Unix socket through new Socket in Wrong.UnixSocket")]
+    [InlineData("Wrong.NativeSocket", @"opens a native socket.* in Wrong.\w+ \(Wrong.cs, line \d+\)")]
     [InlineData("Wrong.Program", "starts the program true")]
     [InlineData("Wrong.Spin", "waits for the clock in a loop")]
     [InlineData("Wrong.Restless", "has not come to rest .* continues Wrong.Restless")]
     [InlineData("Restarts", @"(?s)loop of restarts.*/user/loader throws .*line \d+\): No prices.*last error .*No prices.*report.html")]
-    [InlineData("Wrong.Static", "Two runs of seed 1 differ. They part at step 3")]
+    [InlineData("Wrong.Static", "Two runs of seed 1 differ. They part at step .* The static field Wrong._runs outlives")]
+    [InlineData("Wrong.StaticTimer", "The static field Wrong._ticker keeps a timer")]
+    [InlineData("Wrong.StaticFlag", "does not happen when each process loads the program afresh. The static field Wrong._runs")]
     [InlineData("Wrong.FailsLater", "was not confirmed")]
     public async Task What_escapes_or_does_not_repeat_is_undecided(string test, string sentence) =>
         Assert.Matches(sentence, await Simulate(3, test, "--runs", "5"));
+
+    [Fact]
+    public async Task A_program_that_is_loaded_afresh_keeps_nothing() =>
+        Assert.Contains("all hold", await Simulate(0, "Wrong.StaticTimer", "--runs", "3", "--load-afresh"), StringComparison.Ordinal);
 
     [Fact]
     public async Task A_race_is_found_under_some_schedules_and_its_file_replays_it()
@@ -39,6 +45,13 @@ public sealed class LocalActorSpecs : IDisposable
         Assert.Equal(["broken", "holds"], runs.Select(run => (string)run["verdict"]!).Distinct().Order());
         var failed = runs.First(run => run["replay"] is not null);
         Assert.Contains((string)failed["traceHash"]!, await _here.Lab(1, "replay", (string)failed["replay"]!), StringComparison.Ordinal);
+
+        // With another hash, it is as if the code had changed.
+        var file = Path.Combine(_here.Folder, (string)failed["replay"]!);
+        await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace((string)failed["traceHash"]!, "0"));
+        var replayed = await LabTest.Replay<LocalActorSpecs>(file);
+        replayed.RequireBroken();
+        Assert.Matches(@"\b[1-9]\d? of 100 schedules fail", replayed.Output);
     }
 
     [Theory]

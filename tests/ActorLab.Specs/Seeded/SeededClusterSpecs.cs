@@ -57,6 +57,7 @@ public sealed class SeededClusterSpecs : IDisposable
     [Theory]
     [InlineData("--faults", "disk", "cannot strike disk")]
     [InlineData("--faults", "clock=soon", "is not a time")]
+    [InlineData("--faults", "service.down", "needs a service")]
     [InlineData("--quiet", "1s", "does not apply to an application")]
     [InlineData("--journal", "as-configured", "reaches no real database")]
     [Trait("Length", "Long")]

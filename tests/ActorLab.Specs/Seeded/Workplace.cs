@@ -13,9 +13,12 @@ internal sealed class Workplace : IDisposable
     public string Folder { get; } = LabProcess.NewFolder();
 
     /// <returns>All that it printed.</returns>
-    public async Task<string> Lab(int exit, params string[] arguments)
+    public Task<string> Lab(int exit, params string[] arguments) => Run(exit, OwnProgram.StartInfo(arguments));
+
+    /// <inheritdoc cref="Lab"/>
+    public async Task<string> Run(int exit, ProcessStartInfo start)
     {
-        var start = OwnProgram.StartInfo(arguments);
+        start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.WorkingDirectory = Folder;
         using var lab = Process.Start(start)!;
         try
@@ -23,7 +26,7 @@ internal sealed class Workplace : IDisposable
             var text = string.Join('\n', await Task.WhenAll(lab.StandardOutput.ReadToEndAsync(), lab.StandardError.ReadToEndAsync())
                 .WaitAsync(Limit));
             await lab.WaitForExitAsync();
-            Assert.True(lab.ExitCode == exit, $"lab {string.Join(' ', arguments)} ended with {lab.ExitCode}:\n{text}");
+            Assert.True(lab.ExitCode == exit, $"{start.FileName} {string.Join(' ', start.ArgumentList)} ended with {lab.ExitCode}:\n{text}");
             return text;
         }
         finally

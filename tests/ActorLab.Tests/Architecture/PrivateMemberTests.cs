@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.RegularExpressions;
 using ActorLab.Agent;
 using ActorLab.Seeded;
@@ -10,7 +11,7 @@ public sealed partial class PrivateMemberTests
     private static readonly string[] MayReflect =
     [
         // The tables, and what looks up their rows.
-        "AkkaInternals", "AkkaMember", "DotNetInternals", "RuntimeMember", "WebListeners",
+        "AkkaInternals", "AkkaMember", "DotNetInternals", "DotNetInternals.Network", "RuntimeMember", "WebListeners",
 
         // Finds Akka's static counters by their types, and names none.
         "AkkaStatics",
@@ -20,6 +21,9 @@ public sealed partial class PrivateMemberTests
 
         // The user's types, and the lab's own.
         "Descriptions", "TestMethodRunner", "ShapeRules", "FormText", "Mutant", "ProgramDefaults", "HookSwitch",
+
+        // Goes through whatever the user's static fields hold, and names no member.
+        "StaticFields",
     ];
 
     [Fact]
@@ -27,7 +31,7 @@ public sealed partial class PrivateMemberTests
 
     [Fact]
     public void Every_member_of_DotNet_exists() =>
-        Assert.All(DotNetInternals.All.Where(member => member.IsExpectedIn(Environment.Version)), member => member.Require());
+        Assert.All(DotNetInternals.All.Where(member => member.IsExpectedHere), member => member.Require());
 
     [Theory]
     [InlineData("Actor.Gone", "_userConfig", "Config")]
@@ -49,17 +53,17 @@ public sealed partial class PrivateMemberTests
     [InlineData("StartCore(Int32)")]
     public void A_missing_member_of_DotNet_is_named(string name)
     {
-        var refusal = Assert.Throws<CannotSimulate>(new RuntimeMember("System.Threading.Thread", name).Require);
+        var refusal = Assert.Throws<CannotSimulate>(() => new RuntimeMember("System.Threading.Thread", name).Require());
         Assert.Contains($"lacks System.Threading.Thread.{name},", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_hook_that_is_not_in_the_table_replaces_a_public_method() =>
-        Assert.All(Hooks.For(Environment.Version).Select(hook => hook.Target).Except(DotNetInternals.All), target =>
+        Assert.All(Hooks.For(Environment.Version, isUnix: true).Select(hook => hook.Site.Target).Except(DotNetInternals.All), target =>
         {
             var type = Type.GetType($"{target.Type}, {target.Assembly}")!;
             Assert.True(type.IsPublic);
-            Assert.NotEmpty(type.GetMember(target.Name.Split('(')[0]));
+            Assert.True(target.Require() is MethodBase { IsPublic: true } or MethodBase { IsFamily: true }, $"{target}");
         });
 
     [Fact]

@@ -23,16 +23,19 @@ public sealed class PatchedRuntime : IDisposable
     /// <summary>The child. It ends when its input does, so it cannot outlive the tests.</summary>
     public static void Main()
     {
+        var output = System.Console.Out;
+        var input = System.Console.In;
         Hooks.Install();
-        while (System.Console.ReadLine() is { } line)
+        while (input.ReadLine() is { } line)
         {
             var request = JsonSerializer.Deserialize<Request>(line)!;
             var lambda = (MethodInfo)typeof(PatchedRuntime).Module.ResolveMethod(request.Token)!;
             var body = lambda.CreateDelegate<Func<World, Task>>(Activator.CreateInstance(lambda.DeclaringType!));
             var printed = new List<string>();
             var world = new World(request.Seed) { Driver = { Print = printed.Add } };
+            world.Driver.Environment.Arguments = request.Arguments;
             var trouble = world.Run(() => body(world));
-            System.Console.WriteLine(JsonSerializer.Serialize(new Result(trouble?.ToString(), world.Log.Hash, string.Join(' ', printed))));
+            output.WriteLine(JsonSerializer.Serialize(new Result(trouble?.ToString(), world.Log.Hash, string.Join(' ', printed))));
         }
     }
 
@@ -43,23 +46,24 @@ public sealed class PatchedRuntime : IDisposable
     }
 
     /// <summary>Runs the lambda in a new world, and fails the test if that run ends with an exception.</summary>
-    internal async Task<Result> Run(Func<World, Task> lambda, long seed = 1)
+    /// <remarks>The lambda finds the arguments as those of the world's driver.</remarks>
+    internal async Task<Result> Run(Func<World, Task> lambda, long seed = 1, params string[] arguments)
     {
-        var result = await Try(lambda, seed);
+        var result = await Try(lambda, seed, arguments);
         Assert.True(result.Trouble is null, result.Trouble);
         return result;
     }
 
-    internal async Task<Result> Try(Func<World, Task> lambda, long seed = 1)
+    internal async Task<Result> Try(Func<World, Task> lambda, long seed = 1, params string[] arguments)
     {
-        await _child.StandardInput.WriteLineAsync(JsonSerializer.Serialize(new Request(lambda.Method.MetadataToken, seed)));
+        await _child.StandardInput.WriteLineAsync(JsonSerializer.Serialize(new Request(lambda.Method.MetadataToken, seed, arguments)));
         var line = await _child.StandardOutput.ReadLineAsync().WaitAsync(Limit);
         return JsonSerializer.Deserialize<Result>(line ?? throw new IOException("The process on the patched runtime has ended."))!;
     }
 
     internal sealed record Result(string? Trouble, ulong Hash, string Printed);
 
-    private sealed record Request(int Token, long Seed);
+    private sealed record Request(int Token, long Seed, string[] Arguments);
 }
 
 [CollectionDefinition(nameof(PatchedRuntime))]

@@ -26,7 +26,8 @@ public sealed class RuntimePackTests : IDisposable
             File.Copy(file, Path.Combine(runtime, Path.GetFileName(file)), overwrite: true);
         }
 
-        Patcher.Patch(runtime, _folder.FullName, [.. Hooks.For(new Version(version)).Select(one => (one.Method.Name, one.Target))]);
+        var hooks = Hooks.For(new Version(version), isUnix: !system.StartsWith("win", StringComparison.Ordinal));
+        Patcher.Patch(runtime, _folder.FullName, [.. hooks.Select(one => one.Site)]);
 
         using var core = ModuleDefinition.ReadModule(Path.Combine(_folder.FullName, $"{RuntimeMember.CoreLibrary}.dll"));
         var newGuid = core.GetType("System.Guid").Methods.Single(method => method.Name == nameof(Guid.NewGuid));

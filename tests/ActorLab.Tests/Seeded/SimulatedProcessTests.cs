@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorLab.Seeded;
 
 namespace ActorLab.Tests.Seeded;
@@ -19,7 +20,7 @@ public sealed class SimulatedProcessTests(PatchedRuntime runtime)
     });
 
     [Fact]
-    public Task A_kill_unwinds_a_blocked_thread_and_frees_its_lock() => runtime.Run(static async world =>
+    public Task A_kill_frees_the_lock_of_a_blocked_thread_and_runs_none_of_its_code() => runtime.Run(static async world =>
     {
         var node = new SimulatedProcess(world, "n1");
         var gate = new object();
@@ -28,13 +29,20 @@ public sealed class SimulatedProcessTests(PatchedRuntime runtime)
         {
             lock (gate)
             {
-                Thread.Sleep(100);
-                wentOn = true;
+                try
+                {
+                    Thread.Sleep(100);
+                }
+                finally
+                {
+                    wentOn = true;
+                }
             }
         });
         await Task.Delay(10);
         node.Exit(SimulatedProcess.Killed);
         Assert.True(Monitor.TryEnter(gate, 1));
+        await Task.Delay(200);
         Assert.False(wentOn);
     });
 
@@ -60,6 +68,40 @@ public sealed class SimulatedProcessTests(PatchedRuntime runtime)
         node.Resume();
         await Task.Delay(15);
         Assert.Equal([10, 115, 125], ticks);
+    });
+
+    [Fact]
+    public Task Each_process_has_its_own_switches_culture_and_time_zone() => runtime.Run(static world =>
+    {
+        var node = new SimulatedProcess(world, "n1") { Environment = { Variables = { ["TZ"] = "Asia/Tokyo" } } };
+        var culture = new System.Globalization.CultureInfo("") { NumberFormat = { NumberDecimalSeparator = "," } };
+        world.As(node, () => AppContext.SetSwitch("own", true));
+        world.As(node, () => System.Globalization.CultureInfo.DefaultThreadCurrentCulture = culture);
+        world.As(node, () => Assert.Equal("True 1,5 9 n1", Seen()));
+        Assert.Equal("False 1.5 0 lab", Seen());
+        return Task.CompletedTask;
+
+        static string Seen() => $"{AppContext.TryGetSwitch("own", out _)} {1.5} {DateTime.Now.Hour} {Environment.MachineName}";
+    });
+
+    [Fact]
+    public Task A_listener_hears_only_its_own_process_and_ends_with_it() => runtime.Run(static world =>
+    {
+        var node = new SimulatedProcess(world, "n1");
+        using var source = new ActivitySource("test");
+        var heard = new List<string>();
+        world.As(node, () => ActivitySource.AddActivityListener(new ActivityListener
+        {
+            ShouldListenTo = one => one == source,
+            Sample = (ref _) => ActivitySamplingResult.AllData,
+            ActivityStopped = activity => heard.Add(activity.OperationName),
+        }));
+        world.As(node, () => source.StartActivity("own")?.Stop());
+        source.StartActivity("another's")?.Stop();
+        node.Exit(SimulatedProcess.Killed);
+        Assert.Equal(["own"], heard);
+        Assert.False(source.HasListeners());
+        return Task.CompletedTask;
     });
 
     /// <summary>Starts a process that notes the time every 10 ms.</summary>

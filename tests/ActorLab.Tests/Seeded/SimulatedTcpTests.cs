@@ -1,108 +1,151 @@
+using System.Net;
+using System.Net.Sockets;
 using ActorLab.Seeded;
 
 namespace ActorLab.Tests.Seeded;
 
-/// <summary>The driver is the client of a server that notes what it reads.</summary>
+/// <summary>
+/// What only a network of several hosts shows. The driver is the client of a server on n1. The suite in <c>tests/Reality</c> compares
+/// the rest with real sockets.
+/// </summary>
 [Collection(nameof(PatchedRuntime))]
 public sealed class SimulatedTcpTests(PatchedRuntime runtime)
 {
-    [Fact]
-    public Task Packets_arrive_in_order_and_then_the_end() => runtime.Run(static async world =>
-    {
-        var server = new Server(world);
-        var connection = await server.Connect();
-        for (byte number = 1; number <= 9; number++)
-        {
-            connection.Write([number], null);
-        }
+    private const int Port = 80;
 
-        connection.Close();
-        Assert.False(connection.Write([0], null));
-        Assert.Equal("1 2 3 4 5 6 7 8 9 end", await server.ReadAfter(100));
+    [Fact]
+    public Task Hosts_listen_on_the_same_port_and_keep_their_loopback_to_themselves() => runtime.Run(static async world =>
+    {
+        var servers = new[] { new Server(world, "n1"), new Server(world, "n2"), new Server(world, "n3", IPAddress.Loopback) };
+        (await servers[1].Connect()).Send([2]);
+        Assert.Equal(["", "2"], [await servers[0].ReadAfter(100), await servers[1].ReadAfter(0)]);
+        Assert.Equal(SocketError.ConnectionRefused, await ErrorOf(servers[2].Connect()));
     });
 
     [Fact]
-    public Task A_cut_holds_packets_until_it_heals() => runtime.Run(static async world =>
+    public Task Some_writes_arrive_in_parts() => runtime.Run(static async world =>
     {
         var server = new Server(world);
-        var connection = await server.Connect();
+        var client = await server.Connect();
+        for (var write = 0; write < 200; write++)
+        {
+            client.Send(new byte[10]);
+            await Task.Delay(50);
+        }
+
+        Assert.Equal(2_000, server.Lengths.Sum());
+        Assert.InRange(server.Lengths.Count, 201, 250);
+    });
+
+    [Fact]
+    public Task A_cut_holds_one_direction_until_it_heals() => runtime.Run(static async world =>
+    {
+        var server = new Server(world);
+        var client = await server.Connect();
+        server.Outbound.IsCut = true;
+        client.Send([1]);
+        Assert.Equal("1", await server.ReadAfter(100));
         server.Inbound.IsCut = true;
-        connection.Write([1], null);
-        Assert.Equal("", await server.ReadAfter(5_000));
+        client.Send([2]);
+        Assert.Equal("1", await server.ReadAfter(5_000));
         server.Inbound.IsCut = false;
-        connection.Write([2], null);
-        Assert.Equal("1 2", await server.ReadAfter(300));
+        client.Send([3]);
+        client.Close();
+        Assert.Equal("1 2 3 end", await server.ReadAfter(300));
         Assert.Equal(1, server.Inbound.Stalled);
     });
 
     [Fact]
-    public Task A_cut_has_one_direction() => runtime.Run(static async world =>
+    public Task A_delayed_packet_holds_up_later_ones() => runtime.Run(static async world =>
     {
         var server = new Server(world);
-        var connection = await server.Connect();
+        var client = await server.Connect();
+        server.Inbound.Delay = new Queue<TimeSpan>([TimeSpan.Zero, TimeSpan.FromSeconds(1), TimeSpan.Zero]).Dequeue;
+        for (byte number = 1; number <= 3; number++)
+        {
+            client.Send([number]);
+        }
+
+        Assert.Equal("1", await server.ReadAfter(999));
+        Assert.Equal("1 2 3", await server.ReadAfter(100));
+    });
+
+    [Fact]
+    public Task An_attempt_to_connect_waits_through_a_cut_as_on_Linux() => runtime.Run(static async world =>
+    {
+        var server = new Server(world);
         server.Outbound.IsCut = true;
-        connection.Write([1], null);
-        Assert.Equal("1", await server.ReadAfter(100));
+        world.After(TimeSpan.FromSeconds(4), world.Driver, () => server.Outbound.IsCut = false);
+        await server.Connect();
+        Assert.Equal(7, (int)world.Now.TotalSeconds);
+        server.Inbound.IsCut = true;
+        Assert.Equal(SocketError.TimedOut, await ErrorOf(server.Connect()));
+        Assert.Equal(7 + 127, (int)world.Now.TotalSeconds);
     });
 
     [Fact]
-    public Task A_delayed_packet_holds_up_later_ones_and_a_dropped_one_does_not() => runtime.Run(static async world =>
+    public Task A_kill_ends_connections_and_frees_the_port() => runtime.Run(static async world =>
     {
         var server = new Server(world);
-        var connection = await server.Connect();
-        server.Inbound.Rule = new Queue<TimeSpan?>([null, TimeSpan.Zero, TimeSpan.FromSeconds(1), TimeSpan.Zero]).Dequeue;
-        for (byte number = 1; number <= 4; number++)
-        {
-            connection.Write([number], null);
-        }
-
-        Assert.Equal("2", await server.ReadAfter(999));
-        Assert.Equal("2 3 4", await server.ReadAfter(100));
-    });
-
-    [Fact]
-    public Task A_dead_peer_ends_its_connections_and_refuses_new_ones() => runtime.Run(static async world =>
-    {
-        var server = new Server(world);
-        var connection = await server.Connect();
-        var read = new TaskCompletionSource<byte[]?>();
-        connection.Read(read.SetResult);
+        var client = await server.Connect();
+        await Task.Delay(100);
         server.Process.Exit(SimulatedProcess.Killed);
-        Assert.Null(await read.Task);
-        Assert.Equal("Connection refused", (await Assert.ThrowsAsync<IOException>(server.Connect)).Message);
+        Assert.Equal(0, await client.ReceiveAsync(new byte[1]));
+        Assert.Equal(SocketError.ConnectionRefused, await ErrorOf(server.Connect()));
+        await new Server(world).Connect();
     });
 
     [Fact]
-    public Task No_connection_is_made_across_a_cut_in_either_direction() => runtime.Run(static async world =>
+    public Task A_paused_process_is_connected_to_and_a_reset_loses_what_it_has_not_read() => runtime.Run(static async world =>
     {
         var server = new Server(world);
-        foreach (var route in new[] { server.Inbound, server.Outbound })
-        {
-            route.IsCut = true;
-            Assert.Equal("No route to host", (await Assert.ThrowsAsync<IOException>(server.Connect)).Message);
-            route.IsCut = false;
-        }
+        server.Process.Pause();
+        var client = await server.Connect();
+        client.Send([1]);
+        client.Close(0);
+        await Task.Delay(100);
+        server.Process.Resume();
+        Assert.Equal("ConnectionReset", await server.ReadAfter(100));
     });
+
+    [Fact]
+    public Task A_host_outside_refuses_and_is_noted_with_the_code_that_asked() => runtime.Run(static async _ =>
+    {
+        using var http = new HttpClient();
+        await Assert.ThrowsAsync<HttpRequestException>(() => http.GetAsync("https://logs.example/"));
+        var (address, caller) = Assert.Single(SimulatedNetwork.Current.Missing);
+        Assert.Equal("logs.example:443", address);
+        Assert.Contains("through HttpClient.GetAsync", caller, StringComparison.Ordinal);
+    });
+
+    private static async Task<SocketError> ErrorOf(Task call) => (await Assert.ThrowsAsync<SocketException>(() => call)).SocketErrorCode;
 
     private sealed class Server
     {
-        private readonly SimulatedTcp _network;
         private readonly List<string> _read = [];
 
-        public Server(World world)
+        public Server(World world, string name = "n1", IPAddress? address = null)
         {
-            _network = new SimulatedTcp(world);
-            Process = new SimulatedProcess(world, "n1");
-            world.As(Process, () => _network.Listen("port", Accept));
+            Process = new SimulatedProcess(world, name);
+            Inbound = SimulatedNetwork.Current.RouteOf(world.Driver.Name, name);
+            Outbound = SimulatedNetwork.Current.RouteOf(name, world.Driver.Name);
+            world.As(Process, () => _ = Serve(new TcpListener(address ?? IPAddress.Any, Port)));
         }
 
         public SimulatedProcess Process { get; }
 
-        public Route Inbound => _network.RouteOf(_network.World.Driver.Name, Process.Name);
+        public Route Inbound { get; }
 
-        public Route Outbound => _network.RouteOf(Process.Name, _network.World.Driver.Name);
+        public Route Outbound { get; }
 
-        public Task<Connection> Connect() => _network.Connect(Process.Name, "port");
+        public List<int> Lengths { get; } = [];
+
+        public async Task<Socket> Connect()
+        {
+            var client = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            await client.ConnectAsync(Process.Name, Port);
+            return client;
+        }
 
         public async Task<string> ReadAfter(int virtualMillis)
         {
@@ -110,6 +153,25 @@ public sealed class SimulatedTcpTests(PatchedRuntime runtime)
             return string.Join(' ', _read);
         }
 
-        private void Accept(Connection connection) => connection.Read(bytes => _read.Add(bytes is null ? "end" : $"{bytes[0]}"));
+        private async Task Serve(TcpListener listener)
+        {
+            listener.Start();
+            var connection = await listener.AcceptSocketAsync();
+            var block = new byte[100];
+            try
+            {
+                while (await connection.ReceiveAsync(block) is > 0 and var count)
+                {
+                    Lengths.Add(count);
+                    _read.AddRange(block.Take(count).Select(one => $"{one}"));
+                }
+
+                _read.Add("end");
+            }
+            catch (SocketException e)
+            {
+                _read.Add($"{e.SocketErrorCode}");
+            }
+        }
     }
 }

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using ActorLab.Seeded;
 
 namespace ActorLab.Tests.Seeded;
@@ -18,6 +19,7 @@ public sealed class StepOrderTests(PatchedRuntime runtime)
     {
         await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!($"{Guid.NewGuid()}")));
         await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!($"{Random.Shared.NextInt64()}")));
+        await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!(RandomNumberGenerator.GetHexString(16))));
     }
 
     [Fact]
@@ -29,11 +31,9 @@ public sealed class StepOrderTests(PatchedRuntime runtime)
     }
 
     [Fact]
-    public async Task A_thread_of_the_programs_own_ends_the_run()
-    {
-        var result = await runtime.Try(static _ => Task.Run(() => new Thread(() => { }) { Name = "own" }.Start()));
-        Assert.Contains("starts a thread named \"own\"", result.Trouble, StringComparison.Ordinal);
-    }
+    public Task The_seed_decides_the_turns_of_threads() => DependsOnlyOnSeed(static world => Task.WhenAll(
+        Enumerable.Range(0, 20).Select(number => Task.Factory.StartNew(
+            () => world.Driver.Print!($"{number}"), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default))));
 
     private async Task DependsOnlyOnSeed(Func<World, Task> body)
     {

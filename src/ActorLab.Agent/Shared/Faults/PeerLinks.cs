@@ -11,6 +11,13 @@ internal sealed class PeerLinks(AgentConfig config)
 
     public IEnumerable<PeerLink> All => _byPort.Values;
 
+    /// <summary>Told the peer and the bytes of each packet, while Akka's endpoint is handling its message.</summary>
+    public Action<string, ReadOnlyMemory<byte>>? Sending { get; set; }
+
+    public Action<string, ReadOnlyMemory<byte>>? Received { get; set; }
+
+    public PeerLink? At(string? host, int? port) => config.SystemAt(host, port) is null ? null : At(port);
+
     public PeerLink? At(int? port) => port == config.Ports[config.Node] ? _own : _byPort.GetValueOrDefault(port ?? 0);
 }
 

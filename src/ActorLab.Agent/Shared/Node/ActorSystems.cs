@@ -4,8 +4,8 @@ using Akka.Configuration;
 namespace ActorLab.Agent;
 
 /// <summary>
-/// Gives the actor systems of one process their addresses and stores. The first with a cluster is the node, on 127.0.0.1. Each other
-/// one with remoting has the same port on 127.0.0.2 and so on, so the faults of the node's links strike it too. Safe for any thread.
+/// Gives the actor systems of one process their addresses and stores. The first with a cluster is the node. Each other one with
+/// remoting has the same port on the node's next address, so the faults of the node's links strike it too. Safe for any thread.
 /// </summary>
 internal sealed class ActorSystems(NodeAgent node)
 {
@@ -35,10 +35,10 @@ internal sealed class ActorSystems(NodeAgent node)
             }
             else
             {
-                ClusterOverrides.ApplyToOther(hocon, node.Config, system, AddressFor(settings), isOfLabsCluster);
+                ClusterOverrides.ApplyToOther(hocon, node.Config, system, NumberFor(settings), isOfLabsCluster);
             }
 
-            node.Override(hocon);
+            ClusterOverrides.AddAdapter(hocon, typeof(LinkAdapterProvider));
             var guard = new StoreGuard(settings, node.Stores, isNode);
             guard.Prepare(hocon);
             AkkaSettings.Select(settings, provider);
@@ -60,7 +60,7 @@ internal sealed class ActorSystems(NodeAgent node)
         ? config
         : config with { Seeds = [.. config.Ports.Keys.Where(other => other != config.Node)] };
 
-    private string AddressFor(Settings settings)
+    private int NumberFor(Settings settings)
     {
         var free = _others.FindIndex(HasEnded);
         if (free < 0)
@@ -72,7 +72,7 @@ internal sealed class ActorSystems(NodeAgent node)
             _others[free] = settings;
         }
 
-        return $"{ClusterOverrides.LoopbackNet}{_others.IndexOf(settings) + 2}";
+        return _others.IndexOf(settings) + 2;
     }
 
     private Config WithUsersSettings(Config own)

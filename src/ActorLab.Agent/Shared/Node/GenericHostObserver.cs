@@ -29,7 +29,7 @@ internal sealed class GenericHostObserver : IObserver<DiagnosticListener>, IObse
                 node.OnHostBuilt(host.Services, () => started.IsCancellationRequested);
                 break;
             default:
-                break; // another event, or in a simulation, the host of another program
+                break; // another event
         }
     }
 

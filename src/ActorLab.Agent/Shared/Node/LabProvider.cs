@@ -3,6 +3,7 @@ using Akka.Actor.Internal;
 using Akka.Cluster;
 using Akka.Event;
 using Akka.Remote;
+using Akka.Remote.Transport;
 
 namespace ActorLab.Agent;
 
@@ -25,3 +26,9 @@ internal sealed class LabProvider(string systemName, Settings settings, EventStr
 internal sealed class LabRemoteProvider(string systemName, Settings settings, EventStream eventStream)
     : RemoteActorRefProvider(
         systemName, NodeAgent.Current.Systems.Configure(systemName, settings, ProviderSelection.Remote.Instance), eventStream);
+
+internal sealed class LinkAdapterProvider : ITransportAdapterProvider
+{
+    public Transport Create(Transport wrappedTransport, ExtendedActorSystem system) =>
+        new LinkAdapter(wrappedTransport, NodeAgent.Current.Links);
+}

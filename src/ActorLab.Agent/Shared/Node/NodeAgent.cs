@@ -25,8 +25,12 @@ internal abstract class NodeAgent
         Links = new PeerLinks(config);
         Stores = stores;
         Systems = new ActorSystems(this);
+        Web = new WebListeners(config.HttpPort);
         Obey(config.Faults);
-        _ = Task.Delay(SystemWithin).ContinueWith(_ => RequireSystem(), TaskScheduler.Default);
+        if (config.HasCluster)
+        {
+            _ = Task.Delay(SystemWithin).ContinueWith(_ => RequireSystem(), TaskScheduler.Default);
+        }
     }
 
     /// <summary>The running process's agent, for the classes that Akka creates by name, which cannot take it as an argument.</summary>
@@ -43,6 +47,8 @@ internal abstract class NodeAgent
 
     public ActorSystems Systems { get; }
 
+    public WebListeners Web { get; }
+
     public JournalFaults Journal => Stores.Faults;
 
     public long FaultsVersion { get; private set; } = -1;
@@ -58,13 +64,37 @@ internal abstract class NodeAgent
     public IServiceProvider? Services { get; private set; }
 
     /// <summary>Whether the actor system runs, and the program's host has started all its services.</summary>
-    public bool IsReady => System is not null && _isStarted();
+    public bool IsReady => (System is not null || !Config.HasCluster) && _isStarted();
+
+    private static bool HasWebServer => AssemblyFallback.Has("Microsoft.AspNetCore.Hosting");
 
     /// <param name="services">The host's <c>IServiceCollection</c>, a type that a program without a host does not have.</param>
-    public abstract void Configure(object services);
+    public virtual void Configure(object services)
+    {
+        if (HasWebServer)
+        {
+            Web.Configure(services);
+        }
+    }
 
-    /// <summary>A client of the program's own web server.</summary>
-    public abstract HttpClient NewHttpClient();
+    /// <summary>A client of the program's own web server. It trusts any certificate on loopback, where it talks to its own process.</summary>
+    public HttpClient NewHttpClient()
+    {
+        var handler = new HttpClientHandler
+        {
+            UseProxy = false,
+            AllowAutoRedirect = false,
+            ServerCertificateCustomValidationCallback = (request, _, _, errors) => errors == default || request.RequestUri!.IsLoopback,
+        };
+        var scheme = HasWebServer && Services is not null && WebListeners.IsSecure(Services) ? "https" : "http";
+        var server = Config.HttpPort != 0 ? $"127.0.0.1:{Config.HttpPort}"
+            : Web.First?.ToString() ?? throw new OperationRefusedException("This node has no web server.");
+        return new HttpClient(handler) { BaseAddress = new Uri($"{scheme}://{server}/") };
+    }
+
+    /// <summary>The requests that one of the description's services has handled.</summary>
+    public virtual IReadOnlyList<ServiceRequest> ReceivedBy(string host) =>
+        throw new OperationRefusedException($"The description has no service {host}.");
 
     public virtual void OnHostBuilt(IServiceProvider services, Func<bool> isStarted) => (Services, _isStarted) = (services, isStarted);
 
@@ -114,11 +144,12 @@ internal abstract class NodeAgent
         });
         System = system;
         _endedAt = null;
-        Repeat(AgentEvent.TickEvery, () => System == system && Tick());
+        new Thread(() => KeepTicking(system)) { IsBackground = true, Name = "actorlab" }.Start();
     }
 
     /// <returns>Null if the lab has no such node.</returns>
-    public Address? AddressOf(string node) => Config.Ports.TryGetValue(node, out var port) ? Cluster.SelfAddress.WithPort(port) : null;
+    public Address? AddressOf(string node) =>
+        Config.Ports.TryGetValue(node, out var port) ? Cluster.SelfAddress.WithHost(Config.HostOf(node)).WithPort(port) : null;
 
     /// <summary>In the shape of the lab's <c>NodeStatus</c>, in which the program is the one role.</summary>
     public object Status()
@@ -161,22 +192,24 @@ internal abstract class NodeAgent
     }
 
     /// <returns>Such as <c>n2</c>, or <c>n2.2</c> for that node's second actor system.</returns>
-    public string NameOf(Address address) => NodeAt(address) is not { } node ? address.ToString()
-        : address.Host == ClusterOverrides.Loopback ? node
-        : $"{node}.{address.Host![ClusterOverrides.LoopbackNet.Length..]}";
-
-    /// <returns>Null if the address is not in any of the lab's processes.</returns>
-    public string? NodeAt(Address address) =>
-        Config.Ports.FirstOrDefault(node => node.Value == address.Port && ClusterOverrides.IsLoopback(address)).Key;
-
-    /// <summary>Adds the settings that this kind of process needs beside addresses and stores.</summary>
-    public abstract void Override(SettingOverrides hocon);
+    public string NameOf(Address address) => Config.SystemAt(address.Host, address.Port) switch
+    {
+        null => address.ToString(),
+        (var node, 1) => node,
+        var (node, system) => $"{node}.{system}",
+    };
 
     /// <summary>The settings in the form in which Akka gets them.</summary>
     public virtual Config Finish(Config settings) => settings;
 
-    /// <summary>Does the work now, and again until it returns false.</summary>
-    protected abstract void Repeat(TimeSpan every, Func<bool> work);
+    /// <summary>It has a thread of its own, so a gap between two ticks means that the whole process stood still.</summary>
+    private void KeepTicking(ExtendedActorSystem system)
+    {
+        while (System == system && Tick())
+        {
+            Thread.Sleep(AgentEvent.TickEvery);
+        }
+    }
 
     private bool Tick()
     {

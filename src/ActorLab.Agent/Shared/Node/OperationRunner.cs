@@ -15,23 +15,21 @@ internal sealed class OperationRunner(NodeAgent node)
 
     public async Task<(int, object?)> Run(OperationOrder order)
     {
-        if (!node.IsReady || node.Cluster.IsTerminated || node.Cluster.SelfMember.Status is MemberStatus.Removed or MemberStatus.Joining)
+        if (WhyNotNow() is { } why)
         {
-            return Refusal(503, node.Cluster.IsTerminated
-                ? $"The actor system of {node.Config.Node} has ended, but its process has not."
-                : $"{node.Config.Node} is not a member of a cluster yet.");
+            return Refusal(503, why);
         }
 
         if (order.Workload == Membership)
         {
-            return order.F == "whole" && Missing() is { Length: > 0 } missing
+            return order.F == "whole" && node.Config.HasCluster && Missing() is { Length: > 0 } missing
                 ? Refusal(503, $"{node.Config.Node} sees {string.Join(", ", missing)}.")
                 : (200, new { });
         }
 
         try
         {
-            var here = new AppNode(node.Config.Node, node.System!, node.Services, _http, order.Limit);
+            var here = new AppNode(node.Config.Node, node.System, node.Services, _http, order.Limit) { ReceivedBy = node.ReceivedBy };
             var reply = await Task.Run(() => _app.Value.Run(here, order)).WaitAsync(order.Limit).ConfigureAwait(false);
             return (200, new { reply = JsonSerializer.SerializeToElement(reply, AgentJson.Options) });
         }
@@ -44,6 +42,16 @@ internal sealed class OperationRunner(NodeAgent node)
             return Refusal(504, $"{e.GetType().Name}: {e.Message}");
         }
     }
+
+    /// <returns>Null if the node takes operations.</returns>
+    private string? WhyNotNow() => node switch
+    {
+        { Config.HasCluster: false } => node.IsReady ? null : $"{node.Config.Node} is starting.",
+        { Cluster.IsTerminated: true } => $"The actor system of {node.Config.Node} has ended, but its process has not.",
+        { IsReady: false } or { Cluster.SelfMember.Status: MemberStatus.Removed or MemberStatus.Joining } =>
+            $"{node.Config.Node} is not a member of a cluster yet.",
+        _ => null,
+    };
 
     private string[] Missing()
     {

@@ -4,37 +4,45 @@ using static ActorLab.Agent.SettingOverrides;
 
 namespace ActorLab.Agent;
 
-/// <summary>What a cluster on one machine needs: addresses on loopback, and seed nodes in place of discovery.</summary>
+/// <summary>What a cluster on one machine needs: addresses that the lab knows, and seed nodes in place of discovery.</summary>
 internal static class ClusterOverrides
 {
     public const string Tcp = "akka.remote.dot-netty.tcp";
-    public const string LoopbackNet = "127.0.0.";
-    public const string Loopback = $"{LoopbackNet}1";
+
+    private const string Loopback = "127.0.0.1";
 
     /// <summary>Whether it would undo these overrides.</summary>
     public static bool Replaces(Setup setup) => setup.GetType().Name is "DotNettySslSetup" || IsDiscovery(setup.GetType().FullName!);
 
     public static void Apply(SettingOverrides hocon, AgentConfig node, string system)
     {
-        Listen(hocon, Loopback, node.Ports[node.Node], "remoting");
+        Listen(hocon, node.HostOf(node.Node), node.Ports[node.Node], "remoting");
         Seed(hocon, node, system);
         CloseManagement(hocon);
         SetRoles(hocon, node);
     }
 
     /// <summary>Configures a further actor system. If it has a cluster of its own, it joins the same system on other nodes.</summary>
-    public static void ApplyToOther(SettingOverrides hocon, AgentConfig node, string system, string host, bool joinsNodes)
+    public static void ApplyToOther(SettingOverrides hocon, AgentConfig node, string system, int number, bool joinsNodes)
     {
-        Listen(hocon, host, node.Ports[node.Node], $"remoting of actor system {host[LoopbackNet.Length..]}, {system}");
+        Listen(hocon, node.HostOf(node.Node, number), node.Ports[node.Node], $"remoting of actor system {number}, {system}");
         var seeds = joinsNodes
-            ? node.Ports.Values.Select(port => $"{Loopback}:{port}")
-            : node.SameProgram.Select(name => $"{host}:{node.Ports[name]}");
+            ? node.Ports.Select(other => $"{node.HostOf(other.Key)}:{other.Value}")
+            : node.SameProgram.Select(name => $"{node.HostOf(name, number)}:{node.Ports[name]}");
         hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"akka.tcp://{system}@{seed}"));
         CloseManagement(hocon);
     }
 
-    public static bool IsLoopback(Address address) => address.Host?.StartsWith(LoopbackNet, StringComparison.Ordinal) == true
-        && byte.TryParse(address.Host.AsSpan(LoopbackNet.Length), out _);
+    public static void AddAdapter(SettingOverrides hocon, Type provider)
+    {
+        hocon.Set("akka.remote.adapters.actorlab", $"{provider},ActorLab.Agent"); // Akka takes no space here
+        foreach (var tcp in TcpSections(hocon))
+        {
+            hocon.Set($"{tcp}.applied-adapters", new[] { "actorlab" });
+        }
+
+        Say("transport adapter", "the lab's, for faults");
+    }
 
     private static void CloseManagement(SettingOverrides hocon)
     {
@@ -74,7 +82,7 @@ internal static class ClusterOverrides
     }
 
     /// <summary>The sections of the TCP transport. Akka still reads that of Helios, its old one, if a program has it.</summary>
-    public static string[] TcpSections(SettingOverrides hocon) =>
+    private static string[] TcpSections(SettingOverrides hocon) =>
         hocon.Own.HasPath("akka.remote.helios.tcp") ? [Tcp, "akka.remote.helios.tcp"] : [Tcp];
 
     private static bool IsDiscovery(string type) =>
@@ -113,7 +121,7 @@ internal static class ClusterOverrides
             AgentEvent.Refuse("It has no akka.cluster.seed-nodes to keep: leave --seed-nodes as-configured out.");
         }
 
-        hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"akka.tcp://{system}@{Loopback}:{node.Ports[seed]}"));
+        hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"akka.tcp://{system}@{node.HostOf(seed)}:{node.Ports[seed]}"));
         Say("seed nodes", $"[{string.Join(", ", seeds)}]", string.Join(", ", own));
     }
 

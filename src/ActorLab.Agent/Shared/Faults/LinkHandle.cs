@@ -35,14 +35,29 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
 
     public void Notify(IHandleEvent ev)
     {
-        if (ev is not InboundPayload packet || (_peer ??= _links.At(OriginPort(packet.Payload)))?.Admits() != false)
+        if (ev is InboundPayload packet && (_peer ??= _links.At(OriginPort(packet.Payload))) is { } peer)
         {
-            _above!.Notify(ev);
+            if (!peer.Admits())
+            {
+                return;
+            }
+
+            _links.Received?.Invoke(peer.Name, packet.Payload.Memory);
         }
+
+        _above!.Notify(ev);
     }
 
-    public override bool Write(ByteString payload) =>
-        (_peer is null ? TimeSpan.Zero : _peer.Fate()) is not { } delay || Send(payload, delay);
+    public override bool Write(ByteString payload)
+    {
+        if (_peer is null)
+        {
+            return Send(payload, TimeSpan.Zero);
+        }
+
+        _links.Sending?.Invoke(_peer.Name, payload.Memory);
+        return _peer.Fate() is not { } delay || Send(payload, delay);
+    }
 
     [Obsolete("Akka calls it through the overload with a reason.")]
     public override void Disassociate() => Send(null, TimeSpan.Zero);

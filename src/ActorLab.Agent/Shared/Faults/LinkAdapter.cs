@@ -5,7 +5,8 @@ namespace ActorLab.Agent;
 
 /// <summary>
 /// Stands between Akka's protocol and the application's transport. Unlike Akka's throttler it keeps the addresses as they are, can
-/// delay, and obeys the plan from the first packet on. It connects to nothing but the lab's nodes.
+/// delay, and obeys the plan from the first packet on. It connects to nothing but the lab's nodes. In a simulation it only drops
+/// packets, and the network does the rest.
 /// </summary>
 internal sealed class LinkAdapter(Transport inner, PeerLinks links) : Transport
 {
@@ -27,7 +28,7 @@ internal sealed class LinkAdapter(Transport inner, PeerLinks links) : Transport
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
-        var peer = (ClusterOverrides.IsLoopback(remoteAddress) ? links.At(remoteAddress.Port) : null)
+        var peer = links.At(remoteAddress.Host, remoteAddress.Port)
             ?? throw new InvalidAssociationException($"{remoteAddress} is not a node of the lab, so the lab does not connect to it.");
 
         // Refused at once. If the attempt waited, it could succeed after Akka has given it up for a connection from the peer. The peer
@@ -46,10 +47,4 @@ internal sealed class LinkAdapter(Transport inner, PeerLinks links) : Transport
         public void Notify(IAssociationEvent ev) =>
             above.Notify(ev is InboundAssociation inbound ? new InboundAssociation(new LinkHandle(inbound.Association, links, null)) : ev);
     }
-}
-
-internal sealed class LinkAdapterProvider : ITransportAdapterProvider
-{
-    public Transport Create(Transport wrappedTransport, ExtendedActorSystem system) =>
-        new LinkAdapter(wrappedTransport, NodeAgent.Current.Links);
 }

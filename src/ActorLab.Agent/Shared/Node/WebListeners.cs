@@ -13,12 +13,17 @@ using Microsoft.Extensions.Options;
 
 namespace ActorLab.Agent;
 
-/// <summary>Keeps the Kestrel of a real process on loopback, and gives it a certificate where it would need the developer's.</summary>
-/// <param name="firstPort">For the first listener. The others get free ones.</param>
+/// <summary>Sees where a program's Kestrel listens, and gives it a certificate where it would need the developer's.</summary>
+/// <param name="firstPort">
+/// Moves the first listener to this port on loopback, and the others to free ones. With 0 they stay, as on a host of their own.
+/// </param>
 internal sealed class WebListeners(int firstPort)
 {
     private readonly ConcurrentBag<int> _ports = [];
     private int _count;
+
+    /// <summary>Where this process reaches its first listener; null if it has none yet.</summary>
+    public IPEndPoint? First { get; private set; }
 
     /// <summary>Whether the first listener of a host that has started speaks TLS.</summary>
     public static bool IsSecure(IServiceProvider services) =>
@@ -31,7 +36,7 @@ internal sealed class WebListeners(int firstPort)
     public void Configure(object collection)
     {
         var services = (IServiceCollection)collection;
-        services.PostConfigure<SocketTransportOptions>(KeepOnLoopback);
+        services.PostConfigure<SocketTransportOptions>(Watch);
 
         // Before the program's own, because UseHttps() wants the certificate at once.
         var certificate = new ConfigureOptions<KestrelServerOptions>(OfferCertificate);
@@ -56,10 +61,10 @@ internal sealed class WebListeners(int firstPort)
         }
     }
 
-    private static X509Certificate2 NewCertificate()
+    public static X509Certificate2 NewCertificate()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(SimulatedNetwork.TrustedSubject, key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddDnsName("localhost");
         names.AddIpAddress(IPAddress.Loopback);
@@ -71,18 +76,27 @@ internal sealed class WebListeners(int firstPort)
     }
 
     /// <summary>Kestrel has many ways to be told an address, and all of them end in this one call.</summary>
-    private void KeepOnLoopback(SocketTransportOptions options)
+    private void Watch(SocketTransportOptions options)
     {
         var bind = options.CreateBoundListenSocket;
         options.CreateBoundListenSocket = wanted =>
         {
-            if (wanted is not IPEndPoint { Port: var port })
+            if (wanted is not IPEndPoint { Port: var port, Address: var address })
             {
                 return bind(wanted);
             }
 
+            if (firstPort == 0)
+            {
+                // The address of a real machine is not one of this host's.
+                var own = bind(IPAddress.IsLoopback(address) || address.Equals(IPAddress.IPv6Any) ? wanted : new IPEndPoint(IPAddress.Any, port));
+                First ??= new(address.Equals(IPAddress.IPv6Loopback) ? address : IPAddress.Loopback, ((IPEndPoint)own.LocalEndPoint!).Port);
+                return own;
+            }
+
             var number = Interlocked.Increment(ref _count);
             var socket = bind(new IPEndPoint(IPAddress.Loopback, number == 1 ? firstPort : 0));
+            First ??= (IPEndPoint)socket.LocalEndPoint!;
             _ports.Add(((IPEndPoint)socket.LocalEndPoint!).Port);
             var was = port == firstPort ? "" : $"{wanted}";
             SettingOverrides.Say(number == 1 ? "HTTP" : $"HTTP listener {number}", $"{socket.LocalEndPoint}", was);

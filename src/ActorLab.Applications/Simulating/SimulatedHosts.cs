@@ -1,0 +1,70 @@
+using ActorLab.Agent;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>The world of one run, and what its hosts keep from one process to the next: their files, and their copy of the program.</summary>
+internal sealed class SimulatedHosts
+{
+    private readonly Dictionary<string, VirtualDisk> _disks = [];
+    private readonly string[] _realPaths;
+
+    /// <param name="application">What runs.</param>
+    /// <param name="seed">Decides the run.</param>
+    /// <param name="folder">For the files of this run, in the worker's scratch folder. No other run has its name.</param>
+    /// <param name="loadsAfresh">See <see cref="AppRequest.LoadsAfresh"/>.</param>
+    public SimulatedHosts(Application application, long seed, string folder, bool loadsAfresh)
+    {
+        Application = application;
+        Folder = folder;
+        LoadsAfresh = loadsAfresh;
+
+        // A test may be told where to leave its results. The nodes of a cluster would write over each other there.
+        var named = application.Request.Test is null ? [] : application.Request.Environment.Values.Where(IsFileName);
+        _realPaths = [Directory.CreateDirectory(folder).FullName, .. named.Select(Path.TrimEndingDirectorySeparator)];
+        var writable = _realPaths.Select(path => Directory.Exists(path) ? path : Path.GetDirectoryName(path)!).Append(Scratch).ToList();
+        World = new World(seed) { Confine = () => Confinement.Apply(writable) };
+    }
+
+    public Application Application { get; }
+
+    public World World { get; }
+
+    public string Folder { get; }
+
+    public bool LoadsAfresh { get; }
+
+    private string Scratch => Path.GetDirectoryName(Folder)!;
+
+    /// <param name="host">Its name.</param>
+    /// <param name="variables">A later pair wins.</param>
+    /// <param name="title">See <see cref="SimulatedProcess.Title"/>.</param>
+    public SimulatedProcess NewProcess(string host, IEnumerable<KeyValuePair<string, string>> variables, string? title = null)
+    {
+        _disks.TryAdd(host, new VirtualDisk(Path.Combine(Folder, $"{host}.disk"), _realPaths));
+        var process = new SimulatedProcess(World, host) { Title = title ?? host, Disk = _disks[host], IsLoadedAfresh = LoadsAfresh };
+        process.Environment.Variables["ASPNETCORE_HTTP_PORTS"] = "8080"; // as in a container, so that other hosts reach it
+        foreach (var (name, value) in variables)
+        {
+            process.Environment.Variables[name] = value;
+        }
+
+        SimulatedSqlite.Watch(process);
+        return process;
+    }
+
+    /// <summary>Gives a process its first two steps: one that prepares the program, and one that runs it.</summary>
+    public void Start(AgentChannel channel, ProgramManifest program, Action<LoadedProgram> run)
+    {
+        var process = channel.Process;
+        var loaded = LoadsAfresh ? new(Application, program, Scratch) : LoadedProgram.Of(process.Name, Application, program, Scratch);
+        World.RenewPool();
+        World.Post(process, () =>
+        {
+            loaded.Prepare(channel);
+            World.Post(process, () => run(loaded));
+        });
+    }
+
+    private static bool IsFileName(string value) => Path.IsPathFullyQualified(value) && Directory.Exists(Path.GetDirectoryName(value));
+}

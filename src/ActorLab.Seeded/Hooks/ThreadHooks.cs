@@ -1,0 +1,95 @@
+namespace ActorLab.Seeded;
+
+/// <summary>A thread that a program starts is a real one, with its own identity and thread statics, that goes only in its turn.</summary>
+internal static class ThreadHooks
+{
+    private const string Threads = "System.Threading.Thread";
+
+    /// <summary>A loop that catches an exception and tries again at once is spinning too, until another thread changes something.</summary>
+    public static void Install() => AppDomain.CurrentDomain.FirstChanceException += (_, thrown) =>
+    {
+        try
+        {
+            if (HookSwitch.IsOn && thrown.Exception is not (ProcessEnded or ThreadAbortException))
+            {
+                World.Current.Spin(weight: 10);
+            }
+        }
+        catch (ProcessEnded)
+        {
+            // No exception may leave this handler.
+        }
+    };
+
+    /// <summary>The whole start routine is wrapped, because restoring the execution context already runs the program's code.</summary>
+    [Hook(DotNetInternals.StartThread, IsBefore = true)]
+    public static void Start(object self)
+    {
+        var thread = (Thread)self;
+        var world = World.Current;
+        if (world.IsOver)
+        {
+            throw new ProcessEnded();
+        }
+
+        if (thread.ThreadState.HasFlag(ThreadState.Unstarted))
+        {
+            DotNetInternals.WrapStart(thread, body => world.Adopt(thread, body));
+        }
+    }
+
+    [Hook(Threads, "Join(Int32)")]
+    public static bool Join(object self, int millis)
+    {
+        var thread = (Thread)self;
+        return World.Current.Find(thread) is { } own
+            ? own.HasEnded || (millis != 0 && World.Current.Wait([own], null, millis))
+            : HookSwitch.Outside(() => thread.Join(0));
+    }
+
+    /// <summary>The real state would show when the operating system gets round to parking or ending the thread.</summary>
+    [Hook(Threads, "get_ThreadState()")]
+    public static ThreadState State(object self)
+    {
+        using var outside = new HookSwitch.Off();
+        var thread = (Thread)self;
+        var real = thread.ThreadState;
+        return World.Current.Find(thread) switch
+        {
+            null => real,
+            { HasEnded: true } => ThreadState.Stopped,
+            _ => (real & ThreadState.Background) | (thread == Thread.CurrentThread ? ThreadState.Running : ThreadState.WaitSleepJoin),
+        };
+    }
+
+    [Hook(Threads, "get_IsThreadPoolThread()")]
+    public static bool IsOfPool(object self) => self == Thread.CurrentThread && World.Current.Find(Thread.CurrentThread) is null;
+
+    [Hook(Threads, "Sleep(Int32)")]
+    public static void Sleep(int millis)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(millis, Timeout.Infinite);
+        if (millis == 0)
+        {
+            World.Current.Spin();
+        }
+        else
+        {
+            World.Current.Sleep(millis);
+        }
+    }
+
+    [Hook(Threads, "Yield()")]
+    public static bool Yield()
+    {
+        World.Current.Spin();
+        return false;
+    }
+
+    [Hook(Threads, "SpinWait(Int32)")]
+    public static void Spin(int iterations) => World.Current.Spin();
+
+    /// <summary>Code picks one of several queues or caches by this number.</summary>
+    [Hook(Threads, "GetCurrentProcessorId()")]
+    public static int Processor() => 0;
+}

@@ -1,0 +1,73 @@
+using System.Diagnostics;
+
+namespace ActorLab.Seeded;
+
+// The thread that called Run watches the run in real time, and finds out where a step that never ends has got to.
+internal sealed partial class World
+{
+    private const int RemarkEverySeconds = 15;
+    private const int BlockedAfterSeconds = 3;
+
+    /// <summary>A process that uses less of a processor than this in a second is waiting, and not just slow.</summary>
+    private static readonly TimeSpan IdleCpu = TimeSpan.FromMilliseconds(15);
+
+    /// <summary>How much real time one step may take.</summary>
+    public int StepLimitSeconds { get; set; } = 30;
+
+    /// <returns>Null when the run is over. Otherwise it is stuck, and this says where.</returns>
+    private Escaped? Watch()
+    {
+        var (seen, cpu) = (-1L, TimeSpan.Zero);
+        var (still, idle) = (0, 0);
+        for (var second = 1; !_finished.Wait(TimeSpan.FromSeconds(1)); second++)
+        {
+            var progress = Log.Count - _strands.Count;
+            still = progress == seen && !Debugger.IsAttached ? still + 1 : 0;
+            idle = still > 0 && Environment.CpuUsage.TotalTime - cpu < IdleCpu ? idle + 1 : 0;
+            (seen, cpu) = (progress, Environment.CpuUsage.TotalTime);
+            if (idle == BlockedAfterSeconds && BlockedConstructor() is { } place)
+            {
+                return new Escaped($"{Process.Title} waits for a static constructor that blocks{place}, which a simulation cannot "
+                    + "control: move that wait out of the constructor, into a Lazy<T> for example.");
+            }
+
+            if (still >= StepLimitSeconds)
+            {
+                return new Escaped($"{Process.Title} has run for {StepLimitSeconds} s of real time without waiting"
+                    + $"{PlaceOf(_strand.Thread) ?? $" ({Log.Current})"}, and no other thread gets a turn meanwhile: "
+                    + "give that loop a Thread.Sleep or a wait, or replace the native call that it hangs in.");
+            }
+
+            if (second % RemarkEverySeconds == 0)
+            {
+                Remark?.Invoke($"a long run is at step {Log.Count:N0}: {Log.Current}");
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>.NET makes a second thread wait for a type's constructor in native code, where the simulation cannot see it.</summary>
+    private string? BlockedConstructor() => _strands.ToList().Where(strand => strand != _strand && strand.Owner is not null)
+        .Select(strand => strand.Ask(() => new StackTrace(fNeedFileInfo: true)))
+        .Where(stack => stack.GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor"))
+        .Select(Caller.In).FirstOrDefault();
+
+    /// <summary>.NET gives no stack of another thread. So the thread is aborted, and stopped for good where it throws.</summary>
+    /// <returns>Null if it is in native code.</returns>
+    private static string? PlaceOf(Thread thread)
+    {
+        var place = new TaskCompletionSource<string>();
+        AppDomain.CurrentDomain.FirstChanceException += (_, thrown) =>
+        {
+            if (thrown.Exception is ThreadAbortException)
+            {
+                HookSwitch.IsOn = false;
+                place.TrySetResult(Caller.Here());
+                Thread.Sleep(Timeout.Infinite);
+            }
+        };
+        new Thread(() => DotNetInternals.Abort(thread)) { IsBackground = true }.Start();
+        return place.Task.Wait(TimeSpan.FromSeconds(10)) ? place.Task.Result : null;
+    }
+}

@@ -1,0 +1,52 @@
+using System.Net;
+
+namespace ActorLab.Seeded;
+
+/// <summary>A machine of the simulated network. It owns all addresses that begin with its <see cref="Subnet"/>.</summary>
+internal sealed class Host(string name, int number)
+{
+    private const int FirstFreePort = 40_000;
+
+    private int _lastPort = FirstFreePort;
+
+    public string Name => name;
+
+    /// <summary>Such as <c>10.0.2.</c></summary>
+    public string Subnet { get; } = $"10.0.{number}.";
+
+    public IPAddress Address { get; } = new([10, 0, (byte)number, 1]);
+
+    /// <summary>The sockets that are open.</summary>
+    public List<TcpSocket> Sockets { get; } = [];
+
+    /// <summary>Every port that anything has listened on.</summary>
+    public HashSet<int> ServedPorts { get; } = [];
+
+    /// <summary>Whether it refuses every connection.</summary>
+    public bool IsDown { get; private set; }
+
+    /// <summary>The attempts to connect that met it while it was down.</summary>
+    public long Refused { get; set; }
+
+    public bool Owns(IPAddress address) => address.GetAddressBytes() is [10, 0, var third, _] && third == number;
+
+    public int FreePort()
+    {
+        do
+        {
+            _lastPort = _lastPort == IPEndPoint.MaxPort ? FirstFreePort : _lastPort + 1;
+        }
+        while (Sockets.Exists(socket => socket.Local?.Port == _lastPort));
+        return _lastPort;
+    }
+
+    /// <summary>Going down resets its connections. Its listeners serve again when it is back.</summary>
+    public void SetDown(bool isDown)
+    {
+        IsDown = isDown;
+        foreach (var socket in Sockets.Where(socket => isDown && socket.Remote is not null).ToList())
+        {
+            socket.Close(isAbortive: true);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+namespace ActorLab.Seeded;
+
+/// <summary>One direction between two hosts.</summary>
+internal sealed class Route
+{
+    public bool IsCut { get; set; }
+
+    /// <summary>An optional fault. For each packet it returns the extra delay.</summary>
+    public Func<TimeSpan>? Delay { get; set; }
+
+    /// <summary>The packets that were sent into a cut.</summary>
+    public long Stalled { get; set; }
+}

@@ -1,0 +1,240 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace ActorLab.Seeded;
+
+/// <summary>
+/// What a kernel keeps for one TCP socket, with the errors of Linux. No call here waits: it says <see cref="SocketError.WouldBlock"/>,
+/// and the socket signals itself when something has changed.
+/// </summary>
+internal sealed partial class TcpSocket
+{
+    private const int UsualBuffer = 1 << 20;
+    private const int MinBuffer = 4_096;
+
+    private readonly SimulatedNetwork _network;
+    private readonly Dictionary<(SocketOptionLevel, SocketOptionName), int> _options = [];
+    private readonly Queue<ReadOnlyMemory<byte>> _inbox = new();
+    private Wire? _outbound;
+    private Wire? _inbound;
+    private int _taken;
+    private bool _hasSentEnd;
+    private bool _isAtEnd;
+    private bool _isBroken;
+
+    public TcpSocket(SimulatedNetwork network, SimulatedProcess owner, AddressFamily family)
+    {
+        _network = network;
+        Owner = owner;
+        Family = family;
+        Host = network.HostNamed(owner.Name);
+        Reads = new PendingCalls(this, () => IsReadable);
+        Writes = new PendingCalls(this, () => IsWritable);
+        _options[(SocketOptionLevel.IPv6, SocketOptionName.IPv6Only)] = 1;
+        Host.Sockets.Add(this);
+        owner.ReleaseAtEnd(() => Close(isAbortive: false));
+    }
+
+    public SimulatedProcess Owner { get; }
+
+    public Host Host { get; }
+
+    public AddressFamily Family { get; }
+
+    /// <summary>Null until it is bound. An IPv4 address is never mapped to IPv6 here.</summary>
+    public IPEndPoint? Local { get; private set; }
+
+    /// <summary>Null until it is connected.</summary>
+    public IPEndPoint? Remote { get; private set; }
+
+    public bool Blocks { get; set; } = true;
+
+    public bool IsClosed { get; private set; }
+
+    public LingerOption Linger { get; set; } = new(false, 0);
+
+    /// <summary>The bytes that can be read now.</summary>
+    public int Available { get; private set; }
+
+    /// <summary>How many more bytes it takes before its peer must wait.</summary>
+    public int Room => IsClosed ? int.MaxValue : Math.Max(0, Option(SocketOptionLevel.Socket, SocketOptionName.ReceiveBuffer) - Available);
+
+    /// <summary>The asynchronous receives and accepts that wait.</summary>
+    public PendingCalls Reads { get; }
+
+    /// <summary>The asynchronous sends and connects that wait.</summary>
+    public PendingCalls Writes { get; }
+
+    public bool IsReadable => IsListening ? _backlog.Count > 0 || IsClosed : Available > 0 || _isAtEnd || HasFailed;
+
+    public bool IsWritable => HasFailed || (_outbound is not null && (_hasSentEnd || SendRoom > 0));
+
+    public bool HasError => _error != SocketError.Success;
+
+    private bool HasFailed => IsClosed || _isBroken || HasError;
+
+    private int SendRoom => Option(SocketOptionLevel.Socket, SocketOptionName.SendBuffer) - _outbound!.Unsent;
+
+    private World World => _network.World;
+
+    public int Option(SocketOptionLevel level, SocketOptionName name) => (level, name) switch
+    {
+        (SocketOptionLevel.Socket, SocketOptionName.Error) => (int)TakeError(),
+        (SocketOptionLevel.Socket, SocketOptionName.Type) => (int)SocketType.Stream,
+        (SocketOptionLevel.Socket, SocketOptionName.SendBuffer or SocketOptionName.ReceiveBuffer) =>
+            Math.Max(MinBuffer, _options.GetValueOrDefault((level, name), UsualBuffer)),
+        _ => _options.GetValueOrDefault((level, name)),
+    };
+
+    public void SetOption(SocketOptionLevel level, SocketOptionName name, int value) => _options[(level, name)] = value;
+
+    /// <summary>Takes as many bytes as its buffer has room for.</summary>
+    public SocketError Send(ReadOnlySpan<byte> bytes, out int count)
+    {
+        count = 0;
+        var error = IsClosed ? SocketError.OperationAborted
+            : HasError ? TakeError()
+            : _outbound is null || _isBroken || _hasSentEnd ? SocketError.Shutdown
+            : SendRoom <= 0 && bytes.Length > 0 ? SocketError.WouldBlock
+            : SocketError.Success;
+        if (error == SocketError.Success && bytes.Length > 0)
+        {
+            count = Math.Min(bytes.Length, SendRoom);
+            _outbound!.Write(bytes[..count]);
+        }
+
+        return error;
+    }
+
+    /// <summary>With an empty buffer, it succeeds when there is something to read.</summary>
+    public SocketError Receive(Span<byte> into, bool peeks, out int count)
+    {
+        count = 0;
+        if (Available == 0)
+        {
+            return IsClosed ? SocketError.OperationAborted
+                : _isAtEnd ? SocketError.Success
+                : HasError ? TakeError()
+                : _isBroken ? SocketError.Success
+                : _outbound is null && !IsConnecting ? SocketError.NotConnected
+                : SocketError.WouldBlock;
+        }
+
+        var skipped = _taken;
+        foreach (var packet in _inbox)
+        {
+            var length = Math.Min(packet.Length - skipped, into.Length - count);
+            packet.Span.Slice(skipped, length).CopyTo(into[count..]);
+            count += length;
+            skipped = 0;
+            if (count == into.Length)
+            {
+                break;
+            }
+        }
+
+        Take(peeks ? 0 : count);
+        return SocketError.Success;
+    }
+
+    public SocketError Shutdown(SocketShutdown how)
+    {
+        if (_outbound is null)
+        {
+            return SocketError.NotConnected;
+        }
+
+        if (how != SocketShutdown.Receive && !_hasSentEnd && !_isBroken)
+        {
+            _hasSentEnd = true;
+            _outbound.End();
+        }
+
+        _isAtEnd |= how != SocketShutdown.Send;
+        Changed();
+        return SocketError.Success;
+    }
+
+    /// <summary>Closing with unread data resets the connection.</summary>
+    public void Close(bool isAbortive)
+    {
+        if (IsClosed || World.IsOver)
+        {
+            return;
+        }
+
+        if (isAbortive || Available > 0 || Linger is { Enabled: true, LingerTime: 0 })
+        {
+            SendReset();
+        }
+        else
+        {
+            Shutdown(SocketShutdown.Send);
+        }
+
+        IsClosed = true;
+        Host.Sockets.Remove(this);
+        Take(Available);
+        while (_backlog.TryDequeue(out var unaccepted))
+        {
+            unaccepted.Close(isAbortive: true);
+        }
+
+        Changed();
+    }
+
+    public void Arrive(Packet packet)
+    {
+        switch (packet.Kind)
+        {
+            case PacketKind.Data when IsClosed:
+                SendReset();
+                break;
+            case PacketKind.Data when !_isBroken:
+                _inbox.Enqueue(packet.Bytes);
+                Available += packet.Bytes.Length;
+                break;
+            case PacketKind.End:
+                _isAtEnd = true;
+                break;
+            case PacketKind.Reset when !_isBroken:
+                // If unread data is lost, the end must not look like an orderly one.
+                _isAtEnd &= Available == 0;
+                _error = _isAtEnd ? SocketError.Shutdown : SocketError.ConnectionReset;
+                _isBroken = true;
+                Take(Available);
+                break;
+            default:
+                break; // the connection is gone
+        }
+
+        Changed();
+    }
+
+    public void Changed()
+    {
+        World.Signal(this);
+        Reads.Wake();
+        Writes.Wake();
+    }
+
+    private void SendReset()
+    {
+        if (!_isBroken)
+        {
+            _isBroken = true;
+            _outbound?.Reset();
+        }
+    }
+
+    private void Take(int count)
+    {
+        Available -= count;
+        for (_taken += count; _inbox.TryPeek(out var first) && first.Length <= _taken; _inbox.Dequeue())
+        {
+            _taken -= first.Length;
+        }
+
+        _inbound?.Resume();
+    }
+}

@@ -1,0 +1,58 @@
+using System.Globalization;
+using System.Reflection;
+using static Reality.Program;
+
+namespace Reality;
+
+/// <summary>Culture, time zone, switches and files. Both runs get <c>LC_ALL=de_DE.UTF-8</c> and <c>TZ=Asia/Tokyo</c>.</summary>
+public static class Surroundings
+{
+    public static string The_culture_comes_from_the_environment() =>
+        $"{CultureInfo.CurrentCulture} {1.5} {1.5.ToString(new CultureInfo("en-US"))} {Math.Sign("a".CompareTo("B"))}";
+
+    public static async Task<string> A_default_culture_yields_to_that_of_a_thread()
+    {
+        CultureInfo.DefaultThreadCurrentCulture = new CultureInfo("fr-FR");
+        var byDefault = await Task.Run(() => CultureInfo.CurrentCulture.Name);
+        CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+        var flowed = await Task.Run(() => CultureInfo.CurrentCulture.Name);
+        CultureInfo.DefaultThreadCurrentCulture = null;
+        return $"{byDefault} [{flowed}]";
+    }
+
+    public static string The_time_zone_comes_from_the_environment() =>
+        $"{TimeZoneInfo.Local.Id} {DateTimeOffset.Now.Offset} {DateTime.Now.Kind} {DateTime.UnixEpoch.ToLocalTime():O}";
+
+    public static string The_program_has_its_own_switches_and_folder() =>
+        $"{AppContext.TryGetSwitch("Reality.Switch", out var isOn) && isOn} {Assembly.GetEntryAssembly()!.GetName().Name} "
+        + $"{File.Exists(Path.Combine(AppContext.BaseDirectory, "Reality.dll"))}";
+
+    public static string Files_are_written_moved_listed_and_deleted()
+    {
+        var folder = Directory.CreateTempSubdirectory().FullName;
+        string At(string name) => Path.Combine(folder, name);
+        File.WriteAllText(At("a"), "one");
+        File.AppendAllText(At("a"), "two");
+        File.Copy(At("a"), At("b"));
+        Directory.CreateDirectory(At("in/side"));
+        File.Move(At("a"), At("in/side/c"));
+        Directory.Move(At("in"), At("out"));
+        var all = Directory.GetFileSystemEntries(folder, "*", SearchOption.AllDirectories).Select(one => Path.GetRelativePath(folder, one));
+        var seen = $"{string.Join(' ', all.Order())} {File.ReadAllText(At("out/side/c"))} {new FileInfo(At("b")).Length}";
+        var errors = $"{Try(() => File.ReadAllText(At("a")))} {Try(() => File.WriteAllText(At("no/x"), ""))} {Try(() => Directory.Delete(folder))}";
+        Directory.Delete(folder, recursive: true);
+        return $"{seen} {errors} {Directory.Exists(folder)}";
+    }
+
+    public static string A_file_is_locked_and_deleted_when_it_is_closed()
+    {
+        var path = Path.GetTempFileName();
+        string second;
+        using (new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.None, 1, FileOptions.DeleteOnClose))
+        {
+            second = Try(() => File.OpenRead(path));
+        }
+
+        return $"{second} {File.Exists(path)}";
+    }
+}

@@ -1,0 +1,46 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Data.Sqlite;
+
+namespace WebNodes;
+
+/// <summary>
+/// Sets of numbers in a SQLite file on n1, to which the other nodes pass their requests. Each new number is billed by a service, and
+/// reported to a log server. With the argument <c>forgetful</c>, the database is in memory.
+/// </summary>
+public sealed class Program
+{
+    private static readonly HttpClient Http = new() { Timeout = TimeSpan.FromSeconds(2) };
+
+    private static void Main(string[] args)
+    {
+        var file = args is ["forgetful"] ? ":memory:" : Path.Combine(AppContext.BaseDirectory, "numbers.db");
+        using var database = new SqliteConnection($"Data Source={file}");
+        database.Open();
+        Query("create table if not exists numbers (key text, number integer)");
+
+        var app = WebApplication.CreateBuilder(["--Logging:LogLevel:Default=Warning"]).Build();
+        app.MapPost("/{key}/{number}", async (string key, long number) =>
+        {
+            using var billed = await Http.PostAsync($"https://bills.example/{number}", null);
+            using var stored = await Http.PutAsync($"http://n1:8080/stored/{key}/{number}", null);
+            stored.EnsureSuccessStatusCode();
+            _ = Report(number);
+        });
+        app.MapGet("/{key}", (string key) => Http.GetStringAsync($"http://n1:8080/stored/{key}"));
+        app.MapPut("/stored/{key}/{number}", (string key, long number) => Query($"insert into numbers values (@key, {number})", key));
+        app.MapGet("/stored/{key}", (string key) => Query("select distinct number from numbers where key = @key", key));
+        app.Run();
+
+        List<long> Query(string sql, string key = "")
+        {
+            lock (database)
+            {
+                using var command = new SqliteCommand(sql, database) { Parameters = { new SqliteParameter("@key", key) } };
+                using var rows = command.ExecuteReader();
+                return [.. rows.Cast<System.Data.IDataRecord>().Select(row => row.GetInt64(0))];
+            }
+        }
+    }
+
+    private static async Task Report(long number) => (await Http.PostAsync($"http://logs.example:5341/{number}", null)).Dispose();
+}
