@@ -70,6 +70,17 @@ public static class Threads
         return "set";
     }
 
+    public static string So_does_one_that_polls_a_token()
+    {
+        var stop = new CancellationTokenSource();
+        new Thread(stop.Cancel).Start();
+        while (!stop.Token.IsCancellationRequested)
+        {
+        }
+
+        return "cancelled";
+    }
+
     public static string Locks_keep_threads_apart()
     {
         var (monitor, gate, inside, most) = (new object(), new Lock(), 0, 0);

@@ -18,7 +18,7 @@ internal static class WorkerMain
     public const string Name = "simulation-worker";
 
     /// <summary>The prefixes of the worker's own lines. The application writes to the same output.</summary>
-    public const string Outcome = "\u001eoutcome ", Refusal = "\u001erefusal ", Remark = "\u001eremark ";
+    public const string Outcome = "\u001eoutcome ", Refusal = "\u001erefusal ", Remark = "\u001eremark ", LastWords = "\u001elast ";
 
     /// <summary>Sent instead of a job: save the logs of the run that is under way, and end.</summary>
     public const string Quit = "quit";
@@ -34,6 +34,7 @@ internal static class WorkerMain
             Hooks.Install();
             AppContext.SetSwitch("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", true); // it compiles anew for each host
             World.Remark = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
+            World.LastWords = sentence => output.WriteLine($"\n{LastWords}{sentence.ReplaceLineEndings(" ")}");
             var setup = AgentJson.Read<WorkerSetup>(lines.Take());
             SimulatedSqlite.Install();
             runs = new JobRunner(setup);

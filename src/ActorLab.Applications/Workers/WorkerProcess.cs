@@ -76,6 +76,7 @@ internal sealed class WorkerProcess : IDisposable
     {
         IsSpent = true;
         Send(job);
+        string? lastWords = null;
         await foreach (var line in _lines.Reader.ReadAllAsync(stopped).ConfigureAwait(false))
         {
             if (After(WorkerMain.Outcome, line) is { } json)
@@ -94,6 +95,8 @@ internal sealed class WorkerProcess : IDisposable
             {
                 _remark(remark);
             }
+
+            lastWords = After(WorkerMain.LastWords, line) ?? lastWords;
         }
 
         // Ctrl-C reaches the child too, and maybe first.
@@ -104,7 +107,7 @@ internal sealed class WorkerProcess : IDisposable
         }
 
         var errors = (await _errors.ConfigureAwait(false)).Select(line => line.Trim()).ToArray();
-        throw new CannotSimulate($"The simulation's process died in the run of seed {job.Seed}"
+        throw new CannotSimulate(lastWords ?? $"The simulation's process died in the run of seed {job.Seed}"
             + (errors.Length == 0 ? "." : $": {SafeText.Shorten(string.Join(' ', errors.Take(4)), 600)}"));
     }
 

@@ -89,11 +89,18 @@ internal static class FileHooks
     [Hook(DotNetInternals.SetFlags, IsBefore = true)]
     public static void Change(ref string path, ref byte more) => path = ForWriting(path);
 
-    /// <summary>The target of a link counts as changed too, because the system would write through the link.</summary>
     [Hook(DotNetInternals.Rename, IsBefore = true)]
     [Hook(DotNetInternals.Link, IsBefore = true)]
-    [Hook(DotNetInternals.SymbolicLink, IsBefore = true)]
     public static void Move(ref string from, ref string to) => (from, to) = (ForWriting(from), ForWriting(to));
+
+    /// <summary>The target counts as changed too, because the system would write through the link.</summary>
+    [Hook(DotNetInternals.SymbolicLink, IsBefore = true)]
+    public static void Link(ref string target, ref string link)
+    {
+        var copy = ForWriting(Path.GetFullPath(target, Path.GetDirectoryName(Path.GetFullPath(link))!));
+        target = Path.IsPathRooted(target) ? copy : target;
+        link = ForWriting(link);
+    }
 
     [Hook(DotNetInternals.RenameSpan, IsBefore = true)]
     public static void MoveSpan(ref ReadOnlySpan<char> from, ref ReadOnlySpan<char> to)
@@ -145,7 +152,8 @@ internal static class FileHooks
             return path;
         }
 
+        var full = Path.IsPathRooted(path) || path.Length == 0 ? path : Path.GetFullPath(path);
         using var outside = new HookSwitch.Off();
-        return Own.IsDead ? throw new ProcessEnded() : map(disk, path);
+        return Own.IsDead ? throw new ProcessEnded() : map(disk, full);
     }
 }

@@ -51,7 +51,7 @@ internal static class Hooks
         Terminal.Install();
         EnvironmentHooks.Install();
         ThreadHooks.Install();
-        HttpClient.DefaultProxy = new DirectProxy();
+        HttpClient.DefaultProxy = new WebProxy(); // none, whatever the machine's variables say
         AppContext.SetSwitch("System.Net.Security.DisableTlsResume", true); // a session would outlive its process
         var trial = new World(0);
         if (trial.Run(() => TryOut(trial)) is { } trouble)

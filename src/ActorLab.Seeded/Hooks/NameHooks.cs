@@ -53,6 +53,17 @@ internal static class NameHooks
             : Task.Run(() => Dns.GetHostEntry(name, family), stopped);
     }
 
+    /// <summary>The user's code is on the stack here, but no longer when the client connects.</summary>
+    [Hook("System.Net.Http.HttpMessageInvoker", "SendAsync(HttpRequestMessage,CancellationToken)", "System.Net.Http", IsBefore = true)]
+    [Hook("System.Net.Http.HttpMessageInvoker", "Send(HttpRequestMessage,CancellationToken)", "System.Net.Http", IsBefore = true)]
+    public static void Request(object client, ref HttpRequestMessage? request, ref CancellationToken stopped)
+    {
+        if (request?.RequestUri is { IsAbsoluteUri: true } url)
+        {
+            Network.NoteCaller(url.IdnHost, url.Port);
+        }
+    }
+
     [Hook($"{Cards}.NetworkInterface", "GetAllNetworkInterfaces()", Cards)]
     public static NetworkInterface[] Interfaces() =>
         [new SimulatedInterface(IPAddress.Loopback), new SimulatedInterface(Network.HostNamed(HostName()).Address)];

@@ -5,6 +5,10 @@ internal static class ThreadHooks
 {
     private const string Threads = "System.Threading.Thread";
 
+    /// <summary>.NET's own waits yield a few hundred times before they block, and must stay below the limit.</summary>
+    private const int YieldWeight = 100;
+    private const int ExceptionWeight = 1_000;
+
     /// <summary>A loop that catches an exception and tries again at once is spinning too, until another thread changes something.</summary>
     public static void Install() => AppDomain.CurrentDomain.FirstChanceException += (_, thrown) =>
     {
@@ -12,7 +16,7 @@ internal static class ThreadHooks
         {
             if (HookSwitch.IsOn && thrown.Exception is not (ProcessEnded or ThreadAbortException))
             {
-                World.Current.Spin(weight: 10);
+                World.Current.Spin(ExceptionWeight);
             }
         }
         catch (ProcessEnded)
@@ -71,7 +75,7 @@ internal static class ThreadHooks
         ArgumentOutOfRangeException.ThrowIfLessThan(millis, Timeout.Infinite);
         if (millis == 0)
         {
-            World.Current.Spin();
+            World.Current.Spin(YieldWeight);
         }
         else
         {
@@ -82,12 +86,16 @@ internal static class ThreadHooks
     [Hook(Threads, "Yield()")]
     public static bool Yield()
     {
-        World.Current.Spin();
+        World.Current.Spin(YieldWeight);
         return false;
     }
 
     [Hook(Threads, "SpinWait(Int32)")]
-    public static void Spin(int iterations) => World.Current.Spin();
+    public static void Spin(int iterations) => World.Current.Spin(YieldWeight);
+
+    /// <summary>Many loops that try again at once call nothing else of .NET's.</summary>
+    [Hook("System.Threading.CancellationToken", "get_IsCancellationRequested()", IsBefore = true)]
+    public static void PollToken(ref CancellationToken token) => World.Current.Spin(weight: 1);
 
     /// <summary>Code picks one of several queues or caches by this number.</summary>
     [Hook(Threads, "GetCurrentProcessorId()")]

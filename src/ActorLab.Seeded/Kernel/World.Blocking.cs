@@ -6,8 +6,8 @@ namespace ActorLab.Seeded;
 // going on is a step like any other. So waits end in the order of their causes, and a lock keeps others out.
 internal sealed partial class World
 {
-    /// <summary>.NET's own waits spin a few dozen times before they block. A thread that spins longer is waiting for another.</summary>
-    private const int FreeSpins = 1_000;
+    /// <summary>A thread that has spun this long in one step, in units of about 10 ns, is waiting for another.</summary>
+    private const int FreeSpins = 100_000;
 
     /// <summary>The threads that wait for a <see cref="Signal"/>, oldest first.</summary>
     private readonly List<Waiter> _waiters = [];
@@ -30,7 +30,8 @@ internal sealed partial class World
     public void Sleep(int millis) => Wait([], null, millis);
 
     /// <summary>Counts a sign that the calling thread is busy waiting. After many in one step, the others get a turn.</summary>
-    public void Spin(int weight = 1)
+    /// <param name="weight">Its share of <see cref="FreeSpins"/>.</param>
+    public void Spin(int weight)
     {
         _inStep.Spins += weight;
         if (_inStep.Spins > FreeSpins)

@@ -11,6 +11,9 @@ internal sealed partial class World
     /// <summary>A process that uses less of a processor than this in a second is waiting, and not just slow.</summary>
     private static readonly TimeSpan IdleCpu = TimeSpan.FromMilliseconds(15);
 
+    /// <summary>Receives the sentence that explains the death of the real process, should it die now.</summary>
+    public static Action<string>? LastWords { get; set; }
+
     /// <summary>How much real time one step may take.</summary>
     public int StepLimitSeconds { get; set; } = 30;
 
@@ -33,9 +36,9 @@ internal sealed partial class World
 
             if (still >= StepLimitSeconds)
             {
-                return new Escaped($"{Process.Title} has run for {StepLimitSeconds} s of real time without waiting"
-                    + $"{PlaceOf(_strand.Thread) ?? $" ({Log.Current})"}, and no other thread gets a turn meanwhile: "
-                    + "give that loop a Thread.Sleep or a wait, or replace the native call that it hangs in.");
+                // Asking for the place can crash the real process, so the sentence goes out without it first.
+                LastWords?.Invoke(NeverWaits($" ({Log.Current})"));
+                return new Escaped(NeverWaits(PlaceOf(_strand.Thread) ?? $" ({Log.Current})"));
             }
 
             if (second % RemarkEverySeconds == 0)
@@ -46,6 +49,9 @@ internal sealed partial class World
 
         return null;
     }
+
+    private string NeverWaits(string place) => $"{Process.Title} has run for {StepLimitSeconds} s of real time without waiting{place}, "
+        + "and no other thread gets a turn meanwhile: give that loop a Thread.Yield or a wait, or replace the native call that it hangs in.";
 
     /// <summary>.NET makes a second thread wait for a type's constructor in native code, where the simulation cannot see it.</summary>
     private string? BlockedConstructor() => _strands.ToList().Where(strand => strand != _strand && strand.Owner is not null)

@@ -86,7 +86,7 @@ internal static class Patcher
         if (method.HasThis)
         {
             code.Add(il.Create(OpCodes.Ldarg_0));
-            site.Parameters.Add(new ParameterDefinition(module.TypeSystem.Object));
+            site.Parameters.Add(new(method.DeclaringType.IsValueType ? new ByReferenceType(method.DeclaringType) : module.TypeSystem.Object));
         }
 
         foreach (var parameter in method.Parameters)

@@ -47,7 +47,7 @@ internal static partial class DotNetInternals
     [MemberOf(Unix, IsUnixOnly = true)]
     public const string SetFlags = "LChflags(String,UInt32)";
 
-    [MemberOf(Unix, IsUnixOnly = true)]
+    [MemberOf(Unix, IsUnixOnly = true, Until = 10)]
     public const string Rename = "Rename(String,String)";
 
     [MemberOf(Unix, IsUnixOnly = true)]
