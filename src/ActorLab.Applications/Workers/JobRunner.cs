@@ -40,7 +40,7 @@ internal sealed class JobRunner(WorkerSetup setup)
         if (_application.Request.Test is { } test)
         {
             WarmUp((hosts, recording) => TestMethodRun.Start(hosts, "", recording));
-            WarmUp((hosts, recording) => TestMethodRun.Start(hosts, test, recording));
+            WarmUp((hosts, recording) => TestMethodRun.Start(hosts, test, recording), mayEscape: true);
             return;
         }
 
@@ -99,7 +99,9 @@ internal sealed class JobRunner(WorkerSetup setup)
         };
     }
 
-    private void WarmUp(Func<SimulatedHosts, RunRecording, Task> start)
+    /// <param name="start">What the run does.</param>
+    /// <param name="mayEscape">Whether an escape is left to the run of a seed, which reports it.</param>
+    private void WarmUp(Func<SimulatedHosts, RunRecording, Task> start, bool mayEscape = false)
     {
         var hosts = new SimulatedHosts(_application, seed: 0, NextFolder(), _application.Request.LoadsAfresh);
         var recording = _underWay = new RunRecording(isFull: false);
@@ -108,7 +110,7 @@ internal sealed class JobRunner(WorkerSetup setup)
             _ = TraceRing.Now; // so that its clock is the simulation's
             return start(hosts, recording);
         });
-        if (trouble is not null)
+        if (trouble is not null && !(mayEscape && trouble is Escaped && !hosts.World.IsStuck))
         {
             throw trouble is CannotSimulate or Escaped or Console.BadInput
                 ? trouble

@@ -10,7 +10,8 @@ namespace ActorLab.Lab;
 /// <summary>Adds the runs of <c>lab simulate --app</c> to <c>lab replay</c>.</summary>
 internal static class ReplayApp
 {
-    private const int Schedules = 100;
+    private static readonly Option<int> Schedules = Switches.Number(
+        "--schedules", "How many schedules an application's faults and operations get if its steps have changed", 100, 1, 100_000);
 
     private static readonly Option<string> Until = Switches.Text(
         "--until", "Stop an application's run at this time of its story, and show what each node sees", "TIME", "the end");
@@ -26,11 +27,12 @@ internal static class ReplayApp
         replay.Options.Add(Until);
         replay.Options.Add(Debug);
         replay.Options.Add(Yes);
+        replay.Options.Add(Schedules);
         replay.Description += "\nThe run.json of lab simulate --app builds and runs the application that it names: 1 if it fails, 0 if it "
-            + "holds, 3 if undecided. If its steps have changed, the same faults and operations get 100 schedules.";
+            + "holds, 3 if undecided.";
         replay.SetAction((parsed, stopped) =>
             parsed.GetRequiredValue<string[]>("file") is [var path] && StormFile.IsOne(path) ? Run(parsed, path)
-            : new Option[] { Until, Debug }.FirstOrDefault(parsed.IsGiven) is { } stray
+            : new Option[] { Until, Debug, Schedules }.FirstOrDefault(parsed.IsGiven) is { } stray
                 ? throw new BadInput($"{stray.Name} is for a run of lab simulate --app: leave it out.")
             : ofRoles.InvokeAsync(parsed, stopped));
         return replay;
@@ -46,7 +48,8 @@ internal static class ReplayApp
             : null;
         if (DiagramOutputs.AnyWanted(parsed) || parsed.GetRequiredValue<bool>("--keep"))
         {
-            throw new BadInput("An application's replay takes only --until, --debug and --on-cluster: its report has the diagram.");
+            throw new BadInput(
+                "An application's replay takes only --until, --debug, --schedules and --on-cluster: its report has the diagram.");
         }
 
         if (isOnCluster && (until is not null || parsed.GetRequiredValue(Debug) || file.Storm is null))
@@ -79,7 +82,8 @@ internal static class ReplayApp
         var trouble = await SimulationTrouble.Of(
             async () => exit = await (isOnCluster
                 ? OnCluster(file, request, root, renderer, io.OutIsTerminal, signals.Token)
-                : Simulate(file, job, new SearchView(renderer, io.OutIsTerminal), signals.Token)).ConfigureAwait(false),
+                : Simulate(file, job, parsed.GetRequiredValue(Schedules), new SearchView(renderer, io.OutIsTerminal), signals.Token))
+                .ConfigureAwait(false),
             signals.Token).ConfigureAwait(false);
         if (trouble is not null)
         {
@@ -89,7 +93,7 @@ internal static class ReplayApp
         return exit;
     }
 
-    private static async Task<int> Simulate(StormFile file, SimulationJob job, SearchView view, CancellationToken stopped)
+    private static async Task<int> Simulate(StormFile file, SimulationJob job, int schedules, SearchView view, CancellationToken stopped)
     {
         using var pool = await WorkerPool.Start(file.App, file.Nodes, view.Remark, stopped).ConfigureAwait(false);
         AppFaults.RequireSimulated(file.Storm?.Plan ?? FaultPlan.None, pool.Application);
@@ -110,14 +114,14 @@ internal static class ReplayApp
         }
 
         view.Warn($"The faults and operations are the same, but not the steps (the file has {file.TraceHash}): "
-            + $"the application, its packages, .NET or the lab has changed since. So they get {Schedules} schedules.");
+            + $"the application, its packages, .NET or the lab has changed since. So they get {Counted.Of(schedules, "schedule")}.");
         if (record.Folder is not null)
         {
             Directory.Delete(record.Folder, recursive: true); // the search reports the schedule that matters
         }
 
         var request = new SearchRequest(
-            file.App, job.StormOptions with { FixedStorm = job.Storm }, file.Seed, Schedules, Path.GetFullPath(TestFolder.Usual))
+            file.App, job.StormOptions with { FixedStorm = job.Storm }, file.Seed, schedules, Path.GetFullPath(TestFolder.Usual))
         {
             Nodes = file.Nodes,
             Threads = Environment.ProcessorCount,
@@ -127,7 +131,7 @@ internal static class ReplayApp
         var search = new SeedSearch(pool, request, view, stopped);
         await search.Run(spread: null).ConfigureAwait(false);
         var failed = search.Records.Count(one => one.Verdict == RunVerdict.Broken);
-        view.Warn($"{failed} of {search.Records.Count} schedules fail.");
+        view.Warn($"It fails under {failed} of {Counted.Of(search.Records.Count, "schedule")}.");
         return search.Records.Select(one => one.Verdict).Worst().ToExitCode();
     }
 

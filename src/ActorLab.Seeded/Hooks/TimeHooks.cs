@@ -32,6 +32,15 @@ internal static unsafe class TimeHooks
         return !DotNetInternals.IsCanceled(timer);
     }
 
+    /// <summary>A finalizer would stop a timer that the program has dropped, whenever the real collector happens to run.</summary>
+    [Hook(DotNetInternals.HoldTimer, IsBefore = true)]
+    [Hook("System.Threading.PeriodicTimer", ".ctor(TimeSpan)", IsBefore = true)]
+    public static void KeepTimer(object timer, ref byte argument) => GC.SuppressFinalize(timer);
+
+    /// <inheritdoc cref="KeepTimer"/>
+    [Hook("System.Threading.PeriodicTimer", ".ctor(TimeSpan,TimeProvider)", IsBefore = true)]
+    public static void KeepProvidedTimer(object timer, ref TimeSpan period, ref TimeProvider provider) => GC.SuppressFinalize(timer);
+
     [Hook("System.Diagnostics.Stopwatch", "GetTimestamp()")]
     public static long Timestamp() =>
         (World.Current.ReadClock() + TimeSpan.TicksPerDay) * (Stopwatch.Frequency / TimeSpan.TicksPerSecond);

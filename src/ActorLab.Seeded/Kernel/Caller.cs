@@ -22,7 +22,8 @@ internal static partial class Caller
     {
         var frames = stack.GetFrames()
             .Where(frame => frame.GetMethod()?.DeclaringType is { } type && (IsUsers(type) || !IsOf(type, "ActorLab."))).ToList();
-        var own = frames.FindIndex(frame => IsUsers(TypeOf(frame)));
+        var own = frames.FindIndex(
+            frame => IsUsers(TypeOf(frame)) && !frame.GetMethod()!.Attributes.HasFlag(MethodAttributes.PinvokeImpl));
         own = own >= 0 ? own : frames.FindIndex(frame => !IsOf(TypeOf(frame), "System") && !IsOf(TypeOf(frame), "Microsoft."));
         var outermost = frames.Take(own < 0 ? frames.Count : own).LastOrDefault(frame =>
             TypeOf(frame).Namespace is { } space and not "System.Threading.Tasks" && !space.StartsWith("System.Runtime", StringComparison.Ordinal)

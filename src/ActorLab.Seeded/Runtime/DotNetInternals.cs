@@ -26,6 +26,9 @@ internal static partial class DotNetInternals
     [MemberOf(Timer)]
     public const string ChangeTimer = "Change(UInt32,UInt32)";
 
+    [MemberOf("System.Threading.TimerHolder")]
+    public const string HoldTimer = ".ctor(TimerQueueTimer)";
+
     [MemberOf("Interop")]
     public const string RandomBytes = "GetRandomBytes(Byte*,Int32)";
 

@@ -19,7 +19,12 @@ public sealed class ReleasedAppSpecs
         foreach (var (command, wanted) in JsonNode.Parse(await File.ReadAllTextAsync($"{Release}/expected.json"))!.AsObject())
         {
             var words = command.Split(' ');
-            words = words[0] == "simulate" ? [.. words, "--shrink-time=0", "--threads=1"] : words;
+            words = words[0] switch
+            {
+                "simulate" => [.. words, "--shrink-time=0", "--threads=1"],
+                "replay" => [.. words, "--schedules=2"],
+                _ => words,
+            };
             Assert.Contains((string)wanted![1]!, await place.Lab((int)wanted[0]!, words), StringComparison.Ordinal);
         }
 

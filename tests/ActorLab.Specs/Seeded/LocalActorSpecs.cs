@@ -51,7 +51,7 @@ public sealed class LocalActorSpecs : IDisposable
         await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace((string)failed["traceHash"]!, "0"));
         var replayed = await LabTest.Replay<LocalActorSpecs>(file);
         replayed.RequireBroken();
-        Assert.Matches(@"\b[1-9]\d? of 100 schedules fail", replayed.Output);
+        Assert.Matches(@"fails under [1-9]\d? of 100 schedules", replayed.Output);
     }
 
     [Theory]

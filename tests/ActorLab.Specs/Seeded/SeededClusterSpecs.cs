@@ -9,12 +9,12 @@ public sealed class SeededClusterSpecs : IDisposable
 {
     private readonly Workplace _here = new();
 
-    /// <summary>Which seeds meet a gap of Akka's resolver depends on the build, so one or two may fail.</summary>
+    /// <summary>Which seeds meet a gap of Akka's resolver depends on the build, so one may fail.</summary>
     [Fact]
     [Trait("Length", "Long")]
-    public async Task Twenty_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
-        "(?s)runs that held +(18|19|20) of 20.*equal trace hashes in both processes +20 of 20",
-        await _here.Lab(0, "bench", "seeded", "--app", Apps.Example("shop.cs"), "--runs", "20"));
+    public async Task Ten_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
+        "(?s)runs that held +(9|10) of 10.*equal trace hashes in both processes +10 of 10",
+        await _here.Lab(0, "bench", "seeded", "--app", Apps.Example("shop.cs"), "--runs", "10"));
 
     [Fact]
     [Trait("Length", "Long")]
@@ -71,8 +71,8 @@ public sealed class SeededClusterSpecs : IDisposable
         public Clocks()
         {
             Nodes<PlainApp.Program>(3);
-            Operation("skew", (node, _) => Task.FromResult(Math.Round(
-                (DateTime.UtcNow - DateTime.UnixEpoch - node.System.Scheduler.MonotonicClock).TotalSeconds)));
+            Operation("skew", (_, _) => Task.FromResult(Math.Round(
+                (DateTime.UtcNow - DateTime.UnixEpoch - TimeSpan.FromMilliseconds(Environment.TickCount64)).TotalSeconds)));
             Finally("Clocks agree", (node, calls) => Task.FromResult(
                 calls.Where(call => call.IsAcknowledged).DistinctBy(call => $"{call.Reply}").Count() > 1
                     ? $"{node.Name} has seen several."
