@@ -14,6 +14,7 @@ public sealed class PaymentTest : ClusterApp
         Operation("checkout", (node, order) => node.Service<Payments>().Charge(order));
         Finally("Nobody is charged twice", (node, _) => Task.FromResult(
             node.Received(Provider).DistinctBy(request => request.Headers["idempotency-key"]).CountBy(request => request.Path)
-                .Where(charges => charges.Value > 1).Select(charges => $"{charges.Key} was charged {charges.Value} times.").FirstOrDefault()));
+                .Where(charges => charges.Value > 1)
+                .Select(charges => $"{charges.Key} was charged {charges.Value} times.").FirstOrDefault()));
     }
 }

@@ -61,5 +61,6 @@ public static class Endings
 
     /// <summary>The files in the folder, with what they hold.</summary>
     public static string Left(string folder) =>
-        string.Join(", ", Directory.GetFiles(folder).Order(StringComparer.Ordinal).Select(file => $"{Path.GetFileName(file)}={File.ReadAllText(file)}"));
+        string.Join(", ", Directory.GetFiles(folder).Order(StringComparer.Ordinal).Select(
+            file => $"{Path.GetFileName(file)}={File.ReadAllText(file)}"));
 }

@@ -42,7 +42,9 @@ public static class Program
         }
         catch (Exception e)
         {
-            return e.GetBaseException() is System.Net.Sockets.SocketException socket ? $"{socket.SocketErrorCode}" : e.GetBaseException().GetType().Name;
+            return e.GetBaseException() is System.Net.Sockets.SocketException socket
+                ? $"{socket.SocketErrorCode}"
+                : e.GetBaseException().GetType().Name;
         }
     }
 

@@ -134,7 +134,8 @@ public static class Sockets
         List<Socket> writable = [client];
         List<Socket> failed = [client];
         Socket.Select(null, writable, failed, -1);
-        return $"{writable.Count} {failed.Count} {client.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error)} {client.Connected}";
+        var error = client.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error);
+        return $"{writable.Count} {failed.Count} {error} {client.Connected}";
     }
 
     public static string A_borrowed_handle_half_closes_the_same_socket()

@@ -39,7 +39,8 @@ public static class Surroundings
         Directory.Move(At("in"), At("out"));
         var all = Directory.GetFileSystemEntries(folder, "*", SearchOption.AllDirectories).Select(one => Path.GetRelativePath(folder, one));
         var seen = $"{string.Join(' ', all.Order())} {File.ReadAllText(At("out/side/c"))} {new FileInfo(At("b")).Length}";
-        var errors = $"{Try(() => File.ReadAllText(At("a")))} {Try(() => File.WriteAllText(At("no/x"), ""))} {Try(() => Directory.Delete(folder))}";
+        var errors =
+            $"{Try(() => File.ReadAllText(At("a")))} {Try(() => File.WriteAllText(At("no/x"), ""))} {Try(() => Directory.Delete(folder))}";
         Directory.Delete(folder, recursive: true);
         return $"{seen} {errors} {Directory.Exists(folder)}";
     }

@@ -176,7 +176,8 @@ public static class Threads
         return $"{await Task.Run(() => Flow.Value)} {await unsafely.Task}";
     }
 
-    public static async Task<string> Work_of_the_pool_knows_where_it_runs() => $"{await Task.Run(() => Thread.CurrentThread.IsThreadPoolThread)}";
+    public static async Task<string> Work_of_the_pool_knows_where_it_runs() =>
+        $"{await Task.Run(() => Thread.CurrentThread.IsThreadPoolThread)}";
 
     public static string Misuse_throws() =>
         $"{Try(() => Monitor.Pulse(new object()))} {Try(() => Thread.Sleep(-2))} {Try(() => new Semaphore(1, 1).Release())}";

@@ -36,6 +36,8 @@ internal static class AkkaInternals
 
     // To start every simulated run in the same state, and to show what its packets carry.
     public static readonly AkkaMember RandomSeed = new(AkkaUse.Simulation, "Akka", "Util.ThreadLocalRandom", "_seed", "Int32");
+    public static readonly AkkaMember ChannelSeed =
+        new(AkkaUse.Simulation, "DotNetty.Transport", "Channels.DefaultChannelId", "seed", "Int32");
     public static readonly AkkaMember StreamNames = new(AkkaUse.Simulation, "Akka.Streams", "Implementation.EnumerableActorName");
     public static readonly AkkaMember StreamNameCounter =
         new(AkkaUse.Simulation, "Akka.Streams", "Implementation.EnumerableActorNameImpl", "_counter", "AtomicCounterLong");

@@ -29,7 +29,9 @@ public sealed class AppNode
 
     internal Func<string, IReadOnlyList<ServiceRequest>> ReceivedBy { get; init; } = _ => [];
 
-    /// <summary>The requests that a service has handled so far, from all nodes, oldest first. They include those whose answer was lost.</summary>
+    /// <summary>
+    /// The requests that a service has handled so far, from all nodes, oldest first. They include those whose answer was lost.
+    /// </summary>
     /// <param name="host">As it was given to <see cref="ClusterApp.Service"/>.</param>
     /// <exception cref="OperationRefusedException">The description has no such service.</exception>
     public IReadOnlyList<ServiceRequest> Received(string host) => ReceivedBy(host);

@@ -45,10 +45,11 @@ internal sealed partial record ServiceHandler(string Host, (int Port, bool IsSec
 
     public static string HostOf(string address) => UrlOf(address)?.IdnHost ?? address;
 
-    private static Uri? UrlOf(string address) =>
-        Uri.TryCreate(address?.Contains("://", StringComparison.Ordinal) == true ? address : $"http://{address}", UriKind.Absolute, out var url)
-            ? url
-            : null;
+    private static Uri? UrlOf(string address)
+    {
+        var withScheme = address.Contains("://", StringComparison.Ordinal) ? address : $"http://{address}";
+        return Uri.TryCreate(withScheme, UriKind.Absolute, out var url) ? url : null;
+    }
 
     [GeneratedRegex(@"^(n\d|lab)$")]
     private static partial Regex NodeName();

@@ -27,6 +27,12 @@ internal static class AkkaStatics
         }
 
         AkkaInternals.RandomSeed.Set(null, seed);
+
+        // It decides the hash codes of DotNetty's channels, and so the order in which Akka closes them.
+        if (program.Has(AkkaInternals.ChannelSeed.AssemblyName))
+        {
+            AkkaInternals.ChannelSeed.Set(null, seed);
+        }
     }
 
     private static IEnumerable<FieldInfo> FieldsOf(string assembly)

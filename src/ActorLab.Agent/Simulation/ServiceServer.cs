@@ -75,7 +75,8 @@ internal sealed class ServiceServer(ServiceHandler service, ServiceChannel chann
         World.Current.Log.Mix($"{request}");
         var answer = await Answer(request).ConfigureAwait(false);
         channel.Struck += channel.LosesAnswers || channel.Delay > TimeSpan.Zero ? 1 : 0;
-        channel.Handled?.Invoke($"{service.Host} handles {request} from {request.From}{(channel.LosesAnswers ? "; its answer is lost" : "")}");
+        channel.Handled?.Invoke(
+            $"{service.Host} handles {request} from {request.From}{(channel.LosesAnswers ? "; its answer is lost" : "")}");
         if (channel.LosesAnswers)
         {
             context.Abort();

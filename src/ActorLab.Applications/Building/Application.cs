@@ -70,7 +70,8 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
             Services = described?.Manifest.Services ?? [],
-            HasCluster = described is null || programs.Exists(one => File.Exists(Path.Combine(Path.GetDirectoryName(one.Path)!, "Akka.dll"))),
+            HasCluster = described is null
+                || programs.Exists(one => File.Exists(Path.Combine(Path.GetDirectoryName(one.Path)!, "Akka.dll"))),
         };
     }
 
@@ -80,7 +81,8 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     {
         var application = await Of(request, nodes, progress, stopped).ConfigureAwait(false);
         return application.Services is [var host, ..]
-            ? throw new BadInput($"{application.Name} has the service {host}, and real processes would reach the real one: use lab simulate.")
+            ? throw new BadInput(
+                $"{application.Name} has the service {host}, and real processes would reach the real one: use lab simulate.")
             : application;
     }
 

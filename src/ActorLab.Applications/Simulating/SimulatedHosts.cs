@@ -3,7 +3,9 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>The world of one run, and what its hosts keep from one process to the next: their files, and their copy of the program.</summary>
+/// <summary>
+/// The world of one run, and what its hosts keep from one process to the next: their files, and their copy of the program.
+/// </summary>
 internal sealed class SimulatedHosts
 {
     private readonly Dictionary<string, VirtualDisk> _disks = [];

@@ -166,7 +166,8 @@ internal sealed class SimulatedRunNodes : IRunNodes
     };
 
     /// <summary>TCP loses nothing, so Akka's packets are dropped by the agent, as on processes. The network does the rest.</summary>
-    private static AgentFaults ForAgent(AgentFaults all) => all with { Mute = [], Deaf = [], Rules = [.. all.Rules.Where(rule => rule.Drops)] };
+    private static AgentFaults ForAgent(AgentFaults all) =>
+        all with { Mute = [], Deaf = [], Rules = [.. all.Rules.Where(rule => rule.Drops)] };
 
     private void Change(FaultPlan plan)
     {

@@ -34,7 +34,7 @@ internal static class Repeatability
     /// <param name="fields">The user's static fields that a run has changed.</param>
     public static string Cause(IEnumerable<string> fields) => fields.ToList() is [_, ..] changed
         ? $"{Subject(changed, "outlives", "outlive")} a simulated process: {Advice}"
-        : $"Look there for an object's default hash code, or a thread's id. For a static field of a package, {Advice}";
+        : $"Look there for a thread's id, a stack trace, or what a finalizer does. For a static field of a package, {Advice}";
 
     /// <param name="fields">Those that hold something of a process that has ended.</param>
     public static string Stale(List<string> fields) =>

@@ -53,11 +53,13 @@ internal sealed class WorkerProcess : IDisposable
         }
 
         // .NET decides once for a real process whether it has the data of cultures.
-        var isInvariant = setup.Application.Nodes.DistinctBy(program => program.Path).All(program => ProgramFiles.Of(program.Path).IsInvariant);
+        var isInvariant =
+            setup.Application.Nodes.DistinctBy(program => program.Path).All(program => ProgramFiles.Of(program.Path).IsInvariant);
         start.Environment["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = setup.Application.Request.Environment
             .GetValueOrDefault("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", isInvariant ? "1" : "0");
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", isDebugged ? "1" : "0");
-        start.Environment.TryAdd("DOTNET_GCgen0size", "2000000");
+        start.Environment.TryAdd("DOTNET_GCgen0size", "8000000"); // hexadecimal: most of a run's objects die before a collection
+        start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0"); // every node compiles its own copy of the program
         start.Environment.TryAdd("DOTNET_TieredPGO", "0");
         _remark = remark;
         _process = ChildProcesses.Start(start);

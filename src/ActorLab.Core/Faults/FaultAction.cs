@@ -157,7 +157,8 @@ public abstract partial record FaultAction
     /// <param name="IsDown">Whether it refuses connections.</param>
     /// <param name="LosesAnswers">Whether it does the work, and then resets the connection.</param>
     [MemoryPackable]
-    public sealed partial record Service(string Host, TimeSpan Delay = default, bool IsDown = false, bool LosesAnswers = false) : FaultAction;
+    public sealed partial record Service(
+        string Host, TimeSpan Delay = default, bool IsDown = false, bool LosesAnswers = false) : FaultAction;
 }
 
 /// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>

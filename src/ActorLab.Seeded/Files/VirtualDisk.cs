@@ -24,7 +24,8 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths
     public string ForWriting(string path)
     {
         var plain = Plain(path);
-        if (!plain.StartsWith('/') || Devices.Concat(realPaths).Any(real => plain == real || plain.StartsWith($"{real}/", StringComparison.Ordinal)))
+        if (!plain.StartsWith('/')
+            || Devices.Concat(realPaths).Any(real => plain == real || plain.StartsWith($"{real}/", StringComparison.Ordinal)))
         {
             return path;
         }
@@ -110,7 +111,8 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths
         _copiedBytes += file.Length;
         if (_copiedBytes > MaxCopiedBytes)
         {
-            throw new IOException($"A simulated node may change at most {MaxCopiedBytes >> 20} MB of real files, and {file} is beyond that.");
+            throw new IOException(
+                $"A simulated node may change at most {MaxCopiedBytes >> 20} MB of real files, and {file} is beyond that.");
         }
 
         // Reading a pipe or a socket would wait or fail.

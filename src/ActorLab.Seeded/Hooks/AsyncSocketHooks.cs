@@ -32,7 +32,8 @@ internal static class AsyncSocketHooks
         var into = args.BufferList is { } parts
             ? parts.FirstOrDefault(part => part.Count > 0)
             : args.MemoryBuffer.Slice(args.Offset, args.Count);
-        return Begin(args, socket.Reads, stopped, (out count) => socket.Receive(into.Span, args.SocketFlags.HasFlag(SocketFlags.Peek), out count));
+        return Begin(
+            args, socket.Reads, stopped, (out count) => socket.Receive(into.Span, args.SocketFlags.HasFlag(SocketFlags.Peek), out count));
     }
 
     [Hook(DotNetInternals.BeginAccept)]

@@ -64,18 +64,16 @@ internal static class EnvironmentHooks
     public static bool Switch(string name, out bool isOn)
     {
         using var outside = new HookSwitch.Off();
-        return Own.AppData.TryGetValue(name, out var value) ? bool.TryParse(value as string, out isOn) : AppContext.TryGetSwitch(name, out isOn);
+        return Own.AppData.TryGetValue(name, out var value)
+            ? bool.TryParse(value as string, out isOn)
+            : AppContext.TryGetSwitch(name, out isOn);
     }
 
     [Hook(Cultures, "get_CurrentCulture()")]
-    public static CultureInfo Culture() => HookSwitch.Outside(() => CultureInfo.CurrentCulture) is var set && !ReferenceEquals(set, Unset)
-        ? set
-        : Own.DefaultCulture ?? Own.Culture;
+    public static CultureInfo Culture() => OfThread(() => CultureInfo.CurrentCulture) ?? Own.DefaultCulture ?? Own.Culture;
 
     [Hook(Cultures, "get_CurrentUICulture()")]
-    public static CultureInfo UICulture() => HookSwitch.Outside(() => CultureInfo.CurrentUICulture) is var set && !ReferenceEquals(set, Unset)
-        ? set
-        : Own.DefaultUICulture ?? Own.Culture;
+    public static CultureInfo UICulture() => OfThread(() => CultureInfo.CurrentUICulture) ?? Own.DefaultUICulture ?? Own.Culture;
 
     [Hook(Cultures, "get_DefaultThreadCurrentCulture()")]
     public static CultureInfo? DefaultCulture() => Own.DefaultCulture;
@@ -104,4 +102,7 @@ internal static class EnvironmentHooks
     /// <inheritdoc cref="Now"/>
     [Hook("System.DateTimeOffset", "get_Now()")]
     public static DateTimeOffset NowWithOffset() => TimeZoneInfo.ConvertTime(DateTimeOffset.UtcNow, Own.TimeZone);
+
+    private static CultureInfo? OfThread(Func<CultureInfo> read) =>
+        HookSwitch.Outside(read) is var set && !ReferenceEquals(set, Unset) ? set : null;
 }

@@ -1,6 +1,8 @@
 namespace ActorLab.Seeded;
 
-/// <summary>Marks a method that replaces one of .NET's on the threads of a run. It gets <c>this</c> as an object, or a struct by reference.</summary>
+/// <summary>
+/// Marks a method that replaces one of .NET's on the threads of a run. It gets <c>this</c> as an object, or a struct by reference.
+/// </summary>
 [AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
 internal sealed class HookAttribute : Attribute
 {

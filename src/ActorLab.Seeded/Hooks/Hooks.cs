@@ -12,7 +12,8 @@ internal static class Hooks
     private static readonly Type[] Owners =
     [
         typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ThreadHooks), typeof(ProcessHooks), typeof(EnvironmentHooks),
-        typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks), typeof(EscapeHooks),
+        typeof(HashHooks), typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks),
+        typeof(EscapeHooks),
     ];
 
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
@@ -81,6 +82,7 @@ internal static class Hooks
         _ = new Random();
         _ = RandomNumberGenerator.GetBytes(1);
         Require(world.Draws == drawn + 3, "random numbers");
+        Require(Enumerable.Range(0, 32).All(_ => new object().GetHashCode() % 2 == 1), "hash codes"); // the hook makes them odd
         var own = new Thread(() => Thread.Sleep(5));
         own.Start();
         Require(!own.Join(4) && own.Join(2), "threads");

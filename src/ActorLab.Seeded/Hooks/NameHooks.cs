@@ -80,7 +80,8 @@ internal static class NameHooks
 
     /// <summary>The lab's own certificate is trusted for every name. Any other is checked without asking the network.</summary>
     [Hook(DotNetInternals.VerifyCertificate)]
-    public static SslPolicyErrors Verify(object? session, X509Chain chain, X509Certificate2 certificate, bool checksName, bool isServer, string? host)
+    public static SslPolicyErrors Verify(
+        object? session, X509Chain chain, X509Certificate2 certificate, bool checksName, bool isServer, string? host)
     {
         using var outside = new HookSwitch.Off();
         if (certificate.Subject == SimulatedNetwork.TrustedSubject)

@@ -74,7 +74,8 @@ internal static class ProcessHooks
     }
 
     [Hook(Signals, "Dispose()")]
-    public static void RemoveSignalHandler(object registration) => Own.TerminationHandlers.RemoveAll(one => one.Registration == registration);
+    public static void RemoveSignalHandler(object registration) =>
+        Own.TerminationHandlers.RemoveAll(one => one.Registration == registration);
 
     [Hook("System.Runtime.InteropServices.SafeHandle", ".ctor(IntPtr,Boolean)", IsBefore = true)]
     public static void CreateHandle(object handle, ref nint invalid, ref bool owns) => Own.HandleCreated?.Invoke((SafeHandle)handle);
@@ -91,7 +92,8 @@ internal static class ProcessHooks
         var all = HookSwitch.Outside(((AppDomain)domain).GetAssemblies);
         var frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
         return Own.Assemblies is not { } context ? all : Array.FindAll(
-            all, one => AssemblyLoadContext.GetLoadContext(one) == context || one.Location.StartsWith(frameworks, StringComparison.Ordinal));
+            all,
+            one => AssemblyLoadContext.GetLoadContext(one) == context || one.Location.StartsWith(frameworks, StringComparison.Ordinal));
     }
 
     [Hook(DotNetInternals.ReadResource)]

@@ -60,7 +60,8 @@ internal static unsafe class SocketHooks
     }
 
     [Hook(DotNetInternals.Bind)]
-    public static SocketError Bind(SafeSocketHandle handle, ProtocolType protocol, ReadOnlySpan<byte> address) => Of(handle).Bind(Read(address));
+    public static SocketError Bind(SafeSocketHandle handle, ProtocolType protocol, ReadOnlySpan<byte> address) =>
+        Of(handle).Bind(Read(address));
 
     [Hook(DotNetInternals.Listen)]
     public static SocketError Listen(SafeSocketHandle handle, int backlog)

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorLab.Seeded;
 
-/// <summary>A semaphore between two real threads. On Linux it is the system's own, which hands over in half the time of a monitor.</summary>
+/// <summary>
+/// A semaphore between two real threads. On Linux it is the system's own, which hands over in half the time of a monitor.
+/// </summary>
 internal sealed partial class Baton
 {
     /// <summary>Room for a <c>sem_t</c>.</summary>

@@ -26,7 +26,8 @@ internal static partial class Caller
             frame => IsUsers(TypeOf(frame)) && !frame.GetMethod()!.Attributes.HasFlag(MethodAttributes.PinvokeImpl));
         own = own >= 0 ? own : frames.FindIndex(frame => !IsOf(TypeOf(frame), "System") && !IsOf(TypeOf(frame), "Microsoft."));
         var outermost = frames.Take(own < 0 ? frames.Count : own).LastOrDefault(frame =>
-            TypeOf(frame).Namespace is { } space and not "System.Threading.Tasks" && !space.StartsWith("System.Runtime", StringComparison.Ordinal)
+            TypeOf(frame).Namespace is { } space and not "System.Threading.Tasks"
+                && !space.StartsWith("System.Runtime", StringComparison.Ordinal)
             && TypeOf(frame) != typeof(AppContext) && (own >= 0 || TypeOf(frame).Namespace != "System.Threading"));
         var through = outermost is null ? "" : $" through {NameOf(outermost.GetMethod()!)}";
         var line = frames.ElementAtOrDefault(own)?.GetFileName() is { } file

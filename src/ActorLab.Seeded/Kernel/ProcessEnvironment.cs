@@ -47,7 +47,8 @@ internal sealed class ProcessEnvironment
 
     /// <summary>Even a local zone at UTC is not <see cref="TimeZoneInfo.Utc"/>: .NET tells the kinds of time apart by that.</summary>
     private static TimeZoneInfo ZoneNamed(string? name) =>
-        name is not null && TimeZoneInfo.TryFindSystemTimeZoneById(name.TrimStart(':'), out var zone) && !ReferenceEquals(zone, TimeZoneInfo.Utc)
+        name is not null && TimeZoneInfo.TryFindSystemTimeZoneById(name.TrimStart(':'), out var zone)
+            && !ReferenceEquals(zone, TimeZoneInfo.Utc)
             ? zone
             : TimeZoneInfo.CreateCustomTimeZone("UTC", TimeSpan.Zero, "UTC", "UTC");
 }

@@ -78,7 +78,7 @@ internal sealed class SimulatedProcess
 
     /// <summary>What its wall clock shows at a virtual time, both in ticks.</summary>
     public long Clock(long now) =>
-        now + _skew.Offset + (_skew.DriftPerSecond == 0 ? 0 : (long)((Int128)(now - _skew.Since) * _skew.DriftPerSecond / TimeSpan.TicksPerSecond));
+        now + _skew.Offset + (long)((Int128)(now - _skew.Since) * _skew.DriftPerSecond / TimeSpan.TicksPerSecond);
 
     public void Skew(TimeSpan offset, TimeSpan driftPerSecond) => _skew = (_world.Now.Ticks, offset.Ticks, driftPerSecond.Ticks);
 
@@ -97,7 +97,9 @@ internal sealed class SimulatedProcess
     /// <summary>Adds to what an operating system does for a process that has ended, such as closing a file.</summary>
     public void ReleaseAtEnd(Action release) => _releases.Add(release);
 
-    /// <summary>Ends it at once. None of its code runs. If the calling thread is one of its own, it must <see cref="World.Halt"/>.</summary>
+    /// <summary>
+    /// Ends it at once. None of its code runs. If the calling thread is one of its own, it must <see cref="World.Halt"/>.
+    /// </summary>
     public void Exit(int code, Exception? uncaught = null)
     {
         if (!IsDead)

@@ -45,7 +45,9 @@ internal sealed class Strand(Thread thread)
         return answer;
     }
 
-    /// <summary>The thread of a dead process gives the lock up when it is asked, because a real one would have died with its locks.</summary>
+    /// <summary>
+    /// The thread of a dead process gives the lock up when it is asked, because a real one would have died with its locks.
+    /// </summary>
     /// <param name="gate">A monitor or a <see cref="Lock"/>.</param>
     public bool Holds(object gate)
     {

@@ -51,7 +51,8 @@ internal sealed partial class World
     }
 
     private string NeverWaits(string place) => $"{Process.Title} has run for {StepLimitSeconds} s of real time without waiting{place}, "
-        + "and no other thread gets a turn meanwhile: give that loop a Thread.Yield or a wait, or replace the native call that it hangs in.";
+        + "and no other thread gets a turn meanwhile: "
+        + "give that loop a Thread.Yield or a wait, or replace the native call that it hangs in.";
 
     /// <summary>.NET makes a second thread wait for a type's constructor in native code, where the simulation cannot see it.</summary>
     private string? BlockedConstructor() => _strands.ToList().Where(strand => strand != _strand && strand.Owner is not null)

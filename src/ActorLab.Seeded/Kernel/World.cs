@@ -15,7 +15,9 @@ internal abstract class Alarm : IThreadPoolWorkItem
     public abstract void Execute();
 }
 
-/// <summary>Something that the machine does at a time, such as moving a packet. It runs no code of a program, so it is not a step.</summary>
+/// <summary>
+/// Something that the machine does at a time, such as moving a packet. It runs no code of a program, so it is not a step.
+/// </summary>
 internal interface IKernelEvent
 {
     void Happen();
@@ -34,6 +36,8 @@ internal sealed partial class World
 
     /// <summary>A step that reads the clock more often than this is waiting for it.</summary>
     private const long FreeClockReads = 1_000;
+
+    private static int _worlds;
 
     private readonly List<(SimulatedProcess Owner, object Work)> _ready = [];
     private readonly PriorityQueue<(SimulatedProcess Owner, object Work), (long Due, long Order)> _timers = new();
@@ -63,6 +67,9 @@ internal sealed partial class World
     public static Action<string>? Remark { get; set; }
 
     public static World Current { get; private set; } = null!;
+
+    /// <summary>Tells it from the other worlds of this real process.</summary>
+    public int Number { get; } = ++_worlds;
 
     /// <summary>The lab's own process. It starts and kills the others, and no fault strikes it.</summary>
     public SimulatedProcess Driver { get; }

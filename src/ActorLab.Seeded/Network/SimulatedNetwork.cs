@@ -42,7 +42,9 @@ internal sealed class SimulatedNetwork
 
     public IEnumerable<Route> Routes => _routes.Values;
 
-    /// <summary>Where programs tried to connect to and nothing is simulated, each with the code that tried, as <see cref="Caller"/> says it.</summary>
+    /// <summary>
+    /// Where programs tried to connect to and nothing is simulated, each with the code that tried, as <see cref="Caller"/> says it.
+    /// </summary>
     public IEnumerable<(string Address, string Caller)> Missing => _refused
         .Where(one => one.Key.Loopback?.ServedPorts.Contains(one.Key.Port) != true)
         .Select(one => (Address: $"{one.Key.Name}:{one.Key.Port}", Caller: one.Value)).DistinctBy(one => one.Address);
@@ -89,7 +91,8 @@ internal sealed class SimulatedNetwork
     public void NoteCaller(string name, int? port)
     {
         var key = $"{name}:{port}";
-        var isServed = port is { } number && name is "localhost" or "127.0.0.1" && HostNamed(World.Process.Name).ServedPorts.Contains(number);
+        var isServed = port is { } number && name is "localhost" or "127.0.0.1"
+            && HostNamed(World.Process.Name).ServedPorts.Contains(number);
         if (!isServed && !_hosts.ContainsKey(name) && !_callers.ContainsKey(key) && _callers.Count < MaxOutside)
         {
             _callers[key] = HookSwitch.Outside(Caller.Here);

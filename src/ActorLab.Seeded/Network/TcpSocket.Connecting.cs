@@ -75,7 +75,9 @@ internal sealed partial class TcpSocket
 
     private void Establish(TcpSocket listener, IPEndPoint to)
     {
-        var source = Local is { } bound && !IsAny(bound.Address) ? bound.Address : IPAddress.IsLoopback(to.Address) ? to.Address : Host.Address;
+        var source = Local is { } bound && !IsAny(bound.Address) ? bound.Address
+            : IPAddress.IsLoopback(to.Address) ? to.Address
+            : Host.Address;
         Local = new IPEndPoint(source, Local?.Port ?? Host.FreePort());
         Remote = to;
         var peer = new TcpSocket(_network, listener.Owner, listener.Family) { Local = to, Remote = Local };

@@ -28,7 +28,8 @@ internal static class Patcher
             isOn.CustomAttributes.Add(new CustomAttribute(Find(core, new RuntimeMember("System.ThreadStaticAttribute", ".ctor()"))));
             foreach (var hook in hooks)
             {
-                Divert(Find(modules[hook.Target.Assembly], hook.Target), isOn, AddField(table, hook.Name, core.TypeSystem.IntPtr), hook.IsBefore);
+                var pointer = AddField(table, hook.Name, core.TypeSystem.IntPtr);
+                Divert(Find(modules[hook.Target.Assembly], hook.Target), isOn, pointer, hook.IsBefore);
             }
 
             // The order of immutable sets and maps follows these.
@@ -86,7 +87,8 @@ internal static class Patcher
         if (method.HasThis)
         {
             code.Add(il.Create(OpCodes.Ldarg_0));
-            site.Parameters.Add(new(method.DeclaringType.IsValueType ? new ByReferenceType(method.DeclaringType) : module.TypeSystem.Object));
+            site.Parameters.Add(
+                new(method.DeclaringType.IsValueType ? new ByReferenceType(method.DeclaringType) : module.TypeSystem.Object));
         }
 
         foreach (var parameter in method.Parameters)

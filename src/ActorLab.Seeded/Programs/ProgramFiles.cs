@@ -31,7 +31,8 @@ internal sealed record ProgramFiles(IReadOnlyDictionary<string, string> Switches
 
     private static bool IsNotOfLab(string assembly) => assembly != "lab" && !assembly.StartsWith("ActorLab.", StringComparison.Ordinal);
 
-    private static JsonNode? Read(string library, string extension) => Path.ChangeExtension(library, extension) is var path && File.Exists(path)
-        ? JsonNode.Parse(File.ReadAllText(path), null, Lenient)
-        : null;
+    private static JsonNode? Read(string library, string extension) =>
+        Path.ChangeExtension(library, extension) is var path && File.Exists(path)
+            ? JsonNode.Parse(File.ReadAllText(path), null, Lenient)
+            : null;
 }

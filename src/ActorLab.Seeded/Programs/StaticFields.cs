@@ -70,13 +70,15 @@ internal sealed class StaticFields
             {
                 var type = next.Value.GetType();
                 contents.Add(type.IsValueType ? 0 : RuntimeHelpers.GetHashCode(next.Value));
-                if (next.Value is Timer or PeriodicTimer or Thread or Socket or Task { IsCompleted: false } or System.Timers.Timer { Enabled: true })
+                if (next.Value is Timer or PeriodicTimer or Thread or Socket or Task { IsCompleted: false }
+                    or System.Timers.Timer { Enabled: true })
                 {
                     running.UnionWith(next.IsUsers ? [next.Value] : []);
                     continue;
                 }
 
-                var isUsers = next.IsUsers && (context.IsUsers(type.Assembly) || next.Value is IEnumerable or ValueType || type.IsGenericType);
+                var isUsers = next.IsUsers
+                    && (context.IsUsers(type.Assembly) || next.Value is IEnumerable or ValueType || type.IsGenericType);
                 foreach (var part in PartsOf(next.Value).Take(MaxObjects))
                 {
                     queue.Enqueue((part, isUsers));

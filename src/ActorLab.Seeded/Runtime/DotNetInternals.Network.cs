@@ -130,7 +130,8 @@ internal static partial class DotNetInternals
     public const string LookUpAsync = "GetHostEntryOrAddressesCoreAsync(String,Boolean,Boolean,Boolean,AddressFamily,CancellationToken)";
 
     [MemberOf("System.Net.CertificateValidationPal", "System.Net.Security")]
-    public const string VerifyCertificate = "VerifyCertificateProperties(SafeDeleteContext,X509Chain,X509Certificate2,Boolean,Boolean,String)";
+    public const string VerifyCertificate =
+        "VerifyCertificateProperties(SafeDeleteContext,X509Chain,X509Certificate2,Boolean,Boolean,String)";
 
     // Patched to return a constant.
 

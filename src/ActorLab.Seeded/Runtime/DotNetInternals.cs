@@ -132,7 +132,8 @@ internal static partial class DotNetInternals
     public const string TypeIsInitialized = "IsClassInited";
 
     private static readonly Dictionary<string, RuntimeMember> Rows = typeof(DotNetInternals).GetFields().ToDictionary(
-        row => (string)row.GetRawConstantValue()!, row => row.GetCustomAttribute<MemberOfAttribute>()!.Named((string)row.GetRawConstantValue()!));
+        row => (string)row.GetRawConstantValue()!,
+        row => row.GetCustomAttribute<MemberOfAttribute>()!.Named((string)row.GetRawConstantValue()!));
 
     public static IEnumerable<RuntimeMember> All => Rows.Values;
 
@@ -156,7 +157,8 @@ internal static partial class DotNetInternals
     {
         var offset = Member(TypeState).Require().GetCustomAttribute<FieldOffsetAttribute>()!.Value;
         var property = (PropertyInfo)Member(TypeIsInitialized).Require();
-        return (bool)property.GetValue(RuntimeHelpers.Box(ref **(byte**)(type.TypeHandle.Value + offset), property.DeclaringType!.TypeHandle))!;
+        return (bool)property.GetValue(
+            RuntimeHelpers.Box(ref **(byte**)(type.TypeHandle.Value + offset), property.DeclaringType!.TypeHandle))!;
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]

@@ -24,7 +24,8 @@ public sealed class RealitySpecs : IDisposable
         var output = await _here.Lab(
             0,
             [
-                "simulate", "--app", Apps.Reality, "--test", "Program.Agrees", "--runs", "20", "--threads", "1", "--env", $"REAL={observed}",
+                "simulate", "--app", Apps.Reality, "--test", "Program.Agrees", "--runs", "20", "--threads", "1",
+                $"--env=REAL={observed}",
                 .. Variables.Select(one => $"--env={one.Name}={one.Value}"),
             ]);
         Assert.Contains("20 seeds: all hold", output, StringComparison.Ordinal);

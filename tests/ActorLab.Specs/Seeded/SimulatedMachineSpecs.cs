@@ -5,7 +5,9 @@ using ActorLab.Lab;
 
 namespace ActorLab.Specs.Seeded;
 
-/// <summary>A program without Akka.NET, with web servers that call each other, a SQLite file, a service, and a host that is missing.</summary>
+/// <summary>
+/// A program without Akka.NET, with web servers that call each other, a SQLite file, a service, and a host that is missing.
+/// </summary>
 [Trait("Length", "Long")]
 public sealed class SimulatedMachineSpecs : IDisposable
 {
@@ -24,7 +26,8 @@ public sealed class SimulatedMachineSpecs : IDisposable
         var calls = await File.ReadAllTextAsync(Path.Combine(_here.Folder, "calls"));
         Assert.Contains("simulation-worker", calls, StringComparison.Ordinal);
         Assert.DoesNotContain("AF_INET", calls, StringComparison.Ordinal);
-        Assert.Empty(Directory.GetFiles(Path.GetFullPath("../../../../WebNodes", AppContext.BaseDirectory), "*.db*", SearchOption.AllDirectories));
+        Assert.Empty(
+            Directory.GetFiles(Path.GetFullPath("../../../../WebNodes", AppContext.BaseDirectory), "*.db*", SearchOption.AllDirectories));
     }
 
     [Fact]

@@ -26,7 +26,8 @@ internal sealed class Workplace : IDisposable
             var text = string.Join('\n', await Task.WhenAll(lab.StandardOutput.ReadToEndAsync(), lab.StandardError.ReadToEndAsync())
                 .WaitAsync(Limit));
             await lab.WaitForExitAsync();
-            Assert.True(lab.ExitCode == exit, $"{start.FileName} {string.Join(' ', start.ArgumentList)} ended with {lab.ExitCode}:\n{text}");
+            Assert.True(
+                lab.ExitCode == exit, $"{start.FileName} {string.Join(' ', start.ArgumentList)} ended with {lab.ExitCode}:\n{text}");
             return text;
         }
         finally

@@ -6,7 +6,9 @@ using Reality;
 
 namespace ActorLab.Tests.Seeded;
 
-/// <summary>The same program ends in a real process and in a simulated one. Its exit code and the files that it leaves must agree.</summary>
+/// <summary>
+/// The same program ends in a real process and in a simulated one. Its exit code and the files that it leaves must agree.
+/// </summary>
 [Collection(nameof(PatchedRuntime))]
 public sealed class EndingTests(PatchedRuntime runtime) : IDisposable
 {

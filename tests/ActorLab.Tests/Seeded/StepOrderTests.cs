@@ -20,6 +20,7 @@ public sealed class StepOrderTests(PatchedRuntime runtime)
         await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!($"{Guid.NewGuid()}")));
         await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!($"{Random.Shared.NextInt64()}")));
         await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!(RandomNumberGenerator.GetHexString(16))));
+        await DependsOnlyOnSeed(static world => Task.Run(() => world.Driver.Print!($"{new object().GetHashCode()}")));
     }
 
     [Fact]

@@ -77,7 +77,9 @@ internal abstract class NodeAgent
         }
     }
 
-    /// <summary>A client of the program's own web server. It trusts any certificate on loopback, where it talks to its own process.</summary>
+    /// <summary>
+    /// A client of the program's own web server. It trusts any certificate on loopback, where it talks to its own process.
+    /// </summary>
     public HttpClient NewHttpClient()
     {
         var handler = new HttpClientHandler

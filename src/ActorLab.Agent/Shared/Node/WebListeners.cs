@@ -89,7 +89,8 @@ internal sealed class WebListeners(int firstPort)
             if (firstPort == 0)
             {
                 // The address of a real machine is not one of this host's.
-                var own = bind(IPAddress.IsLoopback(address) || address.Equals(IPAddress.IPv6Any) ? wanted : new IPEndPoint(IPAddress.Any, port));
+                var own =
+                    bind(IPAddress.IsLoopback(address) || address.Equals(IPAddress.IPv6Any) ? wanted : new IPEndPoint(IPAddress.Any, port));
                 First ??= new(address.Equals(IPAddress.IPv6Loopback) ? address : IPAddress.Loopback, ((IPEndPoint)own.LocalEndPoint!).Port);
                 return own;
             }
