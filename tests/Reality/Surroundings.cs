@@ -45,6 +45,18 @@ public static class Surroundings
         return $"{seen} {errors} {Directory.Exists(folder)}";
     }
 
+    public static string A_file_is_dated_when_it_is_written()
+    {
+        var path = Path.GetTempFileName();
+        var first = File.GetLastWriteTimeUtc(path);
+        Thread.Sleep(30);
+        File.AppendAllText(path, "more");
+        var file = new FileInfo(path);
+        var seen = $"{file.LastWriteTimeUtc > first} {(DateTime.UtcNow - first).Days} {(DateTime.UtcNow - file.CreationTimeUtc).Days}";
+        file.Delete();
+        return seen;
+    }
+
     public static string A_file_is_locked_and_deleted_when_it_is_closed()
     {
         var path = Path.GetTempFileName();

@@ -106,8 +106,8 @@ public abstract class ClusterApp
     /// A name, which is served on ports 80 and 443, or one with a scheme and a port, such as <c>https://payments.example:8443</c>.
     /// </param>
     /// <param name="answer">
-    /// Returns a <see cref="System.Net.HttpStatusCode"/>, a string, an <see cref="HttpResponseMessage"/>, null for an empty answer, or any
-    /// other value, which is sent as JSON. If it throws, the status is 500.
+    /// Returns a <see cref="System.Net.HttpStatusCode"/>, a string, bytes, an <see cref="HttpResponseMessage"/>, null for an empty answer,
+    /// or any other value, which is sent as JSON; or a task of one. If it throws, the status is 500.
     /// </param>
     protected void Service(string host, Func<ServiceRequest, object?> answer)
     {

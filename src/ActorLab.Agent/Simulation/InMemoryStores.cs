@@ -8,9 +8,13 @@ internal sealed class InMemoryStores(string folder, string node) : LabStores(fol
     /// <summary>A database in memory lives while any connection to it is open, so each run's has a name of its own.</summary>
     protected override LabDatabase Create(string name)
     {
-        var connection = $"Data Source={Path.GetFileName(Folder)}-{name};Mode=Memory;Cache=Shared";
+        // All hosts share it, so it is on SQLite's own file system, and not on the host's.
+        var shared = OperatingSystem.IsWindows() ? "" : "?vfs=unix";
+        var connection = $"Data Source={Path.GetFileName(Folder)}-{name}{shared};Mode=Memory;Cache=Shared";
         var database = new LabDatabase(connection, $"SQLite in memory, {name}");
-        World.Current.Finished += database.Open().Dispose;
+        var world = World.Current;
+        var keeper = new SimulatedProcess(world, "database") { Assemblies = world.Process.Assemblies };
+        world.As(keeper, () => keeper.ReleaseAtEnd(database.Open().Dispose));
         return database;
     }
 }

@@ -39,7 +39,11 @@ internal sealed class ServiceServer(ServiceHandler service, ServiceChannel chann
             case HttpStatusCode status:
                 response.StatusCode = (int)status;
                 break;
+            case byte[] bytes:
+                await response.Body.WriteAsync(bytes).ConfigureAwait(false);
+                break;
             case string text:
+                response.ContentType = "text/plain; charset=utf-8";
                 await response.WriteAsync(text).ConfigureAwait(false);
                 break;
             case HttpResponseMessage message:
@@ -93,6 +97,7 @@ internal sealed class ServiceServer(ServiceHandler service, ServiceChannel chann
         try
         {
             var answer = service.Answer(request);
+            answer = answer?.GetType().GetMethod(nameof(ValueTask.AsTask), [])?.Invoke(answer, null) ?? answer;
             if (answer is not Task task)
             {
                 return answer;

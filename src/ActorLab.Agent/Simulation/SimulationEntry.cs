@@ -35,7 +35,7 @@ internal static class SimulationEntry
         AgentEvent.Sink = (kind, subject, text) => Channel.OnEvent((int)kind, subject, text);
         AssemblyFallback.Has = name => Context.Has(name) || name == "Microsoft.AspNetCore.Hosting";
         CurrentProcess.Killer = Kill;
-        World.Current.Finished += ClosePools;
+        channel.Process.ReleaseAtEnd(ClosePools);
 
         // Any other program is refused in its next step.
         if (AkkaVersion.WhyNot(Uses) is null)
@@ -88,7 +88,7 @@ internal static class SimulationEntry
         World.Current.Halt();
     }
 
-    /// <summary>A pooled connection to SQLite would lead the next run to this one's file.</summary>
+    /// <summary>The next process must not find a connection to SQLite in the pool.</summary>
     private static void ClosePools() => Context.Assemblies.FirstOrDefault(one => one.GetName().Name == "Microsoft.Data.Sqlite")
         ?.GetExportedTypes().Single(type => type.Name == "SqliteConnection").GetMethod("ClearAllPools")?.Invoke(null, null);
 

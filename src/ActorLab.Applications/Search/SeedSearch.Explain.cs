@@ -20,6 +20,11 @@ internal sealed partial class SeedSearch
             // A run that left the simulation, or did not repeat, is not run again for its report.
             var isJudged = worst.Verdict == RunVerdict.Holds || (worst.Judges.Count > 0 && !worst.Sentence.StartsWith(Repeatability.Name));
             var reported = isJudged ? (await pool.Do(Reported(worst.Seed), stopped).ConfigureAwait(false)).Record : worst;
+            if (isJudged && reported.Verdict == RunVerdict.Undecided && pool.ChangedFields.Any())
+            {
+                reported = reported with { Sentence = $"{reported.Sentence} {Repeatability.Cause(pool.ChangedFields)}" };
+            }
+
             _records[worst.Seed] = WithLogs(reported);
             view.Show(_records[worst.Seed]);
             return;

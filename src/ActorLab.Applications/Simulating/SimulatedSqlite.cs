@@ -5,67 +5,93 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>
-/// SQLite is native code, so no hook sees its files. This gives it the same files as the rest of its process, and does for it what the
-/// death of a real process would.
+/// SQLite is native code, so no hook sees its files. This gives each host a file system of its own there, which leads to the host's files
+/// and keeps its databases in memory apart. It also closes what a process leaves open.
 /// </summary>
 internal static unsafe class SimulatedSqlite
 {
     private const int CannotOpen = 14;
 
-    /// <summary>The place of <c>xFullPathname</c> in <c>sqlite3_vfs</c>, on a 64-bit system.</summary>
-    private const int FullPathOffset = 64;
+    /// <summary>The words of <c>sqlite3_vfs</c> on a 64-bit system, and the place of <c>xFullPathname</c> among them.</summary>
+    private const int Words = 21, FullPathWord = 8;
 
-    private static delegate* unmanaged<nint, byte*, int, byte*, int> _fullPath;
-    private static nint _library;
+    private static readonly Dictionary<string, nint> FileSystems = [];
+
+    private static delegate* unmanaged<nint, int, int> _register;
+    private static delegate* unmanaged<nint, nint, nint, nint> _setRollbackHook;
+    private static nint* _original;
+    private static nint _default;
 
     /// <summary>Call it once in a worker.</summary>
     public static void Install()
     {
-        if (ProgramContext.SqliteLibrary is null || !NativeLibrary.TryLoad(ProgramContext.SqliteLibrary, out _library)
-            || OperatingSystem.IsWindows() || !Environment.Is64BitProcess)
+        if (Environment.Is64BitProcess && ProgramContext.SqliteLibrary is { } path && NativeLibrary.TryLoad(path, out var library))
         {
-            return;
+            _original = ((delegate* unmanaged<byte*, nint*>)NativeLibrary.GetExport(library, "sqlite3_vfs_find"))(null);
+            _register = (delegate* unmanaged<nint, int, int>)NativeLibrary.GetExport(library, "sqlite3_vfs_register");
+            _setRollbackHook = (delegate* unmanaged<nint, nint, nint, nint>)NativeLibrary.GetExport(library, "sqlite3_rollback_hook");
         }
-
-        var slot = (nint*)(((delegate* unmanaged<byte*, nint>)Function("sqlite3_vfs_find"))(null) + FullPathOffset);
-        _fullPath = (delegate* unmanaged<nint, byte*, int, byte*, int>)*slot;
-        *slot = (nint)(delegate* unmanaged<nint, byte*, int, byte*, int>)&FullPath;
     }
 
-    /// <summary>When the process ends, its open transactions are rolled back, which frees their locks.</summary>
     public static void Watch(SimulatedProcess process)
     {
-        var connections = new List<SafeHandle>();
+        var handles = new List<SafeHandle>();
         process.HandleCreated = handle =>
         {
-            if (handle.GetType().Name == "sqlite3")
+            if (handle.GetType().Name.StartsWith("sqlite3", StringComparison.Ordinal))
             {
-                connections.RemoveAll(one => one.IsClosed);
-                connections.Add(handle);
+                handles.RemoveAll(one => one.IsClosed);
+                handles.Add(handle);
             }
         };
+
+        // Statements first, because a connection stays open while it has any.
         process.ReleaseAtEnd(() =>
         {
-            foreach (var connection in connections.Where(one => one is { IsClosed: false, IsInvalid: false }))
+            foreach (var handle in Enumerable.Reverse(handles))
             {
-                RollBack(connection.DangerousGetHandle());
+                Close(handle);
             }
         });
+        if (_original is not null && !OperatingSystem.IsWindows())
+        {
+            var own = FileSystemOf(process.Name);
+            process.BeforeStep = () => MakeDefault(own);
+        }
     }
 
-    private static nint Function(string name) => NativeLibrary.GetExport(_library, name);
-
-    private static void RollBack(nint connection)
+    /// <summary>Closing rolls an open transaction back, which must not call the dead process's code.</summary>
+    private static void Close(SafeHandle handle)
     {
-        var next = (delegate* unmanaged<nint, nint, nint>)Function("sqlite3_next_stmt");
-        for (var statement = next(connection, 0); statement != 0; statement = next(connection, statement))
+        if (handle is { IsClosed: false, IsInvalid: false } && handle.GetType().Name == "sqlite3" && _original is not null)
         {
-            ((delegate* unmanaged<nint, int>)Function("sqlite3_reset"))(statement);
+            _setRollbackHook(handle.DangerousGetHandle(), 0, 0);
         }
 
-        fixed (byte* sql = "rollback"u8)
+        handle.Dispose();
+    }
+
+    private static nint FileSystemOf(string host)
+    {
+        if (!FileSystems.TryGetValue(host, out var system))
         {
-            ((delegate* unmanaged<nint, byte*, nint, nint, nint, int>)Function("sqlite3_exec"))(connection, sql, 0, 0, 0);
+            const int nameWord = 3;
+            var copy = (nint*)NativeMemory.Alloc(Words, (nuint)sizeof(nint));
+            new Span<nint>(_original, Words).CopyTo(new Span<nint>(copy, Words));
+            copy[nameWord] = Marshal.StringToCoTaskMemUTF8($"host {host}");
+            copy[FullPathWord] = (nint)(delegate* unmanaged<nint, byte*, int, byte*, int>)&FullPath;
+            system = FileSystems[host] = (nint)copy;
+        }
+
+        return system;
+    }
+
+    private static void MakeDefault(nint system)
+    {
+        if (_default != system)
+        {
+            _default = system;
+            _register(system, 1);
         }
     }
 
@@ -78,13 +104,13 @@ internal static unsafe class SimulatedSqlite
             if (HookSwitch.IsOn)
             {
                 // What the user's last run has left in a write-ahead log belongs to the database.
-                FileHooks.ForWriting($"{Path.GetFullPath(path)}-wal");
+                FileHooks.ForWriting($"{path}-wal");
                 path = FileHooks.ForWriting(Path.GetFullPath(path));
             }
 
             fixed (byte* mapped = Encoding.UTF8.GetBytes($"{path}\0"))
             {
-                return _fullPath(system, mapped, size, result);
+                return ((delegate* unmanaged<nint, byte*, int, byte*, int>)_original[FullPathWord])(system, mapped, size, result);
             }
         }
         catch (Exception)

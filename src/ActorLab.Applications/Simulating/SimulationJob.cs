@@ -46,6 +46,9 @@ internal sealed record SimulationOutcome(string Json)
     /// <summary>The user's static fields that the run has changed, if its steps were asked for.</summary>
     public string[] ChangedFields { get; init; } = [];
 
+    /// <summary>Whether a node has started again.</summary>
+    public bool HadRestart { get; init; }
+
     /// <summary>The live heap of the worker, as of its last full collection.</summary>
     public long HeapBytes { get; init; }
 

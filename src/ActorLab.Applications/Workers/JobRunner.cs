@@ -94,6 +94,7 @@ internal sealed class JobRunner(WorkerSetup setup)
             Storm = record.Verdict == RunVerdict.Holds && job.Folder is null ? null : storm?.ToJson(),
             Steps = steps,
             HeapBytes = job.Collects ? GC.GetTotalMemory(forceFullCollection: true) : GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes,
+            HadRestart = run.Recording.Events.Any(one => one.Kind == Core.TraceKind.Restart),
             ChangedFields = [.. after?.ChangedSince(before!) ?? []],
             IsLast = world.IsStuck || World.AbandonedThreads > MaxAbandonedThreads || LoadedProgram.Count > MaxLoadedPrograms,
         };

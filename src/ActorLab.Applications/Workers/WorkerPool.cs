@@ -14,6 +14,10 @@ internal sealed class WorkerPool : IDisposable
     /// <summary>The first seed that a pool gets runs twice, and then one in this many.</summary>
     private const int TwiceEvery = 40;
 
+    /// <summary>If the user's static fields change, this many storms with a restart also run afresh, and then one in forty.</summary>
+    private const int FirstAfresh = 3;
+
+    private readonly ConcurrentDictionary<string, bool> _changedFields = [];
     private readonly ConcurrentQueue<WorkerProcess> _idle = new();
     private readonly ConcurrentDictionary<string, bool> _remarked = [];
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("actorlab-seeded-");
@@ -21,6 +25,7 @@ internal sealed class WorkerPool : IDisposable
     private readonly Action<string> _remark;
     private int _seeds;
     private int _repeated;
+    private int _restarting;
     private volatile bool _isDisposed;
 
     private WorkerPool(Application application, string dotnet, Action<string> remark) =>
@@ -32,6 +37,9 @@ internal sealed class WorkerPool : IDisposable
 
     /// <summary>How many seeds ran twice here, to the same hash.</summary>
     public int Repeated => _repeated;
+
+    /// <summary>The user's static fields that runs were seen to change.</summary>
+    public IEnumerable<string> ChangedFields => _changedFields.Keys.Order(StringComparer.Ordinal);
 
     /// <summary>See <see cref="AppSeeds.Build"/>.</summary>
     public string Build => field ??= AppFingerprint.Of(Application);
@@ -105,6 +113,7 @@ internal sealed class WorkerPool : IDisposable
                 }
             }
 
+            outcome = await CompareAfresh(job, outcome, stopped).ConfigureAwait(false);
             records.Add(outcome.Json);
             more = goesOn(outcome);
         }
@@ -143,6 +152,33 @@ internal sealed class WorkerPool : IDisposable
         _scratch.Delete(recursive: true);
     }
 
+    /// <summary>Two equal runs do not show a static field that carries data over a kill, and so hides its loss.</summary>
+    private async Task<SimulationOutcome> CompareAfresh(SimulationJob job, SimulationOutcome outcome, CancellationToken stopped)
+    {
+        if (_changedFields.IsEmpty || outcome.Record.Verdict != RunVerdict.Holds || !outcome.HadRestart
+            || (Interlocked.Increment(ref _restarting) is > FirstAfresh and var count && count % TwiceEvery != 0))
+        {
+            return outcome;
+        }
+
+        var afresh = (await Do(job with { LoadsAfresh = true, KeepsSteps = false }, stopped).ConfigureAwait(false)).Record;
+        var cause = Repeatability.Cause(ChangedFields);
+        if (afresh.Verdict == RunVerdict.Broken)
+        {
+            var why = $"It holds, but fails when each process loads the program afresh ({afresh.Sentence}). {cause}";
+            return new SimulationOutcome(Repeatability.Undecided(outcome.Record, why).ToJson());
+        }
+
+        if (afresh.TraceHash == outcome.Record.TraceHash)
+        {
+            return outcome;
+        }
+
+        var application = outcome.Record.Application!;
+        var warning = $"A storm held with other steps when each process loaded the program afresh. {cause}";
+        return new((outcome.Record with { Application = application with { Warnings = [warning, .. application.Warnings] } }).ToJson());
+    }
+
     private void RemarkOnce(string text)
     {
         if (_remarked.TryAdd(text, true))
@@ -155,7 +191,13 @@ internal sealed class WorkerPool : IDisposable
     {
         try
         {
-            return await worker.Do(job, stopped).ConfigureAwait(false);
+            var outcome = await worker.Do(job, stopped).ConfigureAwait(false);
+            foreach (var field in outcome.ChangedFields)
+            {
+                _changedFields[field] = true;
+            }
+
+            return outcome;
         }
         finally
         {

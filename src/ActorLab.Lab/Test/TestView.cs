@@ -69,10 +69,15 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
             .Select(same => $"{same.Value} {(same.Key == RunVerdict.Holds ? "held" : WordOf(same.Key).Text)}")));
         if (record.Application is { } application)
         {
-            Row("resolver", application.Decisions.Count > 0
-                ? Counted.Of(application.Decisions.Count, "decision")
-                : "no decision, so what follows one was not tested");
-            Row("overrides", $"{string.Join("; ", application.Overrides.Keys)}. The report has their values.");
+            // Only a program without Akka.NET has no overrides.
+            if (application.Overrides.Count > 0)
+            {
+                Row("resolver", application.Decisions.Count > 0
+                    ? Counted.Of(application.Decisions.Count, "decision")
+                    : "no decision, so what follows one was not tested");
+                Row("overrides", $"{string.Join("; ", application.Overrides.Keys)}. The report has their values.");
+            }
+
             application.Warnings.ToList().ForEach(warning => Row("warning", warning));
         }
 

@@ -61,6 +61,8 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths
         return ForReading(path);
     }
 
+    public bool IsCopy(string realPath) => realPath.StartsWith($"{folder}/", StringComparison.Ordinal);
+
     private static string Plain(string path) => Path.TrimEndingDirectorySeparator(path);
 
     private bool IsChanged(string path)

@@ -11,7 +11,9 @@ internal static class FileHooks
     private const int ChangingFlags = 0x1 | 0x2 | 0x20 | 0x80;
     private const int NoSuchFile = 2;
 
-    private static readonly ConditionalWeakTable<SafeFileHandle, string> DeletedOnClose = [];
+    /// <summary>How far the system's clock for files may lag behind the real one.</summary>
+    private static readonly TimeSpan ClockSlack = TimeSpan.FromMilliseconds(100);
+    private static readonly ConditionalWeakTable<SafeHandle, OpenFile> OpenFiles = [];
 
     private static SimulatedProcess Own => World.Current.Process;
 
@@ -34,14 +36,11 @@ internal static class FileHooks
             return;
         }
 
-        // .NET would delete it by the program's path, also from a finalizer, where that is the user's real file.
-        if (options.HasFlag(FileOptions.DeleteOnClose))
-        {
-            DeletedOnClose.Add(handle, path);
-            options &= ~FileOptions.DeleteOnClose;
-        }
-
-        if (access != FileAccess.Read || ForReading(path) != path)
+        // .NET would delete a temporary file by the program's path, also from a finalizer, where that is the real one.
+        var file = new OpenFile(path, IsReal: ForReading(path) == path, options.HasFlag(FileOptions.DeleteOnClose));
+        options &= ~FileOptions.DeleteOnClose;
+        OpenFiles.AddOrUpdate(handle, file);
+        if (access != FileAccess.Read || !file.IsReal)
         {
             Own.ReleaseAtEnd(handle.Dispose);
         }
@@ -54,20 +53,47 @@ internal static class FileHooks
     [Hook(DotNetInternals.CloseFile, IsBefore = true)]
     public static void Close(object handle)
     {
-        if (Own is { IsDead: false, Disk: not null } && DeletedOnClose.TryGetValue((SafeFileHandle)handle, out var path))
+        if (Own is { IsDead: false, Disk: not null } && OpenFiles.TryGetValue((SafeHandle)handle, out var file))
         {
-            File.Delete(path);
+            Dated(file.Path);
+            if (file.IsTemporary)
+            {
+                File.Delete(file.Path);
+            }
+        }
+    }
+
+    /// <summary>Even a handle for reading can change its file's mode and dates, so such a call gets one of the copy.</summary>
+    [Hook(DotNetInternals.SetModeOfHandle, IsBefore = true)]
+    [Hook(DotNetInternals.SetTimesOfHandle, IsBefore = true)]
+    [Hook(DotNetInternals.SetFlagsOfHandle, IsBefore = true)]
+    public static void ChangeOpen(ref SafeHandle handle, ref byte more)
+    {
+        if (OpenFiles.TryGetValue(handle, out var file) && file.IsReal && ForWriting(file.Path) != file.Path)
+        {
+            handle = File.OpenHandle(file.Path, share: FileShare.ReadWrite);
+        }
+    }
+
+    /// <summary>A date that the system has set during the run, and that is not a dated write, counts as the start of the run.</summary>
+    [Hook(DotNetInternals.FileDate, IsBefore = true)]
+    public static void ReadDate(ref long seconds, ref long nanoseconds)
+    {
+        if (IsOfThisRun(DateTime.UnixEpoch.AddSeconds(seconds).AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick)))
+        {
+            seconds = new DateTimeOffset(World.Epoch).ToUnixTimeSeconds();
+            nanoseconds = 0;
         }
     }
 
     [Hook(DotNetInternals.Stat, IsBefore = true)]
     [Hook(DotNetInternals.StatLink, IsBefore = true)]
     [Hook(DotNetInternals.Access, IsBefore = true)]
-    public static void Inspect(ref string path, ref byte more) => path = ForReading(path);
+    public static void Inspect(ref string path, ref byte more) => path = Dated(path);
 
     [Hook(DotNetInternals.StatSpan, IsBefore = true)]
     [Hook(DotNetInternals.StatLinkSpan, IsBefore = true)]
-    public static void InspectSpan(ref ReadOnlySpan<char> path, ref byte status) => path = ForReading(path.ToString());
+    public static void InspectSpan(ref ReadOnlySpan<char> path, ref byte status) => path = Dated(path.ToString());
 
     [Hook(DotNetInternals.ReadLink, IsBefore = true)]
     public static void ReadLink(ref ReadOnlySpan<char> path) => path = ForReading(path.ToString());
@@ -145,6 +171,24 @@ internal static class FileHooks
 
     private static string ForReading(string path) => Map(path, (disk, one) => disk.ForReading(one));
 
+    /// <summary>Gives a copy that has been written since the last look the time of its process's clock.</summary>
+    /// <returns>Its real path.</returns>
+    private static string Dated(string path)
+    {
+        var real = ForReading(path);
+        var now = World.Epoch.AddTicks(Own.Clock(World.Current.Now.Ticks));
+        using var outside = new HookSwitch.Off();
+        if (Own.Disk?.IsCopy(real) == true && Path.Exists(real) && IsOfThisRun(File.GetLastWriteTimeUtc(real)))
+        {
+            File.SetLastWriteTimeUtc(real, now);
+        }
+
+        return real;
+    }
+
+    private static bool IsOfThisRun(DateTime real) =>
+        real >= World.Current.RealStart - ClockSlack && real <= HookSwitch.Outside(() => DateTime.UtcNow);
+
     private static string Map(string path, Func<VirtualDisk, string, string> map)
     {
         if (Own.Disk is not { } disk)
@@ -156,4 +200,9 @@ internal static class FileHooks
         using var outside = new HookSwitch.Off();
         return Own.IsDead ? throw new ProcessEnded() : map(disk, full);
     }
+
+    /// <param name="Path">As the program knows it.</param>
+    /// <param name="IsReal">Whether the handle is of the user's own file, and not of a copy.</param>
+    /// <param name="IsTemporary">Whether it is deleted when it is closed.</param>
+    private sealed record OpenFile(string Path, bool IsReal, bool IsTemporary);
 }

@@ -67,6 +67,9 @@ internal sealed class SimulatedProcess
     /// <summary>Told of each handle of a native resource that it creates.</summary>
     public Action<SafeHandle>? HandleCreated { get; set; }
 
+    /// <summary>Points the static state of a native library at this process.</summary>
+    public Action? BeforeStep { get; set; }
+
     /// <summary>Where its code finds an assembly by name; null for the lab's own process.</summary>
     public System.Runtime.Loader.AssemblyLoadContext? Assemblies { get; set; }
 
@@ -170,7 +173,8 @@ internal sealed class SimulatedProcess
 
     private void Release()
     {
-        foreach (var release in _releases)
+        // Last in, first out, as a program would dispose of them.
+        foreach (var release in Enumerable.Reverse(_releases).ToList())
         {
             release();
         }

@@ -77,6 +77,9 @@ internal sealed partial class World
     /// <summary>The process whose step is running.</summary>
     public SimulatedProcess Process { get; private set; }
 
+    /// <summary>When it was created, by the real clock.</summary>
+    public DateTime RealStart { get; } = DateTime.UtcNow;
+
     public TimeSpan Now => new(_now);
 
     public bool IsOver => _isOver;
@@ -292,6 +295,7 @@ internal sealed partial class World
         }
 
         Process = owner;
+        owner.BeforeStep?.Invoke();
         _now = _now + TimeSpan.TicksPerMicrosecond;
         Log.Begin(_now, owner, work is Waiter waiter ? waiter.Strand.Thread : work);
         _inStep = (Log.Count, 0, 0, 0);

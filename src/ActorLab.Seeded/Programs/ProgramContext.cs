@@ -75,6 +75,11 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         using var outside = new HookSwitch.Off();
         var name = assemblyName.Name!;
         var labs = OfLab.GetValueOrDefault(name);
+        if (name == "System.Net.HttpListener")
+        {
+            return LoadFromAssemblyPath(labs!); // it keeps the prefixes of all listeners in a static table
+        }
+
         if (name == "ActorLab.Seeded" || labs?.StartsWith(Frameworks, StringComparison.Ordinal) == true)
         {
             return Default.LoadFromAssemblyName(new AssemblyName(name));

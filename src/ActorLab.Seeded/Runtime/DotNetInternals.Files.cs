@@ -71,6 +71,18 @@ internal static partial class DotNetInternals
     [MemberOf("Microsoft.Win32.SafeHandles.SafeFileHandle", IsUnixOnly = true)]
     public const string CloseFile = "ReleaseHandle()";
 
+    [MemberOf(Unix, IsUnixOnly = true)]
+    public const string SetModeOfHandle = "FChMod(SafeFileHandle,Int32)";
+
+    [MemberOf(Unix, IsUnixOnly = true)]
+    public const string SetTimesOfHandle = "FUTimens(SafeHandle,TimeSpec*)";
+
+    [MemberOf(Unix, IsUnixOnly = true)]
+    public const string SetFlagsOfHandle = "FChflags(SafeHandle,UInt32)";
+
+    [MemberOf("System.IO.FileStatus", IsUnixOnly = true)]
+    public const string FileDate = "UnixTimeToDateTimeOffset(Int64,Int64)";
+
     [MemberOf("System.IO.FileSystemWatcher", "System.IO.FileSystem.Watcher")]
     public const string WatchFiles = "StartRaisingEventsIfNotDisposed()";
 }

@@ -37,6 +37,11 @@ public sealed class SimulatedMachineSpecs : IDisposable
         StringComparison.Ordinal);
 
     [Fact]
+    public async Task A_static_field_that_hides_the_loss_is_named() => Assert.Matches(
+        "fails when each process loads the program afresh .* The static fields? .*Program.Remembered",
+        await _here.Lab(3, "simulate", "--app", Description, "--arg=static", "--faults=crash=3s", "--runs=9", "--threads=1"));
+
+    [Fact]
     public async Task A_check_sees_the_work_of_a_service_whose_answer_was_lost() => Assert.Matches(
         @"(?s)Bills match.*bills.example loses its answers.*bills.example handles POST /\d+ from n\d; its answer is lost",
         await _here.Lab(1, "simulate", "--app", $"{Description}WithBills", "--faults=service.lost", "--runs=9", "--threads=1"));

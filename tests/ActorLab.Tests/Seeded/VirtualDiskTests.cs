@@ -45,6 +45,7 @@ public sealed class VirtualDiskTests : IDisposable
             },
             seed: 1, _users, _root.FullName);
         Assert.Equal(before, Contents(_users));
+        Assert.NotEqual(DateTime.UnixEpoch, File.GetLastWriteTimeUtc(Path.Combine(_users, "b")));
     }
 
     [Fact]
@@ -72,6 +73,11 @@ public sealed class VirtualDiskTests : IDisposable
     {
         File.CreateSymbolicLink("link", Path.GetFullPath("a"));
         File.AppendAllText("link", " more");
+        using (var read = File.OpenHandle("b"))
+        {
+            File.SetLastWriteTimeUtc(read, DateTime.UnixEpoch);
+        }
+
         File.Delete("b");
         File.Open("c", new FileStreamOptions { Options = FileOptions.DeleteOnClose }).Dispose();
         Directory.CreateDirectory("new");
