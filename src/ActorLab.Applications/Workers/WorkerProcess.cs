@@ -59,7 +59,10 @@ internal sealed class WorkerProcess : IDisposable
             .GetValueOrDefault("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", isInvariant ? "1" : "0");
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", isDebugged ? "1" : "0");
         start.Environment.TryAdd("DOTNET_GCgen0size", "8000000"); // hexadecimal: most of a run's objects die before a collection
-        start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0"); // every node compiles its own copy of the program
+
+        // Every node compiles its own copy of the program, so compiling is made cheaper, and optimising rarer: after 2,000 calls.
+        start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
+        start.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "7D0");
         start.Environment.TryAdd("DOTNET_TieredPGO", "0");
         _remark = remark;
         _process = ChildProcesses.Start(start);
