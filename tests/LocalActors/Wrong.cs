@@ -9,6 +9,7 @@ namespace LocalActors;
 /// <summary>What fails, leaves the simulation, or does not repeat.</summary>
 public static class Wrong
 {
+    private static readonly Lazy<IActorRef> Shared = new(() => ActorSystem.Create("plain").ActorOf<Echo>());
     private static int _runs;
     private static int _ticks;
     private static Timer? _ticker;
@@ -64,6 +65,8 @@ public static class Wrong
         await Task.Delay(100);
         Assert.True(_ticks > before);
     }
+
+    public static void StaticActor() => Shared.Value.Tell("hello");
 
     /// <summary>Correct in a real process, and it fails alike in every simulated one but the first.</summary>
     public static void StaticFlag() => Assert.Equal(1, ++_runs);

@@ -38,7 +38,7 @@ internal static class Repeatability
 
     /// <param name="fields">Those that hold something of a process that has ended.</param>
     public static string Stale(List<string> fields) =>
-        $"{Subject(fields, "keeps", "keep")} a timer, thread, task or socket that has died with an earlier simulated process: {Advice}";
+        $"{Subject(fields, "keeps", "keep")} an actor, timer, thread, task or socket of a simulated process that has ended: {Advice}";
 
     /// <summary>A run that does not repeat is undecided, whatever its judges found.</summary>
     public static TestRecord Undecided(TestRecord record, string difference) =>

@@ -34,7 +34,7 @@ internal sealed class StaticFields
     public IEnumerable<string> ChangedSince(StaticFields earlier) =>
         Names(_fields.Where(one => !earlier._fields.TryGetValue(one.Key, out var was) || was.Contents != one.Value.Contents));
 
-    /// <summary>The fields that still hold a timer, thread, task or socket of an earlier moment. It has died with its process.</summary>
+    /// <summary>The fields that still hold an actor, timer, thread, task or socket of an earlier moment.</summary>
     public IEnumerable<string> StaleSince(StaticFields earlier) =>
         Names(_fields.Where(one => earlier._fields.TryGetValue(one.Key, out var was) && was.Running.Overlaps(one.Value.Running)));
 
@@ -53,7 +53,7 @@ internal sealed class StaticFields
         }
     }
 
-    /// <summary>Goes through all that a value refers to, nearest first. Only what the user's own types hold counts as running.</summary>
+    /// <summary>Goes through all that a value refers to, nearest first. A timer and the like count only in the user's own types.</summary>
     private static (int Contents, HashSet<object> Running) Survey(object? root, ProgramContext context)
     {
         var contents = default(HashCode);
@@ -70,6 +70,19 @@ internal sealed class StaticFields
             {
                 var type = next.Value.GetType();
                 contents.Add(type.IsValueType ? 0 : RuntimeHelpers.GetHashCode(next.Value));
+                if (next.Value is CancellationTokenSource source)
+                {
+                    contents.Add(source.IsCancellationRequested); // the callbacks of dead processes in it do no harm
+                    continue;
+                }
+
+                // An actor refers to its run through its dispatcher.
+                if (next.Value is World)
+                {
+                    running.Add(next.Value);
+                    continue;
+                }
+
                 if (next.Value is Timer or PeriodicTimer or Thread or Socket or Task { IsCompleted: false }
                     or System.Timers.Timer { Enabled: true })
                 {

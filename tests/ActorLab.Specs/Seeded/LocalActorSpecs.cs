@@ -28,7 +28,8 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Wrong.Restless", "has not come to rest .* continues Wrong.Restless")]
     [InlineData("Restarts", @"(?s)loop of restarts.*/user/loader throws .*line \d+\): No prices.*last error .*No prices.*report.html")]
     [InlineData("Wrong.Static", "Two runs of seed 1 differ. They part at step .* The static field Wrong._runs outlives")]
-    [InlineData("Wrong.StaticTimer", "The static field Wrong._ticker keeps a timer")]
+    [InlineData("Wrong.StaticTimer", "The static field Wrong._ticker keeps an actor, timer")]
+    [InlineData("Wrong.StaticActor", "The static field Wrong.Shared keeps an actor")]
     [InlineData("Wrong.StaticFlag", "does not happen when each process loads the program afresh. The static field Wrong._runs")]
     [InlineData("Wrong.FailsLater", "was not confirmed")]
     public async Task What_escapes_or_does_not_repeat_is_undecided(string test, string sentence) =>
