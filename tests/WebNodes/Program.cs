@@ -18,7 +18,7 @@ public sealed class Program
         var file = args is [_] ? "numbers;Mode=Memory;Cache=Shared" : Path.Combine(AppContext.BaseDirectory, "numbers.db");
         using var database = new SqliteConnection($"Data Source={file}");
         database.Open();
-        Query("pragma locking_mode = exclusive"); // a kill must free this lock
+        new SqliteCommand("pragma locking_mode = exclusive", database).ExecuteNonQuery(); // a kill must free this lock
         Query($"create table {(args is [_] ? "" : "if not exists ")}numbers (key text, number integer)");
         if (args is ["static"] && File.Exists("started"))
         {

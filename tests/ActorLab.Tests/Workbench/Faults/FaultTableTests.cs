@@ -141,7 +141,10 @@ public sealed class FaultTableTests
         if (host == FaultHosts.SimulatedApplication)
         {
             var program = new ActorLab.Agent.ProgramManifest("shop.dll", Nodes.Count, [], [], []);
-            var application = new Application("shop", new AppRequest(["shop"]), [.. Nodes.Select(_ => program)]);
+            var application = new Application("shop", new AppRequest(["shop"]), [.. Nodes.Select(_ => program)])
+            {
+                Services = faults.StartsWith("service", StringComparison.Ordinal) ? ["payments.example"] : [],
+            };
             return StormGenerator.Draw(faults, application, seed, Time, patience, rate: null);
         }
 
