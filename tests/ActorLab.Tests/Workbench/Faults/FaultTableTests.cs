@@ -143,7 +143,7 @@ public sealed class FaultTableTests
             var program = new ActorLab.Agent.ProgramManifest("shop.dll", Nodes.Count, [], [], []);
             var application = new Application("shop", new AppRequest(["shop"]), [.. Nodes.Select(_ => program)])
             {
-                Services = faults.StartsWith("service", StringComparison.Ordinal) ? ["payments.example"] : [],
+                Services = names.StartsWith("service", StringComparison.Ordinal) ? ["payments.example"] : [],
             };
             return StormGenerator.Draw(faults, application, seed, Time, patience, rate: null);
         }
