@@ -22,7 +22,7 @@ public sealed class SeededClusterSpecs : IDisposable
     {
         var output = await _here.Lab(
             1, "simulate", "--app", Apps.Example("shop.cs"), "--env", "MISTAKE=ReplyBeforePersist", "--faults", "crash.write=5s",
-            "--time", "10s", "--runs", "20", "--threads", "1", "--json", "--junit", "runs.xml");
+            "--time", "10s", "--runs", "20", "--threads", "1", "--shrink-time", "3m", "--json", "--junit", "runs.xml");
         Assert.Matches("(?s)Shrunk from .* to 1 fault and [12] operations?:.*asks add .*: acknowledged.*killed before a write", output);
         Assert.Single(XDocument.Load(Path.Combine(_here.Folder, "runs.xml")).Descendants("failure"));
 
