@@ -13,6 +13,8 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
     /// <summary>Any change gives another order of steps, which may miss the mistake by chance. So other seeds get a try.</summary>
     private const int SeedsPerTrial = 3;
 
+    private const int MaxAlone = 10;
+
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
     private Storm _smallest = storm;
@@ -24,6 +26,7 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
     /// <param name="over">No trial begins after it.</param>
     public async Task<Storm> Shrink(CancellationToken over)
     {
+        await TryEachFaultAlone(over).ConfigureAwait(false);
         foreach (var seeds in new[] { 1, SeedsPerTrial })
         {
             for (var before = default(Storm); !ReferenceEquals(before, _smallest) && !over.IsCancellationRequested;)
@@ -63,6 +66,36 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
                 Operations = [.. _smallest.Operations.Where(one => one.At <= end)],
             }).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Most failures need one fault, and what is asked meanwhile. Such trials are the shortest, so they come first.</summary>
+    private async Task TryEachFaultAlone(CancellationToken over)
+    {
+        var whole = _smallest;
+        foreach (var fault in FaultSpans.FaultsOf(whole.Plan).Where(fault => fault.At > TimeSpan.Zero).Reverse().Take(MaxAlone))
+        {
+            var alone = whole with { Plan = FaultSpans.Keeping(whole.Plan, [fault]), Aims = [] };
+            if (over.IsCancellationRequested || await Fails(SeedsPerTrial, AroundFaults(alone)).ConfigureAwait(false))
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>The part of a storm from just before its first fault to just after its last repair.</summary>
+    private static Storm AroundFaults(Storm whole)
+    {
+        var schedule = whole.Plan.Schedule;
+        var from = TimeSpan.FromSeconds(Math.Max(0, Math.Floor((schedule[0].At - Margin).TotalSeconds)));
+        var repaired = FaultSpans.IsRepair(schedule[^1].Action) ? schedule[^1].At : whole.Time;
+        var until = TimeSpan.FromSeconds(Math.Min(whole.Time.TotalSeconds, Math.Ceiling((repaired + Margin).TotalSeconds)));
+        var near = whole.Operations.Where(one => one.At >= from && one.At <= until);
+        return whole with
+        {
+            Time = until - from,
+            Plan = whole.Plan with { Schedule = [.. schedule.Select(fault => fault with { At = fault.At - from })] },
+            Operations = [.. near.Select(one => one with { At = one.At - from })],
+        };
     }
 
     private async Task<bool> Fails(int seeds, Storm trial)

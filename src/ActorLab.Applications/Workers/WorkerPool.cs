@@ -18,7 +18,7 @@ internal sealed class WorkerPool : IDisposable
     private const int FirstAfresh = 3;
 
     private readonly ConcurrentDictionary<string, bool> _changedFields = [];
-    private readonly ConcurrentQueue<WorkerProcess> _idle = new();
+    private readonly List<WorkerProcess> _idle = [];
     private readonly ConcurrentDictionary<string, bool> _remarked = [];
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("actorlab-seeded-");
     private readonly string _dotnet;
@@ -78,7 +78,7 @@ internal sealed class WorkerPool : IDisposable
     /// <summary>Runs a job in a worker that may have made other runs.</summary>
     /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
     public Task<SimulationOutcome> Do(SimulationJob job, CancellationToken stopped) =>
-        Do(_idle.TryDequeue(out var idle) ? idle : Fresh(), job, stopped);
+        Do(TakeWarmest() ?? Fresh(), job, stopped);
 
     /// <summary>Runs a job in a worker that has made no other run.</summary>
     /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
@@ -144,7 +144,7 @@ internal sealed class WorkerPool : IDisposable
     public void Dispose()
     {
         _isDisposed = true;
-        while (_idle.TryDequeue(out var worker))
+        while (TakeWarmest() is { } worker)
         {
             worker.Dispose();
         }
@@ -179,6 +179,17 @@ internal sealed class WorkerPool : IDisposable
         return new((outcome.Record with { Application = application with { Warnings = [warning, .. application.Warnings] } }).ToJson());
     }
 
+    /// <summary>The idle worker that has made the most runs has compiled the most code. Null if none is idle.</summary>
+    private WorkerProcess? TakeWarmest()
+    {
+        lock (_idle)
+        {
+            var warmest = _idle.MaxBy(worker => worker.Jobs);
+            _idle.RemoveAll(worker => worker == warmest);
+            return warmest;
+        }
+    }
+
     private void RemarkOnce(string text)
     {
         if (_remarked.TryAdd(text, true))
@@ -207,7 +218,10 @@ internal sealed class WorkerPool : IDisposable
             }
             else
             {
-                _idle.Enqueue(worker);
+                lock (_idle)
+                {
+                    _idle.Add(worker);
+                }
             }
         }
     }

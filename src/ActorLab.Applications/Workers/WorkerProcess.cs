@@ -64,6 +64,9 @@ internal sealed class WorkerProcess : IDisposable
         start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
         start.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "7D0");
         start.Environment.TryAdd("DOTNET_TieredPGO", "0");
+
+        // The optimising thread never ends. A new one would inherit the one processor of the run that started it.
+        start.Environment.TryAdd("DOTNET_TC_BackgroundWorkerTimeoutMs", "FFFFFFFF");
         _remark = remark;
         _process = ChildProcesses.Start(start);
         _errors = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
@@ -75,11 +78,15 @@ internal sealed class WorkerProcess : IDisposable
     /// <summary>Whether it must not get another job.</summary>
     public bool IsSpent { get; private set; }
 
+    /// <summary>How many jobs it has been given.</summary>
+    public int Jobs { get; private set; }
+
     /// <exception cref="CannotSimulate">The application does not start, or the process died.</exception>
     /// <exception cref="BadInput">The job makes no sense.</exception>
     public async Task<SimulationOutcome> Do(SimulationJob job, CancellationToken stopped)
     {
         IsSpent = true;
+        Jobs++;
         Send(job);
         string? lastWords = null;
         await foreach (var line in _lines.Reader.ReadAllAsync(stopped).ConfigureAwait(false))

@@ -76,6 +76,20 @@ public sealed class StormTests
         Assert.True(smallest.Aims.IsEmpty && shrinker.IsMinimal && smallest.Time < storm.Time);
     }
 
+    [Fact]
+    public async Task A_failure_that_needs_one_fault_is_shrunk_without_a_run_of_full_length()
+    {
+        var storm = Draw(1, "crash=10s");
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var shrinker = new StormShrinker(storm, broken, trial =>
+        {
+            Assert.True(trial.Time < storm.Time / 2);
+            return Task.FromResult(trial.CountFaults() > 0 ? broken : broken with { Verdict = RunVerdict.Holds });
+        }, _ => { });
+        var smallest = await shrinker.Shrink(CancellationToken.None);
+        Assert.InRange(Assert.Single(FaultSpans.FaultsOf(smallest.Plan)).At.TotalSeconds, 2, 3);
+    }
+
     [Theory]
     [InlineData("""{"seededRun": 2}""", "use a newer ActorLab")]
     [InlineData("""{"seededRun": 1, "app": {"apps": ["shop.cs"]}}""", "lacks its application or its storm")]
