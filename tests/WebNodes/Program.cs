@@ -36,6 +36,10 @@ public sealed class Program
         other.Open();
         using var transaction = other.BeginTransaction();
 
+        // Every kill leaves a prefix in .NET's static table.
+        using var health = new System.Net.HttpListener { Prefixes = { "http://*:8081/" } };
+        health.Start();
+
         var app = WebApplication.CreateBuilder(["--Logging:LogLevel:Default=Warning"]).Build();
         app.MapPost("/{key}/{number}", async (string key, long number) =>
         {

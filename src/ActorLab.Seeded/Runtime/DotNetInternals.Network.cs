@@ -12,6 +12,11 @@ internal static partial class DotNetInternals
     private const string SocketCall = $"{Sockets}.SocketAsyncEventArgs";
     private const string Names = "System.Net.NameResolution";
 
+    // Emptied for each new process.
+
+    [MemberOf("System.Net.HttpEndPointManager", "System.Net.HttpListener", IsUnixOnly = true)]
+    public const string HttpListeners = "s_ipEndPoints";
+
     // Replaced by hooks.
 
     [MemberOf(SocketPal, Sockets)]
