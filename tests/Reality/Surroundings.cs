@@ -27,6 +27,9 @@ public static class Surroundings
         $"{AppContext.TryGetSwitch("Reality.Switch", out var isOn) && isOn} {Assembly.GetEntryAssembly()!.GetName().Name} "
         + $"{File.Exists(Path.Combine(AppContext.BaseDirectory, "Reality.dll"))}";
 
+    public static string The_default_load_context_has_the_program() =>
+        $"{System.Runtime.Loader.AssemblyLoadContext.Default.LoadFromAssemblyName(new("Reality")) == typeof(Surroundings).Assembly}";
+
     public static string Files_are_written_moved_listed_and_deleted()
     {
         var folder = Directory.CreateTempSubdirectory().FullName;

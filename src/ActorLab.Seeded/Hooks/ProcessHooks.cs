@@ -85,6 +85,15 @@ internal static class ProcessHooks
     public static AssemblyLoadContext? ReflectionContext() =>
         HookSwitch.Outside(() => AssemblyLoadContext.CurrentContextualReflectionContext) ?? Own.Assemblies;
 
+    /// <summary>A library that loads its modules into the default context means its program's, not the lab's.</summary>
+    [Hook("System.Runtime.Loader.AssemblyLoadContext", "get_Default()")]
+    public static AssemblyLoadContext DefaultContext() => Own.Assemblies ?? HookSwitch.Outside(() => AssemblyLoadContext.Default);
+
+    /// <summary>.NET's own code would take the lab's assemblies for those of <see cref="DefaultContext"/>.</summary>
+    [Hook("System.Runtime.Loader.AssemblyLoadContext", "GetLoadContext(Assembly)")]
+    public static AssemblyLoadContext? ContextOf(Assembly assembly) =>
+        HookSwitch.Outside(() => AssemblyLoadContext.GetLoadContext(assembly));
+
     /// <summary>A library that looks for a type in all assemblies must not find another node's, or the lab's.</summary>
     [Hook(Domain, "GetAssemblies()")]
     public static Assembly[] Assemblies(object domain)

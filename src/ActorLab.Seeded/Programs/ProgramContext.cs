@@ -15,7 +15,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
 
     private static readonly string Frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
-    private static readonly string[] Lent = ["Microsoft.Data.Sqlite", "SQLitePCLRaw."];
+    private static readonly string[] Lent = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
     private static readonly HashSet<string> LoadedPaths = [];
 
     private readonly AssemblyDependencyResolver _resolver;
@@ -84,7 +84,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
         if (name == "ActorLab.Seeded" || labs?.StartsWith(Frameworks, StringComparison.Ordinal) == true)
         {
-            return Default.LoadFromAssemblyName(new AssemblyName(name));
+            return GetLoadContext(typeof(object).Assembly)!.LoadFromAssemblyName(new AssemblyName(name));
         }
 
         var path = PathOf(assemblyName, labs);

@@ -23,7 +23,7 @@ internal sealed class StaticFields
             var types = context.Assemblies.Where(context.IsUsers).SelectMany(TypesOf)
                 .Where(type => !type.ContainsGenericParameters && !type.Name.StartsWith('<'))
                 .Where(type => type.TypeInitializer is null || DotNetInternals.IsInitialized(type));
-            foreach (var field in types.SelectMany(type => type.GetFields(Declared | BindingFlags.Static)).Where(field => !field.IsLiteral))
+            foreach (var field in types.SelectMany(type => type.GetFields(Declared | BindingFlags.Static)).Where(CanChange))
             {
                 _fields[field] = Survey(field.GetValue(null), context);
             }
@@ -40,6 +40,11 @@ internal sealed class StaticFields
 
     private static IEnumerable<string> Names<T>(IEnumerable<KeyValuePair<FieldInfo, T>> fields) =>
         fields.Select(one => $"{one.Key.DeclaringType!.Name}.{one.Key.Name.TrimStart('<').Split('>')[0]}").Distinct();
+
+    /// <summary>A read-only number or text would otherwise count as changed in the run that first uses its type.</summary>
+    private static bool CanChange(FieldInfo field) => !field.IsLiteral && !(field.IsInitOnly && IsPlainValue(field.FieldType));
+
+    private static bool IsPlainValue(Type type) => type.IsPrimitive || type.IsEnum || type == typeof(string) || type == typeof(TimeSpan);
 
     private static IEnumerable<Type> TypesOf(Assembly assembly)
     {
