@@ -11,6 +11,11 @@ internal sealed record AppManifest(string Type, ProgramManifest[] Programs, Work
 
     /// <summary>The hosts of its services.</summary>
     public string[] Services { get; init; } = [];
+
+    public bool NeedsPostgres { get; init; }
+
+    /// <summary>Whether it calls <see cref="ClusterApp.SetUpDatabase"/>.</summary>
+    public bool HasSetUp { get; init; }
 }
 
 internal sealed record ProgramManifest(string Path, int Count, string[] Roles, string[] Arguments, Dictionary<string, string> Environment)

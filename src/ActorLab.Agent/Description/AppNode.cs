@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Text.Json;
 using Akka.Actor;
 using Akka.Hosting;
@@ -35,6 +36,32 @@ public sealed class AppNode
     /// <param name="host">As it was given to <see cref="ClusterApp.Service"/>.</param>
     /// <exception cref="OperationRefusedException">The description has no such service.</exception>
     public IReadOnlyList<ServiceRequest> Received(string host) => ReceivedBy(host);
+
+    /// <summary>Asks the lab's PostgreSQL, from this node.</summary>
+    /// <param name="database">Its name, as in the program's connection string.</param>
+    /// <param name="sql">One statement.</param>
+    /// <returns>The first column of every row, with the default of its type for null.</returns>
+    /// <exception cref="OperationRefusedException">The run has no such server.</exception>
+    public async Task<T[]> Query<T>(string database, string sql)
+    {
+        var address = PostgresAddress.OfProcess ?? throw new OperationRefusedException("A query needs --store postgres.");
+        var driver = Type.GetType(PostgresAddress.Driver, throwOnError: true)!;
+
+        // The name gives it a pool of its own, which the program cannot exhaust.
+        var options = $"{PostgresAddress.ConnectionTo(address, database)};Application Name=actorlab";
+        await using var connection = (DbConnection)Activator.CreateInstance(driver, options)!;
+        await connection.OpenAsync();
+        await using var command = connection.CreateCommand();
+        command.CommandText = sql;
+        await using var rows = await command.ExecuteReaderAsync();
+        var column = new List<T>();
+        while (await rows.ReadAsync())
+        {
+            column.Add(rows.IsDBNull(0) ? default! : rows.GetFieldValue<T>(0));
+        }
+
+        return [.. column];
+    }
 
     /// <summary>The actor that Akka.Hosting's registry has under this key.</summary>
     /// <exception cref="OperationRefusedException">This node has none.</exception>

@@ -10,7 +10,7 @@ namespace ActorLab.Agent;
 /// The lab draws the arguments from the run's seed. An operation that returns is acknowledged. One that throws, or whose node dies,
 /// may or may not have taken effect, unless it throws <see cref="OperationRefusedException"/>.
 /// </remarks>
-public abstract class ClusterApp
+public abstract partial class ClusterApp
 {
     private const int MaxKeys = 1_000;
     private const int MaxServices = 20;
@@ -124,6 +124,8 @@ public abstract class ClusterApp
         new(GetType().FullName!, [.. _groups.Select(group => group.Program)], [.. _workloads.Values.Select(one => one.Manifest)])
         {
             Services = [.. Services.Select(service => service.Host)],
+            NeedsPostgres = _needsPostgres,
+            HasSetUp = _setUps.Count > 0,
         };
 
     internal Task<object?> Run(AppNode node, OperationOrder order) => _workloads.TryGetValue(order.Workload, out var workload)

@@ -7,13 +7,16 @@ namespace ActorLab.Agent;
 internal static class Descriptions
 {
     /// <summary>Prints the manifest of a description in this program, or why there is none, and ends the process before its Main.</summary>
+    /// <remarks>If this process was given the lab's PostgreSQL, the description sets that up first.</remarks>
     /// <param name="name">The name of its class, with or without its namespace; <c>*</c> for the only one.</param>
     public static void Print(string name)
     {
         try
         {
-            Console.WriteLine(AgentEvent.Mark + AgentJson.Write(Create(Assembly.GetEntryAssembly()!, name).ToManifest()));
-            Environment.Exit(0);
+            var description = Create(Assembly.GetEntryAssembly()!, name);
+            var trouble = PostgresAddress.OfProcess is null ? null : description.RunSetUp().Result;
+            Console.WriteLine($"\n{AgentEvent.Mark}{trouble ?? AgentJson.Write(description.ToManifest())}");
+            Environment.Exit(trouble is null ? 0 : 2);
         }
         catch (Exception e)
         {

@@ -4,17 +4,17 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorLab.Agent;
 
-/// <summary>The agent of a simulated process. The lab calls it directly, and its databases are in memory.</summary>
+/// <summary>The agent of a simulated process. The lab calls it directly.</summary>
 internal sealed class SimulatedAgent : NodeAgent
 {
     public SimulatedAgent(AgentChannel channel, AgentConfig config)
-        : base(config, new InMemoryStores(config.Folder, config.Node))
+        : base(config, LabStores.InOwnPostgres(config) ?? new InMemoryStores(config.Folder, config.Node))
     {
         var routes = new AgentRoutes(this);
         var dice = new Dice((ulong)Random.Shared.NextInt64());
         var latency = TimeSpan.FromMilliseconds(2 << (int)World.Current.DiceFor(3).Below(4));
         Channel = channel;
-        Journal.Latency = () => TimeSpan.FromMilliseconds(1) + dice.UpTo(latency);
+        Journal.Latency = Stores.OwnServer is not null ? null : () => TimeSpan.FromMilliseconds(1) + dice.UpTo(latency);
         Links.Sending = channel.OnPacketSent is null ? null : ReportPacket;
         Links.Received = channel.OnPacketReceived;
         channel.Serve = (method, path, body) => routes.Answer(method, path, _ => $"{Config.Incarnation}", body);

@@ -36,6 +36,7 @@ internal static class SimulationEntry
         AssemblyFallback.Has = name => Context.Has(name) || name == "Microsoft.AspNetCore.Hosting";
         CurrentProcess.Killer = Kill;
         channel.Process.ReleaseAtEnd(ClosePools);
+        NpgsqlPools.Forget(Context);
 
         // Any other program is refused in its next step.
         if (AkkaVersion.WhyNot(Uses) is null)
@@ -66,6 +67,9 @@ internal static class SimulationEntry
         Context.SetUp(channel.Process);
         return new ServiceServer(Descriptions.Load(description).Services.Single(one => one.Host == host), channel.Services[host]).Start();
     }
+
+    /// <inheritdoc cref="ClusterApp.RunSetUp"/>
+    public static Task<string?> SetUpDatabase(string description) => Descriptions.Load(description).RunSetUp();
 
     /// <summary>Runs a test method.</summary>
     public static Task Test(AgentChannel channel)

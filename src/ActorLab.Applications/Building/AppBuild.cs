@@ -94,11 +94,24 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     /// <exception cref="BadInput">There is no such description, or its constructor throws.</exception>
     public static async Task<AppManifest> Describe(string library, string? type, string shown, CancellationToken stopped)
     {
-        var (exit, lines) = await RunDescription(library, type, stopped).ConfigureAwait(false);
-        var answer = lines.FirstOrDefault(line => line.StartsWith(AgentEvent.Mark, StringComparison.Ordinal))?[AgentEvent.Mark.Length..];
+        var (exit, lines) = await RunDescription(library, type, postgres: "", DescribeLimit, stopped).ConfigureAwait(false);
+        var answer = AnswerIn(lines);
         return exit == 0 && answer is not null
             ? AgentJson.Read<AppManifest>(answer)
             : throw new BadInput($"{shown} cannot be read as a description. {SafeText.Shorten(answer ?? FirstError(lines), 500)}");
+    }
+
+    /// <summary>Has a description fill the lab's PostgreSQL, in a process of its own.</summary>
+    /// <exception cref="BadInput">Its step throws.</exception>
+    public static async Task SetUpDatabase(string description, string postgres, CancellationToken stopped)
+    {
+        var at = description.LastIndexOf('#');
+        var (exit, lines) = await RunDescription(description[..at], description[(at + 1)..], postgres, BuildLimit, stopped)
+            .ConfigureAwait(false);
+        if (exit != 0)
+        {
+            throw new BadInput(SafeText.Shorten(AnswerIn(lines) ?? FirstError(lines), 500));
+        }
     }
 
     /// <summary>Runs a built program, and returns what it printed. If it is stopped, it is killed with all that it started.</summary>
@@ -133,13 +146,18 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         return start;
     }
 
-    private static async Task<(int Exit, string[] Lines)> RunDescription(string library, string? type, CancellationToken stopped)
+    private static string? AnswerIn(string[] lines) =>
+        lines.FirstOrDefault(line => line.StartsWith(AgentEvent.Mark, StringComparison.Ordinal))?[AgentEvent.Mark.Length..];
+
+    private static async Task<(int Exit, string[] Lines)> RunDescription(
+        string library, string? type, string postgres, TimeSpan limit, CancellationToken stopped)
     {
         var folder = Directory.CreateTempSubdirectory("actorlab-build-");
         try
         {
             var start = WithAgent(library, folder.FullName, [], [new(AppManifest.Variable, type ?? "*")]);
-            return await Run(start, DescribeLimit, _ => { }, stopped, Path.GetFileName(library)).ConfigureAwait(false);
+            start.Environment[PostgresAddress.Variable] = postgres;
+            return await Run(start, limit, _ => { }, stopped, Path.GetFileName(library)).ConfigureAwait(false);
         }
         finally
         {

@@ -17,10 +17,11 @@ internal static class AppFingerprint
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         var nodes = application.Nodes.Select(node => node with { Path = Path.GetFileName(node.Path) });
         hash.AppendData(
-            Encoding.UTF8.GetBytes(AgentJson.Write(new { application.Name, Request = application.Request with { Apps = [] }, nodes })));
+            Encoding.UTF8.GetBytes(AgentJson.Write(new { application.Name, Request = application.Request.WithPaths(_ => ""), nodes })));
         var files = application.Nodes.Select(node => Path.GetDirectoryName(node.Path)!).Distinct()
             .SelectMany(folder => Patterns.SelectMany(pattern => Directory.GetFiles(folder, pattern).Order(StringComparer.Ordinal)))
-            .Concat(application.Description is { } description ? [description[..description.LastIndexOf('#')]] : []);
+            .Concat(application.Description is { } description ? [description[..description.LastIndexOf('#')]] : [])
+            .Concat(application.Request.SqlFile is { } sql ? [sql] : []);
         foreach (var file in files)
         {
             Append(hash, file);

@@ -27,10 +27,20 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>Whether a simulation loads the program anew for every start of a process, so that no static field survives.</summary>
     public bool LoadsAfresh { get; init; }
 
+    /// <summary>Whether the lab starts a PostgreSQL of its own for the application.</summary>
+    public bool UsesPostgres { get; init; }
+
+    /// <summary>What every database of that server begins with; null for nothing.</summary>
+    public string? SqlFile { get; init; }
+
     /// <summary>A method with local actors, which is simulated in the place of a cluster; null for none.</summary>
     public string? Test { get; init; }
 
     public IEnumerable<string> Around(IEnumerable<string> others) => [.. Words(), .. others];
+
+    /// <summary>The same, with each of its paths changed.</summary>
+    public AppRequest WithPaths(Func<string, string> change) =>
+        this with { Apps = [.. Apps.Select(change)], SqlFile = SqlFile is null ? null : change(SqlFile) };
 
     /// <summary>The switches that say the same.</summary>
     public IEnumerable<string> Words() =>
@@ -43,6 +53,8 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. KeepsSeeds ? new[] { "--seed-nodes", AsConfigured } : [],
         .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
         .. RefusesConnections ? new[] { "--refuse-connections" } : [],
+        .. UsesPostgres ? new[] { "--store", "postgres" } : [],
+        .. SqlFile is null ? [] : new[] { "--sql", SqlFile },
         .. LoadsAfresh ? new[] { LoadAfresh } : [],
     ];
 }

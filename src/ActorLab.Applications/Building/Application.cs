@@ -29,6 +29,9 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>False for a description whose programs do not use Akka.NET.</summary>
     public bool HasCluster { get; init; } = true;
 
+    /// <inheritdoc cref="AppManifest.HasSetUp"/>
+    public bool HasSetUp { get; init; }
+
     /// <summary>Builds what needs building, and reads the description if there is one.</summary>
     /// <param name="request">What to build.</param>
     /// <param name="nodes">What <c>--nodes</c> says; null if it is not given.</param>
@@ -65,11 +68,17 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
 
         var name = request.Test ?? described?.Manifest.Type.Split('.', '+')[^1]
             ?? string.Join(" + ", programs.Select(program => Path.GetFileNameWithoutExtension(program.Path)).Distinct());
+        if (described?.Manifest.NeedsPostgres == true && !request.UsesPostgres)
+        {
+            throw new BadInput($"{name} {Lab.FaultTable.NeedsOwnPostgres}");
+        }
+
         return new Application(name, request, Spread(programs, nodes))
         {
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
             Services = described?.Manifest.Services ?? [],
+            HasSetUp = described?.Manifest.HasSetUp == true,
             HasCluster = described is null
                 || programs.Exists(one => File.Exists(Path.Combine(Path.GetDirectoryName(one.Path)!, "Akka.dll"))),
         };

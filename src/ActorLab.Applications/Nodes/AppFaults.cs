@@ -71,7 +71,7 @@ internal static class AppFaults
     /// <inheritdoc cref="Require(LinkRule)"/>
     public static void RequireSimulated(FaultPlan plan, Application application)
     {
-        Require(plan, NodeId.Range(application.Nodes.Count).ToSet(), FaultHosts.SimulatedApplication);
+        Require(plan, NodeId.Range(application.Nodes.Count).ToSet(), FaultHosts.SimulatedApplication, application.Request.UsesPostgres);
         var services = plan.Schedule.Select(fault => fault.Action).OfType<FaultAction.Service>();
         if (services.FirstOrDefault(one => !application.Services.Contains(one.Host)) is { } unknown)
         {
@@ -81,8 +81,13 @@ internal static class AppFaults
     }
 
     /// <inheritdoc cref="Require(LinkRule)"/>
-    public static void Require(FaultPlan plan, Set<NodeId> nodes, FaultHosts host)
+    public static void Require(FaultPlan plan, Set<NodeId> nodes, FaultHosts host, bool hasDatabase = false)
     {
+        if (!hasDatabase && plan.Schedule.Any(fault => fault.Action is FaultAction.Database))
+        {
+            throw new BadInput($"The fault plan {FaultTable.NeedsOwnPostgres}");
+        }
+
         foreach (var (_, action) in FaultPlayer.ScheduleOf(plan))
         {
             IEnumerable<LinkRule> rules = action switch

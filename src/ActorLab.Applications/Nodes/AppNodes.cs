@@ -18,6 +18,9 @@ internal sealed class AppNodes(Application application) : INodePrograms
     /// <summary>Told at once of each address outside the lab, as a sentence.</summary>
     public Action<string>? WentOutside { get; set; }
 
+    /// <summary>The lab's own PostgreSQL; null if the run has none.</summary>
+    public ProcessDatabase? Database { get; init; }
+
     public Application Application => application;
 
     public ProcessOutput Output { get; private set; } = null!;
@@ -78,14 +81,20 @@ internal sealed class AppNodes(Application application) : INodePrograms
             Description = application.Description,
             Faults = AppFaults.For(new NodeId(node), _supervisor.Names, plan),
         }));
+        var postgres = Database?.AddressFor(node);
+        var variables = application.VariablesOf(node, program).Select(one => KeyValuePair.Create(one.Key, Addressed(one.Value)));
         var start = AppBuild.WithAgent(
-            program.Path, Path.Combine(data, node), [.. program.Arguments, .. application.Request.Arguments],
-            [new("ASPNETCORE_URLS", $"http://127.0.0.1:{config.ClientPort}"), .. application.VariablesOf(node, program)]);
+            program.Path, Path.Combine(data, node), [.. program.Arguments.Select(Addressed), .. application.Request.Arguments],
+            [new("ASPNETCORE_URLS", $"http://127.0.0.1:{config.ClientPort}"), .. variables]);
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0"); // a killed process would leave the debugger's files behind
         start.Environment[AgentConfig.Variable] = file;
         start.Environment[AgentConfig.PostgresVariable] = _postgres;
+        start.Environment[PostgresAddress.Variable] = postgres;
+        Database?.Bridge.Faults.NoteStarting(node);
         Output.Starts(node);
         return start;
+
+        string Addressed(string text) => text.Replace(PostgresAddress.Placeholder, postgres, StringComparison.Ordinal);
     }
 
     public object FaultsFor(string node, FaultPlan plan) => AppFaults.For(new NodeId(node), _supervisor.Names, plan);

@@ -57,7 +57,7 @@ internal sealed class ReplayConsent(string cache)
 
     private string NoteOf(string path, AppRequest app)
     {
-        var words = (app with { Apps = [.. app.Apps.Select(Path.GetFullPath)] }).Words().Prepend(Path.GetFullPath(path));
+        var words = app.WithPaths(Path.GetFullPath).Words().Prepend(Path.GetFullPath(path));
         return Path.Combine(Notes, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', words)))));
     }
 }

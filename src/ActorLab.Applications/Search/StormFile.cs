@@ -51,7 +51,7 @@ internal sealed record StormFile(
     {
         var path = Path.Combine(record.Folder!, Name);
         var file = new StormFile(
-            CurrentFormat, app with { Apps = [.. app.Apps.Select(one => Path.GetRelativePath(record.Folder!, one))] }, nodes, record.Seed,
+            CurrentFormat, app.WithPaths(one => Path.GetRelativePath(record.Folder!, one)), nodes, record.Seed,
             storm is null ? null : Storm.Read(storm), recovery, record.TraceHash);
         WholeFile.Write(path, "The run", JsonSerializer.Serialize(file, Options));
         ReplayConsent.OfUser.Remember(path, app);
@@ -74,7 +74,7 @@ internal sealed record StormFile(
             }
 
             if (file.App is not { Apps: { Count: > 0 } apps, Arguments: not null, Environment: not null, Settings: not null }
-                || apps.Any(one => string.IsNullOrEmpty(one) || one.Contains('\0'))
+                || apps.Append(file.App.SqlFile ?? ".").Any(one => string.IsNullOrEmpty(one) || one.Contains('\0'))
                 || (file.App.Test is null && file.Storm is not { Plan: not null, Time.TotalHours: > 0 and <= 6 })
                 || file.Storm?.Operations.Any(one => one is not { Client: >= 0, At.Ticks: >= 0 }) == true
                 || file.Storm?.Aims.Any(one => one is not { From.Ticks: >= 0, Delay.Ticks: >= 0, For.Ticks: >= 0 }) == true)
@@ -83,7 +83,7 @@ internal sealed record StormFile(
             }
 
             var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
-            return file with { App = file.App with { Apps = [.. apps.Select(one => TestWords.Shown(Path.GetFullPath(one, folder)))] } };
+            return file with { App = file.App.WithPaths(one => TestWords.Shown(Path.GetFullPath(one, folder))) };
         }
         catch (Exception e) when (e is JsonException or FormatException or IOException or NotSupportedException)
         {

@@ -16,7 +16,7 @@ internal static class ClusterRun
         SimulatedCluster? cluster = null;
         RunResult? result = null;
         long? began = null;
-        var trouble = run.World.Run(async () =>
+        var trouble = run.Hosts.Run(async () =>
         {
             cluster = new SimulatedCluster(run.Hosts, run.Recording);
             var nodes = new SimulatedRunNodes(cluster);
@@ -26,8 +26,9 @@ internal static class ClusterRun
                 run.SetBreakpoint(cluster.Describe);
             };
             await cluster.Start().ConfigureAwait(false);
-            var plan = AppRuns.Of(
-                nodes, run.Application, cluster.Reports, storm, run.Job.StormOptions.Recovery, patience, run.Recording.Aims);
+            var recovery = run.Job.StormOptions.Recovery;
+            recovery ??= cluster.Database is null ? null : AppRuns.RecoveryWithDatabase(patience, cluster.Nodes.Max(node => node.Breakers));
+            var plan = AppRuns.Of(nodes, run.Application, cluster.Reports, storm, recovery, patience, run.Recording.Aims);
             Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
             result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
             run.World.Log.Mix(result.Sentence);
@@ -52,11 +53,12 @@ internal static class ClusterRun
 
     private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, RunRecording recording, long began)
     {
+        recording.AddStatements(began, began + (long)storm.Time.TotalMicroseconds);
         var story = new RecordedStory(recording, began);
         record = record with { Simulation = record.Simulation! with { Story = [.. story.Story(result, storm.Time)] } };
         var picture = story.PictureOf(
             $"{record.Name}, seed {record.Seed}", result.Failure?.At, (long)storm.Time.TotalMicroseconds,
-            node => new Address(new NodeId(node), "app"), result.History.Operations);
+            node => new Address(new NodeId(node), node == SqlStory.Lane ? "sql" : "app"), result.History.Operations);
         return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture));
     }
 }

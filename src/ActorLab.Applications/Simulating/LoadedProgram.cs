@@ -40,6 +40,8 @@ internal sealed class LoadedProgram
 
     public Task Serve(AgentChannel channel, string description) => (Task)Call(nameof(SimulationEntry.Serve), channel, description)!;
 
+    public Task<string?> SetUpDatabase(string description) => (Task<string?>)Call(nameof(SimulationEntry.SetUpDatabase), description)!;
+
     public Task Test(AgentChannel channel) => (Task)Call(nameof(SimulationEntry.Test), channel)!;
 
     private object? Call(string method, params object[] arguments) =>

@@ -22,7 +22,7 @@ internal sealed record RunEvent(long At, string Where, TraceKind Kind, object Wh
     /// <summary>The entity or singleton that starts or stops; null for other events.</summary>
     public string? Actor { get; init; }
 
-    /// <summary>Whether it is a request that a service has handled. The story tells those if it tells the operations.</summary>
+    /// <summary>Whether it is a request to a service or the database. The story tells those if it tells the operations.</summary>
     public bool IsOfService { get; init; }
 
     /// <summary>The cuts from here on; null if they do not change.</summary>
@@ -43,6 +43,7 @@ internal sealed class RunRecording(bool isFull)
     private readonly List<LogLine> _logs = [];
     private readonly List<RunEvent> _events = [];
     private readonly Dictionary<(string From, string To, ulong Hash), Queue<RunEvent>> _inFlight = [];
+    private readonly List<SqlTransaction> _transactions = [];
     private string _aim = "";
 
     public IReadOnlyList<LogLine> Logs => _logs;
@@ -81,6 +82,17 @@ internal sealed class RunRecording(bool isFull)
 
     public void Serves(string host, string clause) =>
         Add(new(TraceRing.Now, host, TraceKind.Note, SafeText.Shorten(clause, 200)) { IsOfService = true });
+
+    public void Begins(SqlTransaction transaction)
+    {
+        if (isFull && _transactions.Count < MaxKept)
+        {
+            _transactions.Add(transaction);
+        }
+    }
+
+    /// <summary>Call it after the run, when it is known which statements of that time matter.</summary>
+    public void AddStatements(long from, long until) => _events.AddRange(new SqlStory(_transactions, from, until).Events());
 
     public void Follow(AgentReports reports)
     {

@@ -13,6 +13,9 @@ internal sealed class SimulatedCluster
 
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90), RestartAfter = TimeSpan.FromSeconds(1);
 
+    /// <summary>Few programs can migrate an empty database on several nodes at once, so each may start this long alone.</summary>
+    private static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(8);
+
     /// <summary>Sets the pace of faults for programs whose own time limits the lab cannot read.</summary>
     private static readonly TimeSpan PatienceWithoutCluster = TimeSpan.FromSeconds(5);
 
@@ -33,6 +36,7 @@ internal sealed class SimulatedCluster
         Services = Application.Services.ToDictionary(
             host => host, host => new ServiceChannel { Handled = clause => recording.Serves(host, clause) });
         recording.Follow(Reports);
+        Database = hosts.Postgres is null ? null : new SimulatedDatabase(hosts.Postgres, recording.Begins);
     }
 
     /// <summary>A process is about to take its first step.</summary>
@@ -49,6 +53,9 @@ internal sealed class SimulatedCluster
     public SimulatedNetwork Network { get; } = SimulatedNetwork.Current;
 
     public IReadOnlyDictionary<string, ServiceChannel> Services { get; }
+
+    /// <summary>Null without <c>--store postgres</c>.</summary>
+    public SimulatedDatabase? Database { get; }
 
     /// <summary>The last process of each node.</summary>
     public IEnumerable<SimulatedNode> Nodes => _nodes.Values;
@@ -73,6 +80,7 @@ internal sealed class SimulatedCluster
         foreach (var id in Ids)
         {
             Start(id);
+            await (Database is null ? Task.CompletedTask : this[id].AwaitReady(HeadStart)).ConfigureAwait(false);
         }
 
         while (Nodes.FirstOrDefault(node => node.Status() is not ("Up", true)) is { } late)
@@ -122,6 +130,11 @@ internal sealed class SimulatedCluster
         process.Print = line => Recording.Print(process, node.LastLine = line);
         process.Ended += (code, uncaught) => Ended(node, code, uncaught);
         Starting?.Invoke(node);
+        if (Database is not null)
+        {
+            _ = WatchStart(node, Database.Bridge.Faults);
+        }
+
         if (last is not null)
         {
             Recording.Note(name, TraceKind.Restart, $"{name} starts again");
@@ -147,6 +160,15 @@ internal sealed class SimulatedCluster
         var members => $"{node.Name}{(node.IsRunning ? "" : ", paused,")} sees " + string.Join(", ", members.Select(member =>
             $"{member!["node"]} {member["status"]}{((bool)member["reachable"]! ? "" : " and unreachable")}")) + ".",
     }));
+
+    private static async Task WatchStart(SimulatedNode node, DatabaseFaults faults)
+    {
+        faults.NoteStarting(node.Name);
+        if (await node.AwaitReady(StartLimit).ConfigureAwait(false))
+        {
+            faults.NoteServing(node.Name);
+        }
+    }
 
     private static string LastWords(SimulatedNode node) =>
         node.LastLine.Length == 0 ? "" : $" after printing \"{SafeText.Shorten(node.LastLine, 300)}\"";
@@ -238,7 +260,7 @@ internal sealed class SimulatedCluster
         }
         else if (!node.IsOrdered)
         {
-            Mishap ??= node.Cause is not null ? null
+            Mishap ??= node.Cause is not null || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true ? null
                 : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
             _world.After(RestartAfter, _world.Driver, () =>
             {

@@ -25,7 +25,14 @@ internal sealed class SimulatedHosts
         var named = application.Request.Test is null ? [] : application.Request.Environment.Values.Where(IsFileName);
         _realPaths = [Directory.CreateDirectory(folder).FullName, .. named.Select(Path.TrimEndingDirectorySeparator)];
         var writable = _realPaths.Select(path => Directory.Exists(path) ? path : Path.GetDirectoryName(path)!).Append(Scratch).ToList();
-        World = new World(seed) { Confine = () => Confinement.Apply(writable) };
+        World = new World(seed)
+        {
+            Confine = () =>
+            {
+                Confinement.Apply(writable);
+                Affinity.StayOnThisProcessor();
+            },
+        };
     }
 
     public Application Application { get; }
@@ -36,7 +43,14 @@ internal sealed class SimulatedHosts
 
     public bool LoadsAfresh { get; }
 
+    /// <summary>Null without <c>--store postgres</c>.</summary>
+    public LockStepServer? Postgres { get; init; }
+
     private string Scratch => Path.GetDirectoryName(Folder)!;
+
+    /// <summary>Runs the world, with a PostgreSQL if it has one: see <see cref="LockStepServer.Serve"/>.</summary>
+    public Exception? Run(Func<Task> body, bool isSetUp = false) =>
+        Postgres is null ? World.Run(body) : Postgres.Serve(() => World.Run(body), isSetUp);
 
     /// <param name="host">Its name.</param>
     /// <param name="variables">A later pair wins.</param>

@@ -47,6 +47,9 @@ internal sealed class SimulatedNode
 
     public string LastLine { get; set; } = "";
 
+    /// <inheritdoc cref="CircuitBreakers.LongestPause"/>
+    public TimeSpan Breakers => Peek("GET", "breakers") is { } time ? AgentJson.Read<TimeSpan>(time.ToJsonString()) : TimeSpan.Zero;
+
     public Task Ended => _ended.Task;
 
     /// <exception cref="NodeSilent">It does not answer.</exception>
@@ -78,6 +81,22 @@ internal sealed class SimulatedNode
         {
             _asked.Remove(answer);
         }
+    }
+
+    /// <summary>Waits until its host has started all its services.</summary>
+    /// <returns>False if it has ended, or the time has run out.</returns>
+    public async Task<bool> AwaitReady(TimeSpan limit)
+    {
+        for (var until = _world.Now + limit; _world.Now < until && !Process.IsDead;)
+        {
+            await Task.Delay(250).ConfigureAwait(false);
+            if ((bool?)Peek("GET", "ready") == true)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Calls a route that answers at once, without a step, so also during a pause.</summary>

@@ -11,9 +11,10 @@ namespace ActorLab.Applications;
 /// <param name="job">What was asked for.</param>
 /// <param name="time">How long the faults go on.</param>
 /// <param name="scratch">For the files of this run. No other run has its name.</param>
-internal sealed class SimulatedRun(Application application, SimulationJob job, TimeSpan time, string scratch)
+/// <param name="postgres">Null without <c>--store postgres</c>.</param>
+internal sealed class SimulatedRun(Application application, SimulationJob job, TimeSpan time, string scratch, LockStepServer? postgres)
 {
-    private readonly TimeSpan _cpuAtStart = Environment.CpuUsage.TotalTime;
+    private readonly TimeSpan _cpuAtStart = CpuTime(postgres);
 
     public Application Application => application;
 
@@ -21,7 +22,10 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
 
     public World World => Hosts.World;
 
-    public SimulatedHosts Hosts { get; } = new(application, job.Seed, scratch, job.LoadsAfresh || application.Request.LoadsAfresh);
+    public SimulatedHosts Hosts { get; } = new(application, job.Seed, scratch, job.LoadsAfresh || application.Request.LoadsAfresh)
+    {
+        Postgres = postgres,
+    };
 
     public RunRecording Recording { get; } = new(isFull: job.Folder is not null);
 
@@ -39,7 +43,7 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
         Simulation = new(
             World.Log.Count,
             Math.Round(World.Now.TotalSeconds, 3),
-            Math.Round((Environment.CpuUsage.TotalTime - _cpuAtStart).TotalSeconds, 4)),
+            Math.Round((CpuTime(Hosts.Postgres) - _cpuAtStart).TotalSeconds, 4)),
     };
 
     /// <summary>The record of a run that no judge has seen.</summary>
@@ -63,4 +67,7 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
             }
         }
     }
+
+    private static TimeSpan CpuTime(LockStepServer? server) =>
+        Environment.CpuUsage.TotalTime + (server is null ? TimeSpan.Zero : LockStepServer.CpuTime);
 }

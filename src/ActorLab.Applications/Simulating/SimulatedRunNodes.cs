@@ -30,6 +30,8 @@ internal sealed class SimulatedRunNodes : IRunNodes
 
     public Set<NodeId> Ids { get; }
 
+    private DatabaseFaults? DatabaseFaults => _cluster.Database?.Bridge.Faults;
+
     public async Task Begin(CancellationToken stopped)
     {
         await AppWorkload.WarmUp(_cluster.Application, this, stopped).ConfigureAwait(false);
@@ -67,6 +69,7 @@ internal sealed class SimulatedRunNodes : IRunNodes
             hits = hits.Set(NodeFacts.ServiceAt(host), service.Struck + _cluster.Network.HostNamed(host).Refused);
         }
 
+        hits = DatabaseFaults?.AddHits(hits) ?? hits;
         return Task.FromResult(new NodeFacts(Ids.Where(node => _cluster[node].IsRunning).ToSet(), null, hits));
     }
 
@@ -117,6 +120,9 @@ internal sealed class SimulatedRunNodes : IRunNodes
             case FaultAction.Flap flap:
                 _ = Flap(flap);
                 break;
+            case FaultAction.Database database:
+                _cluster.Database!.Strike(database);
+                break;
             case FaultAction.Service service:
                 SetHealth(service);
                 break;
@@ -132,7 +138,9 @@ internal sealed class SimulatedRunNodes : IRunNodes
     /// <summary>Clocks stay as they are: a jump back would be a fault of its own.</summary>
     public Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
     {
-        _cluster.Recording.Heals(_plan != FaultPlan.None with { Version = _plan.Version } || _cluster.Nodes.Any(node => !node.IsRunning));
+        _cluster.Recording.Heals(_plan != FaultPlan.None with { Version = _plan.Version } || _cluster.Nodes.Any(node => !node.IsRunning)
+            || DatabaseFaults?.AreInForce == true);
+        DatabaseFaults?.Clear();
         _lastCut = null;
         Change(FaultPlan.None);
         foreach (var host in _cluster.Services.Keys)

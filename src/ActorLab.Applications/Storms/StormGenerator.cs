@@ -49,17 +49,17 @@ internal static class StormGenerator
 
         // The faults are moved behind the opening, so they are drawn for the time that is left after it.
         var left = time > Opening ? time - Opening : time;
-        var pace = AppFaults.PaceFor(time, patience) with { Services = services };
+        var pace = AppFaults.PaceFor(time, patience) with { Services = services, HasDatabase = application.Request.UsesPostgres };
         var plan = FaultPlanner.Draw(new FaultList(faults.Host, [.. timed]), pace, nodes, seed, left);
         plan = faults.HasAll ? OneAtATime(plan, patience) : plan;
         var later = plan.Schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At + Opening } : fault)
             .Where(fault => fault.At < time).ToList();
 
-        // A fault of a journal or a service does nothing unless something is written meanwhile.
+        // A fault of a journal, a service or the database does nothing unless something is written meanwhile.
         var writes = later.Where(
-            fault => fault.Action is FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service
+            fault => fault.Action is FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service or FaultAction.Database
                 && !FaultSpans.IsRepair(fault.Action))
-            .Select(fault => fault.At + TimeSpan.FromMilliseconds(100)).Where(at => at < time).Prepend(TimeSpan.Zero);
+            .SelectMany(WritesDuring).Where(at => at < time).Prepend(TimeSpan.Zero);
         var skews = hasSkews ? Skews(ref dice, clock?.Rate?.Time ?? UsualClockOffset, nodes) : [];
         return new Storm(
             seed, time, plan with { Schedule = [.. skews, .. later] },
@@ -67,11 +67,16 @@ internal static class StormGenerator
             Operations(ref dice, new AppWorkload(application), writes, time, rate ?? (0.5 * (1 << (int)dice.Below(3)))));
     }
 
+    /// <summary>What goes wrong in a database mostly takes several transactions at once.</summary>
+    private static IEnumerable<TimeSpan> WritesDuring(ScriptedFault fault) =>
+        Enumerable.Range(1, fault.Action is FaultAction.Database ? 3 : 1).Select(nth => fault.At + TimeSpan.FromMilliseconds(100 * nth));
+
     /// <summary>Picks a few kinds of fault, with rates that give about five faults in a period.</summary>
     private static List<NamedFault> Swarm(ref Dice dice, TimeSpan period, Application application)
     {
         var possible = FaultTable.All.Where(fault => fault.StormWeight > 0 && fault.IsInAll(FaultHosts.SimulatedApplication))
             .Where(fault => !fault.StrikesServices || application.Services.Count > 0)
+            .Where(fault => !fault.NeedsDatabase || application.Request.UsesPostgres)
             .Where(fault => !fault.NeedsJournal || application.HasCluster).ToList();
         var chosen = new List<Fault>();
         while (chosen.Count == 0)
@@ -106,7 +111,8 @@ internal static class StormGenerator
         var calmAt = TimeSpan.Zero;
         foreach (var fault in FaultSpans.FaultsOf(plan))
         {
-            if (fault.Action is FaultAction.Journal or FaultAction.Service or FaultAction.Slow or FaultAction.Messages)
+            if (fault.Action is FaultAction.Journal or FaultAction.Service or FaultAction.Database
+                or FaultAction.Slow or FaultAction.Messages)
             {
                 kept.Add(fault);
             }

@@ -16,6 +16,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
     : ITester
 {
     private Application? _application;
+    private PostgresTemplate? _template;
 
     /// <summary>A simulated storm to repeat on processes; null to draw the faults and operations from the seed.</summary>
     public Storm? Storm { get; init; }
@@ -24,14 +25,14 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
     {
         var application = _application
             ??= await Application.OnProcesses(named, request.Nodes, progress, stopped).ConfigureAwait(false);
-        var app = new AppNodes(application);
         var workload = new AppWorkload(application);
-        app.WentOutside = warn;
         var ids = NodeId.Range(application.Nodes.Count).ToSet();
         PlanFor(request, ids, AppRuns.LeastRecovery); // what makes no sense is refused before any process starts
         AppRuns.RequireClients(application);
-        AppFaults.Require(Storm?.Plan ?? FaultPlan.None, ids, FaultHosts.ApplicationProcesses);
+        AppFaults.Require(Storm?.Plan ?? FaultPlan.None, ids, FaultHosts.ApplicationProcesses, named.UsesPostgres);
         request = request with { Name = application.Name, UsesPostgres = store.Postgres is not null };
+        using var own = named.UsesPostgres ? await StartDatabase(application, stopped).ConfigureAwait(false) : null;
+        var app = new AppNodes(application) { WentOutside = warn, Database = own };
         progress($"starting {Counted.Of(ids.Count, "node")}");
         var options = new UpOptions { Shape = new LabShape(ids.Count, store.Kind), Postgres = store.Postgres, Run = [], Programs = app };
         string? labId = null;
@@ -44,7 +45,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         }
         catch (Exception e) when (e is NodeSilent or NodeRefusal)
         {
-            throw new CommandFailed(e.Message);
+            throw new CommandFailed(own?.Trouble ?? e.Message);
         }
         finally
         {
@@ -55,7 +56,27 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         }
     }
 
-    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+    public ValueTask DisposeAsync()
+    {
+        _template?.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    private async Task<ProcessDatabase> StartDatabase(Application application, CancellationToken stopped)
+    {
+        if (_template is null)
+        {
+            _template = await PostgresTemplate.Create(named.SqlFile, isSimulated: false, stopped).ConfigureAwait(false);
+            if (application.HasSetUp)
+            {
+                using var first = new ProcessDatabase(_template, isSetUp: true);
+                await AppBuild.SetUpDatabase(application.Description!, first.AddressFor("set-up"), stopped).ConfigureAwait(false);
+                first.ShutDown();
+            }
+        }
+
+        return new ProcessDatabase(_template);
+    }
 
     private async Task<TestRecord> Test(
         LabParts lab, AppNodes app, AppWorkload workload, TestRequest request, string folder,
@@ -63,14 +84,28 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
     {
         lab.Supervisor.RestartFailed = true; // as an orchestrator would, after the resolver has ended a node
         var patience = await lab.Nodes.Read<TimeSpan>(lab.Survey.Asked(null), "patience", stopped).ConfigureAwait(false);
+        var recovery = request.Recovery;
+        if (app.Database is { } database)
+        {
+            var breakers = TimeSpan.Zero;
+            foreach (var node in lab.Supervisor.Names)
+            {
+                database.Bridge.Faults.NoteServing(node);
+                var pause = await lab.Nodes.Read<TimeSpan>(node, "breakers", stopped).ConfigureAwait(false);
+                breakers = pause > breakers ? pause : breakers;
+            }
+
+            recovery ??= AppRuns.RecoveryWithDatabase(patience, breakers);
+        }
+
         using var nodes = new AppRunNodes(lab, app);
         var run = Storm is { } storm
-            ? AppRuns.Of(nodes, app.Application, app.Reports, storm, request.Recovery, patience, _ => { })
-            : AppRuns.Of(nodes, workload, PlanFor(request, nodes.Ids, patience), request, patience);
+            ? AppRuns.Of(nodes, app.Application, app.Reports, storm, recovery, patience, _ => { })
+            : AppRuns.Of(nodes, workload, PlanFor(request, nodes.Ids, patience), request with { Recovery = recovery }, patience);
         var result = await KeptLogs.UnlessDecided(lab, folder, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false);
-        if (app.Reports.Refusal is { } refusal)
+        if ((app.Reports.Refusal ?? app.Database?.Trouble) is { } refusal)
         {
-            // The judges would take that node's end for the application's crash.
+            // The judges would take the end of that node, or of the database, for the application's mistake.
             await KeptLogs.Keep(lab, folder).ConfigureAwait(false);
             throw new CommandFailed(refusal);
         }
@@ -80,11 +115,11 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null));
     }
 
-    private static FaultPlan PlanFor(TestRequest request, Set<NodeId> nodes, TimeSpan patience)
+    private FaultPlan PlanFor(TestRequest request, Set<NodeId> nodes, TimeSpan patience)
     {
         var given = request.ReadPlan();
-        AppFaults.Require(given, nodes, FaultHosts.ApplicationProcesses);
-        var pace = AppFaults.PaceFor(request.Time, patience).PausingIf(Posix.HasSignals);
+        AppFaults.Require(given, nodes, FaultHosts.ApplicationProcesses, named.UsesPostgres);
+        var pace = AppFaults.PaceFor(request.Time, patience).PausingIf(Posix.HasSignals) with { HasDatabase = named.UsesPostgres };
         var drawn = FaultPlanner.Draw(request.FaultsOn(FaultHosts.ApplicationProcesses), pace, nodes, request.Seed, request.Time);
         return FaultPlanner.Merge(given, drawn.Schedule, request.Time);
     }

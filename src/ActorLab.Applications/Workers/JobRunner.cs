@@ -15,6 +15,7 @@ internal sealed class JobRunner(WorkerSetup setup)
 
     private readonly WorkerLogs _logs = new(setup.Scratch);
     private readonly Application _application = setup.Application;
+    private readonly LockStepServer? _postgres = setup.Postgres is null ? null : new(setup.Postgres);
     private TimeSpan _patience;
     private int _runs;
     private int _leftLogs;
@@ -44,6 +45,11 @@ internal sealed class JobRunner(WorkerSetup setup)
             return;
         }
 
+        if (_application.HasSetUp)
+        {
+            WarmUp(DatabaseSetUp.Run, isSetUp: true);
+        }
+
         WarmUp(async (hosts, recording) =>
         {
             var cluster = new SimulatedCluster(hosts, recording);
@@ -60,7 +66,7 @@ internal sealed class JobRunner(WorkerSetup setup)
             : job.Storm is null ? job.StormOptions.StormOf(job.Seed, _application, _patience)
             : Storm.Read(job.Storm);
         var folder = NextFolder();
-        var run = new SimulatedRun(_application, job, storm?.Time ?? default, folder);
+        var run = new SimulatedRun(_application, job, storm?.Time ?? default, folder, _postgres);
         var world = run.World;
         var before = job.KeepsSteps && !run.Hosts.LoadsAfresh ? LoadedProgram.Statics() : null;
         _underWay = run.Recording;
@@ -102,11 +108,12 @@ internal sealed class JobRunner(WorkerSetup setup)
 
     /// <param name="start">What the run does.</param>
     /// <param name="mayEscape">Whether an escape is left to the run of a seed, which reports it.</param>
-    private void WarmUp(Func<SimulatedHosts, RunRecording, Task> start, bool mayEscape = false)
+    /// <param name="isSetUp">Whether later runs start from what it has stored in PostgreSQL.</param>
+    private void WarmUp(Func<SimulatedHosts, RunRecording, Task> start, bool mayEscape = false, bool isSetUp = false)
     {
-        var hosts = new SimulatedHosts(_application, seed: 0, NextFolder(), _application.Request.LoadsAfresh);
+        var hosts = new SimulatedHosts(_application, seed: 0, NextFolder(), _application.Request.LoadsAfresh) { Postgres = _postgres };
         var recording = _underWay = new RunRecording(isFull: false);
-        var trouble = hosts.World.Run(() =>
+        var trouble = hosts.Run(isSetUp: isSetUp, body: () =>
         {
             _ = TraceRing.Now; // so that its clock is the simulation's
             return start(hosts, recording);

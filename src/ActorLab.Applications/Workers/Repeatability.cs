@@ -27,7 +27,10 @@ internal static class Repeatability
             : one[HashLetters..] == other[HashLetters..]
                 ? $"They part at step {index + 1:N0}, where {one[HashLetters..]}, with other contents"
             : $"They part at step {index + 1:N0}: in one, {one[HashLetters..]}; in the other, {other[HashLetters..]}";
-        return $"Two runs of seed {first.Record.Seed} differ. {where}. {Cause(first.ChangedFields.Union(second.ChangedFields))}";
+        var cause = one?[HashLetters..].StartsWith(SimulatedDatabase.HostName, StringComparison.Ordinal) == true && one.EndsWith('"')
+            ? "PostgreSQL's statistics, positions in its log, its start time and its paths do not repeat: keep them out of that statement."
+            : Cause(first.ChangedFields.Union(second.ChangedFields));
+        return $"Two runs of seed {first.Record.Seed} differ. {where}. {cause}";
     }
 
     /// <summary>Says what may have carried over from earlier processes, and what to do.</summary>

@@ -10,7 +10,8 @@ namespace ActorLab.Applications;
 /// <summary>The first line that a worker reads.</summary>
 /// <param name="Application">What it runs.</param>
 /// <param name="Scratch">A folder for its files, which the lab removes.</param>
-internal sealed record WorkerSetup(Application Application, string Scratch);
+/// <param name="Postgres">See <see cref="PostgresTemplate.Data"/>; null without <c>--store postgres</c>.</param>
+internal sealed record WorkerSetup(Application Application, string Scratch, string? Postgres);
 
 /// <summary>The entry point of a worker process. It reads a job from each line of its input, and answers with a line.</summary>
 internal static class WorkerMain

@@ -44,6 +44,8 @@ internal sealed class WorkerPool : IDisposable
     /// <summary>See <see cref="AppSeeds.Build"/>.</summary>
     public string Build => field ??= AppFingerprint.Of(Application);
 
+    private PostgresTemplate? Postgres { get; init; }
+
     /// <summary>Builds the application, and meanwhile makes the private runtime if there is none.</summary>
     /// <exception cref="BadInput">The application does not build.</exception>
     /// <exception cref="CannotSimulate">The private runtime cannot be made.</exception>
@@ -67,7 +69,11 @@ internal sealed class WorkerPool : IDisposable
                     + $".NET {Environment.Version.Major}: build it for that one, or use lab test --app.");
             }
 
-            return new WorkerPool(application, await dotnet.ConfigureAwait(false), remark);
+            var runtime = await dotnet.ConfigureAwait(false);
+            var postgres = request.UsesPostgres
+                ? await PostgresTemplate.Create(request.SqlFile, isSimulated: true, stopped).ConfigureAwait(false)
+                : null;
+            return new WorkerPool(application, runtime, remark) { Postgres = postgres };
         }
         finally
         {
@@ -139,7 +145,7 @@ internal sealed class WorkerPool : IDisposable
 
     /// <summary>Starts a worker outside the pool. The caller disposes of it.</summary>
     public WorkerProcess Fresh(bool isDebugged = false) =>
-        new(_dotnet, new WorkerSetup(Application, _scratch.FullName), RemarkOnce, isDebugged);
+        new(_dotnet, new WorkerSetup(Application, _scratch.FullName, Postgres?.Data), RemarkOnce, isDebugged);
 
     public void Dispose()
     {
@@ -149,6 +155,7 @@ internal sealed class WorkerPool : IDisposable
             worker.Dispose();
         }
 
+        Postgres?.Dispose();
         _scratch.Delete(recursive: true);
     }
 

@@ -26,6 +26,9 @@ internal sealed class WorkerProcess : IDisposable
 
         // DotNetty's static pool would keep the buffers of every killed process, and start a thread that only the first one has.
         ("io.netty.allocator.type", "unpooled"),
+
+        // Npgsql would ask the real machine for a Kerberos ticket.
+        ("PGGSSENCMODE", "Disable"),
     ];
 
     private readonly Process _process;
@@ -67,6 +70,7 @@ internal sealed class WorkerProcess : IDisposable
 
         // The optimising thread never ends. A new one would inherit the one processor of the run that started it.
         start.Environment.TryAdd("DOTNET_TC_BackgroundWorkerTimeoutMs", "FFFFFFFF");
+        start.Environment[PostgresAddress.Variable] = setup.Postgres is null ? null : PostgresAddress.Placeholder;
         _remark = remark;
         _process = ChildProcesses.Start(start);
         _errors = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);

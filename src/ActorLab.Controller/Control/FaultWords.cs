@@ -30,11 +30,28 @@ internal static class FaultWords
         FaultAction.Journal { Delay.Ticks: 0 } journal => $"the journal of {journal.Node} is healthy",
         FaultAction.Journal journal => $"the journal of {journal.Node} is slow by {Durations.Format(journal.Delay)}",
         FaultAction.CrashAtWrite crash => $"crash {crash.Node} {(crash.IsStored ? "after" : "before")} its next write",
+        FaultAction.Database database => OfDatabase(database, database.Node?.Name ?? "all nodes"),
         FaultAction.Service { IsDown: true } service => $"{service.Host} is down",
         FaultAction.Service { LosesAnswers: true } service => $"{service.Host} loses its answers",
         FaultAction.Service { Delay.Ticks: 0 } service => $"{service.Host} is healthy",
         FaultAction.Service service => $"{service.Host} is slow by {Durations.Format(service.Delay)}",
         IOfNode fault => $"{action.GetType().Name} {fault.Node}",
         _ => action.GetType().Name,
+    };
+
+    private static string OfDatabase(FaultAction.Database fault, string whom) => (fault.Trouble, fault.IsOver) switch
+    {
+        (DatabaseTrouble.Slow, false) => $"the database is slow by {Durations.Format(fault.Delay)} for {whom}",
+        (DatabaseTrouble.Slow, true) => $"the database is fast again for {whom}",
+        (DatabaseTrouble.LateCommit, false) => $"the commits of {whom} are {Durations.Format(fault.Delay)} late",
+        (DatabaseTrouble.LateCommit, true) => $"the commits of {whom} are on time again",
+        (DatabaseTrouble.Cut, false) => $"the database is cut off from {whom}",
+        (DatabaseTrouble.Cut, true) => $"the database is reachable again for {whom}",
+        (DatabaseTrouble.Restart, false) => "the database shuts down",
+        (DatabaseTrouble.Restart, true) => "the database is up again",
+        (DatabaseTrouble.BrokenTransaction, false) => $"the connections of {whom} break inside transactions",
+        (DatabaseTrouble.BrokenTransaction, true) => $"the connections of {whom} hold again",
+        (_, false) => $"the commits of {whom} lose their answers",
+        (_, true) => $"the commits of {whom} are answered again",
     };
 }

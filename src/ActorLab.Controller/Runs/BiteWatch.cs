@@ -98,6 +98,8 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
                 : ("crash", $"{crash.Node} wrote nothing meanwhile", false),
             FaultAction.Service service when hits.FindOr(NodeFacts.ServiceAt(service.Host), 0) is var requests =>
                 ("service fault", $"met {Counted.Of(requests, "request")}", requests > 0),
+            FaultAction.Database database when hits.FindOr(NodeFacts.OfDatabase(database.Trouble), 0) is var times =>
+                ("database fault", $"struck a connection {Counted.Of(times, "time")}", times > 0),
             FaultAction.Clock clock => Skewing(clock.Node),
             _ => ("other fault", "its effect is not measured", true),
         };

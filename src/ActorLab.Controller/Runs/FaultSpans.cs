@@ -9,7 +9,8 @@ internal static class FaultSpans
     public static bool IsRepair(FaultAction action) => action
         is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 } or Duplicate { Probability: 0 }
         or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 }
-        or Journal { Delay.Ticks: 0, Fails: false } or Service { Delay.Ticks: 0, IsDown: false, LosesAnswers: false };
+        or Journal { Delay.Ticks: 0, Fails: false } or Service { Delay.Ticks: 0, IsDown: false, LosesAnswers: false }
+        or Database { IsOver: true };
 
     public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
     {
@@ -18,6 +19,7 @@ internal static class FaultSpans
         (Pause pause, Crash crash) => pause.Node == crash.Node,
         (Slow, Slow) or (Journal, Journal) or (Clock, Clock) => ((IOfNode)fault).Node == ((IOfNode)later).Node,
         (Service service, Service next) => service.Host == next.Host,
+        (Database database, Database next) => database.Trouble == next.Trouble && database.Node == next.Node,
 
         // These outlast a restart of their node. Every other fault of a node ends there.
         (Slow or Journal or Clock or BitRot or Pause, _) => false,

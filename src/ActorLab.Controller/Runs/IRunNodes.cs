@@ -38,6 +38,8 @@ internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string
     /// <summary>The key for the requests and connections that a fault of a service has met.</summary>
     public static string ServiceAt(string host) => $"service {host}";
 
+    public static string OfDatabase(DatabaseTrouble trouble) => $"database {trouble}";
+
     /// <summary>The key in <see cref="Hits"/> for the kills that met a write.</summary>
     public static string KillsOf(NodeId node) => $"kills {node}";
 

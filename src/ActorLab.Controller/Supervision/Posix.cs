@@ -103,6 +103,9 @@ public static partial class Posix
         }
     }
 
+    /// <summary>Sends SIGQUIT, if the process is still there.</summary>
+    internal static void Quit(int pid) => _ = SendSignal(pid, 3);
+
     private static int NumberOf(Signal signal) => signal switch
     {
         Signal.Kill => 9,

@@ -36,11 +36,11 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
 
     public abstract Task<Seq<RunFinding>> Judge(CancellationToken stopped);
 
-    public Task Strike(FaultAction action, CancellationToken stopped) => _striker.Strike(action, stopped);
+    public virtual Task Strike(FaultAction action, CancellationToken stopped) => _striker.Strike(action, stopped);
 
-    public Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped) => _striker.TakeBack(stopped);
+    public virtual Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped) => _striker.TakeBack(stopped);
 
-    public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) =>
+    public virtual Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) =>
         Lab.Nodes.Operate(node.Name, request, stopped);
 
     public async Task<bool?> IsReady(NodeId node, CancellationToken stopped)
@@ -83,6 +83,9 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
     /// <summary>Why a process ended by itself, as the end of a sentence.</summary>
     protected virtual string ReasonOf(UnexpectedEnd end) => NodeProcess.ReasonIn(end.LastLines);
 
+    /// <summary>Whether a fault has given a process good reason to end.</summary>
+    protected virtual bool IsExcused(UnexpectedEnd end) => false;
+
     protected static async Task<T?> OrNull<T>(Task<T?> asked)
         where T : class
     {
@@ -115,7 +118,7 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
     /// <summary>A node that the split-brain resolver ends has done as it should, and so has one that was told to crash.</summary>
     private void Note(UnexpectedEnd end)
     {
-        if (end.Because is null && Lab.Supervisor.Lives.OrderedCrash(end.Node) is null)
+        if (end.Because is null && Lab.Supervisor.Lives.OrderedCrash(end.Node) is null && !IsExcused(end))
         {
             var node = end.Node;
             var code = end.ExitCode;

@@ -26,6 +26,7 @@ namespace ActorLab.Core;
 [MemoryPackUnion(18, typeof(CrashAtWrite))]
 [MemoryPackUnion(19, typeof(Stop))]
 [MemoryPackUnion(20, typeof(Service))]
+[MemoryPackUnion(21, typeof(Database))]
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(Crash), "crash")]
 [JsonDerivedType(typeof(PowerCut), "powerCut")]
@@ -48,6 +49,7 @@ namespace ActorLab.Core;
 [JsonDerivedType(typeof(CrashAtWrite), "crashAtWrite")]
 [JsonDerivedType(typeof(Stop), "stop")]
 [JsonDerivedType(typeof(Service), "service")]
+[JsonDerivedType(typeof(Database), "database")]
 public abstract partial record FaultAction
 {
     private FaultAction()
@@ -159,6 +161,15 @@ public abstract partial record FaultAction
     [MemoryPackable]
     public sealed partial record Service(
         string Host, TimeSpan Delay = default, bool IsDown = false, bool LosesAnswers = false) : FaultAction;
+
+    /// <summary>Begins or ends a fault of the lab's own PostgreSQL.</summary>
+    /// <param name="Trouble">What happens.</param>
+    /// <param name="Node">Whose connections are struck; null for those of all nodes.</param>
+    /// <param name="Delay">How late, for the troubles that delay something.</param>
+    /// <param name="IsOver">Whether it ends the fault with the same trouble and node.</param>
+    [MemoryPackable]
+    public sealed partial record Database(
+        DatabaseTrouble Trouble, NodeId? Node = null, TimeSpan Delay = default, bool IsOver = false) : FaultAction;
 }
 
 /// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>

@@ -188,6 +188,11 @@ public static class FaultJson
             $"the journal of {journal.Node} is slow by {journal.Delay}: write a time from 0 to {LinkRule.LongestDelay}.",
         { Action: FaultAction.Service service } when service.Delay < TimeSpan.Zero || service.Delay > LinkRule.LongestDelay =>
             $"a service is slow by {service.Delay}: write a time from 0 to {LinkRule.LongestDelay}.",
+        { Action: FaultAction.Database database } when !Enum.IsDefined(database.Trouble) =>
+            "a fault of the database has no trouble: write one such as \"trouble\": \"cut\".",
+        { Action: FaultAction.Database { Trouble: DatabaseTrouble.Slow or DatabaseTrouble.LateCommit, IsOver: false } database }
+            when database.Delay <= TimeSpan.Zero || database.Delay > LinkRule.LongestDelay =>
+            $"the database is late by {database.Delay}: write a delay above 0 and up to {LinkRule.LongestDelay}.",
         { Action: FaultAction.Slow slow } when slow.By.Least > slow.By.Most =>
             $"{slow.Node} is slow by {slow.By}: write the smaller end first.",
         _ => null,

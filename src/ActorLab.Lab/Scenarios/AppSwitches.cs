@@ -31,6 +31,9 @@ internal static class AppSwitches
     public static Option<IReadOnlyDictionary<string, string>> Settings { get; } =
         Switches.Pairs("--settings", "HOCON settings that override the application's");
 
+    public static Option<string> Sql { get; } =
+        Switches.Text("--sql", "With --store postgres: a SQL file that every database starts from", "FILE", "none");
+
     public static IEnumerable<Option> All => [App, Arg, Env, SeedNodes, Journal, RefuseConnections];
 
     /// <param name="parsed">The command line.</param>
@@ -58,6 +61,12 @@ internal static class AppSwitches
                 RefusesConnections = parsed.GetRequiredValue(RefuseConnections),
             };
     }
+
+    /// <summary>Adds whether the lab starts a PostgreSQL of its own, and <see cref="Sql"/>.</summary>
+    /// <exception cref="BadInput">There is a SQL file, and no such server.</exception>
+    public static AppRequest WithPostgres(this AppRequest app, ParseResult parsed, bool isOwn) => parsed.IsGiven(Sql) && !isOwn
+        ? throw new BadInput($"{Sql.Name} {FaultTable.NeedsOwnPostgres}")
+        : app with { UsesPostgres = isOwn, SqlFile = parsed.Given(Sql) };
 
     private static Option<string> SeedNodesSwitch()
     {

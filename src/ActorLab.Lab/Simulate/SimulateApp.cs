@@ -30,11 +30,14 @@ internal static class SimulateApp
         "--keep-going", "Run all of the application's seeds, even after one has failed");
     private static readonly Option<bool> LoadAfresh = Switches.Flag(
         AppRequest.LoadAfresh, "Load the application anew for every start of a node, so that no static field survives; slower");
+    private static readonly Option<string> Store = Switches.Choice(
+        "--store", "The application's database: SQLite for its journal, or a private PostgreSQL for all", "sqlite", "sqlite", "postgres");
     private static readonly Option<string> JUnit = Switches.Text(
         "--junit", "Also write the application's verdicts as JUnit XML", "FILE", "none");
 
     /// <summary>The switches that say what runs. A machine that shares the work has them too.</summary>
-    public static IEnumerable<Option> Subject => [.. AppSwitches.All, AppSwitches.Settings, Nodes, Test, LoadAfresh];
+    public static IEnumerable<Option> Subject =>
+        [.. AppSwitches.All, AppSwitches.Settings, Nodes, Test, LoadAfresh, Store, AppSwitches.Sql];
 
     public static Command AddTo(Command simulate)
     {
@@ -70,6 +73,12 @@ internal static class SimulateApp
         catch (NodeRefusal e)
         {
             throw new BadInput(e.Message);
+        }
+
+        app = app.WithPostgres(parsed, isOwn: parsed.GetRequiredValue(Store) == "postgres");
+        if (app.UsesPostgres && parsed.GetValue(Test) is not null)
+        {
+            throw new BadInput("--store does not apply to --test: leave it out.");
         }
 
         return parsed.GetValue(Test) is { } test && (app.Apps.Count > 1 || test.Length == 0)

@@ -35,7 +35,7 @@ internal static class TestCommand
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON for each run");
     private static readonly Option<bool> Against = Switches.Flag("--against", "Use the running lab, with all its machines, instead of a temporary one");
     private static readonly Option<string> Store = Switches.Text(
-        "--store", "Where an application's journal goes: sqlite, or postgres as for lab up", "STORE", "sqlite");
+        "--store", "Where an application's journal goes: sqlite, or postgres as for lab up; with no connection string, a private server", "STORE", "sqlite");
 
     private static readonly Option<IReadOnlyDictionary<string, string>> Settings = AppSwitches.Settings;
 
@@ -51,7 +51,7 @@ internal static class TestCommand
             + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, most operations had no answer, no fault struck, something could not be judged, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
-            .. AppSwitches.All, Store, Settings, .. ProgramSwitches.OfNodes])
+            .. AppSwitches.All, Store, Settings, AppSwitches.Sql, .. ProgramSwitches.OfNodes])
         {
             command.Options.Add(option);
         }
@@ -100,9 +100,12 @@ internal static class TestCommand
         : parsed.IsGiven(Nodes) ? throw new BadInput("--against uses all nodes of the running lab: leave --nodes out.")
         : new RunningLabTester(RunningLab(parsed));
 
+    private static bool HasOwnPostgres(ParseResult parsed) => parsed.GetRequiredValue(Store) == "postgres"
+        && string.IsNullOrWhiteSpace(Environment.GetEnvironmentVariable(PostgresStore.Variable));
+
     private static (string, string?) StoreOf(ParseResult parsed)
     {
-        var store = StoreSwitch.Read(parsed.GetRequiredValue(Store));
+        var store = StoreSwitch.Read(HasOwnPostgres(parsed) ? "sqlite" : parsed.GetRequiredValue(Store));
         try
         {
             LabHocon.FromPairs(parsed.GetRequiredValue(Settings));
@@ -135,13 +138,19 @@ internal static class TestCommand
     private static TestRequest RequestOf(ParseResult parsed)
     {
         var nodes = Enumerable.Range(1, parsed.GetValue(Nodes) ?? new TestForm().Nodes).Select(number => new NodeId($"n{number}"));
-        var program = ProgramSwitches.Read(parsed, [.. nodes], [Set, Against, Data, Port, Store, Settings, .. AppSwitches.All]);
+        var program = ProgramSwitches.Read(parsed, [.. nodes], [Set, Against, Data, Port, Store, Settings, AppSwitches.Sql, .. AppSwitches.All]);
         if (program is not null && parsed.GetValue(Name) is { } word)
         {
             throw new BadInput($"lab test takes an algorithm or --bin, not both. If \"{SafeText.Shorten(word, 60)}\" is for the program, put -- before it.");
         }
 
-        var app = AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), [Set, Against, Data, Port]);
+        var app = AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), [Set, Against, Data, Port])
+            ?.WithPostgres(parsed, HasOwnPostgres(parsed));
+        if (app is null && parsed.IsGiven(AppSwitches.Sql))
+        {
+            throw new BadInput("--sql is for an application: add --app PATH.");
+        }
+
         if (app is null ? parsed.IsGiven(Store) || parsed.IsGiven(Settings) : parsed.GetValue(Name) is not null)
         {
             throw new BadInput(app is null

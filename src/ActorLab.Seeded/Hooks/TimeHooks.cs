@@ -10,7 +10,7 @@ internal static unsafe class TimeHooks
     [Hook(DotNetInternals.Enqueue)]
     public static void Enqueue(object queue, object work, bool isGlobal)
     {
-        if (!IsCacheScan(work))
+        if (!TryAbsorbCacheScan(work))
         {
             World.Current.Post(World.Current.Process, work);
         }
@@ -70,11 +70,24 @@ internal static unsafe class TimeHooks
     }
 
     /// <summary>
-    /// linq2db's static cache queues a scan when it sees a later time than ever before. That depends on earlier runs, so it is dropped.
+    /// The static caches of linq2db and EF Core queue a scan when they see a later time than ever before. That depends on earlier runs,
+    /// so it must not be a step. A program may wait for the evictions of Microsoft's cache, so that one is scanned at once.
     /// </summary>
-    private static bool IsCacheScan(object work) =>
-        work is Task { AsyncState: { } state } && state.GetType() is { Name: "MemoryCache" or "MemoryCache`2" } cache
-        && cache.Namespace!.StartsWith("LinqToDB", StringComparison.Ordinal);
+    private static bool TryAbsorbCacheScan(object work)
+    {
+        if (work is not Task { AsyncState: { } state } || state.GetType() is not { Name: "MemoryCache" or "MemoryCache`2" } cache)
+        {
+            return false;
+        }
+
+        if (cache.Namespace == "Microsoft.Extensions.Caching.Memory")
+        {
+            cache.GetMethod("Compact", [typeof(double)])!.Invoke(state, [0.0]); // removes only what has expired
+            return true;
+        }
+
+        return cache.Namespace?.StartsWith("LinqToDB", StringComparison.Ordinal) == true;
+    }
 
     /// <summary>Counts a timer's changes. The real queue never sees these timers, so one of their fields is free for that.</summary>
     private static ref long Version(object timer) => ref DotNetInternals.StartTicksOf(timer);

@@ -72,6 +72,13 @@ internal sealed partial class StepLog
         _step.To ??= to;
     }
 
+    /// <summary>This step brings an answer in from a real server. If two runs part here, the question is named.</summary>
+    public void Answers(string question, ReadOnlySpan<byte> answer)
+    {
+        Mix(answer);
+        _step.To ??= question;
+    }
+
     /// <summary>A line for each step: the hash after it, a space, and what it did.</summary>
     public IEnumerable<string> Lines() => Steps.Append(_step with { Hash = Hash }).Select(step => $"{step.Hash:x16} {TextOf(step)}");
 
@@ -79,6 +86,7 @@ internal sealed partial class StepLog
         string.Create(CultureInfo.InvariantCulture, $"{step.Process} at {step.At / 1e7:0.000000} s ") + step switch
         {
             { Message: { } message } => $"sends {message.Name} to {step.To}",
+            { To: string { Length: > 0 } question } => $"answers \"{question[..Math.Min(question.Length, 200)].ReplaceLineEndings(" ")}\"",
             { Work: Type { GenericTypeArguments: [.., { DeclaringType: { } owner } machine] } }
                 when Method().Match(machine.Name) is { Success: true } name => $"continues {owner.Name}.{name.Groups[1]}",
             { Work: Type type } => $"runs {type.Name}",

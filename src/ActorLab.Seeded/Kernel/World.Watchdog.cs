@@ -11,11 +11,27 @@ internal sealed partial class World
     /// <summary>A process that uses less of a processor than this in a second is waiting, and not just slow.</summary>
     private static readonly TimeSpan IdleCpu = TimeSpan.FromMilliseconds(15);
 
+    private volatile bool _waitsOutside;
+
     /// <summary>Receives the sentence that explains the death of the real process, should it die now.</summary>
     public static Action<string>? LastWords { get; set; }
 
     /// <summary>How much real time one step may take.</summary>
     public int StepLimitSeconds { get; set; } = 30;
+
+    /// <summary>Waits for another real process, in no virtual time. The work must have a time limit of its own.</summary>
+    public T WaitOutside<T>(Func<T> work)
+    {
+        _waitsOutside = true;
+        try
+        {
+            return HookSwitch.Outside(work);
+        }
+        finally
+        {
+            _waitsOutside = false;
+        }
+    }
 
     /// <returns>Null when the run is over. Otherwise it is stuck, and this says where.</returns>
     private Escaped? Watch()
@@ -26,7 +42,7 @@ internal sealed partial class World
         {
             var progress = Log.Count - _strands.Count;
             still = progress == seen && !Debugger.IsAttached ? still + 1 : 0;
-            idle = still > 0 && Environment.CpuUsage.TotalTime - cpu < IdleCpu ? idle + 1 : 0;
+            idle = still > 0 && !_waitsOutside && Environment.CpuUsage.TotalTime - cpu < IdleCpu ? idle + 1 : 0;
             (seen, cpu) = (progress, Environment.CpuUsage.TotalTime);
             if (idle == BlockedAfterSeconds && BlockedConstructor() is { } place)
             {

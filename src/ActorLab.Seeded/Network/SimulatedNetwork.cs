@@ -40,6 +40,9 @@ internal sealed class SimulatedNetwork
 
     public World World { get; }
 
+    /// <summary>May name a host of the run for a connection that nothing else would serve. The connecting code is on the stack.</summary>
+    public Func<IPEndPoint, IPEndPoint?>? Forward { get; set; }
+
     public IEnumerable<Route> Routes => _routes.Values;
 
     /// <summary>
@@ -99,14 +102,16 @@ internal sealed class SimulatedNetwork
         }
     }
 
+    /// <summary>Where a connection to an address really goes.</summary>
+    public IPEndPoint DestinationOf(Host from, IPEndPoint to) => (IsServed(from, to) ? null : Forward?.Invoke(to)) ?? to;
+
     /// <summary>Notes an attempt to connect, unless it is for another host of the simulation.</summary>
     public void NoteAttempt(Host from, IPEndPoint to)
     {
         var isLocal = IPAddress.IsLoopback(to.Address);
         var name = NameOf(to.Address) ?? $"{to.Address}";
         var key = (isLocal ? from : null, name, to.Port);
-        if ((isLocal ? from.ServedPorts.Contains(to.Port) : HostAt(to.Address, from) is not null)
-            || _refused.ContainsKey(key) || _refused.Count >= MaxOutside)
+        if (IsServed(from, to) || _refused.ContainsKey(key) || _refused.Count >= MaxOutside)
         {
             return;
         }
@@ -159,4 +164,7 @@ internal sealed class SimulatedNetwork
 
         return socket;
     }
+
+    private bool IsServed(Host from, IPEndPoint to) =>
+        IPAddress.IsLoopback(to.Address) ? from.ServedPorts.Contains(to.Port) : HostAt(to.Address, from) is not null;
 }

@@ -47,7 +47,7 @@ internal sealed partial class TcpSocket
     /// <summary>Begins the handshake. <see cref="ConnectResult"/> says what became of it.</summary>
     public void Connect(IPEndPoint to)
     {
-        to = IsAny(to.Address) ? new IPEndPoint(IPAddress.Loopback, to.Port) : to;
+        to = _network.DestinationOf(Host, IsAny(to.Address) ? new IPEndPoint(IPAddress.Loopback, to.Port) : to);
         var target = _network.HostAt(to.Address, Host);
         _network.NoteAttempt(Host, to);
         _error = SocketError.Success;

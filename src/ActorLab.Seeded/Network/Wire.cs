@@ -6,22 +6,25 @@ namespace ActorLab.Seeded;
 /// </summary>
 internal sealed class Wire(SimulatedNetwork network, TcpSocket from, TcpSocket to) : IKernelEvent
 {
+    private const int MaxWritesBeforeTls = 2;
+
     /// <summary>How often a packet is sent again while its route is cut.</summary>
     private static readonly TimeSpan Retransmit = TimeSpan.FromMilliseconds(200);
 
     private readonly Queue<(Packet Packet, TimeSpan Due)> _packets = new();
     private readonly Route _route = network.RouteOf(from.Host.Name, to.Host.Name);
     private bool _isScheduled;
-    private bool? _isTls;
+    private bool _isTls;
+    private int _writes;
 
     /// <summary>The bytes that have not arrived yet. They fill the sender's buffer.</summary>
     public int Unsent { get; private set; }
 
     public void Write(ReadOnlySpan<byte> bytes)
     {
-        // OpenSSL's random bytes are real, so what it sends differs from run to run.
-        _isTls ??= bytes is [0x16, 0x03, ..];
-        network.World.Log.Mix(_isTls.Value ? [] : bytes);
+        // OpenSSL's random bytes are real, so what it sends differs from run to run. A protocol may negotiate before it.
+        _isTls |= _writes++ <= MaxWritesBeforeTls && bytes is [0x16, 0x03, ..];
+        network.World.Log.Mix(_isTls ? [] : bytes);
         var first = network.Split(bytes.Length);
         var due = Due();
         Send(new Packet(PacketKind.Data, bytes[..first].ToArray()), due);

@@ -47,6 +47,9 @@ internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
     /// <summary>Whether it strikes Akka's journal, so that storms leave it out for a program without Akka.NET.</summary>
     public bool NeedsJournal { get; init; }
 
+    /// <summary>Whether it strikes the lab's own PostgreSQL, so that only a run with one has it.</summary>
+    public bool NeedsDatabase { get; init; }
+
     /// <summary>For a name that stands for several faults: their names.</summary>
     public IReadOnlyList<string> StandsFor { get; init; } = [];
 

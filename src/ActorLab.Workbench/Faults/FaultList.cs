@@ -130,7 +130,14 @@ internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Name
     {
         foreach (var fault in FaultTable.Of(Host).Where(fault => fault.Episode is not null))
         {
-            if (Find(fault.Name) is { } named)
+            if (fault.NeedsDatabase && !pace.HasDatabase)
+            {
+                if (Find(fault.Name) is not null)
+                {
+                    throw new BadInput($"The fault {fault.Name} {FaultTable.NeedsOwnPostgres}");
+                }
+            }
+            else if (Find(fault.Name) is { } named)
             {
                 yield return (fault, (named.Rate ?? fault.DefaultRate(pace.Usual)).Time);
             }

@@ -108,6 +108,7 @@ internal sealed class FaultPlanCheck(
         FaultAction.Flap flap => flap.Links.SelectMany(link => Both(place, link)),
         FaultAction.Messages messages => messages.Rules.SelectMany((rule, i) => Ends(At($"{place}.action.rules", i), rule.From, rule.To)),
         FaultAction.SetLinks links => links.Rules.SelectMany((rule, i) => Ends(At($"{place}.action.rules", i), rule.From, rule.To)),
+        FaultAction.Database database => Ends(place, database.Node, null),
         IOfNode fault => [(place, fault.Node)],
         _ => [],
     };

@@ -13,10 +13,13 @@ internal static class FaultTable
 {
     public const string ClockName = "clock";
     public const string AimedName = "aimed";
+    public const string NeedsOwnPostgres =
+        "needs the lab's own PostgreSQL: use --store postgres with lab simulate, or with lab test while ACTORLAB_POSTGRES is not set.";
 
     private const string OnlyPackets = "the links of an application only delay or drop packets";
     private const string NoDisks = "only the simulated disks of roles can be damaged";
     private const string NoJournal = "only an application has a journal";
+    private const string NoDatabase = "only an application has a database";
     private const string NoServices = "only a simulated application has the services of its description";
 
     public static IReadOnlyList<Fault> All { get; } =
@@ -114,6 +117,20 @@ internal static class FaultTable
         OfServices("service.down", "a service refuses connections", (host, _) => new(host, IsDown: true)),
         OfServices("service.lost", "a service does the work, and its answer is lost", (host, _) => new(host, LosesAnswers: true)),
 
+        new("database", Apps, "all of the next six, which need --store postgres")
+        {
+            RateKind = RateKind.Time,
+            StandsFor = ["database.slow", "database.late", "database.cut", "database.restart", "database.break", "database.lost"],
+            Owns = action => action is Database,
+            WhyNotElsewhere = NoDatabase,
+        },
+        OfDatabase("database.slow", "requests reach the database up to 1 s late", DatabaseTrouble.Slow, maxDelayMillis: 1_000),
+        OfDatabase("database.late", "commits reach the database up to 3 s late", DatabaseTrouble.LateCommit, maxDelayMillis: 3_000),
+        OfDatabase("database.cut", "the database is cut off from one node or from all", DatabaseTrouble.Cut),
+        OfDatabase("database.restart", "the database ends all sessions, and refuses new ones for a while", DatabaseTrouble.Restart),
+        OfDatabase("database.break", "connections break inside transactions", DatabaseTrouble.BrokenTransaction),
+        OfDatabase("database.lost", "commits succeed, and their answers are lost", DatabaseTrouble.LostAnswer),
+
         WithTime(
             ClockName, Roles | SimulatedApplication, "the nodes' clocks are wrong",
             usual => usual.ClockEvery, (faults, every) => faults with { ClockEvery = every })
@@ -160,6 +177,18 @@ internal static class FaultTable
             name, SimulatedApplication, help,
             (host, random, _) => new(draw(host.Name, random), new Service(host.Name), Wait.Millis(500, 5_000)));
         return fault with { StrikesServices = true, WhyNotElsewhere = NoServices };
+    }
+
+    /// <summary>Half of the episodes strike one node, and the others all. A restart always strikes all.</summary>
+    private static Fault OfDatabase(string name, string help, DatabaseTrouble trouble, int maxDelayMillis = 0)
+    {
+        var fault = Episodes(name, Apps, help, (node, random, _) =>
+        {
+            var whom = trouble == DatabaseTrouble.Restart || random.Next(2) == 0 ? default(NodeId?) : node;
+            var delay = TimeSpan.FromMilliseconds(random.Between(maxDelayMillis / 10, maxDelayMillis));
+            return new(new Database(trouble, whom, delay), new Database(trouble, whom, IsOver: true), Wait.Millis(500, 5_000));
+        });
+        return fault with { NeedsDatabase = true, WhyNotElsewhere = NoDatabase };
     }
 
     private static Fault OfMessages(

@@ -108,7 +108,7 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
 
     private sealed class ComposeFactAttribute : NetworkFactAttribute
     {
-        public ComposeFactAttribute() => Skip ??= PostgresServer.Programs is null || Environment.GetEnvironmentVariable("ACTORLAB_COMPOSE") != "run"
+        public ComposeFactAttribute() => Skip ??= PostgresPrograms.Folder is null || Environment.GetEnvironmentVariable("ACTORLAB_COMPOSE") != "run"
             ? "The compose file was parsed but not run: with PostgreSQL installed, ACTORLAB_COMPOSE=run runs its commands in namespaces."
             : null;
     }
@@ -125,7 +125,7 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
             await File.WriteAllTextAsync(Path.Combine(_path, "password"), password);
             await host.Start("chown", "-R", "postgres", _path).Output();
             await host.Start("setpriv", "--reuid=postgres", "--clear-groups", "sh", "-ec", $"""
-                cd {_path}; PATH={PostgresServer.Programs}:$PATH
+                cd {_path}; PATH={PostgresPrograms.Folder}:$PATH
                 initdb --username=lab --pwfile=password -D data
                 echo 'host all all all scram-sha-256' >> data/pg_hba.conf
                 echo 'create database lab' | postgres --single -D data postgres

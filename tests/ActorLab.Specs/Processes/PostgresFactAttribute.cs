@@ -7,9 +7,9 @@ public sealed class PostgresFactAttribute : FactAttribute
 {
     public PostgresFactAttribute()
     {
-        if (PostgresServer.Programs is null)
+        if (PostgresPrograms.Folder is null)
         {
-            Skip = PostgresServer.Missing;
+            Skip = PostgresPrograms.Missing;
         }
     }
 }

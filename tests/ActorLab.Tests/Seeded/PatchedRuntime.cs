@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Text.Json;
+using ActorLab.Applications;
 using ActorLab.Seeded;
 
 namespace ActorLab.Tests.Seeded;
@@ -20,6 +21,9 @@ public sealed class PatchedRuntime : IDisposable
             RedirectStandardOutput = true,
         })!;
 
+    /// <summary>In the child: the server of a run that has asked for one.</summary>
+    internal static LockStepServer? Postgres { get; private set; }
+
     /// <summary>The child. It ends when its input does, so it cannot outlive the tests.</summary>
     public static void Main()
     {
@@ -34,7 +38,9 @@ public sealed class PatchedRuntime : IDisposable
             var printed = new List<string>();
             var world = new World(request.Seed) { Driver = { Print = printed.Add } };
             world.Driver.Environment.Arguments = request.Arguments;
-            var trouble = world.Run(() => body(world));
+            Postgres ??= request.Template is null ? null : new LockStepServer(request.Template);
+            Exception? Run() => world.Run(() => body(world));
+            var trouble = request.Template is null ? Run() : Postgres!.Serve(Run, isSetUp: false);
             output.WriteLine(JsonSerializer.Serialize(new Result(trouble?.ToString(), world.Log.Hash, string.Join(' ', printed))));
         }
     }
@@ -54,16 +60,22 @@ public sealed class PatchedRuntime : IDisposable
         return result;
     }
 
-    internal async Task<Result> Try(Func<World, Task> lambda, long seed = 1, params string[] arguments)
+    internal Task<Result> Try(Func<World, Task> lambda, long seed = 1, params string[] arguments) =>
+        Send(new Request(lambda.Method.MetadataToken, seed, arguments));
+
+    internal Task<Result> Try(PostgresTemplate template, Func<World, Task> lambda, long seed, params string[] arguments) =>
+        Send(new Request(lambda.Method.MetadataToken, seed, arguments, template.Data));
+
+    private async Task<Result> Send(Request request)
     {
-        await _child.StandardInput.WriteLineAsync(JsonSerializer.Serialize(new Request(lambda.Method.MetadataToken, seed, arguments)));
+        await _child.StandardInput.WriteLineAsync(JsonSerializer.Serialize(request));
         var line = await _child.StandardOutput.ReadLineAsync().WaitAsync(Limit);
         return JsonSerializer.Deserialize<Result>(line ?? throw new IOException("The process on the patched runtime has ended."))!;
     }
 
     internal sealed record Result(string? Trouble, ulong Hash, string Printed);
 
-    private sealed record Request(int Token, long Seed, string[] Arguments);
+    private sealed record Request(int Token, long Seed, string[] Arguments, string? Template = null);
 }
 
 [CollectionDefinition(nameof(PatchedRuntime))]

@@ -44,6 +44,7 @@ internal sealed class AgentRoutes(NodeAgent node)
             }),
             ("GET", ["live"]) => (200, Array.Empty<object>()),
             ("GET", ["patience"]) => (200, node.Patience()),
+            ("GET", ["breakers"]) => (200, CircuitBreakers.LongestPause(node.System.Settings.Config)),
             ("GET", ["akka", var question]) => node.View.Answer(question, query) is { } answer
                 ? (200, answer)
                 : Refusal(404, "It has no such actor."),

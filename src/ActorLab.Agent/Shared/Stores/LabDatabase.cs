@@ -10,7 +10,7 @@ internal sealed record LabDatabase(string Connection, string Shown, string? Sche
 {
     public SqlSession Open()
     {
-        var driver = Schema is null ? "Microsoft.Data.Sqlite.SqliteConnection, Microsoft.Data.Sqlite" : "Npgsql.NpgsqlConnection, Npgsql";
+        var driver = Schema is null ? "Microsoft.Data.Sqlite.SqliteConnection, Microsoft.Data.Sqlite" : PostgresAddress.Driver;
         var connection = (DbConnection)Activator.CreateInstance(Type.GetType(driver, throwOnError: true)!, Connection)!;
         connection.Open();
         return new SqlSession(connection);

@@ -23,6 +23,9 @@ internal class LabStores(string folder, string node)
     /// <summary>The lab's PostgreSQL and <see cref="AgentConfig.Schema"/>; null for SQLite.</summary>
     public (string Connection, string Schema)? Postgres { get; init; }
 
+    /// <summary>The <see cref="PostgresAddress"/> of a server that has nothing but this run's data; null if there is none.</summary>
+    public string? OwnServer { get; private init; }
+
     public bool KeepsJournal { get; init; }
 
     /// <summary>Whether the process runs a test method, and is not a node.</summary>
@@ -32,6 +35,15 @@ internal class LabStores(string folder, string node)
 
     /// <summary>The database with <see cref="StoreTables"/>.</summary>
     public LabDatabase Tables => Named("stores", StoreTables.Create);
+
+    /// <returns>Null unless this process has the lab's own PostgreSQL.</returns>
+    public static LabStores? InOwnPostgres(AgentConfig config) => PostgresAddress.OfProcess is not { } address ? null
+        : new(config.Folder, config.Node)
+        {
+            OwnServer = address,
+            Postgres = (PostgresAddress.ConnectionTo(address, "actorlab"), Schema: ""),
+            KeepsJournal = config.KeepsJournal,
+        };
 
     public static void WarnOfLocalJournal() => AgentEvent.Tell(
         AgentEventKind.Warning, "", "The journal is in each node's memory, so an entity that moves or restarts forgets its state.");
@@ -73,6 +85,11 @@ internal class LabStores(string folder, string node)
 
     private bool Exists(string name)
     {
+        if (OwnServer is not null)
+        {
+            return false;
+        }
+
         if (Postgres is not var (server, prefix))
         {
             return File.Exists(Path.Combine(folder, $"{name}.db"));

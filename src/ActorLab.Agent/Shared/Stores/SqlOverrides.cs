@@ -71,6 +71,17 @@ internal sealed class SqlOverrides(LabStores stores, CodedConnections coded)
             return;
         }
 
+        // The lab's own server has any database, so the journal stays beside the program's other tables.
+        if (database is null && stores.OwnServer is { } server && ConnectionStrings.ServerOf(inCode ?? original) is not null
+            && TextAt(owner, "provider-name").StartsWith("PostgreSQL", StringComparison.OrdinalIgnoreCase))
+        {
+            hocon.Set(prefix + Connection, PostgresAddress.Redirect(inCode ?? original, server));
+            hocon.Set($"{prefix}provider-name", TextAt(owner, "provider-name"));
+            hocon.Set($"{prefix}auto-initialize", true);
+            Say(path, "the same database in the lab's PostgreSQL");
+            return;
+        }
+
         database ??= stores.InPlaceOf(inCode ?? original, olderKey: coded.AreGiven ? "" : original);
         string[] mappings = [TextAt(section, "table-compatibility-mode"), TextAt(section, "table-mapping"), "default"];
         hocon.Set(prefix + Connection, database.Connection);

@@ -7,10 +7,6 @@ namespace ActorLab.Lab;
 /// <summary>A PostgreSQL for one benchmark or spec: in a temporary folder, on a free port of loopback, gone afterwards.</summary>
 internal sealed class PostgresServer : IAsyncDisposable
 {
-    public const string Missing = "There is no PostgreSQL on this machine: Debian's package postgresql has it.";
-
-    private const string Versions = "/usr/lib/postgresql";
-
     /// <summary>Time for the server to free its shared memory if the lab is killed.</summary>
     private const int GraceSeconds = 2;
 
@@ -23,11 +19,6 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     private PostgresServer(string? password) => _password = password;
 
-    /// <summary>The folder of its programs, of the newest version; null where it is not installed.</summary>
-    public static string? Programs { get; } = !Directory.Exists(Versions) ? null
-        : Directory.GetDirectories(Versions).Order().Select(version => Path.Combine(version, "bin"))
-            .LastOrDefault(bin => File.Exists(Path.Combine(bin, "initdb")) && File.Exists(Path.Combine(bin, "postgres")));
-
     public string Connection =>
         $"Host=127.0.0.1;Port={_port};Username=lab;Database=postgres{(_password is null ? "" : $";Password={_password}")}";
 
@@ -39,7 +30,7 @@ internal sealed class PostgresServer : IAsyncDisposable
     public static async Task<PostgresServer> Start(bool hasPassword = false, CancellationToken stopped = default)
     {
         var password = hasPassword ? RandomNumberGenerator.GetHexString(32) : null;
-        var server = Programs is null ? throw new CommandFailed(Missing) : new PostgresServer(password);
+        var server = PostgresPrograms.Folder is null ? throw new CommandFailed(PostgresPrograms.Missing) : new PostgresServer(password);
         try
         {
             await server.Create().ConfigureAwait(false);
@@ -49,7 +40,7 @@ internal sealed class PostgresServer : IAsyncDisposable
         catch
         {
             await server.DisposeAsync().ConfigureAwait(false);
-            stopped.ThrowIfCancellationRequested(); // Ctrl-C reaches its programs too, and that is why they failed.
+            stopped.ThrowIfCancellationRequested();
             throw;
         }
     }
@@ -109,7 +100,7 @@ internal sealed class PostgresServer : IAsyncDisposable
         await File.WriteAllTextAsync(file, _password).ConfigureAwait(false);
         if (Environment.IsPrivilegedProcess)
         {
-            await Require("chown", Redirected("chown", ["postgres", _folder, file])).ConfigureAwait(false);
+            await Require("chown", new ProcessStartInfo("chown", [PostgresPrograms.User, _folder, file])).ConfigureAwait(false);
         }
 
         string[] access = _password is null ? ["--auth=trust"] : ["--auth=scram-sha-256", $"--pwfile={file}"];
@@ -130,13 +121,5 @@ internal sealed class PostgresServer : IAsyncDisposable
         return (result.ExitCode, string.Join(' ', result.Output.Concat(result.Errors)));
     }
 
-    /// <summary>SIGQUIT tells it that this process has died. PostgreSQL refuses to run as root.</summary>
-    private ProcessStartInfo Program(string name, params string[] arguments)
-    {
-        string[] user = Environment.IsPrivilegedProcess ? ["--reuid=postgres", "--clear-groups"] : [];
-        return Redirected("setpriv", [.. user, "--pdeathsig=QUIT", Path.Combine(Programs!, name), .. arguments]);
-    }
-
-    private ProcessStartInfo Redirected(string program, string[] arguments) =>
-        new(program, arguments) { WorkingDirectory = _folder, RedirectStandardOutput = true, RedirectStandardError = true };
+    private ProcessStartInfo Program(string name, params string[] arguments) => PostgresPrograms.StartOf(name, _folder, arguments);
 }

@@ -24,9 +24,9 @@ internal static class TransferBench
     /// <exception cref="CommandFailed">PostgreSQL is not installed, a target failed, or a balance is wrong.</exception>
     public static async Task<int> Run(StartLab startLab, Plan plan, IRenderer renderer, CancellationToken stopped)
     {
-        if (plan.Against && PostgresServer.Programs is null)
+        if (plan.Against && PostgresPrograms.Folder is null)
         {
-            throw new CommandFailed(PostgresServer.Missing);
+            throw new CommandFailed(PostgresPrograms.Missing);
         }
 
         renderer.Show(new Output.Line([

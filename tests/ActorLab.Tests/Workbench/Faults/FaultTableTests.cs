@@ -138,10 +138,12 @@ public sealed class FaultTableTests
     {
         var faults = FaultList.Parse(names, host);
         var patience = TimeSpan.FromSeconds(10);
+        var hasDatabase = names.StartsWith("database", StringComparison.Ordinal);
         if (host == FaultHosts.SimulatedApplication)
         {
             var program = new ActorLab.Agent.ProgramManifest("shop.dll", Nodes.Count, [], [], []);
-            var application = new Application("shop", new AppRequest(["shop"]), [.. Nodes.Select(_ => program)])
+            var request = new AppRequest(["shop"]) { UsesPostgres = hasDatabase };
+            var application = new Application("shop", request, [.. Nodes.Select(_ => program)])
             {
                 Services = names.StartsWith("service", StringComparison.Ordinal) ? ["payments.example"] : [],
             };
@@ -149,6 +151,7 @@ public sealed class FaultTableTests
         }
 
         var pace = host == FaultHosts.ApplicationProcesses ? AppFaults.PaceFor(Time, patience) : ProcessPace.For(new TestForm(), Time);
+        pace = pace with { HasDatabase = hasDatabase };
         return new Storm(seed, Time, FaultPlanner.Draw(faults, pace, Nodes, seed, Time, clockError: FaultList.UsualClockError), [], []);
     }
 }

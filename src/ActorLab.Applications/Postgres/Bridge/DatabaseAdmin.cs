@@ -1,0 +1,63 @@
+using System.Globalization;
+using System.Text;
+
+namespace ActorLab.Applications;
+
+/// <summary>What the lab itself asks of the server, each time on a connection of its own.</summary>
+/// <param name="connect">Starts a backend.</param>
+/// <param name="failed">Told the server's words if it refuses.</param>
+internal sealed class DatabaseAdmin(Func<IBackend> connect, Action<string> failed)
+{
+    private readonly Dictionary<string, Task> _created = [];
+
+    /// <summary>Creates a role and a database when a client first names them. One that the application drops stays dropped.</summary>
+    public async Task Provide(string user, string database)
+    {
+        await Create("role", user, "superuser login").ConfigureAwait(false);
+        await Create("database", database, "").ConfigureAwait(false);
+    }
+
+    public Task Cancel(int pid) => Ask($"select pg_cancel_backend({pid})");
+
+    public Task Terminate(IEnumerable<int> pids) => Ask($"select pg_terminate_backend(unnest('{{{string.Join(',', pids)}}}'::int[]))");
+
+    public async Task<List<int>> BlockersOf(int pid) => (await Ask($"select unnest(pg_blocking_pids({pid}))").ConfigureAwait(false))
+        .ConvertAll(one => int.Parse(one, CultureInfo.InvariantCulture));
+
+    private Task Create(string kind, string name, string options)
+    {
+        var sql = $"create {kind} \"{name.Replace("\"", "\"\"")}\" {options}";
+        lock (_created)
+        {
+            return name == PrivatePostgres.Admin ? Task.CompletedTask : _created.GetValueOrDefault(sql) ?? (_created[sql] = Ask(sql));
+        }
+    }
+
+    /// <returns>The first column.</returns>
+    private async Task<List<string>> Ask(string sql)
+    {
+        const string databaseExists = "42P04", roleExists = "42710", createdMeanwhile = "23505";
+        var backend = connect();
+        byte[] request = [.. PostgresMessages.Startup(PrivatePostgres.Admin, PrivatePostgres.Admin), .. PostgresMessages.Query(sql)];
+        await backend.Send(request).ConfigureAwait(false);
+        backend.EndInput();
+        var scanner = new MessageScanner();
+        var column = new List<string>();
+        while (await backend.Receive().ConfigureAwait(false) is [_, ..] bytes)
+        {
+            foreach (var message in scanner.Scan(bytes))
+            {
+                if (message.Type == 'D')
+                {
+                    column.Add(Encoding.UTF8.GetString(message.List(message.Value)[0] ?? []));
+                }
+                else if (message.Type == 'E' && message.Error() is (not (databaseExists or roleExists or createdMeanwhile), var text))
+                {
+                    failed(text);
+                }
+            }
+        }
+
+        return column;
+    }
+}

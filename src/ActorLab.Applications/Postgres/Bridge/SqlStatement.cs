@@ -1,0 +1,67 @@
+using System.Buffers.Binary;
+using System.Text;
+using ActorLab.Cluster;
+using ActorLab.Core;
+
+namespace ActorLab.Applications;
+
+/// <summary>One statement that a node has sent, and what became of it. Times are those of <see cref="TraceRing.Now"/>.</summary>
+internal sealed class SqlStatement(string text, IReadOnlyList<SqlValue> parameters)
+{
+    public string Text => text;
+
+    public IReadOnlyList<SqlValue> Parameters => parameters;
+
+    public long SentAt { get; } = TraceRing.Now;
+
+    /// <summary>Null while it has no answer.</summary>
+    public long? EndedAt { get; set; }
+
+    /// <summary>The server's summary, such as <c>UPDATE 1</c>; empty unless it has succeeded.</summary>
+    public string Tag { get; set; } = "";
+
+    public string? Error { get; set; }
+
+    /// <summary>The first few rows of its result.</summary>
+    public List<IReadOnlyList<SqlValue>> Rows { get; } = [];
+
+    /// <summary>The transactions whose locks it has waited for.</summary>
+    public List<SqlTransaction> Blockers { get; } = [];
+
+    public bool HasWritten => Tag.Split(' ') is ["INSERT" or "UPDATE" or "DELETE" or "MERGE" or "COPY", .., not "0"] or ["CALL" or "DO"];
+}
+
+/// <summary>The statements of one connection, up to the moment at which it is idle again.</summary>
+internal sealed class SqlTransaction(string node)
+{
+    public string Node => node;
+
+    public List<SqlStatement> Statements { get; } = [];
+
+    public bool HasLostAnswer { get; set; }
+
+    /// <summary>When its connection ended in the middle of it; null if that has not happened.</summary>
+    public long? AbandonedAt { get; set; }
+}
+
+/// <summary>A parameter or a column as it is on the wire.</summary>
+/// <param name="Type">The OID of its type; <see cref="TextType"/> for any value in the text format.</param>
+/// <param name="Bytes">Null for SQL's null.</param>
+internal readonly record struct SqlValue(int Type, byte[]? Bytes)
+{
+    public const int TextType = 25;
+
+    private const int BoolType = 16, BigintType = 20, SmallintType = 21, IntType = 23, XidType = 28, VarcharType = 1043, UuidType = 2950;
+
+    public override string ToString() => (Type, Bytes) switch
+    {
+        (_, null) => "null",
+        (BoolType, [var truth]) => truth == 0 ? "false" : "true",
+        (SmallintType, { Length: 2 }) => $"{BinaryPrimitives.ReadInt16BigEndian(Bytes)}",
+        (IntType or XidType, { Length: 4 }) => $"{BinaryPrimitives.ReadInt32BigEndian(Bytes)}",
+        (BigintType, { Length: 8 }) => $"{BinaryPrimitives.ReadInt64BigEndian(Bytes)}",
+        (UuidType, { Length: 16 }) => $"'…{Convert.ToHexStringLower(Bytes, 13, 3)}'",
+        (TextType or VarcharType, _) => $"'{SafeText.Shorten(Encoding.UTF8.GetString(Bytes), 24)}'",
+        _ => "…",
+    };
+}

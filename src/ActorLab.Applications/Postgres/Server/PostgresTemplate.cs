@@ -1,0 +1,181 @@
+using System.ComponentModel;
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text.RegularExpressions;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>The data that every run starts from, in a temporary folder. The servers of the runs keep their copies beside it.</summary>
+internal sealed partial class PostgresTemplate : IDisposable
+{
+    private const int OldestVersion = 14;
+    private const int MaxSqlBytes = 64 << 20;
+
+    /// <summary>No process but a client's backend may do anything that a client could notice.</summary>
+    private const string Settings = """
+        listen_addresses = ''
+        port = 5432
+        max_connections = 400
+        max_prepared_transactions = 20
+        shared_buffers = 32MB
+        dynamic_shared_memory_type = mmap
+        temp_file_limit = 1GB
+        timezone = 'UTC'
+        fsync = off
+        full_page_writes = off
+        wal_level = minimal
+        wal_init_zero = off
+        max_wal_senders = 0
+        max_wal_size = 1GB
+        checkpoint_timeout = 1d
+        bgwriter_lru_maxpages = 0
+        autovacuum = off
+        max_worker_processes = 0
+        max_logical_replication_workers = 0
+        max_parallel_workers_per_gather = 0
+        jit = off
+        restart_after_crash = off
+        log_min_messages = log
+        log_checkpoints = off
+        log_line_prefix = ''
+
+        """;
+
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("actorlab-postgres-").FullName;
+
+    /// <summary>A data folder on which no server runs.</summary>
+    public string Data => Path.Combine(_folder, "template");
+
+    /// <param name="sqlFile">What every database begins with; null for nothing.</param>
+    /// <param name="isSimulated">Whether its servers will run in lock step.</param>
+    /// <param name="stopped">Ends the work, and leaves nothing behind.</param>
+    /// <exception cref="BadInput">The file cannot be read, or one of its statements fails.</exception>
+    /// <exception cref="CommandFailed">This machine has no PostgreSQL that will do.</exception>
+    public static async Task<PostgresTemplate> Create(string? sqlFile, bool isSimulated, CancellationToken stopped)
+    {
+        if (!OperatingSystem.IsLinux() || (isSimulated && RuntimeInformation.OSArchitecture != Architecture.X64))
+        {
+            throw new CommandFailed("The lab's own PostgreSQL needs Linux on x64: use a container or WSL, or leave --store out.");
+        }
+
+        var template = PostgresPrograms.Folder is not null ? new PostgresTemplate() : throw new CommandFailed(
+            "There is no PostgreSQL on this machine: install Debian's package postgresql, put its bin on PATH, or leave --store out.");
+        try
+        {
+            await template.Initialize(stopped).ConfigureAwait(false);
+            if (sqlFile is not null)
+            {
+                await template.Load(sqlFile, isSimulated ? ServerPace.FixedClock : ServerPace.Real, stopped).ConfigureAwait(false);
+            }
+
+            return template;
+        }
+        catch (Exception e) when (e is IOException or Win32Exception or UnauthorizedAccessException)
+        {
+            template.Dispose();
+            throw new CommandFailed($"The lab's PostgreSQL could not be set up. {e.Message}");
+        }
+        catch
+        {
+            template.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>The server of a worker that was just killed may still be removing a file.</summary>
+    public void Dispose()
+    {
+        for (var attempt = 1; Directory.Exists(_folder); attempt++)
+        {
+            try
+            {
+                Directory.Delete(_folder, recursive: true);
+            }
+            catch (IOException) when (attempt < 20)
+            {
+                Thread.Sleep(50);
+            }
+        }
+    }
+
+    private static string Read(string sqlFile)
+    {
+        try
+        {
+            return TextFile.Read(sqlFile, MaxSqlBytes);
+        }
+        catch (Exception e) when (e is FormatException or IOException)
+        {
+            throw new BadInput($"{SafeText.Shorten(sqlFile, 200)} cannot be read: {e.Message}");
+        }
+    }
+
+    [GeneratedRegex(@"^psql:setup\.sql:(\d+): (?:ERROR|error): +")]
+    private static partial Regex PlaceOfError();
+
+    private async Task Initialize(CancellationToken stopped)
+    {
+        PostgresFiles.HandOver(_folder);
+        string[] options = ["--auth=trust", "--no-sync", "--locale=C.UTF-8", "--encoding=UTF8", "--wal-segsize=1"];
+        if (await Run("initdb", [.. options, "--username", PrivatePostgres.Admin, Data], stopped).ConfigureAwait(false) is { } error)
+        {
+            throw new IOException(error);
+        }
+
+        var version = double.Parse(File.ReadAllText(Path.Combine(Data, "PG_VERSION")), CultureInfo.InvariantCulture);
+        if (version < OldestVersion)
+        {
+            throw new CommandFailed($"{PostgresPrograms.Folder} has PostgreSQL {version}: install version {OldestVersion} or later.");
+        }
+
+        File.WriteAllText(Path.Combine(Data, "postgresql.conf"), Settings + (version >= 18 ? "io_method = sync\n" : ""));
+        File.WriteAllText(Path.Combine(Data, "pg_hba.conf"), "local all all trust\n");
+        using var library = File.Create(Path.Combine(_folder, PrivatePostgres.Library));
+        typeof(PostgresTemplate).Assembly.GetManifestResourceStream(PrivatePostgres.Library)!.CopyTo(library);
+        PostgresFiles.HandOver(library.Name);
+    }
+
+    /// <summary>Every new database is a copy of <c>template1</c>. The one that exists already is made anew.</summary>
+    private async Task Load(string sqlFile, ServerPace pace, CancellationToken stopped)
+    {
+        var copy = Path.Combine(_folder, "setup.sql");
+        File.WriteAllText(copy, Read(sqlFile));
+        PostgresFiles.HandOver(copy);
+        using var server = PrivatePostgres.Start(Data, pace);
+        string[] arguments =
+        [
+            "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--host", Data, "--username", PrivatePostgres.Admin, "--dbname=template1",
+            "--file=setup.sql", @"--command=\connect template1", "--command=drop database postgres", "--command=create database postgres",
+        ];
+        if (await Run("psql", arguments, stopped).ConfigureAwait(false) is { } error)
+        {
+            throw new BadInput($"{sqlFile} cannot be loaded: {PlaceOfError().Replace(error, "line $1: ").TrimEnd('.')}.");
+        }
+
+        server.ShutDown();
+    }
+
+    /// <returns>Its first error; null if it succeeded.</returns>
+    private async Task<string?> Run(string program, string[] arguments, CancellationToken stopped)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        limit.CancelAfter(Limit);
+        var start = PostgresPrograms.StartOf(program, _folder, arguments);
+        start.Environment["LC_ALL"] = "C.UTF-8";
+        try
+        {
+            var result = await ChildProcesses.Run(start, limit.Token).ConfigureAwait(false);
+            var first = result.Errors.FirstOrDefault(PlaceOfError().IsMatch) ?? string.Join(' ', result.Errors.Take(1));
+            return result.ExitCode == 0 ? null : SafeText.Shorten(first, 400);
+        }
+        catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
+        {
+            return $"{program} took more than {Durations.Format(Limit)}.";
+        }
+    }
+}
