@@ -18,4 +18,10 @@ public enum Mistake
     HashCodeShard,
     DefaultReplayFilter,
     ChargedTwice,
+    NoConcurrencyToken,
+    RetryAfterCommit,
+    IdAfterLast,
+    OffsetApart,
+    NoOutbox,
+    TrustsTagQuery,
 }

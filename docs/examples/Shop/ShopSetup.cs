@@ -23,6 +23,7 @@ public static class ShopSetup
         akka.cluster.sharding.rebalance-interval = 3s
         akka.remote.retry-gate-closed-for = 1s
         akka.persistence.journal-plugin-fallback.circuit-breaker.reset-timeout = 2s
+        akka.persistence.snapshot-store-plugin-fallback.circuit-breaker.reset-timeout = 2s
         """;
 
     private const string AutoDown = """
