@@ -30,6 +30,10 @@ public static class Surroundings
     public static string The_default_load_context_has_the_program() =>
         $"{System.Runtime.Loader.AssemblyLoadContext.Default.LoadFromAssemblyName(new("Reality")) == typeof(Surroundings).Assembly}";
 
+    public static string The_list_of_assemblies_is_that_of_the_program() => string.Join(
+        ' ', $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}".Split(Path.PathSeparator).Select(Path.GetFileName)
+            .Intersect(["Reality.dll", "Akka.dll", "System.Linq.dll", "lab.dll"]).Order(StringComparer.Ordinal));
+
     public static string Files_are_written_moved_listed_and_deleted()
     {
         var folder = Directory.CreateTempSubdirectory().FullName;

@@ -42,6 +42,9 @@ internal enum WorkloadKind
 /// <param name="Total">The sum of a bank's accounts.</param>
 internal sealed record WorkloadManifest(string Name, WorkloadKind Kind, int Keys = 1, long Total = 0);
 
+/// <summary>The reply of a check that has nothing to judge.</summary>
+internal sealed record NoEvidence(string Why);
+
 /// <summary>One operation for an agent to run.</summary>
 /// <param name="Workload">Its <see cref="WorkloadManifest.Name"/>.</param>
 /// <param name="F">Such as <c>add</c>.</param>

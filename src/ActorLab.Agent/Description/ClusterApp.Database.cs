@@ -67,9 +67,9 @@ public abstract partial class ClusterApp
     private void ReadModel<TEvent, TKey>(
         string claim, Func<AppNode, Task<List<object>>> events, Func<TEvent, TKey> key, Func<AppNode, Task<TKey[]>> applied)
         where TKey : notnull =>
-        Finally(claim, async (node, _) =>
+        Add(new(claim, WorkloadKind.Check), async (node, _) =>
         {
             var stored = await events(node);
-            return ReadModels.Difference([.. stored.OfType<TEvent>().Select(key)], await applied(node));
+            return ReadModels.Compare([.. stored.OfType<TEvent>().Select(key)], await applied(node));
         });
 }

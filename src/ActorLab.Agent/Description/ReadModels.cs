@@ -3,14 +3,14 @@ namespace ActorLab.Agent;
 /// <summary>Compares a read model with the events that it is made of.</summary>
 internal static class ReadModels
 {
-    /// <returns>Null if both have each key equally often.</returns>
-    /// <exception cref="OperationRefusedException">The journal has no such event, so the description may name the wrong ones.</exception>
-    public static string? Difference<TKey>(TKey[] stored, TKey[] applied)
+    /// <returns>Null if both have each key equally often; otherwise what is wrong, or <see cref="NoEvidence"/>.</returns>
+    public static object? Compare<TKey>(TKey[] stored, TKey[] applied)
         where TKey : notnull
     {
+        // The description may name the wrong events.
         if (stored.Length == 0)
         {
-            throw new OperationRefusedException("The journal has no event of that type with that tag or id to compare with.");
+            return new NoEvidence("The journal has no event of that type with that tag or id to compare with.");
         }
 
         var inJournal = stored.CountBy(key => key).ToDictionary();

@@ -66,6 +66,11 @@ internal static class AppJudges
     private static RunFinding JudgeCheck(AppWorkload all, string claim, History history)
     {
         var last = history.Operations.Where(one => ((PlainCall)one.Command).IsFinal).ToList();
+        if (last.Count > 0 && last.TrueForAll(one => one.Reply is System.Text.Json.Nodes.JsonObject))
+        {
+            return new(claim, Basis.Clients, RunVerdict.Undecided, AgentJson.Read<NoEvidence>($"{last[0].Reply}").Why);
+        }
+
         var hasOperations = all.Application.Workloads.Any(one => one.Kind == WorkloadKind.Operation);
         return last.Find(one => one.Reply is string) is { } wrong
                 ? new(claim, Basis.Clients, RunVerdict.Broken, $"On {wrong.Client.Node}: {wrong.Reply}") { At = wrong.CompletedAt }

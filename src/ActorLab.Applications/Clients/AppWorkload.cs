@@ -212,5 +212,9 @@ internal sealed class AppWorkload(Application application) : IWorkload
     private Call Check(Address client, string claim, bool isFinal) => new(
         client, new PlainCall("check", claim) { IsFinal = isFinal },
         RequestFor(new OperationOrder(claim, "check", "", 0, 5 * Limit) { History = [.. _own.Values.OrderBy(one => one.Number)] }),
-        answer => (string?)answer.Body?["reply"] is { } wrong ? new CallEnd(Outcome.Failed, wrong, wrong) : new CallEnd(Outcome.Ok, null));
+        answer => answer.Body?["reply"] switch
+        {
+            JsonValue wrong => new CallEnd(Outcome.Failed, (string)wrong!, (string)wrong!),
+            var nullOrNoEvidence => new CallEnd(Outcome.Ok, nullOrNoEvidence),
+        });
 }

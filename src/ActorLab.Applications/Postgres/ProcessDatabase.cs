@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using ActorLab.Agent;
 using ActorLab.Console;
+using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -54,14 +55,31 @@ internal sealed class ProcessDatabase : IDisposable
         }
     }
 
-    /// <inheritdoc cref="PrivatePostgres.ShutDown"/>
-    public void ShutDown() => _server.ShutDown();
+    /// <summary>Ends it in order, so that its data can be copied.</summary>
+    /// <exception cref="CommandFailed">It has died.</exception>
+    public void ShutDown()
+    {
+        try
+        {
+            _server.ShutDown();
+        }
+        catch (IOException e)
+        {
+            throw new CommandFailed(e.Message);
+        }
+    }
 
     public void Dispose()
     {
         foreach (var listener in _listeners.Values)
         {
             listener.Dispose();
+        }
+
+        // A backend that is computing does not notice that its server has died.
+        foreach (var orphan in _server.HasEnded ? Bridge.Pids : [])
+        {
+            Posix.Quit(orphan);
         }
 
         Bridge.Faults.Clear();

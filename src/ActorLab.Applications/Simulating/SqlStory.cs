@@ -12,6 +12,9 @@ internal sealed partial class SqlStory
 {
     public const string Lane = "database";
 
+    /// <summary>Writes are told for this long after the storm, because that is when a retry or a projection catches up.</summary>
+    private const long AfterMicros = 10_000_000;
+
     private const int MaxLetters = 130, MaxColumns = 4;
 
     private readonly List<SqlTransaction> _told;
@@ -21,7 +24,9 @@ internal sealed partial class SqlStory
     /// <param name="until">Its end.</param>
     public SqlStory(IEnumerable<SqlTransaction> all, long from, long until)
     {
-        var during = all.Where(one => one.Statements[0].SentAt <= until && !(one.Statements[^1].EndedAt < from)).ToList();
+        var during = all.Where(one => !(one.Statements[^1].EndedAt < from))
+            .Where(one => one.Statements[0].SentAt - until <= (one.Statements.Exists(statement => statement.HasWritten) ? AfterMicros : 0))
+            .ToList();
         var statements = during.SelectMany(one => one.Statements).ToList();
         var written = statements.Where(one => one.HasWritten).SelectMany(TablesOf).ToHashSet();
         var firstErrors = statements.Where(one => one.Error is not null).DistinctBy(one => (one.Text, one.Error)).ToHashSet();

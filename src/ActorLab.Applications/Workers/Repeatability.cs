@@ -28,7 +28,7 @@ internal static class Repeatability
                 ? $"They part at step {index + 1:N0}, where {one[HashLetters..]}, with other contents"
             : $"They part at step {index + 1:N0}: in one, {one[HashLetters..]}; in the other, {other[HashLetters..]}";
         var cause = one?[HashLetters..].StartsWith(SimulatedDatabase.HostName, StringComparison.Ordinal) == true && one.EndsWith('"')
-            ? "PostgreSQL's statistics, positions in its log, its start time and its paths do not repeat: keep them out of that statement."
+            ? "PostgreSQL's statistics, log positions, start time and paths do not repeat, nor do some extensions: leave them out there."
             : Cause(first.ChangedFields.Union(second.ChangedFields));
         return $"Two runs of seed {first.Record.Seed} differ. {where}. {cause}";
     }

@@ -68,12 +68,17 @@ internal static class ChildProcesses
             process.ExitCode, await output.WaitAsync(stopped).ConfigureAwait(false), await errors.WaitAsync(stopped).ConfigureAwait(false));
     }
 
-    /// <summary>The one exception: a process that outlives this one, for <c>lab up --detach</c>.</summary>
+    /// <summary>The one exception: a process that outlives this one, as for <c>lab up --detach</c>.</summary>
     public static Process StartDetached(ProcessStartInfo start)
     {
         WindowsHandles.KeepStandardStreamsFromChildren();
         return Process.Start(start)!;
     }
+
+    /// <summary>Starts a shell that removes a temporary folder if the lab is killed, once its children are gone. Unix only.</summary>
+    /// <returns>Kill it when the folder has been removed in the usual way.</returns>
+    public static Process RemoveAfterDeath(string folder) =>
+        StartDetached(InOwnSession("/bin/sh", ["-c", "read line; sleep 3; rm -rf -- \"$0\"", folder]));
 
     /// <summary>A start with piped streams. Where there is <see cref="Setsid"/>, the program leads a group that Ctrl-C misses.</summary>
     public static ProcessStartInfo InOwnSession(string program, IEnumerable<string> arguments) =>

@@ -69,6 +69,10 @@ internal static class EnvironmentHooks
             : AppContext.TryGetSwitch(name, out isOn);
     }
 
+    [Hook(DotNetInternals.TransactionTable)]
+    public static object Transactions() => Own.TransactionTable ??= Activator.CreateInstance(
+        ((MethodInfo)DotNetInternals.Member(DotNetInternals.TransactionTable).Require()).ReturnType, nonPublic: true)!;
+
     [Hook(Cultures, "get_CurrentCulture()")]
     public static CultureInfo Culture() => OfThread(() => CultureInfo.CurrentCulture) ?? Own.DefaultCulture ?? Own.Culture;
 

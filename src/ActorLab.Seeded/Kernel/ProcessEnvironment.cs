@@ -12,6 +12,9 @@ internal sealed class ProcessEnvironment
     /// <summary>The data and switches of its <see cref="AppContext"/>.</summary>
     public Dictionary<string, object?> AppData { get; } = [];
 
+    /// <summary>The table whose timer ends its instances of <c>TransactionScope</c> that take too long.</summary>
+    public object? TransactionTable { get; set; }
+
     public string? Directory { get; set; }
 
     public Assembly? EntryAssembly { get; set; }

@@ -11,7 +11,9 @@ namespace ActorLab.Seeded;
 /// </summary>
 internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 {
-    private static readonly Dictionary<string, string> OfLab = Listed("TRUSTED_PLATFORM_ASSEMBLIES")
+    private const string KnownAssemblies = "TRUSTED_PLATFORM_ASSEMBLIES";
+
+    private static readonly Dictionary<string, string> OfLab = Listed(KnownAssemblies)
         .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
 
     private static readonly string Frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
@@ -42,6 +44,15 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
     public Assembly Program { get; }
 
+    /// <summary>Its assemblies and .NET's. Libraries look there for their modules, or for what to compile against.</summary>
+    private string AssemblyList => field ??= HookSwitch.Outside(() =>
+    {
+        var own = Directory.GetFiles(Path.GetDirectoryName(Program.Location)!, "*.dll")
+            .Select(file => _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(file) }));
+        var all = OfLab.Values.Where(path => path.StartsWith(Frameworks, StringComparison.Ordinal)).Concat(own.OfType<string>());
+        return string.Join(Path.PathSeparator, all.DistinctBy(Path.GetFileName).OrderBy(Path.GetFileName, StringComparer.Ordinal));
+    });
+
     /// <summary>Whether the program itself brings this assembly.</summary>
     public bool Has(string name)
     {
@@ -59,6 +70,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         process.Environment.EntryAssembly = Program;
         process.Environment.Directory = folder;
         process.Environment.AppData["APP_CONTEXT_BASE_DIRECTORY"] = folder + Path.DirectorySeparatorChar;
+        process.Environment.AppData[KnownAssemblies] = AssemblyList;
         foreach (var (name, value) in _files.Switches)
         {
             process.Environment.AppData[name] = value;

@@ -74,6 +74,9 @@ internal static partial class DotNetInternals
     [MemberOf("System.Diagnostics.DiagnosticListener+AllListenerObservable", "System.Diagnostics.DiagnosticSource")]
     public const string SubscribeToListeners = "Subscribe(IObserver`1)";
 
+    [MemberOf("System.Transactions.TransactionManager", "System.Transactions.Local")]
+    public const string TransactionTable = "get_TransactionTable()";
+
     // Patched to return a constant.
 
     [MemberOf("System.Marvin")]

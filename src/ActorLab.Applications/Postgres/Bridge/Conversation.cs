@@ -16,11 +16,15 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
     /// <summary>What awaits its answer. The server says that it is ready after a simple query, and after a Sync.</summary>
     private readonly Queue<(SqlStatement? Statement, bool EndsRequest)> _pending = new();
 
-    private (string Text, List<SqlValue> Parameters) _bound = ("", []);
-    private List<int> _columns = [];
+    /// <summary>The types of each query's columns. The server tells those of a prepared one only once.</summary>
+    private readonly Dictionary<string, List<int>> _columns = [];
+
+    private (string Text, List<SqlValue> Parameters, bool IsBinary) _bound = ("", [], false);
+    private string _lastParsed = "";
     private bool _isIdle = true;
     private bool _isCopying;
-    private bool _wouldCommit;
+    private bool _hasWritten;
+    private bool _isRolledBack;
 
     /// <summary>The backend's process id, and the start of the key that cancels its statements.</summary>
     public (int Pid, int Key) Backend { get; private set; }
@@ -32,8 +36,8 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
     public bool IsInTransaction { get; private set; }
 
     /// <summary>Whether the client has asked to commit a transaction that has written. Only such a commit waits for a disk.</summary>
-    public bool AwaitsCommit => _wouldCommit
-        && _pending.Any(one => one.Statement?.Text.TrimStart().StartsWith("commit", StringComparison.OrdinalIgnoreCase) == true);
+    public bool AwaitsCommit => _pending.Any(one => one.Statement?.AsksToCommit == true)
+        && (_hasWritten || _pending.Any(one => one.Statement?.LooksLikeWrite == true));
 
     /// <summary>The text of the last statement that awaits its answer; null if none does.</summary>
     public string? LastSent => _pending.LastOrDefault(one => one.Statement is not null).Statement?.Text;
@@ -52,13 +56,15 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
                     _pending.Enqueue((new SqlStatement(message.Text(), []), EndsRequest: true));
                     break;
                 case 'P': // Parse
-                    _prepared[message.Text()] = (message.Text(), message.List(message.Int32));
+                    var name = message.Text();
+                    _lastParsed = message.Text();
+                    _prepared[name] = (_lastParsed, message.List(message.Int32));
                     break;
                 case 'B': // Bind
                     _bound = Bind(message);
                     break;
                 case 'E': // Execute
-                    _pending.Enqueue((new SqlStatement(_bound.Text, _bound.Parameters), EndsRequest: false));
+                    _pending.Enqueue((new SqlStatement(_bound.Text, _bound.Parameters) { IsBinary = _bound.IsBinary }, EndsRequest: false));
                     break;
                 case 'S' or 'F' when !_isCopying: // Sync, FunctionCall
                     _pending.Enqueue((null, EndsRequest: true));
@@ -69,7 +75,7 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
         }
     }
 
-    /// <returns>The transaction whose commit these bytes report; null if there is none.</returns>
+    /// <returns>The transaction whose writes these bytes report as committed; null if there is none.</returns>
     public SqlTransaction? HearServer(ReadOnlySpan<byte> bytes)
     {
         SqlTransaction? committed = null;
@@ -81,10 +87,10 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
                     Backend = (message.Int32(), message.Int32());
                     break;
                 case 'T': // RowDescription
-                    _columns = message.List(() => TypeOfColumn(message));
+                    _columns[Running()?.Text ?? _lastParsed] = message.List(() => TypeOfColumn(message));
                     break;
                 case 'D' when Running() is { Rows.Count: < MaxRows } query: // DataRow
-                    query.Rows.Add([.. message.List(message.Value).Select((one, i) => new SqlValue(_columns.ElementAtOrDefault(i), one))]);
+                    query.Rows.Add(RowOf(query, message));
                     break;
                 case 'G': // CopyInResponse
                     _isCopying = true;
@@ -134,27 +140,35 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
 
     private static int TypeOfColumn(MessageReader description)
     {
-        const int origin = 6, size = 6;
+        const int origin = 6, sizeAndFormat = 8;
         description.Text();
         description.Take(origin);
         var type = description.Int32();
-        description.Take(size);
-        return description.Int16() == 0 ? SqlValue.TextType : type;
+        description.Take(sizeAndFormat);
+        return type;
     }
 
-    private (string, List<SqlValue>) Bind(MessageReader message)
+    private List<SqlValue> RowOf(SqlStatement query, MessageReader row)
+    {
+        var types = _columns.GetValueOrDefault(query.Text, []);
+        return [.. row.List(row.Value).Select((bytes, i) => new SqlValue(TypeOf(i), bytes))];
+
+        int TypeOf(int i) => query.IsBinary ? types.ElementAtOrDefault(i) : SqlValue.TextType;
+    }
+
+    private (string, List<SqlValue>, bool) Bind(MessageReader message)
     {
         message.Text(); // the portal
         var (text, types) = _prepared.GetValueOrDefault(message.Text(), ("", []));
         var formats = message.List(message.Int16);
-        return (text, [.. message.List(message.Value).Select((bytes, i) => new SqlValue(TypeOf(i), bytes))]);
+        var parameters = message.List(message.Value).Select((bytes, i) => new SqlValue(TypeOf(i), bytes)).ToList();
+        return (text, parameters, message.List(message.Int16) is [_, ..] results && !results.Contains(0));
 
         int TypeOf(int i) => formats.ElementAtOrDefault(formats.Count == 1 ? 0 : i) == 0 ? SqlValue.TextType : types.ElementAtOrDefault(i);
     }
 
     private void Complete(string tag)
     {
-        _columns = [];
         if (Running() is not { } statement)
         {
             return;
@@ -162,7 +176,8 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
 
         statement.Tag = tag;
         statement.EndedAt = TraceRing.Now;
-        _wouldCommit = tag != "ROLLBACK" && (_wouldCommit || statement.HasWritten || tag == "COMMIT");
+        _hasWritten |= statement.HasWritten || (tag.StartsWith("SELECT", StringComparison.Ordinal) && statement.LooksLikeWrite);
+        _isRolledBack = tag == "ROLLBACK"; // if that was only to a savepoint, more statements follow
         if (!_pending.Peek().EndsRequest)
         {
             _pending.Dequeue();
@@ -175,7 +190,7 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
         var statement = Running() ?? (_isIdle || IsInTransaction ? null : Transaction!.Statements[^1]);
         statement?.Error = $"{error.Code}, {error.Text}";
         statement?.EndedAt = TraceRing.Now;
-        _wouldCommit = false;
+        _isRolledBack = true;
         Shortage ??= error.Code is "53100" or "53200" or "53400" ? error.Text : null;
     }
 
@@ -186,8 +201,8 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
             // The server skips what follows an error.
         }
 
-        var hasCommitted = isIdle && _wouldCommit;
-        _wouldCommit &= !isIdle;
+        var hasCommitted = isIdle && _hasWritten && !_isRolledBack;
+        _hasWritten &= !isIdle;
         _isIdle |= isIdle;
         _isCopying = false;
         IsInTransaction = !isIdle;

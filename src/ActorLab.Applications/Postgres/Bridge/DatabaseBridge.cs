@@ -28,6 +28,9 @@ internal sealed class DatabaseBridge(Func<IBackend> connect, Action<string> give
     /// <summary>Told of each transaction as it begins.</summary>
     public Action<SqlTransaction> Began { get; init; } = _ => { };
 
+    /// <summary>The process ids of the clients' backends that have not ended.</summary>
+    public IEnumerable<int> Pids => _sessions.Select(session => session.Conversation.Backend.Pid).Where(pid => pid > 0);
+
     /// <summary>Serves the clients of a listener, until that is closed.</summary>
     public async Task Serve(Socket listener, Func<Socket, string> nodeOf)
     {
@@ -68,7 +71,7 @@ internal sealed class DatabaseBridge(Func<IBackend> connect, Action<string> give
         {
             socket.NoDelay = true;
             await Faults.AwaitRoute(node).ConfigureAwait(false);
-            var greeting = await Greeting.Read(new NetworkStream(socket), Tls).ConfigureAwait(false);
+            var greeting = await Greeting.Read(socket, Tls).ConfigureAwait(false);
             if (greeting.Cancels is { } target)
             {
                 await Cancel(target).ConfigureAwait(false);
@@ -94,6 +97,10 @@ internal sealed class DatabaseBridge(Func<IBackend> connect, Action<string> give
         catch (Exception e) when (BridgedSession.IsHangUp(e) || e is AuthenticationException or InvalidDataException)
         {
             // It went away before it had a backend, or is a stranger.
+        }
+        catch (Exception e)
+        {
+            giveUp($"The lab's own connection to PostgreSQL has failed: {e}"); // the application must not get the blame
         }
         finally
         {

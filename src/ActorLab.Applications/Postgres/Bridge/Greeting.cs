@@ -1,4 +1,5 @@
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using static ActorLab.Applications.PostgresMessages;
@@ -24,27 +25,13 @@ internal sealed record Greeting(Stream Client, byte[] Body)
     /// <param name="client">A new connection.</param>
     /// <param name="tls">Null to refuse TLS.</param>
     /// <exception cref="InvalidDataException">It is not PostgreSQL's protocol.</exception>
-    public static async Task<Greeting> Read(Stream client, SslServerAuthenticationOptions? tls)
+    public static async Task<Greeting> Read(Socket client, SslServerAuthenticationOptions? tls)
     {
-        while (true)
-        {
-            var greeting = new Greeting(client, await ReadBody(client).ConfigureAwait(false));
-            switch (greeting.Fields().Int32())
-            {
-                case TlsRequest when tls is not null:
-                    await client.WriteAsync("S"u8.ToArray()).ConfigureAwait(false);
-                    var secure = new SslStream(client);
-                    await secure.AuthenticateAsServerAsync(tls).ConfigureAwait(false);
-                    return await Read(secure, tls: null).ConfigureAwait(false);
-                case TlsRequest or GssRequest:
-                    await client.WriteAsync("N"u8.ToArray()).ConfigureAwait(false);
-                    break;
-                case CancelRequest or (>= Version3 and <= Version3 + ushort.MaxValue):
-                    return greeting;
-                case var code:
-                    throw new InvalidDataException($"a greeting of version {code >> 16}.{code & ushort.MaxValue}");
-            }
-        }
+        const byte tlsHandshake = 0x16;
+        var first = new byte[1];
+        await client.ReceiveAsync(first, SocketFlags.Peek).ConfigureAwait(false);
+        var stream = new NetworkStream(client);
+        return await (first is [tlsHandshake] && tls is not null ? ReadInTls(stream, tls) : Negotiate(stream, tls)).ConfigureAwait(false);
     }
 
     /// <summary>Asks the client for its password.</summary>
@@ -57,6 +44,34 @@ internal sealed record Greeting(Stream Client, byte[] Body)
     }
 
     public ValueTask Refuse(string code, string text) => Client.WriteAsync(Fatal(code, text));
+
+    private static async Task<Greeting> ReadInTls(Stream client, SslServerAuthenticationOptions tls)
+    {
+        var secure = new SslStream(client);
+        await secure.AuthenticateAsServerAsync(tls).ConfigureAwait(false);
+        return await Negotiate(secure, tls: null).ConfigureAwait(false);
+    }
+
+    private static async Task<Greeting> Negotiate(Stream client, SslServerAuthenticationOptions? tls)
+    {
+        while (true)
+        {
+            var greeting = new Greeting(client, await ReadBody(client).ConfigureAwait(false));
+            switch (greeting.Fields().Int32())
+            {
+                case TlsRequest when tls is not null:
+                    await client.WriteAsync("S"u8.ToArray()).ConfigureAwait(false);
+                    return await ReadInTls(client, tls).ConfigureAwait(false);
+                case TlsRequest or GssRequest:
+                    await client.WriteAsync("N"u8.ToArray()).ConfigureAwait(false);
+                    break;
+                case CancelRequest or (>= Version3 and <= Version3 + ushort.MaxValue):
+                    return greeting;
+                case var code:
+                    throw new InvalidDataException($"a greeting of version {code >> 16}.{code & ushort.MaxValue}");
+            }
+        }
+    }
 
     private static async Task<byte[]> ReadBody(Stream client)
     {

@@ -1,16 +1,22 @@
 using System.Buffers.Binary;
 using System.Text;
+using System.Text.RegularExpressions;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
 namespace ActorLab.Applications;
 
 /// <summary>One statement that a node has sent, and what became of it. Times are those of <see cref="TraceRing.Now"/>.</summary>
-internal sealed class SqlStatement(string text, IReadOnlyList<SqlValue> parameters)
+internal sealed partial class SqlStatement(string text, IReadOnlyList<SqlValue> parameters)
 {
+    private const RegexOptions AnyForm = RegexOptions.IgnoreCase | RegexOptions.Singleline;
+
     public string Text => text;
 
     public IReadOnlyList<SqlValue> Parameters => parameters;
+
+    /// <summary>Whether it has asked for its result in the binary format.</summary>
+    public bool IsBinary { get; init; }
 
     public long SentAt { get; } = TraceRing.Now;
 
@@ -29,6 +35,17 @@ internal sealed class SqlStatement(string text, IReadOnlyList<SqlValue> paramete
     public List<SqlTransaction> Blockers { get; } = [];
 
     public bool HasWritten => Tag.Split(' ') is ["INSERT" or "UPDATE" or "DELETE" or "MERGE" or "COPY", .., not "0"] or ["CALL" or "DO"];
+
+    /// <summary>By its text: it has a verb that writes, or calls a function for its own sake.</summary>
+    public bool LooksLikeWrite => Write().IsMatch(text);
+
+    public bool AsksToCommit => Commit().IsMatch(text);
+
+    [GeneratedRegex(@"\b(insert|(?<!for\s)update|delete|merge)\s|^\s*select\s+(\*\s+from\s+)?[\w.""]+\((?!.*\bfrom\b)", AnyForm)]
+    private static partial Regex Write();
+
+    [GeneratedRegex(@"(^|;)\s*(commit|end)\b", AnyForm)]
+    private static partial Regex Commit();
 }
 
 /// <summary>The statements of one connection, up to the moment at which it is idle again.</summary>

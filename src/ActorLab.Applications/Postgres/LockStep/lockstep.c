@@ -1,11 +1,12 @@
 // Preloaded into the lab's private PostgreSQL. It replaces what a backend stands on: its clocks, its random bytes, its process id and
-// its one way to wait. Locks, deadlock detection, timeouts and notifications remain PostgreSQL's own.
+// its waits. Locks, deadlock detection, timeouts and notifications remain PostgreSQL's own.
 //
 // A backend runs only in its turn. Where it would wait, it reports to the lab and blocks until its next turn, with its signals held
 // back. LockStepBackend.cs is the other side. Users get this file compiled, as lockstep.so: run build.sh after a change.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <linux/prctl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
@@ -14,7 +15,7 @@
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
+#include <sys/select.h>
 #include <sys/shm.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -85,7 +86,6 @@ int accept(int listener, __SOCKADDR_ARG address, socklen_t *length) {
 pid_t fork(void) {
     pid_t child = ((pid_t (*)(void))dlsym(RTLD_NEXT, "fork"))();
     if (child == 0) {
-        prctl(PR_SET_PDEATHSIG, SIGKILL);
         is_backend = has_accepted;
         if (takes_turns()) {
             await_turn();
@@ -97,6 +97,11 @@ pid_t fork(void) {
 
     has_accepted = false;
     return child;
+}
+
+// PostgreSQL asks for a signal that it can handle, but a backend in an endless loop would then outlive its server.
+int prctl(int option, unsigned long second, unsigned long third, unsigned long fourth, unsigned long fifth) {
+    return syscall(SYS_prctl, option, is_backend && option == PR_SET_PDEATHSIG ? SIGKILL : second, third, fourth, fifth);
 }
 
 // A backend that crashes does not get here, so the lab can tell the two apart.
@@ -134,6 +139,21 @@ void *shmat(int id, const void *address, int flags) {
 
 // ---- Waiting
 
+// Ends this turn. The handlers of the signals that have come meanwhile run at the start of the next.
+static void rest(enum report why, int64_t until) {
+    sigset_t all, before;
+    sigfillset(&all);
+    sigprocmask(SIG_SETMASK, &all, &before);
+    report(why, earlier(until, alarm_at));
+    await_turn();
+    if (turn.now >= alarm_at) {
+        alarm_at = NEVER;
+        raise(SIGALRM);
+    }
+
+    sigprocmask(SIG_SETMASK, &before, NULL);
+}
+
 int epoll_wait(int set, struct epoll_event *events, int max, int millis) {
     if (is_backend && !takes_turns() && *my_wait_event_info >> 24 == FOR_TIME) turn.now += millis * 1000LL; // pg_sleep in a SQL file
     if (!takes_turns() || millis == 0) return syscall(SYS_epoll_wait, set, events, max, millis);
@@ -144,20 +164,26 @@ int epoll_wait(int set, struct epoll_event *events, int max, int millis) {
     int ready = syscall(SYS_epoll_wait, set, events, max, may_be_real ? 1000 : 0);
     if (ready != 0) return ready;
 
-    int64_t until = earlier(alarm_at, millis < 0 ? NEVER : turn.now + millis * 1000LL);
-    sigset_t all, before;
-    sigfillset(&all);
-    sigprocmask(SIG_SETMASK, &all, &before);
-    report(awaited == FOR_LOCK ? WAITS_FOR_LOCK : WAITS, earlier(until, may_be_real ? turn.now + SECOND : NEVER));
-    await_turn();
-    if (turn.now >= alarm_at) {
-        alarm_at = NEVER;
-        raise(SIGALRM);
-    }
-
-    sigprocmask(SIG_SETMASK, &before, NULL);
+    int64_t until = millis < 0 ? NEVER : turn.now + millis * 1000LL;
+    rest(awaited == FOR_LOCK ? WAITS_FOR_LOCK : WAITS, earlier(until, may_be_real ? turn.now + SECOND : NEVER));
     errno = EINTR; // PostgreSQL then looks at its latch and the clock, and waits again if it must
     return -1;
+}
+
+// DROP DATABASE naps for 100 ms at a time until other backends have ended. Other naps are for spinlocks and the like, and stay real.
+static bool naps_virtually(int64_t micros) {
+    if (!takes_turns() || micros != SECOND / 10) return false;
+    rest(WAITS, turn.now + micros);
+    return true;
+}
+
+int select(int count, fd_set *reads, fd_set *writes, fd_set *errors, struct timeval *time) {
+    if (count == 0 && time && naps_virtually(time->tv_sec * SECOND + time->tv_usec)) return 0;
+    return syscall(SYS_select, count, reads, writes, errors, time);
+}
+
+int nanosleep(const struct timespec *time, struct timespec *left) {
+    return naps_virtually(time->tv_sec * SECOND + time->tv_nsec / 1000) ? 0 : syscall(SYS_nanosleep, time, left);
 }
 
 // ---- Time and chance

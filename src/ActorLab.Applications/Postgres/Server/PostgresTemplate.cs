@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
@@ -12,6 +13,7 @@ namespace ActorLab.Applications;
 internal sealed partial class PostgresTemplate : IDisposable
 {
     private const int OldestVersion = 14;
+    private const int MaxFolderLetters = 84;
     private const int MaxSqlBytes = 64 << 20;
 
     /// <summary>No process but a client's backend may do anything that a client could notice.</summary>
@@ -44,9 +46,23 @@ internal sealed partial class PostgresTemplate : IDisposable
 
         """;
 
+    /// <summary>The database that is older than the SQL file gets its tables too, unless the file has made something there.</summary>
+    private const string RenewFirstDatabase = """
+        \connect postgres
+        select max(oid) < 16384 as unused from (select objid as oid from pg_depend union select oid from pg_namespace) as made \gset
+        \connect template1
+        \if :unused
+        drop database postgres;
+        create database postgres;
+        \endif
+        """;
+
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actorlab-postgres-").FullName;
+    private readonly Process _sweeper;
+
+    private PostgresTemplate() => _sweeper = ChildProcesses.RemoveAfterDeath(_folder);
 
     /// <summary>A data folder on which no server runs.</summary>
     public string Data => Path.Combine(_folder, "template");
@@ -101,6 +117,9 @@ internal sealed partial class PostgresTemplate : IDisposable
                 Thread.Sleep(50);
             }
         }
+
+        _sweeper.Kill();
+        _sweeper.Dispose();
     }
 
     private static string Read(string sqlFile)
@@ -109,7 +128,7 @@ internal sealed partial class PostgresTemplate : IDisposable
         {
             return TextFile.Read(sqlFile, MaxSqlBytes);
         }
-        catch (Exception e) when (e is FormatException or IOException)
+        catch (Exception e) when (e is FormatException or IOException or UnauthorizedAccessException)
         {
             throw new BadInput($"{SafeText.Shorten(sqlFile, 200)} cannot be read: {e.Message}");
         }
@@ -120,11 +139,16 @@ internal sealed partial class PostgresTemplate : IDisposable
 
     private async Task Initialize(CancellationToken stopped)
     {
+        if (_folder.Length > MaxFolderLetters)
+        {
+            throw new IOException("The path of its socket would be too long: name a folder with a shorter path in TMPDIR.");
+        }
+
         PostgresFiles.HandOver(_folder);
         string[] options = ["--auth=trust", "--no-sync", "--locale=C.UTF-8", "--encoding=UTF8", "--wal-segsize=1"];
         if (await Run("initdb", [.. options, "--username", PrivatePostgres.Admin, Data], stopped).ConfigureAwait(false) is { } error)
         {
-            throw new IOException(error);
+            throw new IOException($"It needs a folder in TMPDIR that has room, and that its user can enter ({error}).");
         }
 
         var version = double.Parse(File.ReadAllText(Path.Combine(Data, "PG_VERSION")), CultureInfo.InvariantCulture);
@@ -140,17 +164,20 @@ internal sealed partial class PostgresTemplate : IDisposable
         PostgresFiles.HandOver(library.Name);
     }
 
-    /// <summary>Every new database is a copy of <c>template1</c>. The one that exists already is made anew.</summary>
+    /// <summary>Runs the file in <c>template1</c>, of which every new database is a copy.</summary>
     private async Task Load(string sqlFile, ServerPace pace, CancellationToken stopped)
     {
-        var copy = Path.Combine(_folder, "setup.sql");
-        File.WriteAllText(copy, Read(sqlFile));
-        PostgresFiles.HandOver(copy);
+        foreach (var (name, sql) in new[] { ("setup.sql", Read(sqlFile)), ("renew.sql", RenewFirstDatabase) })
+        {
+            File.WriteAllText(Path.Combine(_folder, name), sql);
+            PostgresFiles.HandOver(Path.Combine(_folder, name));
+        }
+
         using var server = PrivatePostgres.Start(Data, pace);
         string[] arguments =
         [
             "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--host", Data, "--username", PrivatePostgres.Admin, "--dbname=template1",
-            "--file=setup.sql", @"--command=\connect template1", "--command=drop database postgres", "--command=create database postgres",
+            "--file=setup.sql", "--file=renew.sql",
         ];
         if (await Run("psql", arguments, stopped).ConfigureAwait(false) is { } error)
         {

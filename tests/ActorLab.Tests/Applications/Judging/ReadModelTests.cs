@@ -10,8 +10,8 @@ public sealed class ReadModelTests
     [InlineData("ab", "abb", "the read model has applied the event b twice, and the journal has it once.")]
     [InlineData("a", "az", "the read model has z, which the journal lacks.")]
     public void Each_event_must_be_applied_as_often_as_it_is_stored(string stored, string applied, string? sentence) =>
-        Assert.Equal(sentence, ReadModels.Difference(stored.ToCharArray(), applied.ToCharArray()));
+        Assert.Equal(sentence, ReadModels.Compare(stored.ToCharArray(), applied.ToCharArray()));
 
     [Fact]
-    public void An_empty_journal_proves_nothing() => Assert.Throws<OperationRefusedException>(() => ReadModels.Difference<int>([], []));
+    public void An_empty_journal_proves_nothing() => Assert.IsType<NoEvidence>(ReadModels.Compare<int>([], []));
 }

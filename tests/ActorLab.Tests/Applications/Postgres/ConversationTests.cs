@@ -7,6 +7,27 @@ public sealed class ConversationTests
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 5)];
 
     [Theory]
+    [InlineData("update t set a = 1=UPDATE 1", true)]
+    [InlineData("update t set a = 1=UPDATE 0", false)]
+    [InlineData("begin=BEGIN|select max(a) from t for update =SELECT 1|commit=COMMIT", false)]
+    [InlineData("begin=BEGIN|delete from t=DELETE 2|rollback=ROLLBACK", false)]
+    [InlineData("begin=BEGIN|delete from t=DELETE 2|rollback to s=ROLLBACK|end=COMMIT", true)]
+    [InlineData("with gone as (delete from t returning a) select * from gone=SELECT 1", true)]
+    [InlineData("select docs.upsert($1)=SELECT 1", true)]
+    public void Only_a_transaction_that_has_written_has_a_commit_to_lose(string statementsAndTags, bool commits)
+    {
+        var conversation = new Conversation("n1", _ => { });
+        var steps = statementsAndTags.Split('|');
+        foreach (var step in steps)
+        {
+            var isLast = step == steps[^1];
+            conversation.HearClient(PostgresMessages.Query(step[..step.LastIndexOf('=')]));
+            conversation.HearServer(PostgresMessages.Of('C', System.Text.Encoding.UTF8.GetBytes(step.Split('=')[^1])));
+            Assert.Equal(isLast && commits, conversation.HearServer(PostgresMessages.Of('Z', [(byte)(isLast ? 'I' : 'T')])) is not null);
+        }
+    }
+
+    [Theory]
     [MemberData(nameof(Seeds))]
     public void Messages_are_found_however_the_bytes_are_cut(int seed)
     {

@@ -13,6 +13,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     [InlineData(nameof(SqlPrograms.LockTimeout), "55P03")]
     [InlineData(nameof(SqlPrograms.Notify), "hello")]
     [InlineData(nameof(SqlPrograms.Copy), "2000000")]
+    [InlineData(nameof(SqlPrograms.DropInUse), "0")]
     [InlineData(nameof(SqlPrograms.LostAnswer), "10 broken 11")]
     [InlineData(nameof(SqlPrograms.BrokenTransaction), "broken 10")]
     [InlineData(nameof(SqlPrograms.Restart), "57P01 57P03 10")]
@@ -70,6 +71,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     [InlineData("select repeat('x', 1000000) from generate_series(1, 1000)", "of lab returns more than 64 MB")]
     [InlineData("copy accounts to '/dev/full'", "has run out of room")]
     [InlineData(nameof(SqlPrograms.UnknownMessage), "lab sends the database a message of type 0x3F")]
+    [InlineData(nameof(SqlPrograms.KilledServer), "PostgreSQL has died")]
     [InlineData(nameof(SqlPrograms.KilledBackend), "PostgreSQL has died")]
     public async Task What_cannot_be_simulated_ends_only_its_own_run(string program, string sentence)
     {
@@ -86,6 +88,9 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     public async Task A_simulated_server_starts_no_program() => Assert.Equal("42501", await Observed("copy accounts to program 'cat'"));
 
     [PostgresFact]
+    public async Task A_client_may_begin_with_TLS() => Assert.Equal("10", await Observed(nameof(SqlPrograms.DirectTls)));
+
+    [PostgresFact]
     public async Task On_loopback_the_bridge_wants_its_password() => Assert.Equal(
         "28P01", (await Assert.ThrowsAsync<PostgresException>(() => postgres.RunReally("select 1", ";Password=guess"))).SqlState);
 
@@ -94,6 +99,17 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         "cannot be loaded: line 2: syntax error at or near \"tabel\".",
         (await Assert.ThrowsAsync<BadInput>(() => PostgresFixture.TemplateOf("select 1;\ncreate tabel t ();"))).Message,
         StringComparison.Ordinal);
+
+    [PostgresTheory]
+    [InlineData("")]
+    [InlineData("\\connect postgres\n")]
+    public async Task The_first_database_has_the_tables_of_a_SQL_file_too(string start)
+    {
+        using var template = await PostgresFixture.TemplateOf($"{start}create table t as select 7;");
+        using var database = new ActorLab.Applications.ProcessDatabase(template);
+        var connection = ActorLab.Agent.PostgresAddress.ConnectionTo(database.AddressFor("n1"), "postgres");
+        Assert.Equal("7", await new SqlPrograms(connection, _ => { }).Run("table t"));
+    }
 
     private async Task<string> Observed(string program)
     {

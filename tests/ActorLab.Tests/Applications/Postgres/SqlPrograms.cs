@@ -65,6 +65,13 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
         return $"{(await reader.ReadToEndAsync()).Length}";
     }
 
+    public async Task<string> DropInUse()
+    {
+        await using var user = new NpgsqlConnection($"{connection};Database=other;Pooling=false;GSS Encryption Mode=Disable");
+        await user.OpenAsync();
+        return await Run("drop database other with (force)") + await Run("select count(*) from pg_database where datname = 'other'");
+    }
+
     public async Task<string> LostAnswer()
     {
         var session = await Open();
@@ -117,6 +124,7 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
     {
         const string chance =
             "concat(pg_backend_pid(), txid_current(), random(), gen_random_uuid(), clock_timestamp(), 'log'::regclass::oid)";
+        new System.Transactions.TransactionScope().Dispose(); // it starts a timer in a static table of .NET
         var holder = await Open("create table log (id serial, who int, what text); select pg_advisory_lock(1)");
         var racers = Task.WhenAll(Enumerable.Range(1, 4).Select(
             who => Run($"select pg_advisory_lock_shared(1); insert into log values (default, {who}, {chance})")));
@@ -125,13 +133,17 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
         return await Ask(holder, "select string_agg(who::text, '' order by id), array_agg(what) from log");
     }
 
+    public Task<string> DirectTls() => new SqlPrograms($"{connection};SSL Negotiation=Direct", strike).Run(First);
+
     public async Task<string> Story()
     {
         var holder = await Open($"begin; {ChangeFirst}");
         await using var update = new NpgsqlCommand("update accounts set amount = $1 where id = 1", await Open("select 1"));
         update.Parameters.Add(new NpgsqlParameter { Value = 42 });
         await Task.WhenAll(update.ExecuteNonQueryAsync(), Task.Delay(2_000).ContinueWith(_ => Ask(holder, "commit")));
-        await Run(First);
+        await using var read = new NpgsqlCommand(First, holder);
+        await read.PrepareAsync();
+        await read.ExecuteScalarAsync();
         await Run(First);
         var told = new SqlStory(Transactions, 0, long.MaxValue).Events().Where(one => one.IsOfService);
         return string.Join(" | ", told.OrderBy(one => one.At).Select(one => one.What));
@@ -151,6 +163,15 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
         var pid = int.Parse(await Ask(session, "select split_part(pg_read_file('/proc/self/stat'), ' ', 1)"));
         ActorLab.Lab.Posix.Send(pid, ActorLab.Lab.Signal.Kill);
         return await Ask(session, First);
+    }
+
+    public async Task<string> KilledServer()
+    {
+        var session = await Open();
+        var pid = int.Parse(await Ask(session, "select split_part(pg_read_file('/proc/self/stat'), ' ', 4)"));
+        var endless = Ask(session, "do 'begin loop end loop; end'");
+        ActorLab.Lab.Posix.Send(pid, ActorLab.Lab.Signal.Kill);
+        return await endless;
     }
 
     /// <returns>Its first value, its SQLSTATE, or what has become of the connection.</returns>
