@@ -19,9 +19,10 @@ internal sealed class RecordedStory(RunRecording recording, long began)
     {
         var asked = result.History.Operations.Where(one => one.InvokedAt <= time.TotalMicroseconds).ToList();
         var subject = result.Failure?.Name == SingleInstanceJudge.Name ? result.Failure.Sentence : "";
-        var servedUntil = asked.Count > MaxToldOperations ? 0 : began + (long)time.TotalMicroseconds;
+        bool IsServed(RunEvent one) => one.IsOfService && asked.Count <= MaxToldOperations
+            && (one.Where == SqlStory.Lane || one.At - began <= time.TotalMicroseconds);
         var lines = recording.Events
-            .Where(one => one.At >= began && (one.IsTold || IsAbout(one, subject) || (one.IsOfService && one.At <= servedUntil)))
+            .Where(one => one.At >= began && (one.IsTold || IsAbout(one, subject) || IsServed(one)))
             .Select(one => (At: one.At - began, Text: $"{one.What}"))
             .Concat(asked.Count > MaxToldOperations ? [] : asked.Select(one => (At: one.InvokedAt, Text: TextOf(one))))
             .Where(line => line.At <= (result.Failure?.At + (subject.Length > 0 ? AfterMicros : 0) ?? long.MaxValue))
@@ -51,7 +52,9 @@ internal sealed class RecordedStory(RunRecording recording, long began)
             new(began + one.InvokedAt, one.Client.Node.Name, TraceKind.Operation, CallOf(one)),
             new(began + (one.CompletedAt ?? one.InvokedAt), one.Client.Node.Name, TraceKind.Note, $"{CallOf(one)}: {EndOf(one)}"),
         });
-        var all = recording.Events.Where(one => one.At >= began && (one.IsTold || one.At - began <= messagesUntil)).Concat(ofClients)
+        var all = recording.Events.Where(one => one.At >= began)
+            .Where(one => one.IsTold || one.Where == SqlStory.Lane || one.Peer == SqlStory.Lane || one.At - began <= messagesUntil)
+            .Concat(ofClients)
             .Where(one => !(one.At - began > until + AfterMicros)).OrderBy(one => one.At).ToList();
         var events = new List<PictureEvent>();
         var sends = new Dictionary<object, long>(ReferenceEqualityComparer.Instance);

@@ -25,14 +25,7 @@ internal sealed class SimulatedHosts
         var named = application.Request.Test is null ? [] : application.Request.Environment.Values.Where(IsFileName);
         _realPaths = [Directory.CreateDirectory(folder).FullName, .. named.Select(Path.TrimEndingDirectorySeparator)];
         var writable = _realPaths.Select(path => Directory.Exists(path) ? path : Path.GetDirectoryName(path)!).Append(Scratch).ToList();
-        World = new World(seed)
-        {
-            Confine = () =>
-            {
-                Confinement.Apply(writable);
-                Affinity.StayOnThisProcessor();
-            },
-        };
+        World = new World(seed) { Confine = () => Confinement.Apply(writable) };
     }
 
     public Application Application { get; }

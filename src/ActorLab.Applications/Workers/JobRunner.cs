@@ -65,6 +65,7 @@ internal sealed class JobRunner(WorkerSetup setup)
         var storm = _application.Request.Test is not null ? null
             : job.Storm is null ? job.StormOptions.StormOf(job.Seed, _application, _patience)
             : Storm.Read(job.Storm);
+        using var processor = ProcessorClaim.Take(Path.Combine(RuntimeCache.Usual, "processors"));
         var folder = NextFolder();
         var run = new SimulatedRun(_application, job, storm?.Time ?? default, folder, _postgres);
         var world = run.World;

@@ -70,8 +70,7 @@ internal static class EnvironmentHooks
     }
 
     [Hook(DotNetInternals.TransactionTable)]
-    public static object Transactions() => Own.TransactionTable ??= Activator.CreateInstance(
-        ((MethodInfo)DotNetInternals.Member(DotNetInternals.TransactionTable).Require()).ReturnType, nonPublic: true)!;
+    public static object Transactions() => Own.TransactionTable ??= DotNetInternals.NewTransactionTable();
 
     [Hook(Cultures, "get_CurrentCulture()")]
     public static CultureInfo Culture() => OfThread(() => CultureInfo.CurrentCulture) ?? Own.DefaultCulture ?? Own.Culture;

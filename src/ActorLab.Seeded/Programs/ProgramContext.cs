@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Reflection;
 using System.Reflection.PortableExecutable;
 using System.Runtime.InteropServices;
@@ -76,7 +75,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
             process.Environment.AppData[name] = value;
         }
 
-        ForgetHttpListeners();
+        DotNetInternals.ForgetHttpListeners(Assemblies);
         if (OperatingSystem.IsWindows())
         {
             Environment.CurrentDirectory = folder; // no hook gives it one of its own there
@@ -114,14 +113,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         using var outside = new HookSwitch.Off();
         var path = unmanagedDllName == "e_sqlite3" ? SqliteLibrary : _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
         return path is null ? 0 : LoadUnmanagedDllFromPath(path);
-    }
-
-    /// <summary>A killed process has not closed its listeners, and the next would find their prefixes taken.</summary>
-    private void ForgetHttpListeners()
-    {
-        var row = DotNetInternals.Member(DotNetInternals.HttpListeners);
-        var owner = Assemblies.FirstOrDefault(one => one.GetName().Name == row.Assembly)?.GetType(row.Type);
-        (owner?.GetField(row.Name, BindingFlags.NonPublic | BindingFlags.Static)?.GetValue(null) as IDictionary)?.Clear();
     }
 
     /// <summary>A program without Akka.NET gets the lab's, because the agent's code names its types.</summary>

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
@@ -154,6 +155,18 @@ internal static partial class DotNetInternals
     /// <summary>Throws a <see cref="ThreadAbortException"/> in another thread, and waits until that has happened.</summary>
     public static void Abort(Thread thread) =>
         ((MethodInfo)Member(AbortThread).Require()).Invoke(null, [((MethodInfo)Member(NativeThread).Require()).Invoke(thread, null)]);
+
+    /// <summary>A killed process has not closed its listeners, and the next would find their prefixes taken.</summary>
+    /// <param name="ofProgram">Each program has its own copy of that assembly.</param>
+    public static void ForgetHttpListeners(IEnumerable<Assembly> ofProgram)
+    {
+        var row = Member(HttpListeners);
+        var owner = ofProgram.FirstOrDefault(one => one.GetName().Name == row.Assembly)?.GetType(row.Type);
+        (owner?.GetField(row.Name, BindingFlags.NonPublic | BindingFlags.Static)?.GetValue(null) as IDictionary)?.Clear();
+    }
+
+    public static object NewTransactionTable() =>
+        Activator.CreateInstance(((MethodInfo)Member(TransactionTable).Require()).ReturnType, nonPublic: true)!;
 
     /// <summary>Whether the type's static constructor has run. Reading one of its fields would run it.</summary>
     public static unsafe bool IsInitialized(Type type)

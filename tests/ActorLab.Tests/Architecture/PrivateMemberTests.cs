@@ -16,6 +16,9 @@ public sealed partial class PrivateMemberTests
         // Finds Akka's static counters by their types, and names none.
         "AkkaStatics",
 
+        // The three static tables of Npgsql and EF Core, which differ by version and are all optional.
+        "NpgsqlPools",
+
         // Protected members, which are part of a public API.
         "StoreClasses", "FaultyJournals", "FieldsShape",
 

@@ -50,6 +50,7 @@ internal sealed class LockStepServer
         {
             PostgresFiles.Mirror(_template, _data);
             _server = PrivatePostgres.Start(_data, ServerPace.LockStep);
+            ProcessorClaim.ShareWith(_server.Pid);
             var trouble = run() ?? (_server.HasEnded ? new CannotSimulate(WhyEnded()) : null);
             if (trouble is null && isSetUp)
             {

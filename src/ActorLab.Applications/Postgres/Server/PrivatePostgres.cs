@@ -42,6 +42,8 @@ internal sealed class PrivatePostgres : IDisposable
         _log = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
     }
 
+    public int Pid => _process.Id;
+
     public bool HasEnded => _process.HasExited;
 
     /// <param name="data">A <see cref="PostgresTemplate.Data"/>, or a copy beside it.</param>

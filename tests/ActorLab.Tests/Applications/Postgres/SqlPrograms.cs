@@ -140,7 +140,7 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
         var holder = await Open($"begin; {ChangeFirst}");
         await using var update = new NpgsqlCommand("update accounts set amount = $1 where id = 1", await Open("select 1"));
         update.Parameters.Add(new NpgsqlParameter { Value = 42 });
-        await Task.WhenAll(update.ExecuteNonQueryAsync(), Task.Delay(2_000).ContinueWith(_ => Ask(holder, "commit")));
+        await Task.WhenAll(update.ExecuteNonQueryAsync(), Task.Delay(2_000).ContinueWith(_ => Ask(holder, "commit")).Unwrap());
         await using var read = new NpgsqlCommand(First, holder);
         await read.PrepareAsync();
         await read.ExecuteScalarAsync();
