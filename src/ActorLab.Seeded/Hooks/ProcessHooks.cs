@@ -43,8 +43,18 @@ internal static class ProcessHooks
         World.Current.Halt();
     }
 
+    /// <summary>
+    /// A static constructor, such as that of Npgsql's pools, runs only in the first process that uses its copy of the program. With its
+    /// handler, that process would end differently from the same one in a later run.
+    /// </summary>
     [Hook(Domain, "add_ProcessExit(EventHandler)")]
-    public static void AddExitHandler(object domain, EventHandler handler) => Own.Exiting += handler;
+    public static void AddExitHandler(object domain, EventHandler handler)
+    {
+        if (Own.IsLoadedAfresh || !HookSwitch.Outside(Caller.IsStaticConstructor))
+        {
+            Own.Exiting += handler;
+        }
+    }
 
     [Hook(Domain, "remove_ProcessExit(EventHandler)")]
     public static void RemoveExitHandler(object domain, EventHandler handler) => Own.Exiting -= handler;

@@ -10,12 +10,11 @@ public sealed class SimulatedPostgresSpecs : IDisposable
 
     private readonly Workplace _here = new();
 
-    /// <summary>Which seeds meet a gap of Akka's resolver depends on the build, so one may fail.</summary>
     [PostgresFact]
     [Trait("Length", "Long")]
-    public async Task Ten_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
-        "(?s)runs that held +(9|10) of 10.*equal trace hashes in both processes +10 of 10",
-        await _here.Lab(0, ["bench", "seeded", .. BackOffice, "--runs", "10"]));
+    public async Task Ten_short_storms_of_the_database_hold_and_repeat() => Assert.Matches(
+        "(?s)10 seeds: all hold.*1 seed ran twice, step for step",
+        await _here.Lab(0, ["simulate", .. BackOffice, "--runs=10", "--time=6s", "--faults=database=8s", "--threads=1"]));
 
     [PostgresFact]
     [Trait("Length", "Long")]

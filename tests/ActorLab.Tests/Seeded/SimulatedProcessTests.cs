@@ -112,4 +112,25 @@ public sealed class SimulatedProcessTests(PatchedRuntime runtime)
         world.Post(process, () => _ = new Timer(_ => ticks.Add(world.Now.Milliseconds), null, 10, 10));
         return (process, ticks);
     }
+
+    [Fact]
+    public Task The_process_that_runs_a_static_constructor_ends_like_any_later_one() => runtime.Run(static world =>
+    {
+        var process = new SimulatedProcess(world, "n1");
+        world.As(process, () =>
+        {
+            AppDomain.CurrentDomain.ProcessExit += (_, _) => ExitsStatically.Heard.Add("own");
+            ExitsStatically.Heard.Clear();
+            process.ExitInOrder(0);
+        });
+        Assert.Equal(["own"], ExitsStatically.Heard);
+        return Task.CompletedTask;
+    });
+
+    private static class ExitsStatically
+    {
+        static ExitsStatically() => AppDomain.CurrentDomain.ProcessExit += (_, _) => Heard.Add("static");
+
+        public static List<string> Heard { get; } = [];
+    }
 }
