@@ -176,7 +176,7 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
 
         statement.Tag = tag;
         statement.EndedAt = TraceRing.Now;
-        _hasWritten |= statement.HasWritten || (tag.StartsWith("SELECT", StringComparison.Ordinal) && statement.LooksLikeWrite);
+        _hasWritten |= statement.HasWritten || (tag.Split(' ')[0] is "SELECT" or "DO" && statement.LooksLikeWrite);
         _isRolledBack = tag == "ROLLBACK"; // if that was only to a savepoint, more statements follow
         if (!_pending.Peek().EndsRequest)
         {

@@ -34,7 +34,7 @@ internal sealed partial class SqlStatement(string text, IReadOnlyList<SqlValue> 
     /// <summary>The transactions whose locks it has waited for.</summary>
     public List<SqlTransaction> Blockers { get; } = [];
 
-    public bool HasWritten => Tag.Split(' ') is ["INSERT" or "UPDATE" or "DELETE" or "MERGE" or "COPY", .., not "0"] or ["CALL" or "DO"];
+    public bool HasWritten => Tag.Split(' ') is ["INSERT" or "UPDATE" or "DELETE" or "MERGE" or "COPY", .., not "0"] or ["CALL"];
 
     /// <summary>By its text: it has a verb that writes, or calls a function for its own sake.</summary>
     public bool LooksLikeWrite => Write().IsMatch(text);
