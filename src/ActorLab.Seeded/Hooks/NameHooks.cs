@@ -58,6 +58,8 @@ internal static class NameHooks
     [Hook("System.Net.Http.HttpMessageInvoker", "Send(HttpRequestMessage,CancellationToken)", "System.Net.Http", IsBefore = true)]
     public static void Request(object client, ref HttpRequestMessage? request, ref CancellationToken stopped)
     {
+        // The timer that cleans the pool of a dropped client would stop whenever the real collector happens to run.
+        World.Current.Process.ReleaseAtEnd(() => GC.KeepAlive(client));
         if (request?.RequestUri is { IsAbsoluteUri: true } url)
         {
             Network.NoteCaller(url.IdnHost, url.Port);

@@ -12,6 +12,9 @@ internal static class ProcessHooks
     private const string Domain = "System.AppDomain";
     private const string Signals = "System.Runtime.InteropServices.PosixSignalRegistration";
 
+    /// <summary>For each assembly that was loaded from a copy, the path of its original.</summary>
+    public static Dictionary<string, string> Originals { get; } = [];
+
     private static SimulatedProcess Own => World.Current.Process;
 
     [Hook("System.Environment", "Exit(Int32)")]
@@ -113,6 +116,15 @@ internal static class ProcessHooks
         return Own.Assemblies is not { } context ? all : Array.FindAll(
             all,
             one => AssemblyLoadContext.GetLoadContext(one) == context || one.Location.StartsWith(frameworks, StringComparison.Ordinal));
+    }
+
+    /// <summary>A program looks for its files beside its assemblies, so a copy has the location of its original.</summary>
+    [Hook(DotNetInternals.AssemblyLocation)]
+    public static string Location(object assembly)
+    {
+        using var outside = new HookSwitch.Off();
+        var path = ((Assembly)assembly).Location;
+        return Originals.GetValueOrDefault(path, path);
     }
 
     [Hook(DotNetInternals.ReadResource)]

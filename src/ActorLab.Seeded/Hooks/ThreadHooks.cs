@@ -90,8 +90,19 @@ internal static class ThreadHooks
         return false;
     }
 
+    /// <summary>A negative count, with which .NET does nothing, marks a place where the thread may lose its turn.</summary>
     [Hook(Threads, "SpinWait(Int32)")]
-    public static void Spin(int iterations) => World.Current.Spin(YieldWeight);
+    public static void Spin(int iterations)
+    {
+        if (iterations < 0)
+        {
+            World.Current.MayPreempt(-iterations);
+        }
+        else
+        {
+            World.Current.Spin(YieldWeight);
+        }
+    }
 
     /// <summary>Many loops that try again at once call nothing else of .NET's.</summary>
     [Hook("System.Threading.CancellationToken", "get_IsCancellationRequested()", IsBefore = true)]

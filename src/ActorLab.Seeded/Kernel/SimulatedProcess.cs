@@ -47,6 +47,9 @@ internal sealed class SimulatedProcess
     /// <summary>The work that became ready during a pause; null while it runs.</summary>
     public List<object>? Held { get; private set; }
 
+    /// <summary>How many threads of the pool are waiting in its code.</summary>
+    public int BlockedInPool { get; set; }
+
     public ProcessEnvironment Environment { get; } = new();
 
     /// <summary>Null if it uses the real files, as the lab's own process does.</summary>
@@ -66,6 +69,9 @@ internal sealed class SimulatedProcess
 
     /// <summary>Told of each handle of a native resource that it creates.</summary>
     public Action<SafeHandle>? HandleCreated { get; set; }
+
+    /// <summary>Whether the running thread is known to be in the user's own code.</summary>
+    public Func<bool>? IsInUsersCode { get; set; }
 
     /// <summary>Points the static state of a native library at this process.</summary>
     public Action? BeforeStep { get; set; }

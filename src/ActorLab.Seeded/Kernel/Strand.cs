@@ -16,6 +16,8 @@ internal sealed class Strand(Thread thread)
 
     public Thread Thread => thread;
 
+    public bool IsOfPool { get; init; }
+
     /// <summary>The process in whose code it waits; null while it is idle in the pool.</summary>
     public SimulatedProcess? Owner { get; set; }
 

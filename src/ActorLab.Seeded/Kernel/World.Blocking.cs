@@ -84,12 +84,15 @@ internal sealed partial class World
 
         // The thread picks the next step itself. Going through a thread of the pool would double the switches.
         self.Owner = waiter.Owner;
+        var ofPool = self.IsOfPool && millis != 0 ? 1 : 0;
+        waiter.Owner.BlockedInPool += ofPool;
         if (Next() is { } work && work != waiter)
         {
             PassOn(work);
             AwaitTurn(self);
         }
 
+        waiter.Owner.BlockedInPool -= ofPool;
         Process = waiter.Owner;
         return _isOver ? throw new ProcessEnded() : waiter.IsDone;
     }
@@ -106,7 +109,8 @@ internal sealed partial class World
     }
 
     /// <summary>A blocked thread. As an event, it is its own time limit.</summary>
-    private sealed class Waiter(World world, Strand strand, SimulatedProcess owner, object[] subjects, Func<bool>? isDone) : IKernelEvent
+    private sealed class Waiter(World world, Strand strand, SimulatedProcess owner, object[] subjects, Func<bool>? isDone)
+        : IKernelEvent, IBlockedThread
     {
         private bool _isAwake;
 
@@ -153,7 +157,7 @@ internal sealed partial class World
         private void Wake()
         {
             _isAwake = true;
-            world._ready.Add((owner, this));
+            world._ready.Add(new(owner, this));
         }
     }
 }

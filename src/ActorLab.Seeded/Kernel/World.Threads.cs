@@ -80,7 +80,7 @@ internal sealed partial class World
             },
             StackBytes)
         { IsBackground = true, Name = "simulation" };
-        strand = new Strand(thread);
+        strand = new Strand(thread) { IsOfPool = true };
         _strands.Add(strand);
         _pool.Add(strand);
         thread.UnsafeStart();

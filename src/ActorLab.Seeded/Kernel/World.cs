@@ -3,6 +3,9 @@ namespace ActorLab.Seeded;
 /// <summary>Something left the simulation, or would keep it from ending. The message is a sentence for the user.</summary>
 internal sealed class Escaped(string sentence) : Exception(sentence)
 {
+    /// <summary>The name of the judge that takes this for a failure; null if it leaves a run undecided.</summary>
+    public string? Judge { get; init; }
+
     /// <summary>The usual advice.</summary>
     public const string StandIn = "switch that off, or give it a stand-in with ReplaceInSimulation in a description";
 }
@@ -24,8 +27,8 @@ internal interface IKernelEvent
 }
 
 /// <summary>
-/// One run. The seed picks the next step among all that are ready. A step takes a microsecond, and when none is ready, time jumps to the
-/// next timer. A real process has one world at a time.
+/// One run. Its <see cref="Scheduler"/> picks the next step among all that are ready. When none is ready, time jumps to the next
+/// timer. A real process has one world at a time.
 /// </summary>
 internal sealed partial class World
 {
@@ -39,11 +42,10 @@ internal sealed partial class World
 
     private static int _worlds;
 
-    private readonly List<(SimulatedProcess Owner, object Work)> _ready = [];
-    private readonly PriorityQueue<(SimulatedProcess Owner, object Work), (long Due, long Order)> _timers = new();
+    private readonly List<ReadyWork> _ready = [];
+    private readonly PriorityQueue<ReadyWork, (long Due, long Order)> _timers = new();
     private readonly ManualResetEventSlim _finished = new();
     private readonly ulong _seed;
-    private Dice _picks;
     private (long Step, long Draws, long ClockReads, long Spins) _inStep;
     private long _now;
     private long _order;
@@ -52,10 +54,10 @@ internal sealed partial class World
     private Exception? _trouble;
     private bool _isOver;
 
-    public World(long seed)
+    public World(long seed, Scheduling? scheduling = null)
     {
         _seed = (ulong)seed;
-        _picks = new Dice((ulong)seed);
+        Scheduler = Scheduler.For(this, seed, scheduling ?? Scheduling.Uniform);
         Process = Driver = new SimulatedProcess(this, "lab");
         Driver.Ended += (_, uncaught) => End(uncaught);
     }
@@ -91,6 +93,8 @@ internal sealed partial class World
     public long RestedAt => _restedAt;
 
     public StepLog Log { get; } = new();
+
+    public Scheduler Scheduler { get; }
 
     /// <summary>How often this step has drawn random bytes.</summary>
     public long Draws => _inStep.Draws;
@@ -138,7 +142,7 @@ internal sealed partial class World
     {
         if (!_isOver && !Process.IsDead)
         {
-            _ready.Add((owner, work));
+            _ready.Add(new(owner, work, Process.IsInUsersCode?.Invoke() == true));
         }
     }
 
@@ -149,7 +153,7 @@ internal sealed partial class World
 
     public void After(TimeSpan delay, SimulatedProcess owner, Alarm work) => Arm(delay, owner, work);
 
-    public void Schedule(TimeSpan delay, IKernelEvent happening) => _timers.Enqueue((Driver, happening), (_now + delay.Ticks, _order++));
+    public void Schedule(TimeSpan delay, IKernelEvent happening) => _timers.Enqueue(new(Driver, happening), (_now + delay.Ticks, _order++));
 
     /// <summary>Does something at once, in this step, as another process.</summary>
     public void As(SimulatedProcess other, Action work)
@@ -218,7 +222,7 @@ internal sealed partial class World
     {
         if (!Process.IsDead)
         {
-            _timers.Enqueue((owner, work), (_now + delay.Ticks, _order++));
+            _timers.Enqueue(new(owner, work), (_now + delay.Ticks, _order++));
         }
     }
 
@@ -228,6 +232,7 @@ internal sealed partial class World
         while (!_isOver)
         {
             Process = Driver;
+            _stepOwner = null;
             WakePolled();
             if (_ready.Count == 0 && !Rest())
             {
@@ -277,13 +282,20 @@ internal sealed partial class World
             return null;
         }
 
-        var place = _ready.Count == 1 ? 0 : (int)_picks.Below(_ready.Count);
-        var (owner, work) = _ready[place];
+        var place = Scheduler.Choose(_ready);
+        var chosen = _ready[place];
+        var (owner, work, _) = chosen;
         _ready[place] = _ready[^1];
         _ready.RemoveAt(_ready.Count - 1);
         if (owner.Held is not null || owner.IsDead)
         {
             owner.Held?.Add(work);
+            return null;
+        }
+
+        if (owner != Driver && Scheduler.StallOf(chosen) is { Ticks: > 0 } stall)
+        {
+            Schedule(stall, new Stalled(this, chosen));
             return null;
         }
 
@@ -296,7 +308,8 @@ internal sealed partial class World
 
         Process = owner;
         owner.BeforeStep?.Invoke();
-        _now = _now + TimeSpan.TicksPerMicrosecond;
+        _now += Scheduler.StepTicks;
+        _stepOwner = owner;
         Log.Begin(_now, owner, work is Waiter waiter ? waiter.Strand.Thread : work);
         _inStep = (Log.Count, 0, 0, 0);
         return work;

@@ -121,7 +121,8 @@ internal sealed class SimulatedNetwork
     }
 
     /// <summary>Draws the latency of one packet. Each seed has its own scale, from 0.2 to 6.4 ms.</summary>
-    public TimeSpan Latency(Host from, Host? to) => from == to ? LoopbackLatency : (_latency / 4) + _dice.UpTo(_latency);
+    public TimeSpan Latency(Host from, Host? to) =>
+        from == to ? LoopbackLatency : (_latency / 4) + _dice.UpTo(_latency) + World.Scheduler.LagOf(from.Name, to?.Name ?? "");
 
     /// <summary>Now and then a write arrives in two parts. The draws do not depend on the length, which TLS varies by itself.</summary>
     /// <returns>The length of the first part.</returns>

@@ -29,6 +29,12 @@ internal sealed class AgentChannel(SimulatedProcess process)
     /// <summary>Gets the peer and the bytes of each packet that Akka receives.</summary>
     public Action<string, ReadOnlyMemory<byte>>? OnPacketReceived { get; init; }
 
+    /// <summary>Gets each state and kind of message when this copy of the program first reaches it.</summary>
+    public Action<string>? OnReached { get; init; }
+
+    /// <summary>Returns the addresses that discovery lists now.</summary>
+    public Func<IEnumerable<string>> Discover { get; init; } = () => [];
+
     /// <summary>The services of the run, by their hosts.</summary>
     public IReadOnlyDictionary<string, ServiceChannel> Services { get; init; } = new Dictionary<string, ServiceChannel>();
 

@@ -6,7 +6,7 @@ using System.Runtime.Loader;
 namespace ActorLab.Seeded;
 
 /// <summary>
-/// One copy of a user's program and its packages, unchanged, beside the lab's in one real process. It has static fields of its own.
+/// One copy of a user's program and its packages, beside the lab's in one real process. It has static fields of its own.
 /// </summary>
 internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 {
@@ -23,6 +23,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     private readonly ProgramFiles _files;
     private readonly string? _extraFolder;
     private readonly string _scratch;
+    private readonly string _folder;
 
     /// <param name="library">The program's dll.</param>
     /// <param name="extraFolder">A folder with more assemblies, such as the description's.</param>
@@ -34,7 +35,8 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         _files = ProgramFiles.Of(library);
         _extraFolder = extraFolder;
         _scratch = scratch;
-        Program = LoadFromAssemblyPath(library);
+        _folder = Path.GetDirectoryName(library)!;
+        Program = LoadFromAssemblyPath(PreemptionPoints.Add(library, scratch));
     }
 
     /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
@@ -46,7 +48,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     /// <summary>Its assemblies and .NET's. Libraries look there for their modules, or for what to compile against.</summary>
     private string AssemblyList => field ??= HookSwitch.Outside(() =>
     {
-        var own = Directory.GetFiles(Path.GetDirectoryName(Program.Location)!, "*.dll")
+        var own = Directory.GetFiles(_folder, "*.dll")
             .Select(file => _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(file) }));
         var all = OfLab.Values.Where(path => path.StartsWith(Frameworks, StringComparison.Ordinal)).Concat(own.OfType<string>());
         return string.Join(Path.PathSeparator, all.DistinctBy(Path.GetFileName).OrderBy(Path.GetFileName, StringComparer.Ordinal));
@@ -64,11 +66,10 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     /// <summary>Gives a process what <c>dotnet</c> would give this program, if it were started in its own folder.</summary>
     public void SetUp(SimulatedProcess process)
     {
-        var folder = Path.GetDirectoryName(Program.Location)!;
         process.Assemblies = this;
         process.Environment.EntryAssembly = Program;
-        process.Environment.Directory = folder;
-        process.Environment.AppData["APP_CONTEXT_BASE_DIRECTORY"] = folder + Path.DirectorySeparatorChar;
+        process.Environment.Directory = _folder;
+        process.Environment.AppData["APP_CONTEXT_BASE_DIRECTORY"] = _folder + Path.DirectorySeparatorChar;
         process.Environment.AppData[KnownAssemblies] = AssemblyList;
         foreach (var (name, value) in _files.Switches)
         {
@@ -78,7 +79,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         DotNetInternals.ForgetHttpListeners(Assemblies);
         if (OperatingSystem.IsWindows())
         {
-            Environment.CurrentDirectory = folder; // no hook gives it one of its own there
+            Environment.CurrentDirectory = _folder; // no hook gives it one of its own there
         }
     }
 
@@ -101,7 +102,9 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         var path = PathOf(assemblyName, labs);
         if (File.Exists(path))
         {
-            return LoadFromAssemblyPath(_files.Projects.Contains(name) ? path : WithMachineCode(path, isLabs: path == labs));
+            return LoadFromAssemblyPath(_files.Projects.Contains(name) && path != labs
+                ? PreemptionPoints.Add(path, _scratch)
+                : WithMachineCode(path, isLabs: path == labs));
         }
 
         // Returning null would make .NET load the lab's copy.

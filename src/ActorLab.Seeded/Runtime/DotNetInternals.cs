@@ -39,6 +39,9 @@ internal static partial class DotNetInternals
     [MemberOf("System.Threading.WaitHandle")]
     public const string WaitAny = "WaitMultiple(ReadOnlySpan`1,Boolean,Int32)";
 
+    [MemberOf("System.Reflection.RuntimeAssembly")]
+    public const string AssemblyLocation = "get_Location()";
+
     [MemberOf("System.Threading.Monitor", Until = 10)]
     public const string EnterMonitor = "Enter_Slowpath(Object)";
 

@@ -36,7 +36,7 @@ public sealed class PatchedRuntime : IDisposable
             var lambda = (MethodInfo)typeof(PatchedRuntime).Module.ResolveMethod(request.Token)!;
             var body = lambda.CreateDelegate<Func<World, Task>>(Activator.CreateInstance(lambda.DeclaringType!));
             var printed = new List<string>();
-            var world = new World(request.Seed) { Driver = { Print = printed.Add } };
+            var world = new World(request.Seed, request.Scheduling) { Driver = { Print = printed.Add } };
             world.Driver.Environment.Arguments = request.Arguments;
             Postgres ??= request.Template is null ? null : new LockStepServer(request.Template);
             Exception? Run() => world.Run(() => body(world));
@@ -66,6 +66,9 @@ public sealed class PatchedRuntime : IDisposable
     internal Task<Result> Try(PostgresTemplate template, Func<World, Task> lambda, long seed, params string[] arguments) =>
         Send(new Request(lambda.Method.MetadataToken, seed, arguments, template.Data));
 
+    internal Task<Result> Try(Scheduling scheduling, Func<World, Task> lambda, long seed) =>
+        Send(new Request(lambda.Method.MetadataToken, seed, [], Scheduling: scheduling));
+
     private async Task<Result> Send(Request request)
     {
         await _child.StandardInput.WriteLineAsync(JsonSerializer.Serialize(request));
@@ -75,7 +78,7 @@ public sealed class PatchedRuntime : IDisposable
 
     internal sealed record Result(string? Trouble, ulong Hash, string Printed);
 
-    private sealed record Request(int Token, long Seed, string[] Arguments, string? Template = null);
+    private sealed record Request(int Token, long Seed, string[] Arguments, string? Template = null, Scheduling? Scheduling = null);
 }
 
 [CollectionDefinition(nameof(PatchedRuntime))]

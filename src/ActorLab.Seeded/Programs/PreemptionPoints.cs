@@ -1,0 +1,89 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace ActorLab.Seeded;
+
+/// <summary>
+/// Lets a thread lose its turn before each lock, atomic operation and call of a concurrent collection in the user's own code. The JIT
+/// compiler turns most of those into instructions, which no hook sees, so a copy of the assembly gets a call before each. Packages stay
+/// as they are: they lock while they fill their caches, which only a worker's first run does.
+/// </summary>
+internal static class PreemptionPoints
+{
+    private static readonly Dictionary<string, string> Copies = [];
+
+    /// <returns>The path of the copy; that of the original if it has no such place, or cannot be rewritten.</returns>
+    public static string Add(string library, string folder)
+    {
+        if (!Copies.TryGetValue(library, out var path))
+        {
+            var copy = Path.Combine(folder, Path.GetFileName(library));
+            path = Copies[library] = TryRewrite(library, copy) ? copy : library;
+            ProcessHooks.Originals[path] = library;
+        }
+
+        return path;
+    }
+
+    private static bool TryRewrite(string library, string copy)
+    {
+        using var resolver = new DefaultAssemblyResolver();
+        resolver.AddSearchDirectory(Path.GetDirectoryName(library));
+        var reading = new ReaderParameters
+        {
+            AssemblyResolver = resolver,
+            SymbolReaderProvider = new DefaultSymbolReaderProvider(throwIfNoSymbol: false),
+        };
+        try
+        {
+            using var module = ModuleDefinition.ReadModule(library, reading);
+            if (!module.GetMemberReferences().OfType<MethodReference>().Any(Synchronizes))
+            {
+                return false;
+            }
+
+            var point = module.ImportReference(typeof(Thread).GetMethod(nameof(Thread.SpinWait)));
+            var places = 0;
+            foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(one => one.HasBody))
+            {
+                Insert(method.Body, point, ref places);
+            }
+
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            module.Write(copy, new WriterParameters { WriteSymbols = module.HasSymbols });
+            return true;
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            World.Remark?.Invoke($"Threads will not switch at the locks of {Path.GetFileName(library)}: {e.Message}");
+            return false;
+        }
+    }
+
+    /// <summary>The call is <c>Thread.SpinWait(-place)</c>: see <see cref="ThreadHooks.Spin"/>.</summary>
+    private static void Insert(MethodBody body, MethodReference point, ref int places)
+    {
+        var calls = body.Instructions.Where(one => one.OpCode.Code is Code.Call or Code.Callvirt
+            && Synchronizes((MethodReference)one.Operand) && one.Previous?.OpCode.OpCodeType != OpCodeType.Prefix).ToList();
+        if (calls.Count == 0)
+        {
+            return;
+        }
+
+        Mono.Cecil.Rocks.MethodBodyRocks.SimplifyMacros(body); // a short jump may no longer reach
+        var code = body.GetILProcessor();
+        foreach (var call in calls)
+        {
+            code.InsertBefore(call, code.Create(OpCodes.Ldc_I4, -++places));
+            code.InsertBefore(call, code.Create(OpCodes.Call, point));
+        }
+    }
+
+    private static bool Synchronizes(MethodReference method) => (method.DeclaringType.Namespace, method.DeclaringType.Name) switch
+    {
+        ("System.Threading", "Monitor" or "Lock") => method.Name.Contains("Enter", StringComparison.Ordinal),
+        ("System.Threading", "Interlocked" or "Volatile") => true,
+        ("System.Collections.Concurrent", _) => method.Name != ".ctor",
+        _ => false,
+    };
+}
