@@ -14,6 +14,28 @@ public static class Wrong
     private static int _ticks;
     private static Timer? _ticker;
 
+    /// <summary>Each access has the lock, but the check and the act together do not.</summary>
+    public static async Task CheckThenAct()
+    {
+        var gate = new Lock();
+        var seats = 1;
+        void Book()
+        {
+            lock (gate)
+            {
+                if (seats == 0)
+                {
+                    return;
+                }
+            }
+
+            Interlocked.Decrement(ref seats);
+        }
+
+        await Task.WhenAll(Task.Run(Book), Task.Run(Book));
+        Assert.Equal(0, seats);
+    }
+
     public static async Task Race()
     {
         var (echo, total) = (ActorSystem.Create("plain").ActorOf<Echo>("echo"), 0);

@@ -31,6 +31,18 @@ internal sealed record AgentConfig
     /// <summary>The nodes to join, in order; null to keep the order of the application's own list.</summary>
     public string[]? Seeds { get; init; }
 
+    /// <summary>Whether a program with Cluster Bootstrap gets the lab's discovery, and no <see cref="Seeds"/>.</summary>
+    public bool HasDiscovery { get; init; }
+
+    /// <summary>How many nodes there are without the spare ones; null if <see cref="Ports"/> has no spare.</summary>
+    public int? Size { get; init; }
+
+    /// <summary>Whether the description has claims that the agent must try again and again.</summary>
+    public bool HasClaims { get; init; }
+
+    /// <summary>Whether the lab wants <see cref="AgentEventKind.Stored"/>.</summary>
+    public bool ListsStored { get; init; }
+
     /// <summary>Replace the application's roles, unless there are none.</summary>
     public string[] Roles { get; init; } = [];
 
@@ -64,6 +76,9 @@ internal sealed record AgentConfig
     /// <summary>In force before remoting starts.</summary>
     public required AgentFaults Faults { get; init; }
 
+    /// <summary>The nodes that run at first.</summary>
+    public string[] FirstNodes() => [.. Ports.Keys.Take(Size ?? Ports.Count)];
+
     public string SubnetOf(string node) => Subnets.GetValueOrDefault(node, "127.0.0.");
 
     /// <summary>The address of a node's first actor system, or of a further one.</summary>
@@ -83,7 +98,14 @@ internal sealed record AgentConfig
 /// <param name="Deaf">The nodes that this one does not hear.</param>
 /// <param name="Rules">For what this node sends.</param>
 /// <param name="Journal">Null for a healthy one.</param>
-internal sealed record AgentFaults(long Version, string[] Mute, string[] Deaf, PacketRule[] Rules, JournalFault? Journal);
+internal sealed record AgentFaults(long Version, string[] Mute, string[] Deaf, PacketRule[] Rules, JournalFault? Journal)
+{
+    public TimeSpan SnapshotDelay { get; init; }
+
+    public TimeSpan QueryDelay { get; init; }
+
+    public TimeSpan DiscoveryDelay { get; init; }
+}
 
 /// <summary>Delays or drops a share of the packets to one node.</summary>
 internal sealed record PacketRule(string Id, string To, double Probability, long? Limit, bool Drops, TimeSpan Delay, TimeSpan Jitter);
@@ -91,7 +113,10 @@ internal sealed record PacketRule(string Id, string To, double Probability, long
 /// <param name="Delay">How much later writes are acknowledged.</param>
 /// <param name="Fails">Whether writes and recoveries fail.</param>
 /// <param name="Kill">Where the next write ends the process.</param>
-internal sealed record JournalFault(TimeSpan Delay, bool Fails, KillPoint Kill);
+internal sealed record JournalFault(TimeSpan Delay, bool Fails, KillPoint Kill)
+{
+    public bool Rejects { get; init; }
+}
 
 internal enum KillPoint
 {

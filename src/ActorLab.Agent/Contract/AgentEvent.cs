@@ -20,17 +20,29 @@ internal enum AgentEventKind
     /// <summary>The subject is the level.</summary>
     Log,
 
-    /// <summary>The process is running. The subject is its member's uid.</summary>
+    /// <summary>The process is running. The subject is its member's uid, and the text sums its resolver's settings up.</summary>
     Tick,
-
-    /// <summary>This node marked a member as down, or learned that another did. The subject is that member's uid.</summary>
-    Downed,
 
     /// <summary>The cluster makes this node end: the subject is Akka's reason.</summary>
     Ending,
 
     /// <summary>The agent is about to kill its process at a write, as it was told to.</summary>
     Killed,
+
+    /// <summary>This node sees a member change. The subject is its uid, and the text is its name, a space and its status.</summary>
+    Member,
+
+    /// <summary>Something has gone wrong in this node. The subject is one of <see cref="AgentJudges"/>.</summary>
+    Finding,
+
+    /// <summary>An actor keeps failing soon after it starts, but with pauses, as it should while something is down.</summary>
+    SlowLoop,
+
+    /// <summary>A claim was true or false for the first time in this process. The subject is its judge's name.</summary>
+    Claim,
+
+    /// <summary>This process has first written to a persistence id. The subject is the journal's section.</summary>
+    Stored,
 }
 
 /// <summary>

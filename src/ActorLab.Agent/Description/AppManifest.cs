@@ -16,11 +16,37 @@ internal sealed record AppManifest(string Type, ProgramManifest[] Programs, Work
 
     /// <summary>Whether it calls <see cref="ClusterApp.SetUpDatabase"/>.</summary>
     public bool HasSetUp { get; init; }
+
+    public AppDemands Demands { get; init; } = new();
+}
+
+/// <summary>What a description asks for beside its workloads.</summary>
+internal sealed record AppDemands
+{
+    /// <summary>The workload of an <see cref="OperationOrder"/> for a set-up or a scenario. Its value is the number of the code.</summary>
+    public const string Step = " step";
+
+    /// <summary>The names of the claims' judges.</summary>
+    public string[] Claims { get; init; } = [];
+
+    /// <summary>The numbers of the code that sets a run up.</summary>
+    public int[] SetUps { get; init; } = [];
+
+    public ScenarioStep[] Scenario { get; init; } = [];
+
+    public double? MinAnswered { get; init; }
+
+    public int? MaxLost { get; init; }
+
+    public TimeSpan? MaxAway { get; init; }
 }
 
 internal sealed record ProgramManifest(string Path, int Count, string[] Roles, string[] Arguments, Dictionary<string, string> Environment)
 {
     public bool HasClients { get; init; } = true;
+
+    /// <summary>See <see cref="NodeGroup.WithStableIdentity"/>.</summary>
+    public bool HasStableIdentity { get; init; }
 }
 
 internal enum WorkloadKind
@@ -30,6 +56,9 @@ internal enum WorkloadKind
     Register,
     Queue,
     Bank,
+
+    /// <summary>Objects with a model of the user's own.</summary>
+    Linearizable,
 
     /// <summary>An operation that only a <see cref="Check"/> judges.</summary>
     Operation,
@@ -55,6 +84,9 @@ internal sealed record OperationOrder(string Workload, string F, string Key, lon
 {
     /// <summary>The account that a transfer pays.</summary>
     public string To { get; init; } = "";
+
+    /// <summary>The nodes that make the cluster whole; null for the first ones.</summary>
+    public string[]? Members { get; init; }
 
     /// <summary>For a check: the operations that were sent.</summary>
     public AppOperation[] History { get; init; } = [];

@@ -126,10 +126,12 @@ public abstract partial class ClusterApp
             Services = [.. Services.Select(service => service.Host)],
             NeedsPostgres = _needsPostgres,
             HasSetUp = _setUps.Count > 0,
+            Demands = _demands with { Scenario = [.. _scenario?.Steps ?? []] },
         };
 
-    internal Task<object?> Run(AppNode node, OperationOrder order) => _workloads.TryGetValue(order.Workload, out var workload)
-        ? workload.Run(node, order)
+    internal Task<object?> Run(AppNode node, OperationOrder order) =>
+        order.Workload == AppDemands.Step ? _code[(int)order.Value](node)
+        : _workloads.TryGetValue(order.Workload, out var workload) ? workload.Run(node, order)
         : throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
 
     private static Func<AppNode, OperationOrder, Task<object?>> WriteOrRead<T>(

@@ -20,6 +20,12 @@ public sealed class NodeGroup
     /// <summary>Sends no operations to these nodes, such as back ends that only other nodes talk to.</summary>
     public NodeGroup WithoutClients() => With(Program with { HasClients = false });
 
+    /// <summary>
+    /// These nodes keep their names, addresses and files, as in a StatefulSet. A rolling restart stops each before it starts it again, and
+    /// none is added or removed.
+    /// </summary>
+    public NodeGroup WithStableIdentity() => With(Program with { HasStableIdentity = true });
+
     private NodeGroup With(ProgramManifest program)
     {
         Program = program;

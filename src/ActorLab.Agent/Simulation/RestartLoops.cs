@@ -7,8 +7,7 @@ namespace ActorLab.Agent;
 /// <summary>Ends a run in which actors fail again and again while its time stands still, and names the exception.</summary>
 internal sealed class RestartLoops(World world)
 {
-    /// <summary>Well above a burst of bad messages, and reached within seconds.</summary>
-    private const int MaxFailures = 5_000;
+    private const int MaxFailures = FailureWatch.MaxFailures;
 
     private long _restedAt = -1;
     private int _failures;
@@ -22,7 +21,10 @@ internal sealed class RestartLoops(World world)
             var cause = thrown.GetBaseException();
             var place = HookSwitch.Outside(() => Caller.In(new StackTrace(cause, fNeedFileInfo: true)));
             world.End(new Escaped($"{world.Process.Title} is in a loop of restarts ({MaxFailures:N0} failures without a pause). "
-                + $"{actor.Path.ToStringWithoutAddress()} throws {cause.GetType().Name}{place}: {cause.Message}"));
+                + $"{actor.Path.ToStringWithoutAddress()} throws {cause.GetType().Name}{place}: {cause.Message}")
+            {
+                Judge = AgentJudges.RestartLoops,
+            });
         }
     }
 }

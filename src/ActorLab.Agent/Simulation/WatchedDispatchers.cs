@@ -19,6 +19,8 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
         : base(config, prerequisites)
     {
         _dispatcher = new Watched(this, ConfigureExecutor());
+        World.Current.Process.IsInUsersCode =
+            () => InternalCurrentActorCellKeeper.Current is { Props.Type: { } actor } && !Exceptions.IsOfAkka(actor);
 
         // A local actor system has none of the lab's providers, so it is guarded here. Akka creates the default dispatcher before any
         // other, and before any actor.
@@ -50,7 +52,9 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
                 report(from, path.Name, message);
             }
 
+            MessageKinds.Note(cell, envelope.Message, _channel);
             base.Dispatch(cell, envelope);
+            _world.MayPreempt(place: 0);
         }
 
         public override void SystemDispatch(ActorCell cell, SystemMessage message)

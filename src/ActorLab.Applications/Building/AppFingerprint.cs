@@ -18,7 +18,7 @@ internal static class AppFingerprint
         var nodes = application.Nodes.Select(node => node with { Path = Path.GetFileName(node.Path) });
         hash.AppendData(
             Encoding.UTF8.GetBytes(AgentJson.Write(new { application.Name, Request = application.Request.WithPaths(_ => ""), nodes })));
-        var files = application.Nodes.Select(node => Path.GetDirectoryName(node.Path)!).Distinct()
+        var files = application.Nodes.Concat(application.Older?.Nodes ?? []).Select(node => Path.GetDirectoryName(node.Path)!).Distinct()
             .SelectMany(folder => Patterns.SelectMany(pattern => Directory.GetFiles(folder, pattern).Order(StringComparer.Ordinal)))
             .Concat(application.Description is { } description ? [description[..description.LastIndexOf('#')]] : [])
             .Concat(application.Request.SqlFile is { } sql ? [sql] : []);

@@ -8,6 +8,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
 {
     public const string AsConfigured = "as-configured";
     public const string LoadAfresh = "--load-afresh";
+    public const string FailOnAkkaGaps = "--fail-on-akka-gaps";
 
     /// <summary>For the command line of every node.</summary>
     public IReadOnlyList<string> Arguments { get; init; } = [];
@@ -18,6 +19,15 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
 
     public bool KeepsSeeds { get; init; }
+
+    /// <summary>Whether the lab gives seed nodes even to a simulated program with Cluster Bootstrap.</summary>
+    public bool ForcesSeeds { get; init; }
+
+    /// <summary>Whether a known gap of Akka's breaks a run.</summary>
+    public bool FailsOnAkkaGaps { get; init; }
+
+    /// <summary>The build that runs first, named like one of <see cref="Apps"/>; null without an upgrade.</summary>
+    public string? UpgradeFrom { get; init; }
 
     public bool KeepsJournal { get; init; }
 
@@ -39,8 +49,12 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     public IEnumerable<string> Around(IEnumerable<string> others) => [.. Words(), .. others];
 
     /// <summary>The same, with each of its paths changed.</summary>
-    public AppRequest WithPaths(Func<string, string> change) =>
-        this with { Apps = [.. Apps.Select(change)], SqlFile = SqlFile is null ? null : change(SqlFile) };
+    public AppRequest WithPaths(Func<string, string> change) => this with
+    {
+        Apps = [.. Apps.Select(change)],
+        SqlFile = SqlFile is null ? null : change(SqlFile),
+        UpgradeFrom = UpgradeFrom is null ? null : change(UpgradeFrom),
+    };
 
     /// <summary>The switches that say the same.</summary>
     public IEnumerable<string> Words() =>
@@ -51,6 +65,9 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. Environment.SelectMany(pair => new[] { "--env", $"{pair.Key}={pair.Value}" }),
         .. Settings.SelectMany(pair => new[] { "--settings", $"{pair.Key}={pair.Value}" }),
         .. KeepsSeeds ? new[] { "--seed-nodes", AsConfigured } : [],
+        .. ForcesSeeds ? new[] { "--seed-nodes", "lab" } : [],
+        .. UpgradeFrom is null ? [] : new[] { "--upgrade-from", UpgradeFrom },
+        .. FailsOnAkkaGaps ? new[] { FailOnAkkaGaps } : [],
         .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
         .. RefusesConnections ? new[] { "--refuse-connections" } : [],
         .. UsesPostgres ? new[] { "--store", "postgres" } : [],

@@ -32,6 +32,17 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <inheritdoc cref="AppManifest.HasSetUp"/>
     public bool HasSetUp { get; init; }
 
+    /// <summary>False once its nodes were seen to neither configure nor use one.</summary>
+    public bool MayHaveJournal { get; init; } = true;
+
+    public AppDemands Demands { get; init; } = new();
+
+    /// <summary>The build that an upgrade starts from; null without one.</summary>
+    public Application? Older { get; init; }
+
+    /// <summary>Whether Cluster Bootstrap may form its cluster in a simulation.</summary>
+    public bool HasDiscovery { get; init; }
+
     /// <summary>Builds what needs building, and reads the description if there is one.</summary>
     /// <param name="request">What to build.</param>
     /// <param name="nodes">What <c>--nodes</c> says; null if it is not given.</param>
@@ -73,21 +84,37 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             throw new BadInput($"{name} {Lab.FaultTable.NeedsOwnPostgres}");
         }
 
-        return new Application(name, request, Spread(programs, nodes))
+        var application = new Application(name, request, Spread(programs, nodes))
         {
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
             Services = described?.Manifest.Services ?? [],
             HasSetUp = described?.Manifest.HasSetUp == true,
             HasCluster = described is null
-                || programs.Exists(one => File.Exists(Path.Combine(Path.GetDirectoryName(one.Path)!, "Akka.dll"))),
+                || programs.Exists(one => Has(one, "Akka")),
+            HasDiscovery = !request.ForcesSeeds && programs.TrueForAll(one => Has(one, "Akka.Management")),
+            Demands = described?.Manifest.Demands ?? new(),
         };
+        var names = NodeId.Range(application.Nodes.Count).Select(node => node.Name);
+        if (application.Demands.Scenario.SelectMany(step => step.Nodes).Except(names).FirstOrDefault() is { } unknown)
+        {
+            throw new BadInput($"The scenario names {SafeText.Shorten(unknown, 40)}, and {name} has only {string.Join(", ", names)}.");
+        }
+
+        return request.UpgradeFrom is not { } older
+            ? application
+            : application with { Older = await application.OlderBuild(older, nodes, progress, stopped).ConfigureAwait(false) };
     }
 
     /// <summary>Like <see cref="Of"/>, for real processes.</summary>
     /// <exception cref="BadInput">It has services, so its nodes would reach the real ones.</exception>
     public static async Task<Application> OnProcesses(AppRequest request, int? nodes, Action<string> progress, CancellationToken stopped)
     {
+        if (request.UpgradeFrom is not null)
+        {
+            throw new BadInput("An upgrade runs only from a seed: leave --on-cluster out.");
+        }
+
         var application = await Of(request, nodes, progress, stopped).ConfigureAwait(false);
         return application.Services is [var host, ..]
             ? throw new BadInput(
@@ -95,11 +122,20 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             : application;
     }
 
+    /// <summary>The first nodes, and then their <see cref="Twins"/>.</summary>
+    public string[] Hosts()
+    {
+        var first = NodeId.Range(Nodes.Count).Select(node => node.Name).ToList();
+        return [.. first, .. first.Select(Twins.OtherOf)];
+    }
+
+    public ProgramManifest ProgramOf(string host) => Nodes[Array.IndexOf(Hosts(), Twins.PlaceOf(host))];
+
     /// <summary>See <see cref="AgentConfig.SameProgram"/>.</summary>
     public string[] NodesLike(string node)
     {
         var all = NodeId.Range(Nodes.Count).Zip(Nodes, (id, program) => (id.Name, program.Path)).ToList();
-        var own = all.Find(one => one.Name == node).Path;
+        var own = ProgramOf(node).Path;
         return [.. all.Where(one => one.Path == own).Select(one => one.Name)];
     }
 
@@ -112,7 +148,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         var pages = Path.GetFullPath("../../../../wwwroot", program.Path);
         var hasPages = Directory.Exists(pages) && Environment.GetEnvironmentVariable(webRoot) is null;
         KeyValuePair<string, string>[] first = hasPages ? [new(webRoot, pages)] : [];
-        return [.. first, .. program.Environment, .. Request.Environment, new("ACTORLAB_NODE", node)];
+        return [.. first, .. program.Environment, .. Request.Environment, new("ACTORLAB_NODE", $"n{Array.IndexOf(Hosts(), node) + 1}")];
     }
 
     /// <summary>A path that exists is taken as it is, whatever letters it has.</summary>
@@ -126,6 +162,30 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         return (parts["path"].Value, parts["type"].Success ? parts["type"].Value : null,
             parts["count"].Success ? int.Parse(parts["count"].Value, System.Globalization.CultureInfo.InvariantCulture) : null,
             parts["roles"].Value.Split(',', StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    private static bool Has(ProgramManifest program, string assembly) =>
+        File.Exists(Path.Combine(Path.GetDirectoryName(program.Path)!, $"{assembly}.dll"));
+
+    /// <summary>An older description speaks for itself. An older program takes the place of the one with its name in this one.</summary>
+    private async Task<Application> OlderBuild(string path, int? nodes, Action<string> progress, CancellationToken stopped)
+    {
+        var older = await Of(Request with { Apps = [path], UpgradeFrom = null }, nodes, progress, stopped).ConfigureAwait(false);
+        if (older.Description is not null)
+        {
+            return older.Nodes.Count == Nodes.Count && older.Workloads.SequenceEqual(Workloads)
+                ? older
+                : throw new BadInput($"{path} has other nodes or workloads than {Name}: name the old program itself with --upgrade-from.");
+        }
+
+        var library = older.Nodes[0].Path;
+        bool IsReplaced(ProgramManifest one) => Path.GetFileName(one.Path) == Path.GetFileName(library);
+        if (!Nodes.Any(IsReplaced) || Nodes.Any(one => one.Path == library))
+        {
+            throw new BadInput($"--upgrade-from needs another build of {Path.GetFileName(Nodes[0].Path)}, in a folder of its own.");
+        }
+
+        return this with { Nodes = [.. Nodes.Select(one => IsReplaced(one) ? one with { Path = library } : one)] };
     }
 
     private static List<ProgramManifest> Spread(List<ProgramManifest> programs, int? nodes)

@@ -12,17 +12,32 @@ internal static class AppJudges
 {
     public const string WholeCluster = "Whole Cluster";
     public const string EveryKey = "Every Key Answers";
+    public const string EnoughAnswers = "Enough Answers";
     public const string KeepRunning = ProcessRunNodes.KeepRunning;
 
     public static readonly RunFinding KeptRunning = new(KeepRunning, Basis.Nodes, RunVerdict.Holds, "No process ended by itself.");
 
-    public static Seq<JudgeOfRun> Of(AppWorkload workload) =>
+    public static Seq<JudgeOfRun> Of(AppWorkload workload, Func<ModelQuery, ModelAnswer>? askModel = null) =>
     [
         .. workload.Application.Workloads.Where(one => one.Kind != WorkloadKind.Operation)
-            .Select<WorkloadManifest, JudgeOfRun>(one => (history, stopped) => Judge(workload, one, Only(one, history), stopped)),
+            .Select<WorkloadManifest, JudgeOfRun>(one => (history, stopped) => Judge(workload, one, Only(one, history), askModel, stopped)),
         .. workload.Application.HasCluster ? [(history, _) => JudgeWhole(workload, history)] : Seq<JudgeOfRun>.Empty,
         .. workload.Reads(isFinal: false).Any() ? [(history, _) => JudgeAnswers(workload, history)] : Seq<JudgeOfRun>.Empty,
     ];
+
+    /// <summary>See <see cref="ClusterApp.AnswersAtLeast"/>.</summary>
+    public static RunFinding JudgeShare(History history, TimeSpan time, double minShare)
+    {
+        const int minOperations = 20;
+        var asked = history.Operations.Where(one => one.InvokedAt < time.TotalMicroseconds).ToList();
+        var succeeded = asked.Count(one => one.Outcome == Outcome.Ok);
+        var verdict = asked.Count < minOperations ? RunVerdict.NotReached
+            : succeeded < minShare * asked.Count ? RunVerdict.Broken
+            : RunVerdict.Holds;
+        return new(
+            EnoughAnswers, Basis.Nodes, verdict,
+            $"{succeeded:N0} of {Counted.Of(asked.Count, "operation")} succeeded, and the description asks for {100 * minShare:0.#}%.");
+    }
 
     private static History Only(WorkloadManifest workload, History history)
     {
@@ -30,10 +45,11 @@ internal static class AppJudges
         return new([.. history.Operations.Where(one => keys.Contains(KeyOf(one) ?? ""))]);
     }
 
-    private static string? KeyOf(HistoryOperation operation) =>
+    public static string? KeyOf(HistoryOperation operation) =>
         operation.Command is ObjectCommand command ? command.Key : ((PlainCall)operation.Command).Key;
 
-    private static RunFinding Judge(AppWorkload all, WorkloadManifest workload, History history, CancellationToken stopped)
+    private static RunFinding Judge(
+        AppWorkload all, WorkloadManifest workload, History history, Func<ModelQuery, ModelAnswer>? askModel, CancellationToken stopped)
     {
         var name = $"{workload.Kind} {workload.Name}";
         var judge = $"{workload.Kind}".ToLowerInvariant();
@@ -47,6 +63,11 @@ internal static class AppJudges
         {
             var reason = history.Operations.LastOrDefault(one => one.Outcome != Outcome.Ok && one.Reason != RunClients.Abandoned)?.Reason;
             return new(name, Basis.Clients, RunVerdict.Undecided, $"No write was acknowledged, so none could be lost. {reason}".TrimEnd());
+        }
+
+        if (workload.Kind == WorkloadKind.Linearizable)
+        {
+            return new DescribedModel(workload.Name, askModel!).Judge(name, history, stopped);
         }
 
         try
@@ -88,7 +109,7 @@ internal static class AppJudges
         var last = history.Operations.LastOrDefault(one => one is { Outcome: not Outcome.Ok, Command: PlainCall { F: AppWorkload.Whole } });
         return workload.WasWhole
             ? new(WholeCluster, Basis.Clients, RunVerdict.Holds,
-                $"After the healing, each of {Counted.Of(workload.Application.Nodes.Count, "node")} saw all as up and reachable.")
+                "After the healing, each node saw all as up and reachable.")
             : new(WholeCluster, Basis.Clients, RunVerdict.Broken, $"The cluster did not become whole after the healing: {last?.Reason}")
             {
                 At = last?.CompletedAt,

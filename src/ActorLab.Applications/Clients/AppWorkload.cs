@@ -54,11 +54,12 @@ internal sealed class AppWorkload(Application application) : IWorkload
 
     public int OwnAcknowledged => _own.Values.Count(one => one.IsAcknowledged);
 
-    private IEnumerable<WorkloadManifest> Readable => _drawn.Where(one => one.Kind is not (WorkloadKind.Queue or WorkloadKind.Operation));
+    private IEnumerable<WorkloadManifest> Readable =>
+        _drawn.Where(one => one.Kind is not (WorkloadKind.Queue or WorkloadKind.Operation or WorkloadKind.Linearizable));
 
     /// <summary>The keys under which a workload's operations stand in the history.</summary>
     public static IEnumerable<string> KeysOf(WorkloadManifest workload) =>
-        workload.Kind is WorkloadKind.Set or WorkloadKind.Counter or WorkloadKind.Register
+        workload.Kind is WorkloadKind.Set or WorkloadKind.Counter or WorkloadKind.Register or WorkloadKind.Linearizable
             ? Enumerable.Range(0, workload.Keys).Select(number => $"{workload.Name}-{number}")
             : [workload.Name];
 
@@ -104,7 +105,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
         var written = history.Operations.Where(one => one.Outcome == Outcome.Ok).Select(one => one.Command switch
         {
             PlainCall(var own, null, _) => own,
-            PlainCall("add" or "transfer" or "enqueue", var key, _) => key,
+            PlainCall("add" or "transfer" or "enqueue" or "call", var key, _) => key,
             ObjectCommand.Write write => write.Key,
             _ => null,
         }).ToHashSet();
@@ -196,6 +197,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
                 ? Plain(client, workload.Name, "enqueue", key, unique)
                 : Plain(client, workload.Name, "dequeue", key),
             WorkloadKind.Bank when reads > 3 => Transfer(client, workload, dice),
+            WorkloadKind.Linearizable => Plain(client, workload.Name, "call", key, dice.Next()),
             WorkloadKind.Operation => Own(client, workload.Name, unique),
             _ => Read(client, workload, key, isFinal: false),
         };

@@ -4,6 +4,9 @@ using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
+/// <summary>A time in which a gap of Akka's left two instances of an actor. Its symptom is null if that alone breaks no promise.</summary>
+internal sealed record KnownOverlap(long From, long To, string Cause, string? Symptom);
+
 /// <summary>
 /// Judges that no entity or singleton lives in two running processes at once. It goes only by what the agents report, on one machine's
 /// clock: an actor lives until it stops or its process's last sign of life, and a gap between two signs is a pause.
@@ -26,8 +29,15 @@ internal sealed class SingleInstanceJudge
     private readonly Dictionary<string, long> _downedAt = [];
     private readonly HashSet<string> _leftovers = [];
     private (long At, string Sentence)? _overlap;
+    private bool _hasExcused;
     private long _starts;
     private long _settledAt;
+
+    /// <summary>See <see cref="AkkaGaps.WhyStillRunning"/>.</summary>
+    public Func<string?, long, string?> KnownCause { get; init; } = (_, _) => null;
+
+    /// <summary>Told of each overlap that has a <see cref="KnownCause"/>, again and again while it lasts.</summary>
+    public Action<KnownOverlap> Excused { get; init; } = _ => { };
 
     /// <summary>Events of one node come in order; those of different nodes need not.</summary>
     public void Hear(string node, AgentEvent told)
@@ -46,7 +56,7 @@ internal sealed class SingleInstanceJudge
                 case AgentEventKind.Tick:
                     life.Uid = told.Subject;
                     break;
-                case AgentEventKind.Downed:
+                case AgentEventKind.Member when told.Text.EndsWith(" Down", StringComparison.Ordinal):
                     _downedAt[told.Subject] = Math.Min(told.At, _downedAt.GetValueOrDefault(told.Subject, long.MaxValue));
                     break;
                 case AgentEventKind.Started:
@@ -88,7 +98,7 @@ internal sealed class SingleInstanceJudge
             return _overlap is var (at, sentence) ? new(Name, Basis.Actors, RunVerdict.Broken, sentence) { At = at }
                 : _starts == 0 ? new(Name, Basis.Actors, RunVerdict.NotReached, "No entity or singleton has started.")
                 : new(Name, Basis.Actors, RunVerdict.Holds, $"{Counted.Of(_starts, "start")} of entities and singletons, and none "
-                    + $"while another running node had the same one.{leftovers}");
+                    + $"while another running node had the same one{(_hasExcused ? ", but for a known gap of Akka" : "")}.{leftovers}");
         }
     }
 
@@ -122,15 +132,24 @@ internal sealed class SingleInstanceJudge
             return;
         }
 
-        if (SleptThroughDowning(first.Life, from) || SleptThroughDowning(second.Life, from))
+        var both = to - from - first.Life.PausedBetween(from, to) - second.Life.PausedBetween(from, to);
+        var isLeftover = SleptThroughDowning(first.Life, from) || SleptThroughDowning(second.Life, from);
+        var counts = !isLeftover && both > ToleranceMicros;
+        var sentence = $"The {name} was alive on {first.Life.Node} and {second.Life.Node} for at least {both / 1e6:0.0} s, "
+            + "while both were running.";
+        if (isLeftover)
         {
             _leftovers.Add(name);
         }
-        else if (to - from - first.Life.PausedBetween(from, to) - second.Life.PausedBetween(from, to) is > ToleranceMicros and var both
-            && !(_overlap?.At < from))
+
+        if ((KnownCause(first.Life.Uid, from) ?? KnownCause(second.Life.Uid, from)) is { } cause)
         {
-            _overlap = (from, $"The {name} was alive on {first.Life.Node} and {second.Life.Node} for at least {both / 1e6:0.0} s, "
-                + "while both were running.");
+            _hasExcused |= counts;
+            Excused(new(from, to, cause, counts ? sentence : null));
+        }
+        else if (counts && !(_overlap?.At < from))
+        {
+            _overlap = (from, sentence);
         }
     }
 

@@ -26,6 +26,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
     private readonly OrderedDictionary<string, SortedDictionary<string, string>> _overrides = [];
     private readonly List<string> _warnings = [];
     private readonly Queue<Decision> _decisions = new();
+    private readonly OrderedDictionary<StoredId, string> _stored = [];
     private Map<string, long> _kills = [];
 
     /// <summary>Told each decision of a resolver, and once each warning that <see cref="WentOutside"/> is not told.</summary>
@@ -39,7 +40,10 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
     public event Action<LogLine>? Logged;
 
-    public SingleInstanceJudge SingleInstanceJudge { get; } = new();
+    public NodeJudges Judges { get; } = new();
+
+    /// <summary>What was written to journals, each with the place of a node that wrote it.</summary>
+    public IReadOnlyList<KeyValuePair<StoredId, string>> Stored => Locked(() => _stored.ToList());
 
     /// <summary>How often each node was killed at a write.</summary>
     public Map<string, long> Kills => Locked(() => _kills);
@@ -75,7 +79,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
     public void Hear(string node, AgentEvent told)
     {
-        SingleInstanceJudge.Hear(node, told);
+        Judges.Hear(node, told);
         lock (_gate)
         {
             switch (told.Kind)
@@ -101,7 +105,10 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                     Refusal ??= $"The lab had to end {node}. {told.Text}";
                     break;
                 case AgentEventKind.Killed:
-                    _kills = _kills.Set(node, _kills.FindOr(node, 0) + 1);
+                    _kills = _kills.Set(Twins.PlaceOf(node), _kills.FindOr(Twins.PlaceOf(node), 0) + 1);
+                    break;
+                case AgentEventKind.Stored:
+                    _stored.TryAdd(new(told.Subject, told.Text), Twins.PlaceOf(node));
                     break;
                 case AgentEventKind.Started when told.Subject.StartsWith("singleton", StringComparison.Ordinal):
                     Happened?.Invoke(Moment.SingletonStart, node);
@@ -110,7 +117,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                     Log(node, told);
                     break;
                 default:
-                    break; // for the judge of single instances, or for whoever watches the process
+                    break; // for the judges, or for whoever watches the process
             }
         }
     }
@@ -119,7 +126,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
     {
         var values = byNode.ToLookup(node => node.Value.Split('\n')[0], node => node.Key);
         var was = string.Join("; ", byNode.Values.Select(text => text.Split('\n')[^1]).Where(old => old.Length > 0).Distinct());
-        var now = values.Count == 1 && byNode.Count == nodes
+        var now = values.Count == 1 && byNode.Count >= nodes
             ? values.First().Key
             : string.Join(", ", values.Select(same => $"{same.Key} on {string.Join(" and ", same)}"));
         return was.Length == 0 ? now : $"{now} (was {was})";
@@ -134,6 +141,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
         if (ResolverWords.Read(node, told.At, told.Text, nameOf) is { Downed.Count: > 0 } decision)
         {
+            Judges.Hear(decision);
             _decisions.Enqueue(decision);
             _ = _decisions.Count > MaxKept && _decisions.TryDequeue(out _);
             Noted?.Invoke($"{decision.Sentence}.");

@@ -35,19 +35,26 @@ internal static class AppFaults
         return new FaultPace(all with { Messages = FaultOptions.All.Messages }, all);
     }
 
+    /// <summary>The links between some nodes and all others, in both directions.</summary>
+    public static Set<Link> Isolating(Set<NodeId> side, Set<NodeId> all) =>
+        side.SelectMany(node => all.Except(side).SelectMany(other => new[] { new Link(node, other), new Link(other, node) })).ToSet();
+
     /// <summary>The part of the faults in force that one node's agent must apply.</summary>
-    public static AgentFaults For(NodeId node, IReadOnlyList<string> all, FaultPlan plan)
+    public static AgentFaults For(string host, IReadOnlyList<string> all, FaultPlan plan)
     {
-        var peers = all.Select(name => new NodeId(name)).Where(peer => peer != node).ToList();
+        var node = new NodeId(Twins.PlaceOf(host));
+        var peers = all.Select(name => (Name: name, Place: new NodeId(Twins.PlaceOf(name)))).Where(peer => peer.Place != node).ToList();
+        var plugins = plan.OfJournals.OfType<FaultAction.Plugin>().Where(one => one.Node == node)
+            .ToDictionary(one => one.Trouble, one => one.Delay);
         var journal = plan.OfJournals.OfType<FaultAction.Journal>().FirstOrDefault(one => one.Node == node);
         var kill = plan.OfJournals.OfType<FaultAction.CrashAtWrite>().FirstOrDefault(one => one.Node == node);
         return new AgentFaults(
             plan.Version,
-            [.. peers.Where(peer => plan.IsCut(node, peer)).Select(peer => peer.Name)],
-            [.. peers.Where(peer => plan.IsCut(peer, node)).Select(peer => peer.Name)],
+            [.. peers.Where(peer => plan.IsCut(node, peer.Place)).Select(peer => peer.Name)],
+            [.. peers.Where(peer => plan.IsCut(peer.Place, node)).Select(peer => peer.Name)],
             [
                 .. from peer in peers
-                   from rule in plan.RulesFor(node, peer)
+                   from rule in plan.RulesFor(node, peer.Place)
                    let delay = rule as LinkRule.Delay
                    select new PacketRule(
                        rule.Id, peer.Name, rule.Probability, rule.Limit, rule is LinkRule.Drop,
@@ -55,7 +62,25 @@ internal static class AppFaults
             ],
             new JournalFault(
                 journal?.Delay ?? default, journal?.Fails == true,
-                kill is null ? KillPoint.None : kill.IsStored ? KillPoint.AfterWrite : KillPoint.BeforeWrite));
+                kill is null ? KillPoint.None : kill.IsStored ? KillPoint.AfterWrite : KillPoint.BeforeWrite)
+            {
+                Rejects = plugins.ContainsKey(PluginTrouble.RejectedWrites),
+            })
+        {
+            SnapshotDelay = plugins.GetValueOrDefault(PluginTrouble.SlowSnapshots),
+            QueryDelay = plugins.GetValueOrDefault(PluginTrouble.SlowQueries),
+            DiscoveryDelay = plugins.GetValueOrDefault(PluginTrouble.StaleDiscovery),
+        };
+    }
+
+    /// <exception cref="BadInput">The plan changes the build, and there is only one.</exception>
+    public static void RequireOlder(FaultPlan plan, Application application)
+    {
+        if (application.Older is null
+            && plan.Schedule.Any(fault => fault.Action is FaultAction.Deploy { Step: DeployStep.Upgrade or DeployStep.RollBack }))
+        {
+            throw new BadInput("The fault plan changes the build: use lab simulate with --upgrade-from.");
+        }
     }
 
     /// <exception cref="BadInput">It cannot strike an application.</exception>
@@ -72,6 +97,7 @@ internal static class AppFaults
     public static void RequireSimulated(FaultPlan plan, Application application)
     {
         Require(plan, NodeId.Range(application.Nodes.Count).ToSet(), FaultHosts.SimulatedApplication, application.Request.UsesPostgres);
+        RequireOlder(plan, application);
         var services = plan.Schedule.Select(fault => fault.Action).OfType<FaultAction.Service>();
         if (services.FirstOrDefault(one => !application.Services.Contains(one.Host)) is { } unknown)
         {

@@ -37,7 +37,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
         Output = new ProcessOutput(folder, supervisor, application.Nodes.Count);
         Reports.WentOutside += sentence => WentOutside?.Invoke(sentence);
         supervisor.StopLimit = Application.StopLimit;
-        supervisor.Ended += (node, _) => Reports.SingleInstanceJudge.Ended(node);
+        supervisor.Ended += (node, _) => Reports.Judges.Ended(node, TraceRing.Now);
     }
 
     /// <summary>The node runs this program from its next start on, with the same arguments and roles.</summary>
@@ -50,7 +50,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
     public ProgramManifest ProgramOf(string node)
     {
-        var program = application.Nodes[_supervisor.Names.Index().First(one => one.Item == node).Index];
+        var program = application.ProgramOf(node);
         return program with { Path = _replaced.GetValueOrDefault(node, program.Path) };
     }
 
@@ -69,6 +69,8 @@ internal sealed class AppNodes(Application application) : INodePrograms
             // Only the first seed may found a cluster, and only the lab knows when no node can be in one.
             Seeds = KeepsSeeds ? null : config.MayFoundCluster == true ? [node] : [.. _supervisor.Names.Where(name => name != node)],
             Roles = program.Roles,
+            Size = application.Nodes.Count,
+            HasClaims = program.HasClients && application.Demands.Claims.Length > 0,
             Settings = new(application.Request.Settings),
             Folder = data,
             Schema = _postgres is null ? null : PostgresStore.SchemaOf(config.LabId, ""),
@@ -79,7 +81,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
             ParentPid = config.ParentPid,
             Drivers = Drivers(),
             Description = application.Description,
-            Faults = AppFaults.For(new NodeId(node), _supervisor.Names, plan),
+            Faults = AppFaults.For(node, _supervisor.Names, plan),
         }));
         var postgres = Database?.AddressFor(node);
         var variables = application.VariablesOf(node, program).Select(one => KeyValuePair.Create(one.Key, Addressed(one.Value)));
@@ -97,7 +99,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
         string Addressed(string text) => text.Replace(PostgresAddress.Placeholder, postgres, StringComparison.Ordinal);
     }
 
-    public object FaultsFor(string node, FaultPlan plan) => AppFaults.For(new NodeId(node), _supervisor.Names, plan);
+    public object FaultsFor(string node, FaultPlan plan) => AppFaults.For(node, _supervisor.Names, plan);
 
     public string? Hear(string node, string line) => Output.Hear(node, line);
 

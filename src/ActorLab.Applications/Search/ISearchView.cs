@@ -7,7 +7,7 @@ internal interface ISearchView
 {
     void Progress(string text);
 
-    void Progress(int done, int runs, TimeSpan took);
+    void Progress(int done, int? runs, int reached, TimeSpan took);
 
     /// <summary>Like progress, but never skipped.</summary>
     void Remark(string text);
@@ -15,7 +15,7 @@ internal interface ISearchView
     void Warn(string sentence);
 
     /// <summary>Sums up all seeds, of which <paramref name="repeated"/> ran twice.</summary>
-    void ShowSum(IReadOnlyList<TestRecord> records, int runs, int repeated, TimeSpan took);
+    void ShowSum(IReadOnlyList<TestRecord> records, int runs, int repeated, SearchCoverage coverage, TimeSpan took);
 
     void Show(TestRecord record);
 

@@ -9,7 +9,7 @@ namespace ActorLab.Applications;
 internal static class SearchJudge
 {
     /// <returns>Why runs that all held are undecided together; null if they are not, or if they had no cluster.</returns>
-    public static string? Of(IReadOnlyList<TestRecord> records, bool needsFault)
+    public static string? Of(IReadOnlyList<TestRecord> records, bool needsFault, bool needsClaims = true)
     {
         if (records.Count == 0 || records.Any(record => record.Verdict != RunVerdict.Holds || record.Application is null))
         {
@@ -21,6 +21,8 @@ internal static class SearchJudge
         var unanswered = records.Sum(record => (long)record.Operations.CalmUnanswered);
         var finding = needsFault && !hadFaults ? Silence.NoFault : Silence.JudgeAnswers(calm, unanswered, hadFaults);
         var scope = records.Count > 1 ? $", over {records.Count:N0} seeds" : "";
-        return finding is null ? null : $"{finding.Name}{scope}: {finding.Sentence}";
+        return finding is not null ? $"{finding.Name}{scope}: {finding.Sentence}"
+            : needsClaims ? UnreachedClaims.In(records.SelectMany(record => record.Judges))
+            : null;
     }
 }

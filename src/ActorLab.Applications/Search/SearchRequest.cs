@@ -20,8 +20,14 @@ internal sealed record SearchRequest(AppRequest App, StormOptions StormOptions, 
 
     public TimeSpan ShrinkTime { get; init; }
 
-    /// <summary>Whether all seeds run, even after one has failed.</summary>
-    public bool GoesOn { get; init; }
+    /// <summary>No run begins after this time; null for no limit.</summary>
+    public TimeSpan? For { get; init; }
+
+    /// <summary>Whether the worst run is confirmed, shrunk and kept.</summary>
+    public bool Explains { get; init; } = true;
+
+    /// <summary>Whether the search goes on after a run.</summary>
+    public Func<TestRecord, bool> GoesOn { get; init; } = _ => true;
 
     /// <summary>The command that stands for all seeds; null if each has its own.</summary>
     public string? Command { get; init; }
@@ -36,6 +42,7 @@ internal sealed record SearchRequest(AppRequest App, StormOptions StormOptions, 
         [
             ("--nodes", Nodes), ("--faults", App.Test is null ? StormOptions.Faults : null), ("--plan", PlanFile),
             ("--time", Text(StormOptions.Time)), ("--rate", StormOptions.Rate), ("--recovery", Text(StormOptions.Recovery)),
+            ("--strategy", StormOptions.Strategy?.ToString().ToLowerInvariant()), ("--stall", Text(StormOptions.MaxStall)),
             ("--seed", seed),
         ];
         var words = switches.Where(one => one.Value is not null)

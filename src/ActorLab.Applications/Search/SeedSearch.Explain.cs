@@ -35,7 +35,7 @@ internal sealed partial class SeedSearch
         foreach (var record in failed)
         {
             var why = $"It failed ({record.Sentence}), but was not confirmed in a fresh process.";
-            _records[record.Seed] = Repeatability.Undecided(record, why);
+            _records[record.Seed] = Repeatability.Undecided(record, why) with { Sentence = why };
         }
 
         view.Remark($"seed {worst.Seed} fails; confirming it in a fresh process");
@@ -121,7 +121,10 @@ internal sealed partial class SeedSearch
     private TestRecord WithLogs(TestRecord record) =>
         record.Verdict == RunVerdict.Undecided ? pool.Logs.Keep(record, Reported(record.Seed).Folder!) : record;
 
-    private SimulationJob Reported(long seed) => new(seed, request.StormOptions)
+    /// <summary>Other seeds that are tried on a failure keep the strategy that found it.</summary>
+    private StormOptions OptionsOf(long seed) => request.StormOptions with { Strategy = request.StormOptions.SchedulingOf(seed).Strategy };
+
+    private SimulationJob Reported(long seed) => new(seed, OptionsOf(seed))
     {
         Folder = TestFolder.For(request.Root, pool.Application.Name, seed),
         Command = request.CommandFor(seed),
@@ -175,14 +178,14 @@ internal sealed partial class SeedSearch
 
     private TestRecord Kept(SimulationOutcome outcome) => outcome.Record.Folder is null ? outcome.Record : outcome.Record with
     {
-        Replay = StormFile.Save(outcome.Record, request.App, request.Nodes, outcome.Storm, request.StormOptions.Recovery),
+        Replay = StormFile.Save(outcome.Record, request.App, request.Nodes, outcome.Storm, request.StormOptions),
     };
 
     private async Task<TestRecord> Shrink(TestRecord whole, Storm storm)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         over.CancelAfter(request.ShrinkTime);
-        SimulationJob JobOf(Storm trial) => new(trial.Seed, request.StormOptions) { Storm = trial.ToJson() };
+        SimulationJob JobOf(Storm trial) => new(trial.Seed, OptionsOf(whole.Seed)) { Storm = trial.ToJson() };
         var outcomes = new Dictionary<Storm, SimulationOutcome>(ReferenceEqualityComparer.Instance);
         var shrinker = new StormShrinker(
             storm, whole, async trial => (outcomes[trial] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,

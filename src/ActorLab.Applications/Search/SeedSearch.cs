@@ -16,6 +16,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request,
     private readonly SortedDictionary<long, TestRecord> _records = [];
     private readonly ConcurrentDictionary<long, SimulationOutcome> _failures = [];
     private readonly ConcurrentDictionary<long, TestRecord> _madeHere = [];
+    private readonly SearchCoverage _coverage = new();
     private string? _doubt;
 
     /// <summary>The runs so far, in the order of their seeds.</summary>
@@ -29,7 +30,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request,
             async () =>
             {
                 await Search(spread).ConfigureAwait(false);
-                await Explain().ConfigureAwait(false);
+                await (request.Explains ? Explain() : Task.CompletedTask).ConfigureAwait(false);
             },
             stopped).ConfigureAwait(false);
         if (trouble is not null)
@@ -53,12 +54,12 @@ internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request,
                 var records = result.AppRuns!.Select(SimulationOutcome.RecordIn).ToList();
                 foreach (var record in records)
                 {
-                    _records[record.Seed] = record with { Command = request.CommandFor(record.Seed) };
+                    _records[record.Seed] = _coverage.Add(record) with { Command = request.CommandFor(record.Seed) };
                     _madeHere.TryRemove(record.Seed, out var _);
                 }
 
-                view.Progress(_records.Count, request.Runs, watch.Elapsed);
-                if (!request.GoesOn && records.Exists(record => record.Verdict != RunVerdict.Holds))
+                view.Progress(_records.Count, request.For is null ? request.Runs : null, _coverage.Count, watch.Elapsed);
+                if (watch.Elapsed >= request.For || !records.All(request.GoesOn))
                 {
                     enough.Cancel();
                 }
@@ -84,16 +85,21 @@ internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request,
         // The runs of a job that was interrupted count too.
         foreach (var (seed, record) in _madeHere.Where(_ => stopped.IsCancellationRequested))
         {
-            _records[seed] = record with { Command = request.CommandFor(seed) };
+            _records[seed] = _coverage.Add(record) with { Command = request.CommandFor(seed) };
         }
 
-        _doubt = SearchJudge.Of(Records, FaultList.AreAsked(request.StormOptions.Faults, request.StormOptions.Plan));
+        var options = request.StormOptions;
+        var needsFault = FaultList.AreAsked(options.Faults, options.Plan) && pool.Application.Demands.Scenario.Length == 0;
+        _doubt = SearchJudge.Of(Records, needsFault, needsClaims: options.FixedStorm is null);
         foreach (var record in _doubt is null ? [] : Records)
         {
             _records[record.Seed] = record with { Verdict = RunVerdict.Undecided, Sentence = _doubt! };
         }
 
-        view.ShowSum(Records, request.Runs, pool.Repeated, watch.Elapsed);
+        if (request.Runs > 1)
+        {
+            view.ShowSum(Records, watch.Elapsed >= request.For ? _records.Count : request.Runs, pool.Repeated, _coverage, watch.Elapsed);
+        }
 
         bool GoesOn(SimulationOutcome outcome)
         {
@@ -103,7 +109,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, SearchRequest request,
                 File.Delete(outcome.Steps!);
             }
 
-            return (request.GoesOn || outcome.Record.Verdict == RunVerdict.Holds) && !enough.IsCancellationRequested;
+            return request.GoesOn(outcome.Record) && !enough.IsCancellationRequested;
         }
     }
 }

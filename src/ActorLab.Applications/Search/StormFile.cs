@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
@@ -26,6 +27,11 @@ internal sealed record StormFile(
 
     private static readonly JsonSerializerOptions Options = new(FaultJson.Options) { WriteIndented = true };
 
+    public Strategy Strategy { get; init; }
+
+    /// <summary>What <c>--stall</c> said.</summary>
+    public TimeSpan? MaxStall { get; init; }
+
     public static bool IsOne(string path)
     {
         try
@@ -47,12 +53,16 @@ internal sealed record StormFile(
     }
 
     /// <exception cref="CommandFailed">It cannot be written.</exception>
-    public static string Save(TestRecord record, AppRequest app, int? nodes, string? storm, TimeSpan? recovery)
+    public static string Save(TestRecord record, AppRequest app, int? nodes, string? storm, StormOptions options)
     {
         var path = Path.Combine(record.Folder!, Name);
         var file = new StormFile(
             CurrentFormat, app.WithPaths(one => Path.GetRelativePath(record.Folder!, one)), nodes, record.Seed,
-            storm is null ? null : Storm.Read(storm), recovery, record.TraceHash);
+            storm is null ? null : Storm.Read(storm), options.Recovery, record.TraceHash)
+        {
+            Strategy = Enum.Parse<Strategy>(record.Simulation?.Strategy ?? nameof(Strategy.Uniform), ignoreCase: true),
+            MaxStall = options.MaxStall,
+        };
         WholeFile.Write(path, "The run", JsonSerializer.Serialize(file, Options));
         ReplayConsent.OfUser.Remember(path, app);
         return path;
@@ -74,7 +84,9 @@ internal sealed record StormFile(
             }
 
             if (file.App is not { Apps: { Count: > 0 } apps, Arguments: not null, Environment: not null, Settings: not null }
-                || apps.Append(file.App.SqlFile ?? ".").Any(one => string.IsNullOrEmpty(one) || one.Contains('\0'))
+                || apps.Concat([file.App.SqlFile ?? ".", file.App.UpgradeFrom ?? "."])
+                    .Any(one => string.IsNullOrEmpty(one) || one.Contains('\0'))
+                || file.MaxStall is { TotalHours: < 0 or > 6 }
                 || (file.App.Test is null && file.Storm is not { Plan: not null, Time.TotalHours: > 0 and <= 6 })
                 || file.Storm?.Operations.Any(one => one is not { Client: >= 0, At.Ticks: >= 0 }) == true
                 || file.Storm?.Aims.Any(one => one is not { From.Ticks: >= 0, Delay.Ticks: >= 0, For.Ticks: >= 0 }) == true)

@@ -14,6 +14,7 @@ internal static class ClusterRun
     public static TestRecord Do(SimulatedRun run, Storm storm, TimeSpan patience)
     {
         SimulatedCluster? cluster = null;
+        DeployedNodes? deployed = null;
         RunResult? result = null;
         long? began = null;
         var trouble = run.Hosts.Run(async () =>
@@ -28,23 +29,33 @@ internal static class ClusterRun
             await cluster.Start().ConfigureAwait(false);
             var recovery = run.Job.StormOptions.Recovery;
             recovery ??= cluster.Database is null ? null : AppRuns.RecoveryWithDatabase(patience, cluster.Nodes.Max(node => node.Breakers));
-            var plan = AppRuns.Of(nodes, run.Application, cluster.Reports, storm, recovery, patience, run.Recording.Aims);
+            cluster.HasSpares = storm.Deploys();
+            deployed = new DeployedNodes(nodes, patience, recovery ?? AppRuns.RecoveryFor(patience));
+            var plan = AppRuns.Of(deployed, storm, run.Recording.Aims);
             Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
             result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
             run.World.Log.Mix(result.Sentence);
-            result = result with { CutShort = result.CutShort ?? run.Job.Doubt };
+            result = AppRuns.Explained(deployed, result) with { CutShort = result.CutShort ?? run.Job.Doubt };
         });
-        result = trouble is null ? result! : new RunResult(began ?? long.MaxValue, new History([]), [], 0, null, [])
+        Seq<RunFinding> found = trouble is Escaped { Judge: { } by } ? [new(by, Basis.Actors, RunVerdict.Broken, trouble.Message)] : [];
+        result = trouble is null ? result! : new RunResult(began ?? long.MaxValue, new History([]), [], 0, null, found)
         {
-            CutShort = trouble is CannotSimulate or Escaped ? trouble.Message : $"The simulation itself failed: {trouble}",
+            CutShort = trouble is CannotSimulate or Escaped or Console.CommandFailed
+                ? trouble.Message
+                : $"The simulation itself failed: {trouble}",
         };
         if (run.World.IsStuck || began is null)
         {
-            return run.Undecided(result.Sentence) with { Folder = null };
+            return run.Undecided(result.Sentence) with { Folder = null, Verdict = result.Verdict, Failure = result.Failure?.Name };
         }
 
         cluster!.ReportMissingHosts();
-        var record = run.Measured(AppRuns.RecordOf(run.Request, run.Application, cluster.Reports, result));
+        foreach (var state in cluster.Reports.Judges.States)
+        {
+            Reached.Add($"members: {state}");
+        }
+
+        var record = run.Measured(AppRuns.RecordOf(run.Request, deployed!, result));
         return record.Folder is null ? record : Keep(record, result, storm, run.Recording, began.Value);
     }
 

@@ -16,7 +16,7 @@ internal static class DatabaseSetUp
         var process = hosts.NewProcess("set-up", application.Request.Environment, "SetUpDatabase");
         process.Print = line => recording.Print(process, line);
         var trouble = $"{process.Title} has ended its process, or is still waiting after an hour of virtual time.";
-        hosts.Start(new AgentChannel(process) { OnEvent = (_, _, _) => { } }, application.Nodes[0], async program =>
+        hosts.Start(new AgentChannel(process) { OnEvent = (_, _, _) => { } }, application, application.Nodes[0], async program =>
         {
             trouble = await program.SetUpDatabase(application.Description!).ConfigureAwait(false);
             process.Exit(0);

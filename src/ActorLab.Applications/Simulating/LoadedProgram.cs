@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 /// <summary>One copy of a program in this worker, and the <see cref="SimulationEntry"/> of the agent that is loaded beside it.</summary>
 internal sealed class LoadedProgram
 {
-    private static readonly Dictionary<(string Host, string Path), LoadedProgram> OfHosts = [];
+    private static readonly List<(string Key, LoadedProgram Copy)> Copies = [];
 
     private readonly ProgramContext _context;
     private readonly Type _entry;
@@ -27,12 +27,20 @@ internal sealed class LoadedProgram
     /// <summary>How many copies this worker has loaded.</summary>
     public static int Count { get; private set; }
 
-    /// <summary>The copy that all processes of one host share, in all runs. Loading and compiling a new one takes seconds.</summary>
-    public static LoadedProgram Of(string host, Application application, ProgramManifest program, string scratch) =>
-        OfHosts.GetValueOrDefault((host, program.Path)) ?? (OfHosts[(host, program.Path)] = new(application, program, scratch));
+    /// <summary>The first copy that no other host of the run has. All runs share these, because loading one takes seconds.</summary>
+    public static LoadedProgram Shared(Application application, ProgramManifest program, string scratch, IEnumerable<LoadedProgram> taken)
+    {
+        var key = AgentJson.Write(program);
+        if (Copies.Find(one => one.Key == key && !taken.Contains(one.Copy)).Copy is not { } free)
+        {
+            Copies.Add((key, free = new(application, program, scratch)));
+        }
+
+        return free;
+    }
 
     /// <summary>What the shared copies hold now.</summary>
-    public static StaticFields Statics() => new(OfHosts.Values.Select(loaded => loaded._context));
+    public static StaticFields Statics() => new(Copies.Select(one => one.Copy._context));
 
     public void Prepare(AgentChannel channel) => Call(nameof(SimulationEntry.Prepare), channel);
 

@@ -18,11 +18,11 @@ internal sealed class RecordedStory(RunRecording recording, long began)
     public Seq<string> Story(RunResult result, TimeSpan time)
     {
         var asked = result.History.Operations.Where(one => one.InvokedAt <= time.TotalMicroseconds).ToList();
-        var subject = result.Failure?.Name == SingleInstanceJudge.Name ? result.Failure.Sentence : "";
+        var subject = result.Failure?.Name is SingleInstanceJudge.Name or AkkaGaps.Name ? result.Failure.Sentence : "";
         bool IsServed(RunEvent one) => one.IsOfService && asked.Count <= MaxToldOperations
             && (one.Where == SqlStory.Lane || one.At - began <= time.TotalMicroseconds);
         var lines = recording.Events
-            .Where(one => one.At >= began && (one.IsTold || IsAbout(one, subject) || IsServed(one)))
+            .Where(one => one.IsTold || (one.At >= began && (IsAbout(one, subject) || IsServed(one))))
             .Select(one => (At: one.At - began, Text: $"{one.What}"))
             .Concat(asked.Count > MaxToldOperations ? [] : asked.Select(one => (At: one.InvokedAt, Text: TextOf(one))))
             .Where(line => line.At <= (result.Failure?.At + (subject.Length > 0 ? AfterMicros : 0) ?? long.MaxValue))

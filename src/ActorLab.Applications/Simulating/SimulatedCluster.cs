@@ -17,7 +17,7 @@ internal sealed class SimulatedCluster
     private static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(8);
 
     /// <summary>Sets the pace of faults for programs whose own time limits the lab cannot read.</summary>
-    private static readonly TimeSpan PatienceWithoutCluster = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan PatienceWithoutCluster = TimeSpan.FromSeconds(5);
 
     private readonly World _world = World.Current;
     private readonly OrderedDictionary<string, SimulatedNode> _nodes = [];
@@ -30,9 +30,9 @@ internal sealed class SimulatedCluster
     {
         _hosts = hosts;
         Recording = recording;
-        _ports = Ids.Index().ToDictionary(one => one.Item.Name, one => FirstPort + one.Index);
+        _ports = Application.Hosts().Index().ToDictionary(one => one.Item, one => FirstPort + one.Index);
         _subnets = _ports.Keys.ToDictionary(node => node, node => Network.HostNamed(node).Subnet);
-        Reports = new(_ports.Count, port => _ports.FirstOrDefault(node => $"{node.Value}" == port).Key ?? $"port {port}");
+        Reports = new(Ids.Count, port => _ports.FirstOrDefault(node => $"{node.Value}" == port).Key ?? $"port {port}");
         Services = Application.Services.ToDictionary(
             host => host, host => new ServiceChannel { Handled = clause => recording.Serves(host, clause) });
         recording.Follow(Reports);
@@ -52,6 +52,11 @@ internal sealed class SimulatedCluster
 
     public SimulatedNetwork Network { get; } = SimulatedNetwork.Current;
 
+    public SimulatedDiscovery Discovery { get; } = new();
+
+    /// <summary>Whether spare hosts may be members, so that they are seed nodes too.</summary>
+    public bool HasSpares { get; set; }
+
     public IReadOnlyDictionary<string, ServiceChannel> Services { get; }
 
     /// <summary>Null without <c>--store postgres</c>.</summary>
@@ -60,11 +65,16 @@ internal sealed class SimulatedCluster
     /// <summary>The last process of each node.</summary>
     public IEnumerable<SimulatedNode> Nodes => _nodes.Values;
 
+    /// <inheritdoc cref="IAppHosts.MinSize"/>
+    public int MinSize { get; private set; }
+
     /// <summary>The first process that ended by itself; null if none has.</summary>
     public RunFinding? Mishap { get; private set; }
 
     /// <summary>What a new process must obey from its start.</summary>
     public Func<NodeId, AgentFaults> FaultsFor { get; set; } = _ => new(0, [], [], [], null);
+
+    private bool Bootstraps => Reports.Overrides.Any(one => one.What == BootstrapOverrides.Title);
 
     public SimulatedNode this[NodeId node] => _nodes[node.Name];
 
@@ -88,7 +98,7 @@ internal sealed class SimulatedCluster
             if (_world.Now > StartLimit)
             {
                 throw new CannotSimulate($"{late.Name} is not up after {StartLimit.TotalSeconds} s of virtual time{LastWords(late)}: "
-                    + $"check what its start waits for.{FirstMissingHost()}");
+                    + $"check what its start waits for.{Hints()}");
             }
 
             await Task.Delay(250).ConfigureAwait(false);
@@ -101,15 +111,19 @@ internal sealed class SimulatedCluster
         }
 
         _ = KeepFounded();
+        MinSize = Nodes.Max(node => (int)node.Peek("GET", "min-size")!);
         return TimeSpan.Parse((string)Nodes.First().Peek("GET", "patience")!, System.Globalization.CultureInfo.InvariantCulture);
     }
 
     /// <summary>Does nothing if the node is not down.</summary>
-    public void Start(NodeId id)
+    /// <param name="id">Its host.</param>
+    /// <param name="build">Null for the one that it ran last, or that runs first.</param>
+    public void Start(NodeId id, Application? build = null)
     {
         var name = id.Name;
         var last = _nodes.GetValueOrDefault(id.Name);
-        var program = Application.Nodes[_ports[id.Name] - FirstPort];
+        build ??= last?.Build ?? Application.Older ?? Application;
+        var program = build.ProgramOf(name);
         if (last is { Process.IsDead: false })
         {
             return;
@@ -119,13 +133,16 @@ internal sealed class SimulatedCluster
         var incarnation = (last?.Incarnation ?? 0) + 1;
         var channel = new AgentChannel(process)
         {
-            ConfigJson = AgentJson.Write(ConfigOf(id, incarnation, program)),
+            ConfigJson = AgentJson.Write(ConfigOf(id, incarnation, program) with { Description = build.Description }),
+            OnReached = Reached.Add,
+            Discover = () => Discovery.LookUp(FaultsFor(id).DiscoveryDelay),
             Services = Services,
             OnPacketSent = Recording.PacketsFrom(name),
             OnPacketReceived = Recording.PacketsTo(name),
             OnEvent = (kind, subject, text) => Hear(process, new AgentEvent(TraceRing.Now, (AgentEventKind)kind, subject, text)),
         };
-        var node = _nodes[name] = new SimulatedNode(channel, incarnation, Application.HasCluster);
+        var node = _nodes[name] = new SimulatedNode(channel, incarnation, Application.HasCluster) { Build = build };
+        Discovery.Set(name, isListed: true);
         process.Environment.Arguments = [.. program.Arguments, .. Application.Request.Arguments];
         process.Print = line => Recording.Print(process, node.LastLine = line);
         process.Ended += (code, uncaught) => Ended(node, code, uncaught);
@@ -135,12 +152,21 @@ internal sealed class SimulatedCluster
             _ = WatchStart(node, Database.Bridge.Faults);
         }
 
-        if (last is not null)
+        if (_isUp)
         {
-            Recording.Note(name, TraceKind.Restart, $"{name} starts again");
+            Recording.Note(name, TraceKind.Restart, $"{name} starts{(last is { IsRetired: false } ? " again" : BuildOf(node))}");
         }
 
-        _hosts.Start(channel, program, loaded => loaded.Start(channel));
+        _hosts.Start(channel, build, program, loaded => loaded.Start(channel));
+    }
+
+    /// <summary>Forgets each retired host whose twin has taken its place.</summary>
+    public void RemoveReplaced()
+    {
+        foreach (var node in Nodes.Where(node => node.IsRetired && _nodes.GetValueOrDefault(Twins.OtherOf(node.Name))?.IsRetired == false))
+        {
+            _hosts.Remove(node.Name);
+        }
     }
 
     /// <summary>Adds a warning for each address that the nodes have tried in vain. Call it after the run.</summary>
@@ -176,7 +202,11 @@ internal sealed class SimulatedCluster
     private static string MissingHost(string address, string caller) =>
         $"The simulation has no {address}, so it refused the application's connection{caller}.";
 
-    private string FirstMissingHost() => string.Concat(Network.Missing.Take(1).Select(one => $" {MissingHost(one.Address, one.Caller)}"));
+    private string BuildOf(SimulatedNode node) =>
+        Application.Older is null ? "" : $" with the {(ReferenceEquals(node.Build, Application) ? "new" : "old")} build";
+
+    private string Hints() => string.Concat(Network.Missing.Take(1).Select(one => $" {MissingHost(one.Address, one.Caller)}"))
+        + (Bootstraps ? " With --seed-nodes lab, it runs without Cluster Bootstrap." : "");
 
     private Task StartService(string host)
     {
@@ -185,7 +215,7 @@ internal sealed class SimulatedCluster
         var channel = new AgentChannel(process) { Services = Services, OnEvent = (_, _, _) => { } };
         process.Print = line => Recording.Print(process, line);
         process.Ended += (_, uncaught) => _world.End(new CannotSimulate($"The service {host} has ended: {uncaught?.Message}"));
-        _hosts.Start(channel, Application.Nodes[0], async loaded =>
+        _hosts.Start(channel, Application, Application.Nodes[0], async loaded =>
         {
             await loaded.Serve(channel, Application.Description!).ConfigureAwait(false);
             _world.Post(_world.Driver, listens.SetResult);
@@ -206,14 +236,17 @@ internal sealed class SimulatedCluster
         // As on processes, a node founds a cluster only if no other can be in one.
         Seeds = Application.Request.KeepsSeeds ? null
             : Nodes.All(other => other.Process.IsDead) ? [node.Name]
-            : [.. _ports.Keys.Where(other => other != node.Name)],
+            : [.. _ports.Keys.Take(HasSpares ? _ports.Count : Ids.Count).Where(other => other != node.Name)],
         Roles = program.Roles,
         SameProgram = Application.NodesLike(node.Name),
         Settings = new(Application.Request.Settings),
         Folder = _hosts.Folder,
         TokenFile = "",
         ParentPid = 0,
-        Description = Application.Description,
+        Size = Application.Nodes.Count,
+        HasDiscovery = Application.HasDiscovery,
+        HasClaims = program.HasClients && Application.Demands.Claims.Length > 0,
+        ListsStored = Application.Older is not null,
         Faults = FaultsFor(node),
     };
 
@@ -225,6 +258,11 @@ internal sealed class SimulatedCluster
         }
 
         var node = _nodes[process.Name];
+        if (told.Kind == AgentEventKind.Finding && Application.Older is not null)
+        {
+            told = told with { Text = $"It runs{BuildOf(node)}. {told.Text}" };
+        }
+
         _world.As(_world.Driver, () => Reports.Hear(node.Name, told));
         Recording.Hear(node.Name, told);
         node.IsOrdered |= told.Kind == AgentEventKind.Killed;
@@ -236,13 +274,13 @@ internal sealed class SimulatedCluster
     }
 
     private CannotSimulate DoesNotStart(SimulatedNode node, string why) => new(
-        $"{Path.GetFileNameWithoutExtension(Application.Nodes[_ports[node.Name] - FirstPort].Path)} does not start as {node.Name}: "
-        + $"{char.ToLowerInvariant(why[0])}{why[1..]}{FirstMissingHost()}");
+        $"{Path.GetFileNameWithoutExtension(Application.ProgramOf(node.Name).Path)} does not start as {node.Name}: "
+        + $"{char.ToLowerInvariant(why[0])}{why[1..]}{Hints()}");
 
     private void Ended(SimulatedNode node, int code, Exception? uncaught)
     {
-        Reports.SingleInstanceJudge.Hear(node.Name, new AgentEvent(TraceRing.Now, AgentEventKind.Ending, "", ""));
-        Reports.SingleInstanceJudge.Ended(node.Name);
+        Reports.Judges.Hear(node.Name, new AgentEvent(TraceRing.Now, AgentEventKind.Ending, "", ""));
+        Reports.Judges.Ended(node.Name, TraceRing.Now);
         var cause = uncaught?.GetBaseException();
         var how = cause is null
             ? $"exited with code {code}{LastWords(node)}"
@@ -264,7 +302,7 @@ internal sealed class SimulatedCluster
                 : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
             _world.After(RestartAfter, _world.Driver, () =>
             {
-                if (_nodes[node.Name] == node)
+                if (_nodes[node.Name] == node && !node.IsRetired)
                 {
                     Start(new NodeId(node.Name));
                 }
@@ -275,7 +313,7 @@ internal sealed class SimulatedCluster
     /// <summary>When all members have ended while others were waiting to join them, one of those founds the next cluster.</summary>
     private async Task KeepFounded()
     {
-        for (var rounds = 0; !Application.Request.KeepsSeeds;)
+        for (var rounds = 0; !Application.Request.KeepsSeeds && !Bootstraps;)
         {
             await Task.Delay(2_000).ConfigureAwait(false);
             var alive = Nodes.Where(node => !node.Process.IsDead).ToList();

@@ -9,13 +9,16 @@ namespace ActorLab.Applications;
 internal sealed class SimulatedHosts
 {
     private readonly Dictionary<string, VirtualDisk> _disks = [];
+    private readonly Dictionary<(string Host, string Path), LoadedProgram> _copies = [];
     private readonly string[] _realPaths;
+    private int _processes;
 
     /// <param name="application">What runs.</param>
     /// <param name="seed">Decides the run.</param>
     /// <param name="folder">For the files of this run, in the worker's scratch folder. No other run has its name.</param>
     /// <param name="loadsAfresh">See <see cref="AppRequest.LoadsAfresh"/>.</param>
-    public SimulatedHosts(Application application, long seed, string folder, bool loadsAfresh)
+    /// <param name="scheduling">Null for the uniform one.</param>
+    public SimulatedHosts(Application application, long seed, string folder, bool loadsAfresh, Scheduling? scheduling = null)
     {
         Application = application;
         Folder = folder;
@@ -25,7 +28,7 @@ internal sealed class SimulatedHosts
         var named = application.Request.Test is null ? [] : application.Request.Environment.Values.Where(IsFileName);
         _realPaths = [Directory.CreateDirectory(folder).FullName, .. named.Select(Path.TrimEndingDirectorySeparator)];
         var writable = _realPaths.Select(path => Directory.Exists(path) ? path : Path.GetDirectoryName(path)!).Append(Scratch).ToList();
-        World = new World(seed) { Confine = () => Confinement.Apply(writable) };
+        World = new World(seed, scheduling) { Confine = () => Confinement.Apply(writable) };
     }
 
     public Application Application { get; }
@@ -50,7 +53,7 @@ internal sealed class SimulatedHosts
     /// <param name="title">See <see cref="SimulatedProcess.Title"/>.</param>
     public SimulatedProcess NewProcess(string host, IEnumerable<KeyValuePair<string, string>> variables, string? title = null)
     {
-        _disks.TryAdd(host, new VirtualDisk(Path.Combine(Folder, $"{host}.disk"), _realPaths));
+        _disks.TryAdd(host, new VirtualDisk(Path.Combine(Folder, $"{host}-{_processes++}.disk"), _realPaths));
         var process = new SimulatedProcess(World, host) { Title = title ?? host, Disk = _disks[host], IsLoadedAfresh = LoadsAfresh };
         process.Environment.Variables["ASPNETCORE_HTTP_PORTS"] = "8080"; // as in a container, so that other hosts reach it
         foreach (var (name, value) in variables)
@@ -63,16 +66,36 @@ internal sealed class SimulatedHosts
     }
 
     /// <summary>Gives a process its first two steps: one that prepares the program, and one that runs it.</summary>
-    public void Start(AgentChannel channel, ProgramManifest program, Action<LoadedProgram> run)
+    public void Start(AgentChannel channel, Application build, ProgramManifest program, Action<LoadedProgram> run)
     {
         var process = channel.Process;
-        var loaded = LoadsAfresh ? new(Application, program, Scratch) : LoadedProgram.Of(process.Name, Application, program, Scratch);
+        var loaded = LoadsAfresh ? new(build, program, Scratch) : CopyFor(process.Name, build, program);
         World.RenewPool();
         World.Post(process, () =>
         {
             loaded.Prepare(channel);
             World.Post(process, () => run(loaded));
         });
+    }
+
+    /// <summary>The host is gone, with its files. A new one gets its copy of the program, because loading another takes seconds.</summary>
+    public void Remove(string host)
+    {
+        _disks.Remove(host);
+        foreach (var key in _copies.Keys.Where(key => key.Host == host).ToList())
+        {
+            _copies.Remove(key);
+        }
+    }
+
+    private LoadedProgram CopyFor(string host, Application build, ProgramManifest program)
+    {
+        if (!_copies.TryGetValue((host, program.Path), out var copy))
+        {
+            copy = _copies[(host, program.Path)] = LoadedProgram.Shared(build, program, Scratch, taken: _copies.Values);
+        }
+
+        return copy;
     }
 
     private static bool IsFileName(string value) => Path.IsPathFullyQualified(value) && Directory.Exists(Path.GetDirectoryName(value));

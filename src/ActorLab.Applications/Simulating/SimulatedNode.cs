@@ -39,6 +39,12 @@ internal sealed class SimulatedNode
     /// <summary>Whether the lab has killed or stopped it, so that it stays down.</summary>
     public bool IsOrdered { get; set; }
 
+    /// <summary>Whether an orchestrator has taken it away, so that not even the healing starts it.</summary>
+    public bool IsRetired { get; set; }
+
+    /// <summary>The build that it runs.</summary>
+    public required Application Build { get; init; }
+
     /// <summary>Why the cluster ends it; null unless it does.</summary>
     public string? Cause { get; set; }
 
@@ -83,6 +89,25 @@ internal sealed class SimulatedNode
         }
     }
 
+    public void Kill()
+    {
+        IsOrdered = true;
+        Process.Exit(SimulatedProcess.Killed);
+    }
+
+    /// <summary>Sends SIGTERM, and kills it after the grace.</summary>
+    public async Task Stop(TimeSpan grace)
+    {
+        if (!IsOrdered && grace > TimeSpan.Zero)
+        {
+            IsOrdered = true;
+            _world.Post(Process, Process.Terminate);
+        }
+
+        await Ended.WaitAsync(grace).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Kill();
+    }
+
     /// <summary>Waits until its host has started all its services.</summary>
     /// <returns>False if it has ended, or the time has run out.</returns>
     public async Task<bool> AwaitReady(TimeSpan limit)
@@ -101,15 +126,19 @@ internal sealed class SimulatedNode
 
     /// <summary>Calls a route that answers at once, without a step, so also during a pause.</summary>
     /// <returns>Null if the node is dead, or has no actor system yet.</returns>
-    public JsonNode? Peek(string method, string path, object? body = null)
+    public JsonNode? Peek(string method, string path, object? body = null) =>
+        AskNow(method, path, body) is { Status: >= 200 and < 300 } answer ? answer.Body : null;
+
+    /// <summary>Like <see cref="Peek"/>, with the reason if it fails.</summary>
+    public NodeAnswer AskNow(string method, string path, object? body)
     {
-        var answer = (Status: 0, Json: "");
+        var answer = (Status: 503, Json: """{ "error": "It is not running." }""");
         if (!Process.IsDead && Channel.Serve is { } serve)
         {
             _world.As(Process, () => answer = serve(method, path, AgentJson.Write(body)).Result);
         }
 
-        return answer.Status is >= 200 and < 300 ? JsonNode.Parse(answer.Json) : null;
+        return new NodeAnswer(Name, answer.Status, JsonNode.Parse(answer.Json));
     }
 
     /// <summary>Its member's status, or null; and whether its host has started. A program without a cluster is up once it runs.</summary>

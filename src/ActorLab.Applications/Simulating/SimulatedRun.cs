@@ -22,7 +22,8 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
 
     public World World => Hosts.World;
 
-    public SimulatedHosts Hosts { get; } = new(application, job.Seed, scratch, job.LoadsAfresh || application.Request.LoadsAfresh)
+    public SimulatedHosts Hosts { get; } = new(
+        application, job.Seed, scratch, job.LoadsAfresh || application.Request.LoadsAfresh, job.StormOptions.SchedulingOf(job.Seed))
     {
         Postgres = postgres,
     };
@@ -43,7 +44,11 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
         Simulation = new(
             World.Log.Count,
             Math.Round(World.Now.TotalSeconds, 3),
-            Math.Round((CpuTime(Hosts.Postgres) - _cpuAtStart).TotalSeconds, 4)),
+            Math.Round((CpuTime(Hosts.Postgres) - _cpuAtStart).TotalSeconds, 4))
+        {
+            Strategy = $"{job.StormOptions.SchedulingOf(job.Seed).Strategy}".ToLowerInvariant(),
+            Reached = job.Folder is null ? Reached.Take() : null,
+        },
     };
 
     /// <summary>The record of a run that no judge has seen.</summary>
@@ -52,9 +57,9 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
     /// <summary>Breaks into the debugger at the job's time, counted from now. Without a debugger, it ends the run there.</summary>
     public void SetBreakpoint(Func<string> describe)
     {
-        World.Breakpoint = job.Until is not { } until ? null : (World.Now + until, Reached);
+        World.Breakpoint = job.Until is not { } until ? null : (World.Now + until, Arrive);
 
-        void Reached()
+        void Arrive()
         {
             if (job.WaitsForDebugger)
             {

@@ -6,7 +6,7 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>Simulated processes as the runner sees them. The runner itself runs inside the simulation, so in virtual time.</summary>
-internal sealed class SimulatedRunNodes : IRunNodes
+internal sealed class SimulatedRunNodes : IAppHosts
 {
     private readonly World _world = World.Current;
     private readonly SimulatedCluster _cluster;
@@ -20,23 +20,51 @@ internal sealed class SimulatedRunNodes : IRunNodes
 
     public SimulatedRunNodes(SimulatedCluster cluster)
     {
-        (_cluster, Ids, _names) = (cluster, cluster.Ids, [.. cluster.Ids.Select(node => node.Name)]);
-        cluster.FaultsFor = node => ForAgent(AppFaults.For(node, _names, _plan));
-        cluster.Starting += node => Skew(_clocks.GetValueOrDefault(new NodeId(node.Name)));
+        _cluster = cluster;
+        _names = cluster.Application.Hosts();
+        cluster.FaultsFor = node => ForAgent(AppFaults.For(node.Name, _names, _plan));
+        cluster.Starting += node => Skew(_clocks.GetValueOrDefault(new NodeId(Twins.PlaceOf(node.Name))), node);
     }
 
     /// <summary>The application serves, and the storm's clock starts.</summary>
     public event Action? Began;
 
-    public Set<NodeId> Ids { get; }
+    /// <summary>The hosts that have been started so far.</summary>
+    public Set<NodeId> Ids => _cluster.Nodes.Select(node => new NodeId(node.Name)).ToSet();
+
+    public Application Application => _cluster.Application;
+
+    public AgentReports Reports => _cluster.Reports;
+
+    public int MinSize => _cluster.MinSize;
 
     private DatabaseFaults? DatabaseFaults => _cluster.Database?.Bridge.Faults;
 
-    public async Task Begin(CancellationToken stopped)
+    public Task Begin(CancellationToken stopped)
     {
-        await AppWorkload.WarmUp(_cluster.Application, this, stopped).ConfigureAwait(false);
         Began?.Invoke();
+        return Task.CompletedTask;
     }
+
+    public Task Launch(NodeId host, bool isOlder)
+    {
+        _cluster.Start(host, isOlder ? Application.Older : Application);
+        return Task.CompletedTask;
+    }
+
+    public async Task Retire(NodeId host, TimeSpan grace)
+    {
+        var node = _cluster[host];
+        node.IsRetired = true;
+        _cluster.Discovery.Set(host.Name, isListed: false);
+        _cluster.Recording.Strikes(grace > TimeSpan.Zero && !node.Process.IsDead ? new FaultAction.Stop(host) : null);
+        await node.Stop(grace).ConfigureAwait(false);
+        _cluster.RemoveReplaced();
+    }
+
+    public NodeAnswer AskNow(NodeId host, NodeRequest request) => _cluster[host].AskNow("POST", request.Path, request.Body);
+
+    public void Tell(NodeId host, string clause) => _cluster.Recording.Note("", TraceKind.Fault, clause);
 
     public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) => _cluster[node].Ask(request, stopped);
 
@@ -46,7 +74,8 @@ internal sealed class SimulatedRunNodes : IRunNodes
     public Task<NodeFacts> Look(TimeSpan limit, CancellationToken stopped)
     {
         var hits = _hits.ToMap(pair => pair.Key, pair => pair.Value)
-            .Set(NodeFacts.Cuts, _cluster.Network.Routes.Sum(route => route.Stalled));
+            .Set(NodeFacts.Cuts, _cluster.Network.Routes.Sum(route => route.Stalled))
+            .Set(NodeFacts.OfPlugin(PluginTrouble.StaleDiscovery), _cluster.Discovery.Struck);
         foreach (var id in Ids)
         {
             var node = _cluster[id];
@@ -73,36 +102,34 @@ internal sealed class SimulatedRunNodes : IRunNodes
         return Task.FromResult(new NodeFacts(Ids.Where(node => _cluster[node].IsRunning).ToSet(), null, hits));
     }
 
-    public Task<Seq<RunFinding>> Judge(CancellationToken stopped) => Task.FromResult<Seq<RunFinding>>(
-    [
-        .. _cluster.Application.HasCluster ? [_cluster.Reports.SingleInstanceJudge.Judge()] : Seq<RunFinding>.Empty,
-        _cluster.Mishap ?? AppJudges.KeptRunning,
-    ]);
+    public Task<Seq<RunFinding>> Judge(CancellationToken stopped) => Task.FromResult(Seq.Of(_cluster.Mishap ?? AppJudges.KeptRunning));
 
     public Task Strike(FaultAction action, CancellationToken stopped)
     {
-        _cluster.Recording.Strikes(action is FaultAction.Heal && _lastCut is (null or FaultAction.Heal) ? null : action);
+        var changesNothing = (action is FaultAction.Heal && _lastCut is (null or FaultAction.Heal))
+            || (action is FaultAction.Resume resumed && _cluster[resumed.Node].Process.Held is null);
+        _cluster.Recording.Strikes(changesNothing ? null : action);
         switch (action)
         {
             case FaultAction.Crash crash:
-                Kill(crash.Node);
+                _cluster[crash.Node].Kill();
                 break;
             case FaultAction.PowerCut:
                 foreach (var id in Ids)
                 {
-                    Kill(id);
+                    _cluster[id].Kill();
                 }
 
                 break;
-            case FaultAction.Stop stop:
-                _ = Stop(_cluster[stop.Node]);
+            case FaultAction.Stop stop when _cluster[stop.Node] is { IsRunning: true, IsOrdered: false } stopping:
+                _ = stopping.Stop(Application.StopLimit);
                 break;
             case FaultAction.Restart { Node: var node }:
-                Change(_plan.WithoutCrashAtWrite(node));
+                Change(_plan.WithoutCrashAtWrite(Orchestrator.PlaceOf(node)));
                 _ = Restart(node);
                 break;
             case FaultAction.RestartAll:
-                foreach (var id in Ids)
+                foreach (var id in Ids.Where(id => !_cluster[id].IsRetired))
                 {
                     _cluster.Start(id);
                 }
@@ -115,7 +142,12 @@ internal sealed class SimulatedRunNodes : IRunNodes
                 _cluster[resume.Node].Process.Resume();
                 break;
             case FaultAction.Clock clock:
-                Skew(_clocks[clock.Node] = clock);
+                _clocks[clock.Node] = clock;
+                foreach (var twin in _cluster.Nodes.Where(node => Twins.PlaceOf(node.Name) == clock.Node.Name))
+                {
+                    Skew(clock, twin);
+                }
+
                 break;
             case FaultAction.Flap flap:
                 _ = Flap(flap);
@@ -138,8 +170,8 @@ internal sealed class SimulatedRunNodes : IRunNodes
     /// <summary>Clocks stay as they are: a jump back would be a fault of its own.</summary>
     public Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
     {
-        _cluster.Recording.Heals(_plan != FaultPlan.None with { Version = _plan.Version } || _cluster.Nodes.Any(node => !node.IsRunning)
-            || DatabaseFaults?.AreInForce == true);
+        _cluster.Recording.Heals(_plan != FaultPlan.None with { Version = _plan.Version }
+            || _cluster.Nodes.Any(node => !node.IsRunning && !node.IsRetired) || DatabaseFaults?.AreInForce == true);
         DatabaseFaults?.Clear();
         _lastCut = null;
         Change(FaultPlan.None);
@@ -165,10 +197,10 @@ internal sealed class SimulatedRunNodes : IRunNodes
     {
         FaultAction.Cut cut => _plan with { Cuts = cut.Links },
         FaultAction.Heal => _plan with { Cuts = [] },
-        FaultAction.Journal or FaultAction.CrashAtWrite => _plan.WithJournalFault(action),
+        FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Plugin => _plan.WithJournalFault(action),
         FaultAction.Messages messages => _plan with { Messages = messages.Rules },
         FaultAction.SetLinks links => _plan with { Links = [.. _plan.Links.Where(rule => rule.Id.StartsWith("plan.")), .. links.Rules] },
-        FaultAction.Pause => _plan, // the node is not running
+        FaultAction.Pause or FaultAction.Stop => _plan, // the node is not running
         _ when FaultsInForce.RuleOf(action) is var (id, rule) => _plan.WithRule(id, rule),
         _ => throw new CannotSimulate($"\"{FaultWords.Of(action)}\" cannot strike a simulated application."),
     };
@@ -180,13 +212,13 @@ internal sealed class SimulatedRunNodes : IRunNodes
     private void Change(FaultPlan plan)
     {
         _plan = plan with { Version = _plan.Version + 1 };
-        foreach (var node in Ids)
+        foreach (var node in _names)
         {
             var faults = AppFaults.For(node, _names, _plan);
-            _cluster[node].Peek("PUT", "faults", ForAgent(faults));
+            _cluster.Nodes.FirstOrDefault(one => one.Name == node)?.Peek("PUT", "faults", ForAgent(faults));
             foreach (var peer in _names)
             {
-                var route = _cluster.Network.RouteOf(node.Name, peer);
+                var route = _cluster.Network.RouteOf(node, peer);
                 var delays = faults.Rules.Where(rule => rule.To == peer && !rule.Drops).ToList();
                 route.IsCut = faults.Mute.Contains(peer);
                 route.Delay = delays.Count == 0 ? null : () => DelayBy(delays);
@@ -224,28 +256,11 @@ internal sealed class SimulatedRunNodes : IRunNodes
         }
     }
 
-    private void Skew(FaultAction.Clock? clock)
+    private static void Skew(FaultAction.Clock? clock, SimulatedNode node)
     {
         if (clock is not null)
         {
-            _cluster[clock.Node].Process.Skew(clock.Offset, clock.DriftPerSecond);
-        }
-    }
-
-    private void Kill(NodeId node)
-    {
-        _cluster[node].IsOrdered = true;
-        _cluster[node].Process.Exit(SimulatedProcess.Killed);
-    }
-
-    private async Task Stop(SimulatedNode node)
-    {
-        if (node is { IsRunning: true, IsOrdered: false })
-        {
-            node.IsOrdered = true;
-            _world.Post(node.Process, node.Process.Terminate);
-            await node.Ended.WaitAsync(Application.StopLimit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            node.Process.Exit(SimulatedProcess.Killed);
+            node.Process.Skew(clock.Offset, clock.DriftPerSecond);
         }
     }
 
@@ -253,6 +268,9 @@ internal sealed class SimulatedRunNodes : IRunNodes
     private async Task Restart(NodeId node)
     {
         await (_cluster[node].IsOrdered ? _cluster[node].Ended : Task.CompletedTask).ConfigureAwait(false);
-        _cluster.Start(node);
+        if (!_cluster[node].IsRetired)
+        {
+            _cluster.Start(node);
+        }
     }
 }

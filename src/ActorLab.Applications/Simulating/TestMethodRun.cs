@@ -31,12 +31,13 @@ internal static class TestMethodRun
             OnLocalMessage = recording.Local,
             Folder = hosts.Folder,
             OnEvent = Hear,
+            OnReached = Reached.Add,
         };
         process.Print = line => recording.Print(process, line);
         var hasReturned = false;
         process.Ended += (code, uncaught) =>
             ended.TrySetResult(uncaught ?? (hasReturned ? null : new InvalidOperationException($"It exited with code {code}.")));
-        hosts.Start(channel, application.Nodes[0], program => program.Test(channel).ContinueWith(
+        hosts.Start(channel, application, application.Nodes[0], program => program.Test(channel).ContinueWith(
             done =>
             {
                 hasReturned = true;
@@ -92,6 +93,12 @@ internal static class TestMethodRun
                 FailedAtSeconds = Math.Round(world.Now.TotalSeconds, 3),
                 Sentence = $"{Judge} threw {thrown.GetType().Name}: {SafeText.Shorten(thrown.Message.ReplaceLineEndings(" "), 600)}",
             };
+        if (thrown is not null && world.Scheduler.Stalled.TotalMilliseconds is >= 1 and var millis)
+        {
+            var note = $"Work was stalled for {millis:N0} ms in all, as on a busy machine: --stall sets how long that may be.";
+            record = record with { Sentence = $"{record.Sentence.TrimEnd('.', ' ')}. {note}" };
+        }
+
         if (thrown is not null && run.Recording.MovedStores is { Count: > 0 } moved)
         {
             var note = $"{MovedStores} {string.Join(", ", moved)}, so a test that looks for it itself does not find it.";

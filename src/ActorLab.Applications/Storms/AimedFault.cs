@@ -28,9 +28,9 @@ internal sealed record AimedFault(TimeSpan From, Moment When, TimeSpan Delay, Ai
     public async Task Strike(AgentReports reports, Set<NodeId> nodes, IFaultTarget target, Action<string> struck, CancellationToken stopped)
     {
         await Task.Delay(From, stopped).ConfigureAwait(false);
-        var node = new NodeId(await Await(reports, stopped).ConfigureAwait(false));
+        var node = new NodeId(Agent.Twins.PlaceOf(await Await(reports, stopped).ConfigureAwait(false)));
         await Task.Delay(Delay, stopped).ConfigureAwait(false);
-        var links = nodes.Remove(node).SelectMany(other => new[] { new Link(node, other), new Link(other, node) }).ToSet();
+        var links = AppFaults.Isolating([node], nodes);
         (FaultAction Fault, FaultAction Repair) actions = Does switch
         {
             AimedAction.Crash => (new FaultAction.Crash(node), new FaultAction.Restart(node)),

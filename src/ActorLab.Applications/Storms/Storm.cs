@@ -12,8 +12,14 @@ namespace ActorLab.Applications;
 /// <param name="Operations">What the clients ask until the healing.</param>
 internal sealed record Storm(long Seed, TimeSpan Time, FaultPlan Plan, Seq<AimedFault> Aims, Seq<ScheduledOperation> Operations)
 {
+    /// <summary>Whether a new node must be able to join at the end.</summary>
+    public bool AddsFreshNode { get; init; }
+
     /// <exception cref="JsonException">The JSON is not a storm.</exception>
     public static Storm Read(string json) => JsonSerializer.Deserialize<Storm>(json, FaultJson.Options) ?? throw new JsonException();
+
+    /// <summary>Whether it may start a spare host.</summary>
+    public bool Deploys() => AddsFreshNode || Plan.Schedule.Any(fault => fault.Action is FaultAction.Deploy);
 
     public int CountFaults() => FaultSpans.FaultsOf(Plan).Count + Aims.Count;
 

@@ -58,7 +58,7 @@ internal static class StormGenerator
         // A fault of a journal, a service or the database does nothing unless something is written meanwhile.
         var writes = later.Where(
             fault => fault.Action is FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service or FaultAction.Database
-                && !FaultSpans.IsRepair(fault.Action))
+                or FaultAction.Plugin && !FaultSpans.IsRepair(fault.Action))
             .SelectMany(WritesDuring).Where(at => at < time).Prepend(TimeSpan.Zero);
         var skews = hasSkews ? Skews(ref dice, clock?.Rate?.Time ?? UsualClockOffset, nodes) : [];
         return new Storm(
@@ -67,6 +67,12 @@ internal static class StormGenerator
             Operations(ref dice, new AppWorkload(application), writes, time, rate ?? (0.5 * (1 << (int)dice.Below(3)))));
     }
 
+    /// <summary>The faults that a storm may pick, without those that would have nothing to strike.</summary>
+    public static IEnumerable<Fault> PossibleFor(Application application) => FaultTable.All.Where(fault => fault.StormWeight > 0)
+        .Where(fault => !fault.StrikesServices || application.Services.Count > 0)
+        .Where(fault => !fault.NeedsDatabase || application.Request.UsesPostgres)
+        .Where(fault => !fault.NeedsJournal || application is { HasCluster: true, MayHaveJournal: true });
+
     /// <summary>What goes wrong in a database mostly takes several transactions at once.</summary>
     private static IEnumerable<TimeSpan> WritesDuring(ScriptedFault fault) =>
         Enumerable.Range(1, fault.Action is FaultAction.Database ? 3 : 1).Select(nth => fault.At + TimeSpan.FromMilliseconds(100 * nth));
@@ -74,10 +80,7 @@ internal static class StormGenerator
     /// <summary>Picks a few kinds of fault, with rates that give about five faults in a period.</summary>
     private static List<NamedFault> Swarm(ref Dice dice, TimeSpan period, Application application)
     {
-        var possible = FaultTable.All.Where(fault => fault.StormWeight > 0 && fault.IsInAll(FaultHosts.SimulatedApplication))
-            .Where(fault => !fault.StrikesServices || application.Services.Count > 0)
-            .Where(fault => !fault.NeedsDatabase || application.Request.UsesPostgres)
-            .Where(fault => !fault.NeedsJournal || application.HasCluster).ToList();
+        var possible = PossibleFor(application).Where(fault => fault.IsInAll(FaultHosts.SimulatedApplication)).ToList();
         var chosen = new List<Fault>();
         while (chosen.Count == 0)
         {
@@ -112,7 +115,7 @@ internal static class StormGenerator
         foreach (var fault in FaultSpans.FaultsOf(plan))
         {
             if (fault.Action is FaultAction.Journal or FaultAction.Service or FaultAction.Database
-                or FaultAction.Slow or FaultAction.Messages)
+                or FaultAction.Slow or FaultAction.Messages or FaultAction.Plugin or FaultAction.Deploy)
             {
                 kept.Add(fault);
             }

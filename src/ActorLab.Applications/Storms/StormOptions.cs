@@ -1,5 +1,6 @@
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
@@ -11,8 +12,20 @@ namespace ActorLab.Applications;
 /// <param name="Recovery">See <see cref="Run.RecoversWithin"/>.</param>
 internal sealed record StormOptions(string Faults, string? Plan, TimeSpan? Time, int? Rate, TimeSpan? Recovery)
 {
+    private const int UpgradeRate = 4;
+
+    private static readonly TimeSpan UpgradeTimePerNode = TimeSpan.FromSeconds(30);
+
+    /// <summary>Null if the seeds take the strategies in turn.</summary>
+    public Strategy? Strategy { get; init; }
+
+    /// <summary>See <see cref="Scheduling.MaxStall"/>.</summary>
+    public TimeSpan? MaxStall { get; init; }
+
     /// <summary>The one storm that every seed gets, as JSON, so that the seed decides only the schedule; null to draw each.</summary>
     public string? FixedStorm { get; init; }
+
+    public Scheduling SchedulingOf(long seed) => new(Strategy ?? Scheduling.StrategyOf(seed), MaxStall ?? Scheduling.UsualStall);
 
     /// <exception cref="Console.BadInput">It makes no sense for this application.</exception>
     public Storm StormOf(long seed, Application application, TimeSpan patience)
@@ -22,10 +35,31 @@ internal sealed record StormOptions(string Faults, string? Plan, TimeSpan? Time,
             return Storm.Read(FixedStorm) with { Seed = seed };
         }
 
-        var time = Time ?? StormGenerator.UsualTime(patience);
+        var hasScenario = application.Demands.Scenario.Length > 0;
+        var time = Time ?? (hasScenario ? ScenarioPlayer.TimeOf(application.Demands)
+            : application.Older is null ? StormGenerator.UsualTime(patience)
+            : UpgradeTimePerNode * application.Nodes.Count);
         var given = Plan is null ? FaultPlan.None : FaultJson.Read(Plan);
         AppFaults.RequireSimulated(given, application);
-        var storm = StormGenerator.Draw(FaultList.Parse(Faults, FaultHosts.SimulatedApplication), application, seed, time, patience, Rate);
-        return storm with { Plan = FaultPlanner.Merge(given, storm.Plan.Schedule, time) };
+        var asked = FaultList.Parse(Faults, FaultHosts.SimulatedApplication);
+        var wide = asked.Find(FaultTable.WideName);
+        var faults = new FaultList(asked.Host, [.. asked.Named.Where(one => one != wide)], hasScenario ? null : asked.NamedBeforeAll);
+        var rate = Rate ?? (application.Older is null ? default(int?) : UpgradeRate);
+        var storm = wide is null || hasScenario
+            ? StormGenerator.Draw(faults, application with { MayHaveJournal = true }, seed, time, patience, rate) // as released
+            : WideStorms.Draw(faults, application, seed, time, patience, rate);
+        var plan = FaultPlanner.Merge(given, [.. storm.Plan.Schedule, .. Upgrade(application, seed, time)], time);
+        return storm with { Plan = plan, AddsFreshNode = storm.AddsFreshNode || faults.Named.Any(one => one.Fault.IsDeployment) };
+    }
+
+    /// <summary>The old build fills the cluster, and each rollout begins with another node.</summary>
+    private static Seq<ScriptedFault> Upgrade(Application application, long seed, TimeSpan time)
+    {
+        NodeId Node(long number) => new(application.Hosts()[(ulong)number % (ulong)application.Nodes.Count]);
+        return application.Older is null ? [] :
+        [
+            new(time * 0.15, new FaultAction.Deploy(DeployStep.Upgrade, Node(seed - 1))),
+            new(time * 0.6, new FaultAction.Deploy(DeployStep.RollBack, Node(seed / application.Nodes.Count))),
+        ];
     }
 }

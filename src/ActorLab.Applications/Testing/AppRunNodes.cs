@@ -4,19 +4,48 @@ using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
-/// <summary>The processes of an application, as the runner sees them.</summary>
-internal sealed class AppRunNodes(LabParts lab, AppNodes app) : ProcessRunNodes(lab)
+/// <summary>The processes of an application, with the spare ones.</summary>
+internal sealed class AppRunNodes(LabParts lab, AppNodes app) : ProcessRunNodes(lab), IAppHosts
 {
+    private Set<string> _idle = lab.Options.Without.ToSet();
+
+    public Application Application => app.Application;
+
+    public AgentReports Reports => app.Reports;
+
+    public required int MinSize { get; init; }
+
     private DatabaseFaults? DatabaseFaults => app.Database?.Bridge.Faults;
 
-    public override Task Begin(CancellationToken stopped) => AppWorkload.WarmUp(app.Application, this, stopped);
+    public override Task Begin(CancellationToken stopped) => Task.CompletedTask;
 
-    public override Task<Seq<RunFinding>> Judge(CancellationToken stopped) => Task.FromResult(Seq.Of(
-        app.Reports.SingleInstanceJudge.Judge(),
-        Mishaps.MaxBy(one => one.Verdict) ?? AppJudges.KeptRunning));
+    public Task Launch(NodeId host, bool isOlder)
+    {
+        _idle = _idle.Remove(host.Name);
+        return Strike(new FaultAction.Restart(host), CancellationToken.None);
+    }
+
+    public Task Retire(NodeId host, TimeSpan grace)
+    {
+        _idle = _idle.Add(host.Name);
+        return Lab.Supervisor.Retire(host.Name, grace);
+    }
+
+    public NodeAnswer AskNow(NodeId host, NodeRequest request) => this.TryAsk(host, request, CancellationToken.None).Result;
+
+    public void Tell(NodeId host, string clause) => Lab.Log.Information("{Clause}", clause);
+
+    public override Task<Seq<RunFinding>> Judge(CancellationToken stopped) =>
+        Task.FromResult(Seq.Of(Mishaps.MaxBy(one => one.Verdict) ?? AppJudges.KeptRunning));
 
     public override Task Strike(FaultAction action, CancellationToken stopped)
     {
+        if (action is FaultAction.RestartAll)
+        {
+            var wanted = Ids.Where(host => !_idle.Contains(host.Name));
+            return Task.WhenAll(wanted.Select(host => Strike(new FaultAction.Restart(host), stopped)));
+        }
+
         if (action is not FaultAction.Database fault)
         {
             return base.Strike(action, stopped);

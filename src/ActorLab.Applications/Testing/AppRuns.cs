@@ -10,6 +10,7 @@ internal static class AppRuns
     public static readonly TimeSpan LeastRecovery = TimeSpan.FromSeconds(40);
 
     private const int UsersPerNode = 4;
+    private const string AfterGap = "A known gap of Akka: ";
 
     /// <exception cref="BadInput">No node has any.</exception>
     public static void RequireClients(Application application)
@@ -21,45 +22,60 @@ internal static class AppRuns
     }
 
     /// <summary>With clients that keep asking.</summary>
-    public static Run Of(IRunNodes nodes, AppWorkload workload, FaultPlan plan, TestRequest request, TimeSpan patience)
+    public static Run Of(DeployedNodes nodes, FaultPlan plan, TestRequest request)
     {
+        var workload = new AppWorkload(nodes.Application);
         var users = request.Clients ?? (UsersPerNode * workload.Clients.Count);
-        return new Run(nodes, workload, plan, AppJudges.Of(workload))
+        var pace = new Pace(users, request.Rate ?? (users / workload.Think.TotalSeconds));
+        var demands = nodes.Application.Demands;
+        var time = demands.Scenario.Length > 0 ? ScenarioPlayer.TimeOf(demands) : request.Time;
+        var storm = new Storm(request.Seed, time > request.Time ? time : request.Time, plan, [], [])
         {
-            Seed = request.Seed,
-            Time = request.Time,
-            NeedsFault = request.NeedsFault(),
-            Pace = new Pace(users, request.Rate ?? (users / workload.Think.TotalSeconds)),
-            RecoversWithin = request.Recovery ?? RecoveryFor(patience),
+            AddsFreshNode = plan.Schedule.Any(fault => fault.Action is FaultAction.Deploy),
         };
+        return Of(nodes, workload, storm, pace, _ => { }) with { NeedsFault = request.NeedsFault() && demands.Scenario.Length == 0 };
     }
 
     /// <summary>With the operations of a storm. After those, clients ask only to see the nodes recover.</summary>
-    public static Run Of(
-        IRunNodes nodes, Application application, AgentReports reports, Storm storm, TimeSpan? recovery, TimeSpan patience,
-        Action<string> aiming)
+    public static Run Of(DeployedNodes nodes, Storm storm, Action<string> aiming)
     {
-        var workload = new AppWorkload(application) { Script = storm.Operations };
-        return new Run(nodes, workload, storm.Plan, AppJudges.Of(workload))
-        {
-            Seed = storm.Seed,
-            Time = storm.Time,
-            Pace = new Pace(workload.Clients.Count, workload.Clients.Count) { After = storm.Time },
-            RecoversWithin = recovery ?? RecoveryFor(patience),
-            Aimed = (target, stopped) => Task.WhenAll(storm.Aims.Select(aim => aim.Strike(reports, nodes.Ids, target, aiming, stopped))),
-        };
+        var workload = new AppWorkload(nodes.Application) { Script = storm.Operations };
+        return Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count) { After = storm.Time }, aiming);
     }
 
-    public static TestRecord RecordOf(TestRequest request, Application application, AgentReports reports, RunResult result)
+    /// <summary>Takes what a known gap explains out of the verdict, and names the builds in the failure of an upgrade.</summary>
+    public static RunResult Explained(DeployedNodes nodes, RunResult result)
     {
+        var request = nodes.Application.Request;
+        return result with { Findings = [.. result.Findings.Select(one => one.Verdict == RunVerdict.Broken ? Explain(one) : one)] };
+
+        RunFinding Explain(RunFinding broken) =>
+            GapBehind(broken, result, nodes.Reports.Judges.Overlaps) is { } gap ? broken with
+            {
+                Verdict = request.FailsOnAkkaGaps ? RunVerdict.Broken : RunVerdict.NotReached,
+                Sentence = $"{AfterGap}{gap.Cause} {broken.Sentence}",
+            }
+            : request.UpgradeFrom is null ? broken
+            : broken with { Sentence = $"From {request.UpgradeFrom} to {request.Apps[0]}. {broken.Sentence}" };
+    }
+
+    public static TestRecord RecordOf(TestRequest request, DeployedNodes nodes, RunResult result)
+    {
+        var application = nodes.Application;
+        var reports = nodes.Reports;
         var promise = application.HasCluster
             ? $"{SingleInstanceJudge.Claim} After any faults the cluster becomes whole again, and no node crashes by itself."
             : "After any faults every key answers again, and no node crashes by itself.";
+        var excused = result.Findings.Where(one => one.Sentence.StartsWith(AfterGap, StringComparison.Ordinal));
         return TestRecord.Of(request, promise, application.Nodes.Count, result) with
         {
             Application = new AppRecord(
                 reports.Overrides.ToDictionary(), [.. reports.Warnings, .. Doubts(application, reports, result)],
-                [.. reports.Decisions.Select(one => $"{(one.At - result.Began) / 1e6:0.0} s: {one.Sentence}.")]),
+                [.. reports.Decisions.Select(one => $"{(one.At - result.Began) / 1e6:0.0} s: {one.Sentence}.")])
+            {
+                AkkaGaps = [.. excused.Select(one => one.Sentence[AfterGap.Length..]), .. reports.Judges.Gaps.Select(gap => gap.Sentence)],
+                Deployment = nodes.Deployment.Figures,
+            },
         };
     }
 
@@ -69,8 +85,37 @@ internal static class AppRuns
     public static TimeSpan RecoveryWithDatabase(TimeSpan patience, TimeSpan breakers) => RecoveryFor(patience) + breakers;
 
     /// <summary>The resolver decides, the others wait as long again, and then the shards move.</summary>
-    private static TimeSpan RecoveryFor(TimeSpan patience) =>
+    public static TimeSpan RecoveryFor(TimeSpan patience) =>
         TimeSpan.FromSeconds(Math.Ceiling(Math.Max(LeastRecovery.TotalSeconds, 4 * patience.TotalSeconds)));
+
+    private static Run Of(DeployedNodes nodes, AppWorkload workload, Storm storm, Pace pace, Action<string> aiming)
+    {
+        var demands = nodes.Application.Demands;
+        nodes.Seed = storm.Seed;
+        nodes.IsCalm = storm.Aims.IsEmpty && demands.Scenario.Length == 0
+            && FaultSpans.FaultsOf(storm.Plan).All(fault => DeploymentWatch.IsPlanned(fault.Action));
+        Seq<JudgeOfRun> ofShare = demands.MinAnswered is { } share ? [(all, _) => AppJudges.JudgeShare(all, storm.Time, share)] : [];
+        return new Run(nodes, workload, storm.Plan, [.. AppJudges.Of(workload, nodes.AskModel), .. ofShare])
+        {
+            Seed = storm.Seed,
+            Time = storm.Time,
+            Pace = pace,
+            RecoversWithin = nodes.Recovery,
+            Aimed = (target, stopped) => Task.WhenAll(storm.Aims
+                .Select(aim => aim.Strike(nodes.Reports, nodes.Ids, target, aiming, stopped)).Append(nodes.Scenario.Play(target, stopped))),
+            Finish = nodes.Finish,
+            Afterwards = storm.AddsFreshNode ? nodes.TryFreshNode : null,
+        };
+    }
+
+    /// <summary>A gap explains a wrong answer only if its key was in use while an actor had two instances.</summary>
+    private static KnownOverlap? GapBehind(RunFinding broken, RunResult result, IReadOnlyList<KnownOverlap> overlaps)
+    {
+        var keys = broken.Evidence is { } read ? read.Verdict.Proof.Select(at => AppJudges.KeyOf(read.History.Operations[at])) : [];
+        var used = result.History.Operations.Where(one => one.Outcome != Outcome.Failed && keys.Contains(AppJudges.KeyOf(one))).ToList();
+        return overlaps.FirstOrDefault(gap =>
+            used.Exists(one => result.Began + one.InvokedAt <= gap.To && result.Began + one.CompletedAt >= gap.From));
+    }
 
     /// <summary>What a verdict of "holds" does not say.</summary>
     private static IEnumerable<string> Doubts(Application application, AgentReports reports, RunResult result)

@@ -15,6 +15,7 @@ namespace ActorLab.Applications;
 internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (string Kind, string? Postgres) store, Action<string> warn)
     : ITester
 {
+    private readonly List<JudgeRow> _judged = [];
     private Application? _application;
     private PostgresTemplate? _template;
 
@@ -25,7 +26,6 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
     {
         var application = _application
             ??= await Application.OnProcesses(named, request.Nodes, progress, stopped).ConfigureAwait(false);
-        var workload = new AppWorkload(application);
         var ids = NodeId.Range(application.Nodes.Count).ToSet();
         PlanFor(request, ids, AppRuns.LeastRecovery); // what makes no sense is refused before any process starts
         AppRuns.RequireClients(application);
@@ -34,14 +34,23 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         using var own = named.UsesPostgres ? await StartDatabase(application, stopped).ConfigureAwait(false) : null;
         var app = new AppNodes(application) { WentOutside = warn, Database = own };
         progress($"starting {Counted.Of(ids.Count, "node")}");
-        var options = new UpOptions { Shape = new LabShape(ids.Count, store.Kind), Postgres = store.Postgres, Run = [], Programs = app };
+        var hosts = Deploys(request) ? application.Hosts() : application.Hosts()[..ids.Count];
+        var options = new UpOptions
+        {
+            Shape = new LabShape(ids.Count, store.Kind),
+            Postgres = store.Postgres,
+            Run = [],
+            Programs = app,
+            Without = hosts[ids.Count..],
+        };
         string? labId = null;
         try
         {
             await using var temporary = await TemporaryLab.StartOrSalvage(
-                catalogue, options, _ => labId = app.LabId, parts => KeptLogs.Keep(parts, folder), stopped)
+                catalogue, options, _ => labId = app.LabId, parts => KeptLogs.Keep(parts, folder), stopped,
+                hosts.Select(host => new NodeId(host)))
                 .ConfigureAwait(false);
-            return await Test(temporary.Parts, app, workload, request, folder, progress, stopped).ConfigureAwait(false);
+            return await Test(temporary.Parts, app, request, folder, progress, stopped).ConfigureAwait(false);
         }
         catch (Exception e) when (e is NodeSilent or NodeRefusal)
         {
@@ -79,7 +88,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
     }
 
     private async Task<TestRecord> Test(
-        LabParts lab, AppNodes app, AppWorkload workload, TestRequest request, string folder,
+        LabParts lab, AppNodes app, TestRequest request, string folder,
         Action<string> progress, CancellationToken stopped)
     {
         lab.Supervisor.RestartFailed = true; // as an orchestrator would, after the resolver has ended a node
@@ -88,7 +97,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         if (app.Database is { } database)
         {
             var breakers = TimeSpan.Zero;
-            foreach (var node in lab.Supervisor.Names)
+            foreach (var node in lab.Supervisor.Names.Except(lab.Options.Without))
             {
                 database.Bridge.Faults.NoteServing(node);
                 var pause = await lab.Nodes.Read<TimeSpan>(node, "breakers", stopped).ConfigureAwait(false);
@@ -98,10 +107,12 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
             recovery ??= AppRuns.RecoveryWithDatabase(patience, breakers);
         }
 
-        using var nodes = new AppRunNodes(lab, app);
+        var minSize = await lab.Nodes.Read<int>(lab.Survey.Asked(null), "min-size", stopped).ConfigureAwait(false);
+        using var hosts = new AppRunNodes(lab, app) { MinSize = minSize };
+        await using var nodes = new DeployedNodes(hosts, patience, recovery ?? AppRuns.RecoveryFor(patience));
         var run = Storm is { } storm
-            ? AppRuns.Of(nodes, app.Application, app.Reports, storm, recovery, patience, _ => { })
-            : AppRuns.Of(nodes, workload, PlanFor(request, nodes.Ids, patience), request with { Recovery = recovery }, patience);
+            ? AppRuns.Of(nodes, storm, _ => { })
+            : AppRuns.Of(nodes, PlanFor(request, nodes.Ids, patience), request);
         var result = await KeptLogs.UnlessDecided(lab, folder, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false);
         if ((app.Reports.Refusal ?? app.Database?.Trouble) is { } refusal)
         {
@@ -110,17 +121,28 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
             throw new CommandFailed(refusal);
         }
 
-        var record = AppRuns.RecordOf(request, app.Application, app.Reports, result) with { Folder = folder };
+        result = AppRuns.Explained(nodes, result);
+        _judged.AddRange(TestRecord.Of(request, "", 0, result).Judges);
+        result = result with { CutShort = result.CutShort ?? UnreachedClaims.In(_judged) };
+        var record = AppRuns.RecordOf(request, nodes, result) with { Folder = folder };
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
         return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null));
     }
+
+    /// <summary>Whether the lab needs spare nodes.</summary>
+    private bool Deploys(TestRequest request) => Storm?.Deploys() == true
+        || request.ReadPlan().Schedule.Any(fault => fault.Action is FaultAction.Deploy)
+        || request.FaultsOn(FaultHosts.ApplicationProcesses).Named.Any(one => one.Fault.IsDeployment);
 
     private FaultPlan PlanFor(TestRequest request, Set<NodeId> nodes, TimeSpan patience)
     {
         var given = request.ReadPlan();
         AppFaults.Require(given, nodes, FaultHosts.ApplicationProcesses, named.UsesPostgres);
         var pace = AppFaults.PaceFor(request.Time, patience).PausingIf(Posix.HasSignals) with { HasDatabase = named.UsesPostgres };
-        var drawn = FaultPlanner.Draw(request.FaultsOn(FaultHosts.ApplicationProcesses), pace, nodes, request.Seed, request.Time);
+        AppFaults.RequireOlder(given, _application!);
+        var faults = request.FaultsOn(FaultHosts.ApplicationProcesses);
+        faults = _application!.Demands.Scenario.Length > 0 ? faults with { NamedBeforeAll = null } : faults;
+        var drawn = FaultPlanner.Draw(faults, pace, nodes, request.Seed, request.Time);
         return FaultPlanner.Merge(given, drawn.Schedule, request.Time);
     }
 }

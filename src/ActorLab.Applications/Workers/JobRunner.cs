@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Seeded;
 
@@ -16,7 +17,9 @@ internal sealed class JobRunner(WorkerSetup setup)
     private readonly WorkerLogs _logs = new(setup.Scratch);
     private readonly Application _application = setup.Application;
     private readonly LockStepServer? _postgres = setup.Postgres is null ? null : new(setup.Postgres);
-    private TimeSpan _patience;
+    private TimeSpan _patience = SimulatedCluster.PatienceWithoutCluster;
+    private bool? _hasJournal;
+    private bool _hasSpares;
     private int _runs;
     private int _leftLogs;
     private volatile RunRecording? _underWay;
@@ -50,22 +53,23 @@ internal sealed class JobRunner(WorkerSetup setup)
             WarmUp(DatabaseSetUp.Run, isSetUp: true);
         }
 
-        WarmUp(async (hosts, recording) =>
-        {
-            var cluster = new SimulatedCluster(hosts, recording);
-            var nodes = new SimulatedRunNodes(cluster);
-            _patience = await cluster.Start().ConfigureAwait(false);
-            await nodes.Begin(CancellationToken.None).ConfigureAwait(false);
-        });
+        WarmUp((hosts, recording) => StartCluster(hosts, recording, rolls: false));
     }
 
     /// <exception cref="Console.BadInput">The faults make no sense.</exception>
     public SimulationOutcome Do(SimulationJob job)
     {
         var storm = _application.Request.Test is not null ? null
-            : job.Storm is null ? job.StormOptions.StormOf(job.Seed, _application, _patience)
-            : Storm.Read(job.Storm);
+            : job.Storm is not null ? Storm.Read(job.Storm)
+            : job.StormOptions.StormOf(job.Seed, _application with { MayHaveJournal = _hasJournal != false }, _patience);
         using var processor = ProcessorClaim.Take(Path.Combine(RuntimeCache.Usual, "processors"));
+        if (storm?.Deploys() == true && !_hasSpares && !job.LoadsAfresh && !_application.Request.LoadsAfresh)
+        {
+            // This loads each further copy of a program that a storm can need.
+            _hasSpares = true;
+            WarmUp((hosts, recording) => StartCluster(hosts, recording, rolls: true), mayEscape: true);
+        }
+
         var folder = NextFolder();
         var run = new SimulatedRun(_application, job, storm?.Time ?? default, folder, _postgres);
         var world = run.World;
@@ -101,10 +105,28 @@ internal sealed class JobRunner(WorkerSetup setup)
             Storm = record.Verdict == RunVerdict.Holds && job.Folder is null ? null : storm?.ToJson(),
             Steps = steps,
             HeapBytes = job.Collects ? GC.GetTotalMemory(forceFullCollection: true) : GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes,
-            HadRestart = run.Recording.Events.Any(one => one.Kind == Core.TraceKind.Restart),
+            HadRestart = run.Recording.Events.Any(one => one.Kind == TraceKind.Restart),
             ChangedFields = [.. after?.ChangedSince(before!) ?? []],
             IsLast = world.IsStuck || World.AbandonedThreads > MaxAbandonedThreads || LoadedProgram.Count > MaxLoadedPrograms,
         };
+    }
+
+    private async Task StartCluster(SimulatedHosts hosts, RunRecording recording, bool rolls)
+    {
+        var cluster = new SimulatedCluster(hosts, recording);
+        var started = new SimulatedRunNodes(cluster);
+        _patience = await cluster.Start().ConfigureAwait(false);
+        cluster.HasSpares = true;
+        await using var nodes = new DeployedNodes(started, _patience, AppRuns.RecoveryFor(_patience));
+        if (rolls)
+        {
+            var step = _application.Older is null ? DeployStep.Roll : DeployStep.Upgrade;
+            await nodes.Strike(new FaultAction.Deploy(step, nodes.Ids[0]), CancellationToken.None).ConfigureAwait(false);
+        }
+
+        await nodes.Finish(CancellationToken.None).ConfigureAwait(false);
+        await nodes.Begin(CancellationToken.None).ConfigureAwait(false);
+        _hasJournal ??= cluster.Nodes.Any(node => (bool?)node.Peek("GET", "has-journal") != false);
     }
 
     /// <param name="start">What the run does.</param>
@@ -119,11 +141,11 @@ internal sealed class JobRunner(WorkerSetup setup)
             _ = TraceRing.Now; // so that its clock is the simulation's
             return start(hosts, recording);
         });
-        if (trouble is not null && !(mayEscape && trouble is Escaped && !hosts.World.IsStuck))
+        if (trouble is not (null or Escaped { Judge: not null }) && !(mayEscape && trouble is Escaped && !hosts.World.IsStuck))
         {
             throw trouble is CannotSimulate or Escaped or Console.BadInput
                 ? trouble
-                : new CannotSimulate($"The simulation failed at its start: {trouble}");
+                : new CannotSimulate(trouble is Console.CommandFailed ? trouble.Message : $"The simulation failed at its start: {trouble}");
         }
     }
 

@@ -58,7 +58,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
         FaultAction.PowerCut => Kill(supervisor.Names),
         FaultAction.Stop stop => Stop(stop.Node.Name),
         FaultAction.Restart restart => Task.WhenAll(Disarm(faults, restart.Node, stopped), Start([restart.Node.Name])),
-        FaultAction.Journal or FaultAction.CrashAtWrite => StrikeJournal(action, stopped),
+        FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Plugin => StrikeJournal(action, stopped),
         FaultAction.RestartAll => Start(supervisor.Names),
         FaultAction.Pause pause => Pause(pause.Node.Name),
         FaultAction.Resume resume => Resume(resume.Node.Name),

@@ -35,9 +35,36 @@ internal static class FaultWords
         FaultAction.Service { LosesAnswers: true } service => $"{service.Host} loses its answers",
         FaultAction.Service { Delay.Ticks: 0 } service => $"{service.Host} is healthy",
         FaultAction.Service service => $"{service.Host} is slow by {Durations.Format(service.Delay)}",
+        FaultAction.Plugin plugin => OfPlugin(plugin),
+        FaultAction.Deploy { Grace: { } grace } deploy => $"{OfDeployment(deploy)}, with {Durations.Format(grace)} to stop",
+        FaultAction.Deploy deploy => OfDeployment(deploy),
         IOfNode fault => $"{action.GetType().Name} {fault.Node}",
         _ => action.GetType().Name,
     };
+
+    private static string OfDeployment(FaultAction.Deploy deploy) => deploy.Step switch
+    {
+        DeployStep.Roll => $"a rolling restart begins at {deploy.Node}",
+        DeployStep.ScaleUp => $"a second node like {deploy.Node} is added",
+        DeployStep.ScaleDown => "the added node leaves",
+        DeployStep.Leave => $"{deploy.Node} leaves for good",
+        DeployStep.Lose => $"{deploy.Node} is lost for good",
+        DeployStep.Form => $"the cluster forms, and {deploy.Node} starts first",
+        DeployStep.Upgrade => "the new build is rolled out",
+        _ => "the old build is rolled out again",
+    };
+
+    private static string OfPlugin(FaultAction.Plugin fault)
+    {
+        var late = fault.IsOver ? "on time again" : $"up to {Durations.Format(fault.Delay)} late";
+        return fault.Trouble switch
+        {
+            PluginTrouble.RejectedWrites => $"the journal of {fault.Node} {(fault.IsOver ? "takes writes again" : "rejects writes")}",
+            PluginTrouble.SlowSnapshots => $"the snapshots of {fault.Node} are {late}",
+            PluginTrouble.SlowQueries => $"the queries of {fault.Node} are {late}",
+            _ => $"the discovery of {fault.Node} is {late}",
+        };
+    }
 
     private static string OfDatabase(FaultAction.Database fault, string whom) => (fault.Trouble, fault.IsOver) switch
     {

@@ -30,12 +30,15 @@ internal static class FaultsInForce
     {
         OfJournals =
         [
-            .. plan.OfJournals.Where(one => one.GetType() != fault.GetType() || ((IOfNode)one).Node != ((IOfNode)fault).Node),
-            .. fault is FaultAction.Journal { Delay.Ticks: 0, Fails: false } ? [] : Seq.Of(fault),
+            .. plan.OfJournals.Where(one => KindOf(one) != KindOf(fault)),
+            .. fault is FaultAction.Journal { Delay.Ticks: 0, Fails: false } or FaultAction.Plugin { IsOver: true } ? [] : Seq.Of(fault),
         ],
     };
 
     /// <summary>Takes back the crash that waits for a node's next write.</summary>
     public static FaultPlan WithoutCrashAtWrite(this FaultPlan plan, NodeId node) =>
         plan with { OfJournals = [.. plan.OfJournals.Where(one => (one as FaultAction.CrashAtWrite)?.Node != node)] };
+
+    private static (Type, NodeId, PluginTrouble?) KindOf(FaultAction fault) =>
+        (fault.GetType(), ((IOfNode)fault).Node, (fault as FaultAction.Plugin)?.Trouble);
 }

@@ -48,6 +48,8 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
                 node => new[] { Cell.Strong(node.Key), node.Value is { } seconds ? $"{seconds:0.0} s" : Cell.Bad("not in time") })]))),
         Record.Faults.Count == 0 ? Empty : Section("What each fault did", Faults()),
         Record.Application is not { } application ? Empty : Join(
+            application.AkkaGaps.Count == 0 ? Empty : Section("Known gaps of Akka", application.AkkaGaps.Select(gap => Paragraph(gap))),
+            application.Deployment is null ? Empty : Section("The deployment", Paragraph($"{application.Deployment}.")),
             Section("What the resolver decided", application.Decisions.DefaultIfEmpty("Nothing.").Select(decision => Paragraph(decision))),
             Section(
                 "What the lab overrode",

@@ -153,7 +153,26 @@ internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, st
 /// What the lab changed in an application, what it warned of, and what the application's resolver decided during the run.
 /// </summary>
 internal sealed record AppRecord(
-    IReadOnlyDictionary<string, string> Overrides, IReadOnlyList<string> Warnings, IReadOnlyList<string> Decisions);
+    IReadOnlyDictionary<string, string> Overrides, IReadOnlyList<string> Warnings, IReadOnlyList<string> Decisions)
+{
+    /// <summary>What went wrong because of a known gap of Akka's, a sentence each. These are not part of the verdict.</summary>
+    public IReadOnlyList<string> AkkaGaps { get; init; } = [];
+
+    /// <summary>Null unless the run had a planned deployment, and no other fault.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DeploymentFigures? Deployment { get; init; }
+}
+
+/// <summary>What a planned deployment has cost the clients.</summary>
+/// <param name="Requests">Those that were sent meanwhile.</param>
+/// <param name="Lost">Those of them that had no answer.</param>
+/// <param name="SlowestKey">The key that was away for longest; null if none could be read.</param>
+/// <param name="AwaySeconds">The time from a read of that key to its next answer.</param>
+internal sealed record DeploymentFigures(int Requests, int Lost, string? SlowestKey, double AwaySeconds)
+{
+    public override string ToString() => $"{Lost:N0} of {Counted.Of(Requests, "request")} lost"
+        + (SlowestKey is null ? "" : $"; the slowest key, {SlowestKey}, was away for {AwaySeconds:0.0} s");
+}
 
 /// <param name="Messages">How many there were, in words.</param>
 /// <param name="Router">What it cost, in words.</param>
@@ -179,6 +198,13 @@ internal sealed record ProgramRecord(string Messages, string Router, IReadOnlyLi
 /// <param name="CpuSeconds">The processor time that the worker process used for it.</param>
 internal sealed record SimulationRecord(long Steps, double VirtualSeconds, double CpuSeconds)
 {
+    /// <summary>How its steps were chosen.</summary>
+    public string Strategy { get; init; } = "uniform";
+
+    /// <summary>The states and kinds of message that no earlier run of its worker had reached; null once they are counted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Reached { get; init; }
+
     /// <summary>What happened, a line each; empty unless the run has a report.</summary>
     public IReadOnlyList<string> Story { get; init; } = [];
 }

@@ -100,6 +100,10 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
                 ("service fault", $"met {Counted.Of(requests, "request")}", requests > 0),
             FaultAction.Database database when hits.FindOr(NodeFacts.OfDatabase(database.Trouble), 0) is var times =>
                 ("database fault", $"struck a connection {Counted.Of(times, "time")}", times > 0),
+            FaultAction.Plugin plugin when hits.FindOr(NodeFacts.OfPlugin(plugin.Trouble), 0) is var calls =>
+                ("plug-in fault", $"met {Counted.Of(calls, "call")}", calls > 0),
+            FaultAction.Deploy when hits.FindOr(NodeFacts.Deployed, 0) is var changes =>
+                ("deployment", $"nodes were started or stopped {Counted.Of(changes, "time")} before the healing", changes > 0),
             FaultAction.Clock clock => Skewing(clock.Node),
             _ => ("other fault", "its effect is not measured", true),
         };
@@ -108,7 +112,7 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
             ? new Bite(start.At, end.At, kind, WordsOf(action), $"could not strike: {trouble}", DidBite: false) { DidStrike = false }
             : new Bite(start.At, end.At, kind, WordsOf(action), effect + meanwhile, didBite)
             {
-                DidStrike = didBite || kind is not ("crash" or "graceful stop" or "pause" or "power cut"),
+                DidStrike = didBite || kind is not ("crash" or "graceful stop" or "pause" or "power cut" or "deployment"),
             };
 
         (string, string, bool) Stopping(string kind, string verb, NodeId node) => before.Running.Contains(node)

@@ -138,6 +138,12 @@ internal static class FaultPlanner
         Fault fault, TimeSpan every, FaultPace pace, Set<NodeId> nodes, long seed, TimeSpan time)
     {
         var random = RandomStream.Named(seed, $"faults/{fault.Name}");
+        if (fault.ComesFirst)
+        {
+            yield return new ScriptedFault(TimeSpan.Zero, fault.Episode!(nodes[random.Next(nodes.Count)], random, pace.Usual).Begin);
+            yield break;
+        }
+
         var heldUntil = new Dictionary<NodeId, long>();
         var maxGap = Math.Max(1, 2 * (long)every.TotalMilliseconds);
         for (var millis = random.Between(1, maxGap); millis < time.TotalMilliseconds; millis += random.Between(1, maxGap))
@@ -148,7 +154,10 @@ internal static class FaultPlanner
                 var episode = fault.Episode!(node, random, pace.Usual);
                 heldUntil[node] = millis + (random.Between(episode.Lasts.Least, episode.Lasts.Most) / 1_000);
                 yield return new ScriptedFault(TimeSpan.FromMilliseconds(millis), episode.Begin);
-                yield return new ScriptedFault(TimeSpan.FromMilliseconds(heldUntil[node]), episode.End);
+                if (episode.End is not null)
+                {
+                    yield return new ScriptedFault(TimeSpan.FromMilliseconds(heldUntil[node]), episode.End);
+                }
             }
         }
     }

@@ -10,7 +10,7 @@ internal static class FaultSpans
         is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 } or Duplicate { Probability: 0 }
         or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 }
         or Journal { Delay.Ticks: 0, Fails: false } or Service { Delay.Ticks: 0, IsDown: false, LosesAnswers: false }
-        or Database { IsOver: true };
+        or Database { IsOver: true } or Plugin { IsOver: true };
 
     public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
     {
@@ -20,9 +20,10 @@ internal static class FaultSpans
         (Slow, Slow) or (Journal, Journal) or (Clock, Clock) => ((IOfNode)fault).Node == ((IOfNode)later).Node,
         (Service service, Service next) => service.Host == next.Host,
         (Database database, Database next) => database.Trouble == next.Trouble && database.Node == next.Node,
+        (Plugin plugin, Plugin next) => plugin.Trouble == next.Trouble && plugin.Node == next.Node,
 
         // These outlast a restart of their node. Every other fault of a node ends there.
-        (Slow or Journal or Clock or BitRot or Pause, _) => false,
+        (Slow or Journal or Clock or BitRot or Pause or Plugin or Deploy, _) => false,
         (IOfNode struck, Restart restart) => struck.Node == restart.Node,
         (Lose, Lose) or (Duplicate, Duplicate) or (Messages, Messages) or (SetLinks, SetLinks) => true,
         _ => false,

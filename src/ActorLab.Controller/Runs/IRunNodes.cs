@@ -32,6 +32,11 @@ internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string
 {
     public const string Cuts = "";
 
+    /// <summary>The key in <see cref="Hits"/> for the nodes that deployments have started or stopped.</summary>
+    public const string Deployed = "deployed";
+
+    public static string OfPlugin(PluginTrouble trouble) => $"plugin {trouble}";
+
     /// <summary>The key in <see cref="Hits"/> for the calls to a node's journal that were struck.</summary>
     public static string JournalOf(NodeId node) => $"journal {node}";
 

@@ -19,6 +19,12 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
     /// <summary>Strikes more faults, at moments that no plan can know, until it is stopped. Null for none.</summary>
     public Func<IFaultTarget, CancellationToken, Task>? Aimed { get; init; }
 
+    /// <summary>Completes what the healing must not cut short, such as a deployment. The recovery counts from its end.</summary>
+    public Func<CancellationToken, Task> Finish { get; init; } = _ => Task.CompletedTask;
+
+    /// <summary>A last trial, which follows a run that holds. Its findings replace those with the same names.</summary>
+    public Func<CancellationToken, Task<Seq<RunFinding>>>? Afterwards { get; init; }
+
     /// <summary>Whether the run is undecided unless a fault strikes.</summary>
     public bool NeedsFault { get; init; }
 

@@ -54,6 +54,7 @@ internal sealed class Runner
         {
             var isBroken = await Disturb(player, load, stopped).ConfigureAwait(false);
             healedAt = _clients.Now;
+            await (isBroken ? Task.CompletedTask : _run.Finish(stopped)).ConfigureAwait(false);
             await (_run.Quiet is { } quiet && !isBroken ? EndLoad(quiet.Drain) : Task.CompletedTask).ConfigureAwait(false);
             recovery = isBroken ? null : await Recovery.Await(_run, _clients, _progress, stopped).ConfigureAwait(false);
             await EndLoad(Drain).ConfigureAwait(false);
@@ -88,6 +89,13 @@ internal sealed class Runner
         if (result.Verdict == RunVerdict.Holds && await WriteProbe.Judge(_run, history, stopped).ConfigureAwait(false) is { } silent)
         {
             return result with { Findings = [.. findings.Where(one => one.Name != silent.Name), silent] };
+        }
+
+        if (result.Verdict == RunVerdict.Holds && _run.Afterwards is { } trial)
+        {
+            var more = await trial(stopped).ConfigureAwait(false);
+            findings = [.. findings.Where(one => more.All(later => later.Name != one.Name)), .. more.Select(OnClientsClock)];
+            result = result with { Findings = findings };
         }
 
         return isWhole && result.Failure is null
@@ -180,6 +188,9 @@ internal sealed class Runner
         }
     }
 
+    private RunFinding OnClientsClock(RunFinding finding) =>
+        finding with { At = finding.At is { } at ? Math.Max(0, at - _clients.Began) : null };
+
     private async Task<Seq<RunFinding>> Judge(History history, Recovery? recovery, bool isWhole, CancellationToken stopped)
     {
         using var givenUp = new CancellationTokenSource();
@@ -195,7 +206,7 @@ internal sealed class Runner
             .. byClients,
             .. (await own.ConfigureAwait(false))
                 .Where(one => !byClients.Any(other => other.Name == one.Name && (one.Verdict != RunVerdict.Broken || other.Verdict == RunVerdict.Broken)))
-                .Select(one => one with { At = one.At is { } at ? Math.Max(0, at - _clients.Began) : null }),
+                .Select(OnClientsClock),
             .. recovery is null ? [] : Seq.Of(recovery.Judge(history, _run.Workload.CanAlwaysSucceed)),
         ];
     }

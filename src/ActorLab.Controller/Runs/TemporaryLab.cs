@@ -47,9 +47,9 @@ internal sealed class TemporaryLab : IAsyncDisposable
     /// <summary>The same. If the nodes do not come up, <paramref name="salvage"/> can read their logs before those are deleted.</summary>
     public static async Task<TemporaryLab> StartOrSalvage(
         ScenarioCatalogue catalogue, UpOptions options, Action<ScenarioBoard> prepare, Func<LabParts, Task> salvage,
-        CancellationToken stopped)
+        CancellationToken stopped, IEnumerable<NodeId>? names = null)
     {
-        var lab = await Assemble(catalogue, options, prepare).ConfigureAwait(false);
+        var lab = await Assemble(catalogue, options, prepare, names: names).ConfigureAwait(false);
         try
         {
             await lab.StartNodes(stopped).ConfigureAwait(false);

@@ -25,6 +25,9 @@ internal sealed class NodeSlot(string name)
     /// <summary>Set by the lab before it ends the present process on its own account.</summary>
     public string? EndsBecause { get; set; }
 
+    /// <summary>The number of the last process that must not be started again by itself.</summary>
+    public int? RetiredStart { get; set; }
+
     public void Started(INodeProcess process)
     {
         EndsBecause = null;

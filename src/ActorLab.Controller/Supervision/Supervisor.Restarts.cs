@@ -23,6 +23,16 @@ public sealed partial class Supervisor
         }
     });
 
+    /// <summary>Asks a node to end, and kills it after the grace. It stays down, even if it has just ended by itself.</summary>
+    internal Task Retire(string node, TimeSpan grace) => Locked(node, async slot =>
+    {
+        slot.RetiredStart = slot.Info.Starts;
+        if (slot.Process is { Alive: true } process)
+        {
+            await (grace > TimeSpan.Zero ? process.Stop(grace) : process.Kill()).ConfigureAwait(false);
+        }
+    });
+
     /// <summary>Starts a node whose process has ended, unless a command was quicker or it ends too often.</summary>
     /// <param name="node">As it was seen.</param>
     /// <param name="why">Completes "n1 was started again,".</param>
@@ -32,7 +42,7 @@ public sealed partial class Supervisor
         {
             await Locked(node.Name, async slot =>
             {
-                if (slot.Info is not { Life: NodeLife.Failed } now || now.Starts != node.Starts)
+                if (slot.Info is not { Life: NodeLife.Failed } now || now.Starts != node.Starts || slot.RetiredStart == now.Starts)
                 {
                     return;
                 }

@@ -27,6 +27,8 @@ namespace ActorLab.Core;
 [MemoryPackUnion(19, typeof(Stop))]
 [MemoryPackUnion(20, typeof(Service))]
 [MemoryPackUnion(21, typeof(Database))]
+[MemoryPackUnion(22, typeof(Plugin))]
+[MemoryPackUnion(23, typeof(Deploy))]
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(Crash), "crash")]
 [JsonDerivedType(typeof(PowerCut), "powerCut")]
@@ -50,6 +52,8 @@ namespace ActorLab.Core;
 [JsonDerivedType(typeof(Stop), "stop")]
 [JsonDerivedType(typeof(Service), "service")]
 [JsonDerivedType(typeof(Database), "database")]
+[JsonDerivedType(typeof(Plugin), "plugin")]
+[JsonDerivedType(typeof(Deploy), "deploy")]
 public abstract partial record FaultAction
 {
     private FaultAction()
@@ -170,6 +174,22 @@ public abstract partial record FaultAction
     [MemoryPackable]
     public sealed partial record Database(
         DatabaseTrouble Trouble, NodeId? Node = null, TimeSpan Delay = default, bool IsOver = false) : FaultAction;
+
+    /// <summary>Begins or ends a fault of one of Akka's plug-ins on an application's node.</summary>
+    /// <param name="Trouble">What happens.</param>
+    /// <param name="Node">The node whose plug-in is struck.</param>
+    /// <param name="Delay">How late, for the troubles that delay something.</param>
+    /// <param name="IsOver">Whether it ends the fault with the same trouble and node.</param>
+    [MemoryPackable]
+    public sealed partial record Plugin(
+        PluginTrouble Trouble, NodeId Node, TimeSpan Delay = default, bool IsOver = false) : FaultAction, IOfNode;
+
+    /// <summary>Changes the nodes of an application as an orchestrator would. It begins when the last such change is done.</summary>
+    /// <param name="Step">What changes.</param>
+    /// <param name="Node">The node that it begins with.</param>
+    /// <param name="Grace">How long a node may take to stop before it is killed; null for 35 s.</param>
+    [MemoryPackable]
+    public sealed partial record Deploy(DeployStep Step, NodeId Node, TimeSpan? Grace = null) : FaultAction, IOfNode;
 }
 
 /// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>

@@ -193,6 +193,16 @@ public static class FaultJson
         { Action: FaultAction.Database { Trouble: DatabaseTrouble.Slow or DatabaseTrouble.LateCommit, IsOver: false } database }
             when database.Delay <= TimeSpan.Zero || database.Delay > LinkRule.LongestDelay =>
             $"the database is late by {database.Delay}: write a delay above 0 and up to {LinkRule.LongestDelay}.",
+        { Action: FaultAction.Plugin plugin } when !Enum.IsDefined(plugin.Trouble) =>
+            "a fault of a plug-in has no trouble: write one such as \"trouble\": \"rejectedWrites\".",
+        { Action: FaultAction.Plugin { Trouble: not PluginTrouble.RejectedWrites, IsOver: false } plugin }
+            when plugin.Delay <= TimeSpan.Zero || plugin.Delay > LinkRule.LongestDelay =>
+            $"a plug-in is late by {plugin.Delay}: write a delay above 0 and up to {LinkRule.LongestDelay}.",
+        { Action: FaultAction.Deploy deploy } when !Enum.IsDefined(deploy.Step) =>
+            "a deployment has no step: write one such as \"step\": \"roll\".",
+        { Action: FaultAction.Deploy { Grace.TotalMinutes: < 0 or > 10 } deploy } =>
+            $"a deployment has a grace of {deploy.Grace}: write a time from 0 to 10 minutes.",
+        { Action: FaultAction.Deploy { Step: DeployStep.Form }, At.Ticks: > 0 } => "a cluster forms only at 00:00:00.",
         { Action: FaultAction.Slow slow } when slow.By.Least > slow.By.Most =>
             $"{slow.Node} is slow by {slow.By}: write the smaller end first.",
         _ => null,

@@ -19,7 +19,7 @@ internal sealed class AppFrame(LabParts lab, AppNodes app) : FrameSource
 
     public static LiveVerdict VerdictOf(AgentReports reports, long now)
     {
-        var finding = reports.SingleInstanceJudge.Judge();
+        var finding = reports.Judges.JudgeInstances();
         return new LiveVerdict(finding.Name, SingleInstanceJudge.Claim, finding.Verdict, finding.At ?? now, finding.Sentence);
     }
 

@@ -34,6 +34,9 @@ internal static class AppSwitches
     public static Option<string> Sql { get; } =
         Switches.Text("--sql", "With --store postgres: a SQL file that every database starts from", "FILE", "none");
 
+    public static Option<bool> FailOnAkkaGaps { get; } =
+        Switches.Flag(AppRequest.FailOnAkkaGaps, "Count the known gaps of Akka's resolver as the application's failures");
+
     public static IEnumerable<Option> All => [App, Arg, Env, SeedNodes, Journal, RefuseConnections];
 
     /// <param name="parsed">The command line.</param>
@@ -46,7 +49,9 @@ internal static class AppSwitches
         Option? FirstGiven(IEnumerable<Option> options) => options.FirstOrDefault(parsed.IsGiven);
         if (parsed.GetValue(App) is not { Length: > 0 } apps)
         {
-            return FirstGiven(All) is { } stray ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.") : null;
+            return FirstGiven([.. All, FailOnAkkaGaps]) is { } stray
+                ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.")
+                : null;
         }
 
         return FirstGiven(others) is { } other
@@ -57,6 +62,8 @@ internal static class AppSwitches
                 Environment = parsed.GetRequiredValue(Env),
                 Settings = settings,
                 KeepsSeeds = parsed.GetRequiredValue(SeedNodes) != Labs,
+                ForcesSeeds = parsed.IsGiven(SeedNodes) && parsed.GetRequiredValue(SeedNodes) == Labs,
+                FailsOnAkkaGaps = parsed.GetValue(FailOnAkkaGaps),
                 KeepsJournal = parsed.GetRequiredValue(Journal) != Labs,
                 RefusesConnections = parsed.GetRequiredValue(RefuseConnections),
             };

@@ -19,6 +19,7 @@ internal static class AppBench
         SimulateApp.Subject.ToList().ForEach(command.Options.Add);
         command.SetAction(Run);
         bench.Subcommands.Add(command);
+        bench.Subcommands.Add(BugBench.Build());
         return bench;
     }
 
@@ -78,7 +79,7 @@ internal static class AppBench
         {
             var watch = Stopwatch.StartNew();
             var pass = new Pass([], default, []);
-            var stormOptions = new StormOptions(FaultList.All, null, null, null, null);
+            var stormOptions = new StormOptions(FaultTable.WideName, null, null, null, null);
             using var worker = pool.Fresh();
             foreach (var (place, seed) in seeds.Index())
             {

@@ -71,7 +71,8 @@ internal static class ReplayApp
         };
         TestFolder.Try(root);
         using var signals = new StopSignals();
-        var job = new SimulationJob(file.Seed, new StormOptions(FaultList.None, null, null, null, file.Recovery))
+        var options = new StormOptions(FaultList.None, null, null, null, file.Recovery);
+        var job = new SimulationJob(file.Seed, options with { Strategy = file.Strategy, MaxStall = file.MaxStall })
         {
             Storm = file.Storm?.ToJson(),
             Folder = TestFolder.For(root, request.Name, request.Seed),
@@ -125,7 +126,6 @@ internal static class ReplayApp
         {
             Nodes = file.Nodes,
             Threads = Environment.ProcessorCount,
-            GoesOn = true,
             Command = job.Command,
         };
         var search = new SeedSearch(pool, request, view, stopped);

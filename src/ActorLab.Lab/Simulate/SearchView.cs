@@ -13,20 +13,23 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
     private readonly OutputWriter _output = new(renderer.Show);
     private bool _hasVerdict;
 
+    public bool ShowsSum { get; init; } = true;
+
     public void Progress(string text) => _tests.Progress(text);
 
     public void Remark(string text) => renderer.Show(new Output.Progress(text));
 
-    public void Progress(int done, int runs, TimeSpan took)
+    public void Progress(int done, int? runs, int reached, TimeSpan took)
     {
         Action<string> show = _hasVerdict ? Progress : Remark;
         _hasVerdict = true;
-        show($"{done:N0} of {Counted.Of(runs, "run")} in {took.TotalSeconds:0} s");
+        var count = runs is { } all ? $"{done:N0} of {Counted.Of(all, "run")}" : Counted.Of(done, "run");
+        show($"{count} in {took.TotalSeconds:0} s{(reached > 0 ? $"; {reached:N0} states and kinds of message reached" : "")}");
     }
 
-    public void ShowSum(IReadOnlyList<TestRecord> records, int runs, int repeated, TimeSpan took)
+    public void ShowSum(IReadOnlyList<TestRecord> records, int runs, int repeated, SearchCoverage coverage, TimeSpan took)
     {
-        if (runs == 1 || records.Count == 0)
+        if (records.Count == 0 || !ShowsSum)
         {
             return;
         }
@@ -56,6 +59,10 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
             + $"of virtual time, in {took.TotalSeconds:0.0} s");
         _tests.Row(
             "repeatable", repeated == 0 ? "no seed that held ran twice" : $"{Counted.Of(repeated, "seed")} ran twice, step for step");
+        RowIf("reached", coverage.Count == 0 ? null : coverage.Sum());
+        RowIf("growth", coverage.Count == 0 ? null : coverage.Growth());
+        ShowDeployments(records);
+        ShowGaps([.. records.Where(one => one.Application?.AkkaGaps.Count > 0)]);
         var others = records.Where(one => one.Verdict != RunVerdict.Holds).ToList();
         foreach (var same in others.GroupBy(one => one.Failure ?? "undecided").Where(_ => others.Count > 1))
         {
@@ -63,6 +70,10 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
             _tests.Row("seeds", $"{same.Key}: {string.Join(", ", same.Take(MaxListed).Select(one => one.Seed))}{more}");
         }
 
+        RowIf("strategies", verdicts[RunVerdict.Broken].Count() < 2 ? null : "failures: " + string.Join(
+            ", ",
+            records.Where(one => one.Simulation is not null).GroupBy(one => one.Simulation!.Strategy)
+                .Select(same => $"{same.Key} {same.Count(one => one.Verdict == RunVerdict.Broken):N0} of {same.Count():N0}")));
         if (others.Count == 0)
         {
             foreach (var warning in records.SelectMany(one => one.Application?.Warnings ?? []).Distinct().Take(5))
@@ -87,7 +98,8 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
 
         RowIf("trace", record.Simulation is not { } simulation
             ? null
-            : $"{record.TraceHash}: {Counted.Of(simulation.Steps, "step")}, {simulation.VirtualSeconds:0.#} s of virtual time");
+            : $"{record.TraceHash}: {Counted.Of(simulation.Steps, "step")}, {simulation.VirtualSeconds:0.#} s of virtual time, "
+                + $"strategy {simulation.Strategy}");
     }
 
     public void ShowKept(TestRecord record) => _tests.ShowKept(record);
@@ -112,6 +124,24 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
     }
 
     public void Warn(string sentence) => _output.Line(sentence, Tone.Warn);
+
+    private void ShowDeployments(IReadOnlyList<TestRecord> records)
+    {
+        var planned = records.Select(one => one.Application?.Deployment).OfType<DeploymentFigures>().ToList();
+        if (planned.MaxBy(one => one.AwaySeconds) is { } slowest)
+        {
+            var sum = slowest with { Requests = planned.Sum(one => one.Requests), Lost = planned.Sum(one => one.Lost) };
+            _tests.Row("deployment", $"in {Counted.Of(planned.Count, "run")} with no other fault, {sum}");
+        }
+        else if (records[0].Judges.Any(judge => judge.Name == DeploymentWatch.Name))
+        {
+            _tests.Row("warning", "The limits for deployments were not judged, because none ran without another fault.");
+        }
+    }
+
+    private void ShowGaps(List<TestRecord> met) => RowIf("Akka's gaps", met is not [var first, ..] ? null
+        : $"{Counted.Of(met.Count, "seed")} met a known one, which counts only with {AppRequest.FailOnAkkaGaps}. "
+            + $"Seed {first.Seed}: {first.Application!.AkkaGaps[0]}");
 
     private void RowIf(string name, string? text)
     {

@@ -5,6 +5,7 @@ using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Seeded;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -12,7 +13,7 @@ namespace ActorLab.Lab;
 /// <summary>Adds <c>--app</c> to <c>lab simulate</c>, which by itself knows only roles.</summary>
 internal static class SimulateApp
 {
-    private const int MaxRuns = 1_000_000;
+    public const int MaxRuns = 1_000_000;
 
     private static readonly Option<string> Test = new("--test")
     {
@@ -35,16 +36,30 @@ internal static class SimulateApp
     private static readonly Option<string> JUnit = Switches.Text(
         "--junit", "Also write the application's verdicts as JUnit XML", "FILE", "none");
 
+    private static readonly Option<string> UpgradeFrom = Switches.Text(
+        "--upgrade-from", "Start with this older build of the application, roll the new one out under load, and roll back", "PATH", "none");
+
+    private static readonly Option<string> For = Switches.Text("--for", "Try the application's seeds for this long", "TIME", "no limit");
+
+    private static readonly Option<string> StrategyName = Switches.Choice(
+        "--strategy", "How the application's next step is chosen", "mixed",
+        ["mixed", .. Enum.GetNames<Strategy>().Select(name => name.ToLowerInvariant())]);
+
+    private static readonly Option<string> Stall = Switches.Text(
+        "--stall", "How long the application's work may wait for a processor", "TIME", Durations.Format(Scheduling.UsualStall));
+
     /// <summary>The switches that say what runs. A machine that shares the work has them too.</summary>
     public static IEnumerable<Option> Subject =>
-        [.. AppSwitches.All, AppSwitches.Settings, Nodes, Test, LoadAfresh, Store, AppSwitches.Sql];
+    [
+        .. AppSwitches.All, AppSwitches.Settings, Nodes, Test, LoadAfresh, Store, AppSwitches.Sql, UpgradeFrom, AppSwitches.FailOnAkkaGaps,
+    ];
 
     public static Command AddTo(Command simulate)
     {
         var ofRoles = (SynchronousCommandLineAction)simulate.Action!;
-        Option[] own = [.. Subject, Rate, Recovery, KeepGoing, JUnit];
+        Option[] own = [.. Subject, Rate, Recovery, KeepGoing, JUnit, For, StrategyName, Stall];
         Array.ForEach(own, simulate.Options.Add);
-        simulate.Description += "\n\nWith --app, your own Akka.NET application runs from the seed. All faults are the default, their rates "
+        simulate.Description += "\n\nWith --app, your own Akka.NET application runs from the seed. The faults are wide by default, rates "
             + "follow its cluster's settings, and the time after clock= is how far its clocks may be off (1s by default). "
             + "--out is a folder, --json prints a line for each run, "
             + "and the first failure ends the search.";
@@ -76,6 +91,7 @@ internal static class SimulateApp
         }
 
         app = app.WithPostgres(parsed, isOwn: parsed.GetRequiredValue(Store) == "postgres");
+        app = app with { UpgradeFrom = parsed.Given(UpgradeFrom) };
         if (app.UsesPostgres && parsed.GetValue(Test) is not null)
         {
             throw new BadInput("--store does not apply to --test: leave it out.");
@@ -121,7 +137,11 @@ internal static class SimulateApp
 
     private static SearchRequest RequestOf(ParseResult parsed, AppRequest app)
     {
-        string[] ofClusters = ["--faults", "--plan", "--time", "--rate", "--recovery", "--nodes", "--seed-nodes", "--settings", "--arg"];
+        string[] ofClusters =
+        [
+            "--faults", "--plan", "--time", "--rate", "--recovery", "--nodes", "--seed-nodes", "--settings", "--arg", UpgradeFrom.Name,
+            AppRequest.FailOnAkkaGaps,
+        ];
         if (((string[])["--list", "--set", "--quiet", .. app.Test is null ? [] : ofClusters])
             .FirstOrDefault(name => IsGiven(parsed, name)) is { } stray)
         {
@@ -131,22 +151,31 @@ internal static class SimulateApp
         TimeSpan? Time(string name) => Given(parsed, name) is { } text ? TestCommand.TimeOf(name, text) : null;
         var plan = Given(parsed, "--plan");
         var seed = parsed.GetRequiredValue<string>("--seed");
-        var runs = parsed.GetValue<int?>("--runs") ?? 1;
+        var runs = parsed.GetValue<int?>("--runs") ?? (parsed.IsGiven(For) ? MaxRuns : 1);
         var stormOptions = new StormOptions(
-            FaultList.OrDefault(Given(parsed, "--faults"), plan),
+            Given(parsed, "--faults") ?? (plan is null && app.UpgradeFrom is null ? FaultTable.WideName : FaultList.None),
             plan is null ? null : JsonSerializer.Serialize(SimulateCommand.PlanIn(plan), FaultJson.Options),
-            Time("--time"), parsed.GetValue(Rate), Time(Recovery.Name));
+            Time("--time"), parsed.GetValue(Rate), Time(Recovery.Name))
+        {
+            Strategy = Enum.TryParse<Strategy>(parsed.GetRequiredValue(StrategyName), ignoreCase: true, out var strategy) ? strategy : null,
+            MaxStall = Given(parsed, Stall.Name) is { } stall ? StallOf(stall) : null,
+        };
         return parsed.GetValue<string>("name") is not null ? throw new BadInput("lab simulate takes a scenario or --app, not both.")
             : runs > MaxRuns ? throw new BadInput($"An application takes up to {MaxRuns:N0} runs at a time: go on with a later --seed.")
             : new SearchRequest(
                 app, stormOptions, GivenSwitches.SeedOf(seed), runs, Path.GetFullPath(Given(parsed, "--out") ?? TestFolder.Usual))
             {
                 PlanFile = plan,
+                For = Time(For.Name),
                 Threads = parsed.GetRequiredValue<int>("--threads"),
                 ShrinkTime = TestCommand.ShrinkTimeOf(Given(parsed, "--shrink-time") ?? "1m"),
-                GoesOn = parsed.GetRequiredValue(KeepGoing),
+                GoesOn = run => run.Verdict == RunVerdict.Holds || parsed.GetRequiredValue(KeepGoing),
             };
     }
+
+    private static TimeSpan StallOf(string text) => text == "0" ? TimeSpan.Zero
+        : Durations.TryParse(text, out var time) && time.TotalMinutes is >= 0 and <= 1 ? time
+        : throw new BadInput($"{Stall.Name} needs a time from 0 to 1m, such as 50ms, not \"{SafeText.Shorten(text, 40)}\".");
 
     private static bool IsGiven(ParseResult parsed, string name) =>
         parsed.GetResult(name) is System.CommandLine.Parsing.OptionResult { Implicit: false };

@@ -51,7 +51,7 @@ internal static class TestCommand
             + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, most operations had no answer, no fault struck, something could not be judged, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
-            .. AppSwitches.All, Store, Settings, AppSwitches.Sql, .. ProgramSwitches.OfNodes])
+            .. AppSwitches.All, Store, Settings, AppSwitches.Sql, AppSwitches.FailOnAkkaGaps, .. ProgramSwitches.OfNodes])
         {
             command.Options.Add(option);
         }
@@ -138,7 +138,9 @@ internal static class TestCommand
     private static TestRequest RequestOf(ParseResult parsed)
     {
         var nodes = Enumerable.Range(1, parsed.GetValue(Nodes) ?? new TestForm().Nodes).Select(number => new NodeId($"n{number}"));
-        var program = ProgramSwitches.Read(parsed, [.. nodes], [Set, Against, Data, Port, Store, Settings, AppSwitches.Sql, .. AppSwitches.All]);
+        var program = ProgramSwitches.Read(
+            parsed, [.. nodes],
+            [Set, Against, Data, Port, Store, Settings, AppSwitches.Sql, AppSwitches.FailOnAkkaGaps, .. AppSwitches.All]);
         if (program is not null && parsed.GetValue(Name) is { } word)
         {
             throw new BadInput($"lab test takes an algorithm or --bin, not both. If \"{SafeText.Shorten(word, 60)}\" is for the program, put -- before it.");

@@ -45,6 +45,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
         record.Verdict == RunVerdict.Holds
             ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}"
                 + (record.Operations.Unanswered > 0 ? $"; {record.Operations.Unanswered:N0} more had no answer" : "")
+                + (record.Application?.AkkaGaps.Count > 0 ? "; it met a known gap of Akka" : "")
             : $". {SafeText.Shorten(record.Sentence, MaxLetters)}");
 
     public void Show(TestRecord record)
@@ -76,6 +77,16 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
                     ? Counted.Of(application.Decisions.Count, "decision")
                     : "no decision, so what follows one was not tested");
                 Row("overrides", $"{string.Join("; ", application.Overrides.Keys)}. The report has their values.");
+            }
+
+            if (application.Deployment is { } deployment)
+            {
+                Row("deployment", $"{deployment}");
+            }
+
+            foreach (var gap in application.AkkaGaps)
+            {
+                Row("Akka's gap", gap);
             }
 
             application.Warnings.ToList().ForEach(warning => Row("warning", warning));

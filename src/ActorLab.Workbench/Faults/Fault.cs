@@ -50,6 +50,12 @@ internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
     /// <summary>Whether it strikes the lab's own PostgreSQL, so that only a run with one has it.</summary>
     public bool NeedsDatabase { get; init; }
 
+    /// <summary>Whether it changes which nodes there are, so that only a program with a cluster has it.</summary>
+    public bool IsDeployment { get; init; }
+
+    /// <summary>Whether it has a single episode, before anything is asked.</summary>
+    public bool ComesFirst { get; init; }
+
     /// <summary>For a name that stands for several faults: their names.</summary>
     public IReadOnlyList<string> StandsFor { get; init; } = [];
 
@@ -74,8 +80,8 @@ internal enum RateKind
 /// <summary>A probability or a time, as the fault's <see cref="RateKind"/> says.</summary>
 internal readonly record struct FaultRate(double Probability = 0, TimeSpan Time = default);
 
-/// <summary>A fault of one node, the action that ends it, and the range of its duration.</summary>
-internal sealed record Episode(FaultAction Begin, FaultAction End, Wait Lasts);
+/// <summary>A fault of one node, the action that ends it if one does, and the range of its duration.</summary>
+internal sealed record Episode(FaultAction Begin, FaultAction? End, Wait Lasts);
 
 /// <summary>Draws what happens to a node. The random stream is the fault's own, and the usual durations are the host's.</summary>
 internal delegate Episode DrawEpisode(NodeId node, RandomStream random, FaultOptions usual);

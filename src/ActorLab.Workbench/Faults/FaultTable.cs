@@ -13,6 +13,7 @@ internal static class FaultTable
 {
     public const string ClockName = "clock";
     public const string AimedName = "aimed";
+    public const string WideName = "wide";
     public const string NeedsOwnPostgres =
         "needs the lab's own PostgreSQL: use --store postgres with lab simulate, or with lab test while ACTORLAB_POSTGRES is not set.";
 
@@ -136,6 +137,8 @@ internal static class FaultTable
             usual => usual.ClockEvery, (faults, every) => faults with { ClockEvery = every })
             with { Owns = action => action is Clock, WhyNotElsewhere = "they share this machine's clock" },
         new(AimedName, SimulatedApplication, "heals, kills or cuts just as the resolver decides, a member changes or a singleton starts"),
+        .. WideFaults.All,
+        new(WideName, SimulatedApplication, "all, and also deployments and the faults of plug-ins; the default"),
     ];
 
     public static IEnumerable<Fault> Of(FaultHosts hosts) => All.Where(fault => (fault.Hosts & hosts) != None);
@@ -162,7 +165,7 @@ internal static class FaultTable
         };
 
     /// <summary>A fault that holds one node for a while. Any host can have one but the simulator of roles, which draws no plan.</summary>
-    private static Fault Episodes(string name, FaultHosts hosts, string help, DrawEpisode draw) =>
+    public static Fault Episodes(string name, FaultHosts hosts, string help, DrawEpisode draw) =>
         new(name, hosts, help)
         {
             RateKind = RateKind.Time,
@@ -180,7 +183,7 @@ internal static class FaultTable
     }
 
     /// <summary>Half of the episodes strike one node, and the others all. A restart always strikes all.</summary>
-    private static Fault OfDatabase(string name, string help, DatabaseTrouble trouble, int maxDelayMillis = 0)
+    public static Fault OfDatabase(string name, string help, DatabaseTrouble trouble, int maxDelayMillis = 0)
     {
         var fault = Episodes(name, Apps, help, (node, random, _) =>
         {

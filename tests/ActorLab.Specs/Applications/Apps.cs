@@ -22,6 +22,9 @@ internal static class Apps
 
     public static string ProgramNodes => Path.Combine(Root, "tests/ProgramNodes", Built, "ProgramNodes");
 
+    /// <summary>Something that the lab builds itself.</summary>
+    public static string Source(string name) => Path.Combine(Root, "tests", name);
+
     public static string Example(string name) => Path.Combine(Root, "docs/examples", name);
 
     public static async Task<string> Succeeds(this LabProcess lab, string line)

@@ -10,14 +10,14 @@ public sealed class LocalActorSpecs : IDisposable
 
     [Theory]
     [InlineData("Everything")]
-    [InlineData("Waits_end_on_time")]
+    [InlineData("Waits_end_on_time", "--stall=0")]
     [InlineData("Locks_keep_others_out")]
     [InlineData("A_finalizer_with_a_monitor_changes_no_step")]
     [InlineData("A_finalizer_with_a_lock_changes_no_step")]
     [InlineData("WithTestKit.Expects")]
     [InlineData("FalseAlarms.Generic_message")]
-    public async Task Ordinary_code_holds_and_repeats(string test) =>
-        Assert.Contains("2 seeds ran twice", await Simulate(0, test, "--runs", "45"), StringComparison.Ordinal);
+    public async Task Ordinary_code_holds_and_repeats(string test, params string[] more) =>
+        Assert.Contains("2 seeds ran twice", await Simulate(0, test, ["--runs", "45", .. more]), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Wrong.Udp", @"opens a UDP socket through new UdpClient in Wrong.Udp \(Wrong.cs, line \d+\)")]
@@ -38,6 +38,11 @@ public sealed class LocalActorSpecs : IDisposable
     [Fact]
     public async Task A_program_that_is_loaded_afresh_keeps_nothing() =>
         Assert.Contains("all hold", await Simulate(0, "Wrong.StaticTimer", "--runs", "3", "--load-afresh"), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task Threads_switch_at_the_atomic_operations_of_the_user() => Assert.Matches(
+        @"uniform 0 of 40, priorities 0 of 40, starve 0 of 40, stalls 0 of 40, threads [1-9]",
+        await Simulate(1, "CheckThenAct", "--runs", "200", "--keep-going"));
 
     [Fact]
     public async Task A_race_is_found_under_some_schedules_and_its_file_replays_it()

@@ -9,12 +9,12 @@ public sealed class SeededClusterSpecs : IDisposable
 {
     private readonly Workplace _here = new();
 
-    /// <summary>Which seeds meet a gap of Akka's resolver depends on the build, so one may fail.</summary>
+    /// <summary>These have each kind of storm and each strategy.</summary>
     [Fact]
     [Trait("Length", "Long")]
-    public async Task Ten_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
-        "(?s)runs that held +(9|10) of 10.*equal trace hashes in both processes +10 of 10",
-        await _here.Lab(0, "bench", "seeded", "--app", Apps.Example("shop.cs"), "--runs", "10"));
+    public async Task Five_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
+        "(?s)runs that held +5 of 5.*equal trace hashes in both processes +5 of 5",
+        await _here.Lab(0, "bench", "seeded", "--app", Apps.Example("shop.cs"), "--runs", "5"));
 
     [Fact]
     [Trait("Length", "Long")]
@@ -58,6 +58,8 @@ public sealed class SeededClusterSpecs : IDisposable
     [InlineData("--faults", "disk", "cannot strike disk")]
     [InlineData("--faults", "clock=soon", "is not a time")]
     [InlineData("--faults", "service.down", "needs a service")]
+    [InlineData("--stall", "long", "needs a time from 0")]
+    [InlineData("--upgrade-from", "nowhere", "There is no nowhere")]
     [InlineData("--quiet", "1s", "does not apply to an application")]
     [InlineData("--journal", "as-configured", "reaches no real database")]
     [Trait("Length", "Long")]

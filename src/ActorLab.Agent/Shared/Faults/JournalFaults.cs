@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+
 namespace ActorLab.Agent;
 
 /// <summary>Strikes a journal's calls inside its circuit breaker, where the faults of a real database would.</summary>
@@ -6,6 +9,8 @@ internal sealed class JournalFaults
     /// <summary>Long enough for a reply that did not wait for the write to reach its client.</summary>
     private static readonly TimeSpan KillAfter = TimeSpan.FromMilliseconds(200);
 
+    private readonly ConcurrentDictionary<(string, string), bool> _stored = [];
+    private long _rejected;
     private long _writes;
     private long _struck;
 
@@ -15,16 +20,38 @@ internal sealed class JournalFaults
     /// <summary>How long a call takes, for a simulated database, which would take no time at all. Null for a real one.</summary>
     public Func<TimeSpan>? Latency { get; set; }
 
+    /// <inheritdoc cref="AgentConfig.ListsStored"/>
+    public bool ListsStored { get; set; }
+
+    public bool WasCalled { get; private set; }
+
+    public long Rejected => Interlocked.Read(ref _rejected);
+
     public long Writes => Interlocked.Read(ref _writes);
 
     /// <summary>The calls that were delayed or failed.</summary>
     public long Struck => Interlocked.Read(ref _struck);
 
     /// <summary>The journal's own code runs at once or never, so it stays on its actor's thread.</summary>
-    public async Task<T> Write<T>(Func<Task<T>> write)
+    /// <param name="journal">Its section.</param>
+    /// <param name="ids">The persistence id of each atomic write.</param>
+    /// <param name="write">Stores them, and returns the rejections.</param>
+    public async Task<IImmutableList<Exception>> Write(string journal, string[] ids, Func<Task<IImmutableList<Exception>>> write)
     {
         Interlocked.Increment(ref _writes);
         var fault = Fault;
+        if (fault?.Rejects == true)
+        {
+            Interlocked.Increment(ref _rejected);
+            IImmutableList<Exception> rejections = [.. ids.Select(_ => new IOException("The lab makes this journal reject."))];
+            return await Read(() => Task.FromResult(rejections)).ConfigureAwait(false);
+        }
+
+        foreach (var id in ids.Where(id => ListsStored && _stored.TryAdd((journal, id), true)))
+        {
+            AgentEvent.Tell(AgentEventKind.Stored, journal, id);
+        }
+
         if (fault?.Kill == KillPoint.BeforeWrite)
         {
             await Task.Delay(KillAfter).ConfigureAwait(false);
@@ -48,6 +75,7 @@ internal sealed class JournalFaults
 
     public Task<T> Read<T>(Func<Task<T>> read)
     {
+        WasCalled = true;
         if (Fault?.Fails != true)
         {
             return Latency is null ? read() : Late(read(), Latency());

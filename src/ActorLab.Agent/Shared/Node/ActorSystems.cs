@@ -15,7 +15,12 @@ internal sealed class ActorSystems(NodeAgent node)
     /// <summary>The settings of the node's system; null until the program creates it.</summary>
     public Settings? OfNode { get; private set; }
 
-    public bool HasRemoting => OfNode is not null || _others.Count > 0;
+    /// <summary>Null if the node has seed nodes.</summary>
+    public BootstrapOverrides? Bootstrap { get; private set; }
+
+    public bool HasOthers => _others.Count > 0;
+
+    public bool HasRemoting => OfNode is not null || HasOthers;
 
     /// <summary>Overrides a system's settings, before its provider reads them.</summary>
     public Settings Configure(string system, Settings settings, ProviderSelection provider)
@@ -29,7 +34,8 @@ internal sealed class ActorSystems(NodeAgent node)
             var hocon = new SettingOverrides(isOfLabsCluster ? WithUsersSettings(own) : own);
             if (isNode)
             {
-                ClusterOverrides.Apply(hocon, OfNode is null ? node.Config : ForRejoining(node.Config), system);
+                Bootstrap = BootstrapOverrides.Find(hocon, node.Config, AkkaSettings.SetupsOf(settings));
+                ClusterOverrides.Apply(hocon, OfNode is null ? node.Config : ForRejoining(node.Config), system, Bootstrap);
                 SettingOverrides.Say("actor telemetry", "on, to see entities start and stop");
                 OfNode = settings;
             }
@@ -42,7 +48,8 @@ internal sealed class ActorSystems(NodeAgent node)
             var guard = new StoreGuard(settings, node.Stores, isNode);
             guard.Prepare(hocon);
             AkkaSettings.Select(settings, provider);
-            guard.Install(node.Finish(hocon.Result), AkkaSettings.SetupsOf(settings).Where(setup => !ClusterOverrides.Replaces(setup)));
+            var setups = AkkaSettings.SetupsOf(settings).Where(setup => setup == Bootstrap?.Setup || !ClusterOverrides.Replaces(setup));
+            guard.Install(node.Finish(hocon.Result), setups);
             if (hocon.Own.GetString("akka.persistence.journal.plugin") == "akka.persistence.journal.inmem" && isNode
                 && AssemblyFallback.Has("Akka.Persistence"))
             {

@@ -30,6 +30,7 @@ internal sealed class AgentRoutes(NodeAgent node)
         {
             ("PUT", ["faults"]) => (200, new { Applied = node.Obey(AgentJson.Read<AgentFaults>(body)), Version = node.FaultsVersion }),
             ("POST", ["operations"]) when !node.Config.HasCluster => await Run(body).ConfigureAwait(false),
+            ("POST", ["model"]) => (200, _operations.Description.Step(AgentJson.Read<ModelQuery>(body))),
             ("GET", ["ready"]) => (200, node.IsReady),
             _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
             ("GET", ["status"]) => (200, node.Status()),
@@ -37,13 +38,16 @@ internal sealed class AgentRoutes(NodeAgent node)
             ("GET", ["faults"]) => (200, new
             {
                 Version = node.FaultsVersion,
-                Rules = links.SelectMany(link => link.Counts())
-                    .Append(new { Rule = $"journal {node.Config.Node}", To = "", Hit = node.Journal.Struck }),
+                Rules = links.SelectMany(link => link.Counts()).Concat(HitsOfPlugins().Select(one => new { one.Rule, To = "", one.Hit })),
                 Lines = Array.Empty<object>(),
                 LostInCuts = links.Sum(link => link.Lost),
             }),
             ("GET", ["live"]) => (200, Array.Empty<object>()),
             ("GET", ["patience"]) => (200, node.Patience()),
+            ("GET", ["has-journal"]) =>
+                (200, node.Journal.WasCalled || AkkaSettings.UserConfigOf(node.System.Settings).HasPath("akka.persistence.journal")),
+            ("GET", ["min-size"]) => (200, node.MinSize()),
+            ("POST", ["stored"]) => (200, await StoredData.Read(node.System, AgentJson.Read<StoredId>(body)).ConfigureAwait(false)),
             ("GET", ["breakers"]) => (200, CircuitBreakers.LongestPause(node.System.Settings.Config)),
             ("GET", ["akka", var question]) => node.View.Answer(question, query) is { } answer
                 ? (200, answer)
@@ -53,6 +57,13 @@ internal sealed class AgentRoutes(NodeAgent node)
             _ => Refusal(404, "An application's node has no such route."),
         };
     }
+
+    /// <summary>By the keys of the lab's <c>NodeFacts</c>.</summary>
+    private (string Rule, long Hit)[] HitsOfPlugins() =>
+    [
+        ($"journal {Twins.PlaceOf(node.Config.Node)}", node.Journal.Struck), ("plugin RejectedWrites", node.Journal.Rejected),
+        ("plugin SlowSnapshots", node.Snapshots.Struck), ("plugin SlowQueries", node.Queries.Struck),
+    ];
 
     private Task<(int, object?)> Run(string order) => _operations.Run(AgentJson.Read<OperationOrder>(order));
 

@@ -34,7 +34,7 @@ internal sealed class LogRelay
     }
 
     /// <summary>This runs in the thread of the actor that logs, which must not fail for a wrong template.</summary>
-    private static string TextOf(LogEvent line)
+    public static string TextOf(LogEvent line)
     {
         try
         {

@@ -1,9 +1,7 @@
 using System.Diagnostics;
-using Akka;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
-using Akka.Event;
 
 namespace ActorLab.Agent;
 
@@ -11,13 +9,10 @@ namespace ActorLab.Agent;
 internal abstract class NodeAgent
 {
     private static readonly TimeSpan SystemWithin = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan ExitWithin = TimeSpan.FromSeconds(5);
 
     private readonly Stopwatch _uptime = Stopwatch.StartNew();
     private readonly Lock _gate = new();
-    private readonly LogRelay _log = new();
     private Func<bool> _isStarted = () => true;
-    private TimeSpan? _endedAt;
 
     protected NodeAgent(AgentConfig config, LabStores stores)
     {
@@ -26,6 +21,8 @@ internal abstract class NodeAgent
         Stores = stores;
         Systems = new ActorSystems(this);
         Web = new WebListeners(config.HttpPort);
+        Watch = new SystemWatch(this);
+        Journal.ListsStored = config.ListsStored;
         Obey(config.Faults);
         if (config.HasCluster)
         {
@@ -50,6 +47,12 @@ internal abstract class NodeAgent
     public WebListeners Web { get; }
 
     public JournalFaults Journal => Stores.Faults;
+
+    public SlowActors Snapshots { get; } = SlowActors.OfSnapshots();
+
+    public SlowActors Queries { get; } = SlowActors.OfQueries();
+
+    public SystemWatch Watch { get; }
 
     public long FaultsVersion { get; private set; } = -1;
 
@@ -116,6 +119,8 @@ internal abstract class NodeAgent
             }
 
             Journal.Fault = faults.Journal;
+            Snapshots.Set(faults.SnapshotDelay);
+            Queries.Set(faults.QueryDelay);
             FaultsVersion = faults.Version;
             return true;
         }
@@ -131,22 +136,13 @@ internal abstract class NodeAgent
 
         Cluster = Cluster.Get(system);
         View = new AkkaView(system, NameOf);
-        if (Cluster.Settings.MinNrOfMembers > Config.Ports.Count)
+        if (Cluster.Settings.MinNrOfMembers > Config.FirstNodes().Length)
         {
             AgentEvent.Refuse($"Its akka.cluster.min-nr-of-members is {Cluster.Settings.MinNrOfMembers}: start that many with --nodes.");
         }
 
-        Type[] channels = [typeof(ActorStarted), typeof(ActorStopped), typeof(LogEvent), typeof(ClusterEvent.MemberDowned)];
-        EventTap.On(system, Hear, channels);
-        var shutdown = CoordinatedShutdown.Get(system);
-        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "actorlab", () =>
-        {
-            AgentEvent.Tell(AgentEventKind.Ending, shutdown.ShutdownReason?.GetType().Name ?? "");
-            return Task.FromResult(Done.Instance);
-        });
         System = system;
-        _endedAt = null;
-        new Thread(() => KeepTicking(system)) { IsBackground = true, Name = "actorlab" }.Start();
+        Watch.Follow(system);
     }
 
     /// <returns>Null if the lab has no such node.</returns>
@@ -193,6 +189,21 @@ internal abstract class NodeAgent
             + cluster.GetTimeSpan(decides, TimeSpan.Zero);
     }
 
+    /// <summary>With fewer nodes, its settings may keep this cluster from forming again or from surviving.</summary>
+    /// <returns>The largest number if the nodes must stay as they are, because further actor systems know their addresses.</returns>
+    public int MinSize()
+    {
+        if (Systems.HasOthers)
+        {
+            return int.MaxValue;
+        }
+
+        var resolver = System!.Settings.Config.GetConfig("akka.cluster.split-brain-resolver");
+        var quorum = resolver.GetString("active-strategy") == "static-quorum" ? resolver.GetInt("static-quorum.quorum-size") : 1;
+        var ofRoles = Cluster.Settings.MinNrOfMembersOfRole.Values.Any(count => count > 1) ? Config.FirstNodes().Length : 1;
+        return Enumerable.Max([Cluster.Settings.MinNrOfMembers, quorum, ofRoles, Systems.Bootstrap?.ContactPoints ?? 1]);
+    }
+
     /// <returns>Such as <c>n2</c>, or <c>n2.2</c> for that node's second actor system.</returns>
     public string NameOf(Address address) => Config.SystemAt(address.Host, address.Port) switch
     {
@@ -204,58 +215,12 @@ internal abstract class NodeAgent
     /// <summary>The settings in the form in which Akka gets them.</summary>
     public virtual Config Finish(Config settings) => settings;
 
-    /// <summary>It has a thread of its own, so a gap between two ticks means that the whole process stood still.</summary>
-    private void KeepTicking(ExtendedActorSystem system)
-    {
-        while (System == system && Tick())
-        {
-            Thread.Sleep(AgentEvent.TickEvery);
-        }
-    }
-
-    private bool Tick()
-    {
-        if (!System!.WhenTerminated.IsCompleted)
-        {
-            AgentEvent.Tell(AgentEventKind.Tick, $"{Cluster.SelfUniqueAddress.Uid}");
-        }
-        else if (_uptime.Elapsed - (_endedAt ??= _uptime.Elapsed) > ExitWithin)
-        {
-            AgentEvent.Tell(AgentEventKind.Warning, "", $"The actor system of {Config.Node} has ended, but its process goes on, "
-                + "so it will never rejoin unless something restarts it.");
-            return false;
-        }
-
-        return true;
-    }
-
     private void RequireSystem()
     {
         if (Systems.OfNode is null)
         {
             AgentEvent.Refuse($"It created no clustered actor system within {SystemWithin.TotalSeconds} s: "
                 + "call WithClustering or set akka.actor.provider = cluster, or pass what its start waits for with --arg and --env.");
-        }
-    }
-
-    private void Hear(object message)
-    {
-        switch (message)
-        {
-            case ActorStarted started when ActorTree.UniqueName(started.Subject) is { } name:
-                AgentEvent.Tell(AgentEventKind.Started, name);
-                break;
-            case ActorStopped stopped when ActorTree.UniqueName(stopped.Subject) is { } name:
-                AgentEvent.Tell(AgentEventKind.Stopped, name);
-                break;
-            case ClusterEvent.MemberDowned downed:
-                AgentEvent.Tell(AgentEventKind.Downed, $"{downed.Member.UniqueAddress.Uid}");
-                break;
-            case LogEvent line:
-                _log.Tell(line);
-                break;
-            default:
-                break; // an actor that may live anywhere
         }
     }
 }

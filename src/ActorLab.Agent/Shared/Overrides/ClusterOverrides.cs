@@ -14,11 +14,19 @@ internal static class ClusterOverrides
     /// <summary>Whether it would undo these overrides.</summary>
     public static bool Replaces(Setup setup) => setup.GetType().Name is "DotNettySslSetup" || IsDiscovery(setup.GetType().FullName!);
 
-    public static void Apply(SettingOverrides hocon, AgentConfig node, string system)
+    public static void Apply(SettingOverrides hocon, AgentConfig node, string system, BootstrapOverrides? bootstrap)
     {
         Listen(hocon, node.HostOf(node.Node), node.Ports[node.Node], "remoting");
-        Seed(hocon, node, system);
-        CloseManagement(hocon);
+        if (bootstrap is null)
+        {
+            Seed(hocon, node, system);
+            CloseManagement(hocon);
+        }
+        else
+        {
+            bootstrap.Apply(hocon, node.HostOf(node.Node));
+        }
+
         SetRoles(hocon, node);
     }
 
@@ -115,7 +123,7 @@ internal static class ClusterOverrides
         var host = hocon.Own.GetString($"{Tcp}.public-hostname") is { Length: > 0 } known ? known : hocon.Own.GetString($"{Tcp}.hostname");
         var own = hocon.ListAt("akka.cluster.seed-nodes");
         var isSelf = own.Select(seed => Address.TryParse(seed, out var to) && to.Host == host && to.Port == OwnPort(hocon));
-        var seeds = node.Seeds ?? InOwnOrder([.. isSelf], node.Node, [.. node.Ports.Keys]);
+        var seeds = node.Seeds ?? InOwnOrder([.. isSelf], node.Node, node.FirstNodes());
         if (seeds.Length == 0)
         {
             AgentEvent.Refuse("It has no akka.cluster.seed-nodes to keep: leave --seed-nodes as-configured out.");

@@ -10,7 +10,9 @@ namespace ActorLab.Agent;
 /// <summary>The application's own SQL journal, under <see cref="JournalFaults"/>.</summary>
 internal abstract class FaultySqlJournal(Config config) : SqlWriteJournal(config)
 {
-    private FaultyCalls Calls => field ??= new FaultyCalls(this, typeof(SqlWriteJournal));
+    private readonly string _section = Context.Self.Path.Name;
+
+    private FaultyCalls Calls => field ??= new FaultyCalls(this, typeof(SqlWriteJournal), _section);
 
     public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken) =>
         Calls.ReadHighest(persistenceId, fromSequenceNr, cancellationToken);
@@ -24,9 +26,10 @@ internal abstract class FaultySqlJournal(Config config) : SqlWriteJournal(config
 /// <summary>Akka's in-memory journal, under <see cref="JournalFaults"/>.</summary>
 internal abstract class FaultyMemoryJournal : MemoryJournal
 {
+    private readonly string _section = Context.Self.Path.Name;
     private bool _hasWarned;
 
-    private FaultyCalls Calls => field ??= new FaultyCalls(this, typeof(MemoryJournal));
+    private FaultyCalls Calls => field ??= new FaultyCalls(this, typeof(MemoryJournal), _section);
 
     public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken) =>
         Calls.ReadHighest(persistenceId, fromSequenceNr, cancellationToken);
@@ -47,14 +50,15 @@ internal abstract class FaultyMemoryJournal : MemoryJournal
 }
 
 /// <summary>Calls a journal's base class under the faults. <c>base.</c> would fit only the versions that take a token.</summary>
-internal sealed class FaultyCalls(AsyncWriteJournal journal, Type original)
+internal sealed class FaultyCalls(AsyncWriteJournal journal, Type original, string section)
 {
     private readonly JournalFaults _faults = LabStores.Find().Faults;
     private readonly Delegate _write = BaseMethod(journal, original, "WriteMessagesAsync");
     private readonly Delegate _read = BaseMethod(journal, original, nameof(journal.ReadHighestSequenceNrAsync));
 
-    public Task<IImmutableList<Exception>> Write(IEnumerable<AtomicWrite> messages, CancellationToken token) => _faults.Write(() =>
-        _write is Func<IEnumerable<AtomicWrite>, CancellationToken, Task<IImmutableList<Exception>>> write
+    public Task<IImmutableList<Exception>> Write(IEnumerable<AtomicWrite> messages, CancellationToken token) => _faults.Write(
+        section, [.. messages.Select(one => one.PersistenceId)],
+        () => _write is Func<IEnumerable<AtomicWrite>, CancellationToken, Task<IImmutableList<Exception>>> write
             ? write(messages, token)
             : ((Func<IEnumerable<AtomicWrite>, Task<IImmutableList<Exception>>>)_write)(messages));
 

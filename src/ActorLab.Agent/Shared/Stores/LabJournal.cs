@@ -13,6 +13,7 @@ namespace ActorLab.Agent;
 internal abstract class LabJournal : AsyncWriteJournal
 {
     private readonly JournalFaults _faults = LabStores.Find().Faults;
+    private readonly string _section = Context.Self.Path.Name;
     private readonly EventTable _events;
     private readonly JournalQueries _queries;
 
@@ -36,7 +37,8 @@ internal abstract class LabJournal : AsyncWriteJournal
         _faults.Read(() => _events.HighestNumber(persistenceId));
 
     protected override Task<IImmutableList<Exception>> WriteMessagesAsync(
-        IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken) => _faults.Write(() => _events.Append(messages));
+        IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken) =>
+        _faults.Write(_section, [.. messages.Select(one => one.PersistenceId)], () => _events.Append(messages));
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken) =>
         _events.Delete(persistenceId, toSequenceNr);

@@ -59,5 +59,5 @@ internal sealed class DatabaseFaults
         _hits.Aggregate(hits, (all, one) => all.Set(NodeFacts.OfDatabase(one.Key), one.Value));
 
     private FaultAction.Database? Find(DatabaseTrouble trouble, string node) =>
-        _inForce.Find(fault => fault.Trouble == trouble && (fault.Node?.Name ?? node) == node);
+        _inForce.Find(fault => fault.Trouble == trouble && (fault.Node is not { } struck || struck.Name == Agent.Twins.PlaceOf(node)));
 }

@@ -78,8 +78,8 @@ public sealed class SingleInstanceJudgeTests
             _judge.Hear(node, new AgentEvent(second * 1_000_000L, AgentEventKind.Tick, node, ""));
             if (second == starts || second == stops || second == downs)
             {
-                var kind = second == starts ? AgentEventKind.Started : second == stops ? AgentEventKind.Stopped : AgentEventKind.Downed;
-                _judge.Hear(node, new AgentEvent(second * 1_000_000L, kind, second == downs ? "n1" : Entity, ""));
+                var kind = second == starts ? AgentEventKind.Started : second == stops ? AgentEventKind.Stopped : AgentEventKind.Member;
+                _judge.Hear(node, new AgentEvent(second * 1_000_000L, kind, second == downs ? "n1" : Entity, "n1 Down"));
             }
         }
     }

@@ -18,6 +18,26 @@ public sealed class StormTests
     };
 
     [Fact]
+    public void Wide_storms_have_every_deployment_and_some_have_nothing_else()
+    {
+        var options = new StormOptions(FaultTable.WideName, null, null, null, null);
+        var storms = Enumerable.Range(1, 70).Select(seed => options.StormOf(seed, Shop, Patience)).ToList();
+        var actions = storms.SelectMany(storm => storm.Plan.Schedule, (_, fault) => fault.Action).ToList();
+        Assert.All(storms, storm => Assert.Equal(storm, Storm.Read(storm.ToJson())));
+        Assert.All(storms, storm => Assert.NotEqual(0, storm.CountFaults()));
+        Assert.Equal(
+            [DeployStep.Upgrade, DeployStep.RollBack],
+            Enum.GetValues<DeployStep>().Except(actions.OfType<FaultAction.Deploy>().Select(one => one.Step)));
+        Assert.Equal(3, actions.OfType<FaultAction.Plugin>().DistinctBy(one => one.Trouble).Count());
+        Assert.Equal(10, storms.Count(storm => storm.Plan.Schedule.All(fault => DeploymentWatch.IsPlanned(fault.Action))));
+    }
+
+    [Fact]
+    public void All_has_nothing_that_only_wide_has() => Assert.DoesNotContain(
+        Enumerable.Range(1, 50).SelectMany(seed => Draw(seed).Plan.Schedule),
+        one => one.Action is FaultAction.Deploy or FaultAction.Plugin);
+
+    [Fact]
     public void A_seed_has_one_storm_which_survives_its_file()
     {
         var storms = Enumerable.Range(1, 50).Select(seed => Draw(seed)).ToList();

@@ -43,11 +43,11 @@ public sealed class FaultTableTests
     [Fact]
     public void The_end_of_every_episode_is_known_as_its_repair()
     {
-        foreach (var fault in FaultTable.All.Where(fault => fault.Episode is not null))
+        foreach (var fault in FaultTable.All.Where(fault => fault is { Episode: not null, IsDeployment: false }))
         {
             var (begin, end, _) = fault.Episode!(Nodes[0], RandomStream.Named(1, fault.Name), FaultOptions.All);
             Assert.True(
-                !FaultSpans.IsRepair(begin) && FaultSpans.IsRepair(end) && FaultSpans.Ends(begin, end),
+                !FaultSpans.IsRepair(begin) && FaultSpans.IsRepair(end!) && FaultSpans.Ends(begin, end!),
                 $"FaultSpans does not pair the two actions of {fault.Name}, so shrinking would lose the second.");
         }
     }
@@ -147,7 +147,7 @@ public sealed class FaultTableTests
             {
                 Services = names.StartsWith("service", StringComparison.Ordinal) ? ["payments.example"] : [],
             };
-            return StormGenerator.Draw(faults, application, seed, Time, patience, rate: null);
+            return new StormOptions(names, null, Time, null, null).StormOf(seed, application, patience);
         }
 
         var pace = host == FaultHosts.ApplicationProcesses ? AppFaults.PaceFor(Time, patience) : ProcessPace.For(new TestForm(), Time);

@@ -1,0 +1,100 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Event;
+
+namespace ActorLab.Agent;
+
+/// <summary>Tells the lab what the node's actor system publishes. Safe for any thread.</summary>
+internal sealed class SystemWatch(NodeAgent node)
+{
+    private const int MaxClaims = 1_000;
+
+    private static readonly TimeSpan ExitWithin = TimeSpan.FromSeconds(5);
+
+    private readonly ConcurrentDictionary<(string, bool), bool> _claims = [];
+    private readonly LogRelay _log = new();
+
+    public void Follow(ExtendedActorSystem system)
+    {
+        var failures = new FailureWatch(system);
+        EventTap.On(
+            system, message => Hear(message, failures),
+            typeof(ActorStarted), typeof(ActorStopped), typeof(LogEvent), typeof(ClusterEvent.IMemberEvent),
+            typeof((string, string, bool)));
+        var shutdown = CoordinatedShutdown.Get(system);
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "actorlab", () =>
+        {
+            AgentEvent.Tell(AgentEventKind.Ending, shutdown.ShutdownReason?.GetType().Name ?? "");
+            return Task.FromResult(Akka.Done.Instance);
+        });
+        new Thread(() => KeepTicking(system)) { IsBackground = true, Name = "actorlab" }.Start();
+    }
+
+    public void Claim(string judge, bool isTrue)
+    {
+        if (_claims.Count < MaxClaims && _claims.TryAdd((judge, isTrue), true))
+        {
+            AgentEvent.Tell(AgentEventKind.Claim, judge, $"{isTrue}");
+        }
+    }
+
+    /// <summary>It has a thread of its own, so a gap between two ticks means that the whole process stood still.</summary>
+    private void KeepTicking(ExtendedActorSystem system)
+    {
+        var cluster = system.Settings.Config.GetConfig("akka.cluster");
+        var resolver = $"{node.Cluster.Settings.DowningProviderType?.Name} {cluster.GetString("split-brain-resolver.active-strategy")} "
+            + $"{node.Patience()}";
+        while (node.System == system && !system.WhenTerminated.IsCompleted)
+        {
+            AgentEvent.Tell(AgentEventKind.Tick, $"{node.Cluster.SelfUniqueAddress.Uid}", resolver);
+            Thread.Sleep(AgentEvent.TickEvery);
+        }
+
+        Thread.Sleep(ExitWithin);
+        if (node.System == system)
+        {
+            AgentEvent.Tell(AgentEventKind.Warning, "", $"The actor system of {node.Config.Node} has ended, but its process goes on, "
+                + "so it will never rejoin unless something restarts it.");
+        }
+    }
+
+    private void Hear(object message, FailureWatch failures)
+    {
+        switch (message)
+        {
+            case ActorStarted started:
+                failures.Hear(started);
+                node.Snapshots.Hear(started);
+                node.Queries.Hear(started);
+                TellIfUnique(AgentEventKind.Started, started.Subject);
+                break;
+            case ActorStopped stopped:
+                TellIfUnique(AgentEventKind.Stopped, stopped.Subject);
+                break;
+            case ClusterEvent.IMemberEvent { Member: var member }:
+                AgentEvent.Tell(AgentEventKind.Member, $"{member.UniqueAddress.Uid}", $"{node.NameOf(member.Address)} {member.Status}");
+                break;
+            case LogEvent line:
+                _log.Tell(line);
+                failures.Hear(line);
+                break;
+            case ("always", string claim, bool isTrue):
+                Claim(AgentJudges.Always + claim, isTrue);
+                break;
+            case ("sometimes", string claim, bool isTrue):
+                Claim(AgentJudges.Sometimes + claim, isTrue);
+                break;
+            default:
+                break; // a tuple of the program's own
+        }
+    }
+
+    private static void TellIfUnique(AgentEventKind kind, IActorRef actor)
+    {
+        if (ActorTree.UniqueName(actor) is { } name)
+        {
+            AgentEvent.Tell(kind, name);
+        }
+    }
+}

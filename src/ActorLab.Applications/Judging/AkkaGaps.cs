@@ -1,0 +1,94 @@
+using ActorLab.Agent;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// Recognises, by their causes, what goes wrong in Akka's cluster with no mistake of the program: docs/extend/resolver-gaps.md. The same
+/// symptoms under auto-down, with a quorum that lets both sides stay, with unequal settings or with a slow shutdown have other causes,
+/// and stay failures. The caller keeps other threads out.
+/// </summary>
+internal sealed class AkkaGaps(MemberViews views)
+{
+    public const string Name = "No Known Gap of Akka";
+
+    /// <summary>The resolvers of two sides decide this close to each other, unless one is held up.</summary>
+    private const long TogetherMicros = 3_000_000;
+
+    private const int MaxKept = 500;
+
+    private readonly List<Decision> _decisions = [];
+    private readonly List<Downing> _downings = [];
+    private readonly HashSet<MemberView> _restarted = [];
+
+    public void Hear(Decision decision)
+    {
+        _decisions.Add(decision);
+        _decisions.RemoveRange(0, Math.Max(0, _decisions.Count - MaxKept));
+    }
+
+    public void Hear(string host, AgentEvent told)
+    {
+        if (told.Kind == AgentEventKind.Member && told.Text.Split(' ') is [var name, "Down"]
+            && _decisions.FindLast(one => one.By == host && one.Downed.Contains(name)) is { IsOfResolver: true } decision
+            && told.At - decision.At < TogetherMicros
+            && views.All.FirstOrDefault(view => view.Uid == told.Subject) is { EndedAt: null } member
+            && views.All.Last(view => view.Host == host).Resolver == member.Resolver
+            && !_downings.Exists(one => one.Member == member))
+        {
+            _downings.Add(new(member, decision, member.Uptime));
+            _downings.RemoveRange(0, Math.Max(0, _downings.Count - MaxKept));
+        }
+    }
+
+    /// <returns>The cause, if a resolver had downed this member by then, and its own was late; otherwise null.</returns>
+    public string? WhyStillRunning(string? uid, long at) =>
+        _downings.Find(one => one.Member.Uid == uid && one.Decision.At <= at && IsLate(one)) is { } late ? CauseOf(late) : null;
+
+    /// <summary>The nodes that a gap has left running for good, each once. An operator would restart them.</summary>
+    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
+    public List<(string Host, string Cause)> TakeStuck(TimeSpan patience)
+    {
+        var stuck = new List<(string, string)>();
+        foreach (var view in views.All.Where(view => view is { EndedAt: null, EndingAt: null, OwnStatus: not ("Down" or "Removed") }))
+        {
+            var late = _downings.Find(one => one.Member == view && IsLate(one) && view.Uptime - one.Uptime > 1.5 * patience);
+            var cause = late is not null && IsShutOut(view) ? $"{CauseOf(late)} It went on outside the cluster."
+                : view.OwnStatus is "Joining" or "WeaklyUp" && view.Uptime - view.ChangedAt > 1.5 * patience ? WhyStillJoining(view)
+                : null;
+            if (cause is not null && _restarted.Add(view))
+            {
+                stuck.Add((view.Host, cause));
+            }
+        }
+
+        return stuck;
+    }
+
+    private static string CauseOf(Downing late) =>
+        $"The resolver of {late.Decision.By} downed {late.Member.Host}, whose own resolver did not decide in time.";
+
+    /// <summary>The member did not begin to end. If both sides decided in time, and each to stay, the settings are at fault.</summary>
+    private bool IsLate(Downing downing)
+    {
+        var (member, decision, _) = downing;
+        return !((member.EndingAt ?? member.EndedAt) < decision.At + TogetherMicros)
+            && !_decisions.Exists(other => other.By != decision.By && decision.Downed.Contains(other.By)
+                && Math.Abs(other.At - decision.At) < TogetherMicros && other.Downed.Contains(decision.By)
+                && !other.Downed.Contains(other.By) && !decision.Downed.Contains(decision.By));
+    }
+
+    /// <summary>Whether a running member has dropped it. One that was downed itself, and has then ended, does not count.</summary>
+    private bool IsShutOut(MemberView member) => views.All.Any(other => other is { EndedAt: null, EndingAt: null, OwnStatus: "Up" }
+        && !_restarted.Contains(other) && other.Members.GetValueOrDefault(member.Uid!) is null or "Down" or "Removed");
+
+    private string? WhyStillJoining(MemberView joiner)
+    {
+        var knew = views.All.Where(view => view != joiner && view.Members.ContainsKey(joiner.Uid!)).ToList();
+        return knew.Find(view => view.EndedAt is not null) is { } contact
+            && knew.TrueForAll(view => view.EndedAt is not null || view.OwnStatus is "Joining" or "WeaklyUp")
+            ? $"{joiner.Host} stayed Joining, because every member that knew of it, such as {contact.Host}, had ended."
+            : null;
+    }
+
+    private sealed record Downing(MemberView Member, Decision Decision, TimeSpan Uptime);
+}

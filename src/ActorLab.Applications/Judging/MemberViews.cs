@@ -1,0 +1,106 @@
+using ActorLab.Agent;
+
+namespace ActorLab.Applications;
+
+/// <summary>One actor system of a node, and how it has seen the members. Times are those of <see cref="AgentEvent.At"/>.</summary>
+internal sealed class MemberView(string host)
+{
+    public string Host => host;
+
+    /// <summary>Null before its first tick.</summary>
+    public string? Uid { get; set; }
+
+    /// <summary>The settings of its resolver, in short.</summary>
+    public string Resolver { get; set; } = "";
+
+    /// <summary>The last status of each member that it has known, by uid.</summary>
+    public Dictionary<string, string> Members { get; } = [];
+
+    public string? OwnStatus => Members.GetValueOrDefault(Uid ?? "");
+
+    /// <summary>How long it has run, without its pauses.</summary>
+    public TimeSpan Uptime { get; set; }
+
+    /// <summary>Its <see cref="Uptime"/> when its own status last changed.</summary>
+    public TimeSpan ChangedAt { get; set; }
+
+    /// <summary>When its coordinated shutdown began; null if it has not.</summary>
+    public long? EndingAt { get; set; }
+
+    /// <summary>Null while it runs.</summary>
+    public long? EndedAt { get; set; }
+}
+
+/// <summary>How every process has seen the cluster. The caller keeps other threads out.</summary>
+internal sealed class MemberViews
+{
+    private const int MaxKept = 500;
+
+    private readonly List<MemberView> _all = [];
+
+    public IReadOnlyList<MemberView> All => _all;
+
+    /// <summary>Each combination of statuses that some node has seen, such as <c>Joining, Up, Up</c>.</summary>
+    public HashSet<string> States { get; } = [];
+
+    /// <summary>The first time that a node saw a member again after its removal; null if none has.</summary>
+    public (long At, string Sentence)? Return { get; private set; }
+
+    public void Hear(string host, AgentEvent told)
+    {
+        switch (told.Kind)
+        {
+            case AgentEventKind.Tick:
+                if (Of(host).Uid is { } uid && uid != told.Subject)
+                {
+                    Ended(host, told.At); // the program has created its actor system anew
+                }
+
+                Of(host).Uid = told.Subject;
+                Of(host).Resolver = told.Text;
+                Of(host).Uptime += AgentEvent.TickEvery;
+                break;
+            case AgentEventKind.Ending:
+                Of(host).EndingAt ??= told.At;
+                break;
+            case AgentEventKind.Member when told.Text.Split(' ') is [var name, var status]:
+                Change(Of(host), told, name, status);
+                break;
+            default:
+                break; // says nothing of members
+        }
+    }
+
+    public void Ended(string host, long at)
+    {
+        Of(host).EndedAt = at;
+        if (_all.Count > MaxKept)
+        {
+            _all.RemoveAt(_all.FindIndex(view => view.EndedAt is not null));
+        }
+    }
+
+    private void Change(MemberView view, AgentEvent told, string name, string status)
+    {
+        // A node that shuts down reports all members as removed.
+        if (view.Members.GetValueOrDefault(told.Subject) == "Removed" && status is not ("Removed" or "Down" or "Exiting")
+            && view.EndingAt is null)
+        {
+            Return ??= (told.At, $"{view.Host} had removed {name}, and then saw that same member again as {status}.");
+        }
+
+        view.Members[told.Subject] = status;
+        view.ChangedAt = told.Subject == view.Uid ? view.Uptime : view.ChangedAt;
+        States.Add(string.Join(", ", view.Members.Values.Where(one => one != "Removed").Order(StringComparer.Ordinal)));
+    }
+
+    private MemberView Of(string host)
+    {
+        if (_all.FindLast(view => view.Host == host && view.EndedAt is null) is not { } running)
+        {
+            _all.Add(running = new MemberView(host));
+        }
+
+        return running;
+    }
+}

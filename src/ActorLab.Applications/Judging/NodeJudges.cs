@@ -1,0 +1,140 @@
+using ActorLab.Agent;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>The judges that need no description, and those of a description's claims. Safe for any thread.</summary>
+internal sealed class NodeJudges
+{
+    public const string DownEnds = "Down Nodes End";
+    public const string RemovedStay = "Removed Members Stay Out";
+
+    private const int MaxKept = 1_000;
+
+    private static readonly TimeSpan EndsWithin = TimeSpan.FromSeconds(20);
+
+    private static readonly (string Name, string Claim)[] Plain =
+    [
+        (AgentJudges.AkkasActors, "None of Akka's own actors threw, except to give up on a peer or a store."),
+        (AgentJudges.Serialization, "No message, event or snapshot failed to be serialized or read."),
+        (AgentJudges.RestartLoops, "No actor failed again and again."),
+        (DownEnds, "No node went on after it had seen itself as down."),
+        (RemovedStay, "No node saw a member again that it had removed."),
+    ];
+
+    private readonly Lock _gate = new();
+    private readonly MemberViews _views = new();
+    private readonly AkkaGaps _gaps;
+    private readonly SingleInstanceJudge _instances;
+    private readonly Dictionary<string, RunFinding> _broken = [];
+    private readonly SortedDictionary<string, bool> _claims = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<(long From, string Cause), KnownOverlap> _overlaps = [];
+    private readonly List<(long At, string Sentence)> _restarts = [];
+
+    public NodeJudges()
+    {
+        _gaps = new(_views);
+        _instances = new() { KnownCause = _gaps.WhyStillRunning, Excused = overlap => _overlaps[(overlap.From, overlap.Cause)] = overlap };
+    }
+
+    /// <summary>Whether a fault has struck. An actor may then have good reason to fail for a while.</summary>
+    public bool IsDisturbed { get; set; }
+
+    /// <inheritdoc cref="MemberViews.States"/>
+    public IReadOnlyList<string> States => Locked(() => _views.States.ToList());
+
+    public IReadOnlyList<KnownOverlap> Overlaps => Locked(() => _overlaps.Values.ToList());
+
+    /// <summary>What Akka's known gaps have done so far.</summary>
+    public IReadOnlyList<(long At, string Sentence)> Gaps => Locked(() => _overlaps.Values.Where(one => one.Symptom is not null)
+        .DistinctBy(one => one.Cause).Select(one => (one.From, $"{one.Cause} {one.Symptom}")).Concat(_restarts).ToList());
+
+    public void Hear(Decision decision)
+    {
+        lock (_gate)
+        {
+            _gaps.Hear(decision);
+        }
+    }
+
+    public void Hear(string host, AgentEvent told)
+    {
+        lock (_gate)
+        {
+            _views.Hear(host, told);
+            _gaps.Hear(host, told);
+            _instances.Hear(host, told);
+            if (told.Kind == AgentEventKind.Finding || (told.Kind == AgentEventKind.SlowLoop && !IsDisturbed))
+            {
+                Break(told.Kind == AgentEventKind.Finding ? told.Subject : AgentJudges.RestartLoops, told.At, $"On {host}: {told.Text}");
+            }
+            else if (told.Kind == AgentEventKind.Claim && _claims.Count < MaxKept)
+            {
+                var isTrue = told.Text == bool.TrueString;
+                _claims[told.Subject] = isTrue || _claims.GetValueOrDefault(told.Subject);
+                if (!isTrue && told.Subject.StartsWith(AgentJudges.Always, StringComparison.Ordinal))
+                {
+                    Break(told.Subject, told.At, $"It was false on {host}.");
+                }
+            }
+        }
+    }
+
+    /// <summary>The host's process has ended, and all its events were heard.</summary>
+    public void Ended(string host, long at)
+    {
+        lock (_gate)
+        {
+            _views.Ended(host, at);
+            _instances.Ended(host);
+        }
+    }
+
+    /// <inheritdoc cref="AkkaGaps.TakeStuck"/>
+    public List<(string Host, string Cause)> TakeStuck(TimeSpan patience, long now) => Locked(() =>
+    {
+        var stuck = _gaps.TakeStuck(patience);
+        _restarts.AddRange(stuck.Select(one => (now, one.Cause)));
+        return stuck;
+    });
+
+    public RunFinding JudgeInstances() => Locked(_instances.Judge);
+
+    public Seq<RunFinding> JudgeCluster(long now) => Locked<Seq<RunFinding>>(() =>
+    {
+        var running = _views.All.Where(view => view is { EndedAt: null, EndingAt: null, OwnStatus: "Down" or "Removed" });
+        if (running.FirstOrDefault(view => view.Uptime - view.ChangedAt > EndsWithin) is { } down)
+        {
+            Break(DownEnds, now, $"{down.Host} has been {down.OwnStatus} for {EndsWithin.TotalSeconds} s, and does not shut down.");
+        }
+
+        if (_views.Return is var (at, sentence))
+        {
+            Break(RemovedStay, at, sentence);
+        }
+
+        // To have seen nothing wrong is no evidence, so these hold only as facts about the nodes.
+        var plain = Plain.Select(one => _broken.GetValueOrDefault(one.Name) ?? new(one.Name, Basis.Nodes, RunVerdict.Holds, one.Claim));
+        return [_instances.Judge(), .. plain];
+    });
+
+    /// <param name="declared">The claims of the description. Actors may make others.</param>
+    public Seq<RunFinding> JudgeClaims(IEnumerable<string> declared) => Locked<Seq<RunFinding>>(() =>
+    [
+        .. declared.Union(_claims.Keys).Select(name => _broken.GetValueOrDefault(name) ?? (_claims.GetValueOrDefault(name)
+            ? new RunFinding(name, Basis.Actors, RunVerdict.Holds, "It was true.")
+            : new RunFinding(name, Basis.Actors, RunVerdict.NotReached, "It was never true."))),
+    ]);
+
+    private void Break(string judge, long at, string sentence) =>
+        _broken.TryAdd(judge, new(judge, Basis.Actors, RunVerdict.Broken, sentence) { At = at });
+
+    private T Locked<T>(Func<T> read)
+    {
+        lock (_gate)
+        {
+            return read();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Text.Json;
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+using Command = System.CommandLine.Command;
+
+namespace ActorLab.Lab;
+
+/// <summary>A real bug of Akka.NET, and an ordinary application that meets it.</summary>
+/// <param name="Name">For the table and the command line.</param>
+/// <param name="App">As for <c>--app</c>, relative to the list. Its build takes Akka's version from the variable <c>AKKA</c>.</param>
+/// <param name="Has">A version with the bug.</param>
+/// <param name="Symptom">A part of the verdict's sentence. It only tells this failure from others, and the search does not get it.</param>
+/// <param name="FixedIn">Null if no version has the fix.</param>
+/// <param name="AkkaGaps">See <see cref="AppRequest.FailsOnAkkaGaps"/>.</param>
+/// <param name="Postgres">See <see cref="AppRequest.UsesPostgres"/>.</param>
+internal sealed record KnownBug(
+    string Name, string App, string Has, string Symptom, string? FixedIn = null, bool AkkaGaps = false, bool Postgres = false)
+{
+    public bool Explains(TestRecord run) => run.Verdict == RunVerdict.Broken && run.Sentence.Contains(Symptom, StringComparison.Ordinal);
+}
+
+/// <summary><c>lab bench bugs</c>: how long the plain search takes to find each of a list of real bugs.</summary>
+internal static class BugBench
+{
+    private const int MaxListBytes = 1 << 20;
+
+    private static readonly JsonSerializerOptions Strict = new(AgentJson.Options) { RespectRequiredConstructorParameters = true };
+
+    private static readonly Argument<string[]> Names = new("name") { Description = "Which bugs; by default all" };
+    private static readonly Option<string> List = Switches.Text("--list", "The list of bugs", "FILE", "tests/Bugs/yardstick.json");
+    private static readonly Option<string> For = Switches.Text("--for", "How long to search for each", "TIME", "10m");
+    private static readonly Option<int> Threads = Switches.Number("--threads", "How many workers", Environment.ProcessorCount, 1, 1_024);
+
+    private static readonly Option<int> FixedRuns = Switches.Number(
+        "--fixed-runs", "How many seeds the version with the fix gets, or twice those that found the bug; 0 for none", 35, 0, 100_000);
+
+    public static Command Build()
+    {
+        var command = new Command("bugs", "The time to find real bugs of Akka.NET. Exit code 1 if one is missed, or found after its fix.")
+        {
+            Names, List, For, FixedRuns, Threads,
+        };
+        command.SetAction(Run);
+        return command;
+    }
+
+    private static async Task<int> Run(ParseResult parsed)
+    {
+        var bugs = Read(parsed.GetRequiredValue(List), parsed.GetValue(Names) ?? []);
+        var limit = TestCommand.TimeOf(For.Name, parsed.GetRequiredValue(For));
+        var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
+        var view = new SearchView(renderer, isTerminal: false) { ShowsSum = false };
+        var rows = new List<Cell[]>();
+        var failed = new List<string>();
+        using var signals = new StopSignals();
+        var trouble = await SimulationTrouble.Of(MeasureAll, signals.Token).ConfigureAwait(false);
+        new OutputWriter(renderer.Show).Table(["bug", "Akka", "found", Column.Right("search"), "with the fix"], rows);
+        return trouble is not null ? throw new CommandFailed(trouble)
+            : failed.Count > 0 ? throw new CommandFailed($"Missed, or found after the fix: {string.Join(", ", failed)}.")
+            : ExitCode.Success;
+
+        async Task MeasureAll()
+        {
+            foreach (var bug in bugs)
+            {
+                var (runs, took) = await Search(bug, bug.Has, seeds: null).ConfigureAwait(false);
+                var first = runs.FirstOrDefault(bug.Explains);
+                var isFound = first is not null;
+                var again = isFound && bug.FixedIn is { } version && parsed.GetRequiredValue(FixedRuns) is > 0 and var seeds
+                    ? (await Search(bug, version, Math.Max(seeds, 2 * (int)first!.Seed)).ConfigureAwait(false)).Runs
+                    : [];
+                var isGone = !again.Any(bug.Explains) && (again.Count == 0 || again.Any(run => run.Verdict == RunVerdict.Holds));
+                failed.AddRange(isFound && isGone ? [] : [bug.Name]);
+                rows.Add([bug.Name, bug.Has, FindOf(first, runs), $"{took.TotalSeconds:0} s", ControlOf(bug, again)]);
+            }
+        }
+
+        async Task<(IReadOnlyList<TestRecord> Runs, TimeSpan Took)> Search(KnownBug bug, string version, int? seeds)
+        {
+            view.Remark($"{bug.Name} on Akka.NET {version}");
+            Environment.SetEnvironmentVariable("AKKA", version);
+            var app = new AppRequest([bug.App]) { FailsOnAkkaGaps = bug.AkkaGaps, UsesPostgres = bug.Postgres };
+            using var pool = await WorkerPool.Start(app, null, _ => { }, signals.Token).ConfigureAwait(false);
+            var storms = new StormOptions(FaultTable.WideName, null, null, null, null);
+            var request = new SearchRequest(app, storms, 1, seeds ?? SimulateApp.MaxRuns, Path.GetFullPath(TestFolder.Usual))
+            {
+                Threads = parsed.GetRequiredValue(Threads),
+                For = limit,
+                GoesOn = run => seeds is not null || !bug.Explains(run),
+                Explains = false,
+            };
+            var search = new SeedSearch(pool, request, view, signals.Token);
+            var watch = Stopwatch.StartNew();
+            await search.Run(spread: null).ConfigureAwait(false);
+            return (search.Records, watch.Elapsed);
+        }
+    }
+
+    /// <summary>The plain command would stop at another failure that comes first, so those are counted.</summary>
+    private static Cell FindOf(TestRecord? found, IReadOnlyList<TestRecord> runs)
+    {
+        var others = runs.TakeWhile(run => !ReferenceEquals(run, found)).Count(run => run.Verdict != RunVerdict.Holds);
+        var after = others == 0 ? "" : $", after {Counted.Of(others, "other failure")}";
+        return found is null
+            ? Cell.Bad($"not in {Counted.Of(runs.Count, "seed")}{after}")
+            : Cell.Good($"seed {found.Seed}, {found.Simulation?.Strategy}{after}");
+    }
+
+    private static Cell ControlOf(KnownBug bug, IReadOnlyList<TestRecord> runs) =>
+        bug.FixedIn is null ? Cell.Dim("no fix yet")
+        : runs.Count == 0 ? Cell.Dim("not tried")
+        : $"{bug.FixedIn}: in {runs.Count(bug.Explains)} of {runs.Count} seeds; {runs.Count(run => run.Verdict == RunVerdict.Holds)} hold";
+
+    /// <exception cref="BadInput">It is not such a list, or lacks one of the names.</exception>
+    private static List<KnownBug> Read(string path, string[] names)
+    {
+        List<KnownBug> all;
+        try
+        {
+            all = JsonSerializer.Deserialize<List<KnownBug>>(TextFile.Read(path, MaxListBytes), Strict) is { Count: > 0 } read
+                && !read.Contains(null!) ? read : throw new JsonException("It is empty, or has a null.");
+        }
+        catch (Exception e) when (e is JsonException or FormatException or IOException)
+        {
+            throw new BadInput($"{SafeText.Shorten(path, 200)} is not a list of bugs: {e.Message} A clone of ActorLab has one.");
+        }
+
+        var known = all.ConvertAll(bug => bug.Name);
+        return names.Except(known).FirstOrDefault() is { } unknown
+            ? throw new BadInput(Suggest.Unknown("bug", unknown, known))
+            : all.FindAll(bug => names.Length == 0 || names.Contains(bug.Name))
+                .ConvertAll(bug => bug with { App = Path.Combine(Path.GetDirectoryName(path)!, bug.App) });
+    }
+}

@@ -1,0 +1,167 @@
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Lab;
+
+namespace ActorLab.Tests.Applications;
+
+/// <summary>Two nodes that are up and see each other. A member's uid is its name.</summary>
+public sealed class NodeJudgesTests
+{
+    private const string Entity = "entity baskets/1";
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
+    private readonly NodeJudges _judges = new();
+    private readonly Dictionary<string, string> _resolvers = new() { ["n1"] = "", ["n2"] = "" };
+    private long _now;
+
+    public NodeJudgesTests()
+    {
+        Pass(1);
+        foreach (var host in _resolvers.Keys)
+        {
+            Sees(host, "n1", "Up");
+            Sees(host, "n2", "Up");
+        }
+    }
+
+    private IEnumerable<string> Broken => _judges.JudgeCluster(_now).Concat(_judges.JudgeClaims([]))
+        .Where(one => one.Verdict == RunVerdict.Broken).Select(one => one.Name);
+
+    private IEnumerable<string> Stuck => _judges.TakeStuck(Patience, _now).Select(one => one.Host);
+
+    [Fact]
+    public void Two_instances_after_a_late_resolver_are_a_gap_and_its_node_is_restarted_once()
+    {
+        Downs("n1", "n2");
+        Overlap();
+        Assert.Empty(Broken);
+        Assert.Contains("whose own resolver did not decide in time. The entity", Assert.Single(_judges.Gaps).Sentence);
+        Assert.Equal(["n2"], Stuck);
+        Assert.Empty(Stuck);
+    }
+
+    [Theory]
+    [InlineData("auto-down")]
+    [InlineData("both sides stay")]
+    [InlineData("slow shutdown")]
+    [InlineData("other settings")]
+    public void The_same_symptom_from_another_cause_is_a_failure(string cause)
+    {
+        _resolvers["n2"] = cause == "other settings" ? "slower" : "";
+        Pass(1);
+        Downs("n1", "n2", byResolver: cause != "auto-down");
+        if (cause == "both sides stay")
+        {
+            Downs("n2", "n1");
+        }
+        else if (cause == "slow shutdown")
+        {
+            Tells("n2", AgentEventKind.Ending, "ClusterDowningReason");
+        }
+
+        Overlap();
+        Assert.Equal([SingleInstanceJudge.Name], Broken);
+        Assert.Empty(Stuck);
+        Assert.Empty(_judges.Gaps);
+    }
+
+    [Fact]
+    public void A_node_that_downs_all_and_ends_leaves_the_others_alone()
+    {
+        Downs("n2", "n1");
+        Ends("n2");
+        Pass(30);
+        Assert.Empty(Stuck);
+    }
+
+    [Fact]
+    public void A_joining_node_is_in_a_gap_only_when_all_who_knew_it_have_ended()
+    {
+        _resolvers["n3"] = "";
+        Pass(1);
+        Sees("n2", "n3", "Joining");
+        Sees("n3", "n3", "Joining");
+        Pass(30);
+        Assert.Empty(Stuck);
+        Ends("n2");
+        Assert.Equal(["n3"], Stuck);
+    }
+
+    [Fact]
+    public void A_node_that_is_down_must_end()
+    {
+        Sees("n2", "n2", "Down");
+        Pass(10);
+        Assert.Empty(Broken);
+        Pass(60);
+        Assert.Equal([NodeJudges.DownEnds], Broken);
+    }
+
+    [Fact]
+    public void A_removed_member_must_stay_out()
+    {
+        Sees("n1", "n2", "Removed");
+        Assert.Empty(Broken);
+        Sees("n1", "n2", "Leaving");
+        Assert.Equal([NodeJudges.RemovedStay], Broken);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_slow_loop_counts_only_before_any_fault(bool isDisturbed)
+    {
+        _judges.IsDisturbed = isDisturbed;
+        Tells("n1", AgentEventKind.SlowLoop, "");
+        Assert.Equal(isDisturbed ? [] : [AgentJudges.RestartLoops], Broken);
+    }
+
+    [Fact]
+    public void A_claim_that_no_run_makes_true_leaves_them_undecided()
+    {
+        List<JudgeRow> Rows() =>
+            [.. _judges.JudgeClaims(["Sometimes x"]).Select(one => new JudgeRow(one.Name, one.Basis, one.Verdict, ""))];
+        Tells("n1", AgentEventKind.Claim, "Sometimes x", bool.FalseString);
+        var first = Rows();
+        Assert.StartsWith("Sometimes x: No run", UnreachedClaims.In(first));
+        Tells("n2", AgentEventKind.Claim, "Sometimes x", bool.TrueString);
+        Assert.Null(UnreachedClaims.In([.. first, .. Rows()]));
+    }
+
+    private void Overlap()
+    {
+        Tells("n2", AgentEventKind.Started, Entity);
+        Pass(6);
+        Tells("n1", AgentEventKind.Started, Entity);
+        Pass(20);
+    }
+
+    private void Downs(string by, string member, bool byResolver = true)
+    {
+        _judges.Hear(new Decision(_now, by, [member], "") { IsOfResolver = byResolver });
+        Sees(by, member, "Down");
+    }
+
+    private void Ends(string host)
+    {
+        _resolvers.Remove(host);
+        _judges.Ended(host, _now);
+    }
+
+    private void Sees(string host, string member, string status) => Tells(host, AgentEventKind.Member, member, $"{member} {status}");
+
+    private void Tells(string host, AgentEventKind kind, string subject, string text = "") =>
+        _judges.Hear(host, new AgentEvent(_now, kind, subject, text));
+
+    private void Pass(int seconds)
+    {
+        for (var until = _now + (seconds * 1_000_000L); _now < until; _now += (long)AgentEvent.TickEvery.TotalMicroseconds)
+        {
+            foreach (var (host, resolver) in _resolvers)
+            {
+                Tells(host, AgentEventKind.Tick, host, resolver);
+            }
+        }
+    }
+}
