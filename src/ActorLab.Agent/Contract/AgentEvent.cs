@@ -20,7 +20,10 @@ internal enum AgentEventKind
     /// <summary>The subject is the level.</summary>
     Log,
 
-    /// <summary>The process is running. The subject is its member's uid, and the text sums its resolver's settings up.</summary>
+    /// <summary>
+    /// The process is running. The subject is its member's uid. The text sums its resolver's settings up, and is empty if they give a
+    /// downed node less time to stop than Akka does.
+    /// </summary>
     Tick,
 
     /// <summary>The cluster makes this node end: the subject is Akka's reason.</summary>

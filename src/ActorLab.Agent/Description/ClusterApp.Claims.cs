@@ -35,7 +35,7 @@ public abstract partial class ClusterApp
     /// <param name="initial">The model's first state. States must be immutable.</param>
     /// <param name="draw">Makes up a command, from nothing but these dice.</param>
     /// <param name="run">Sends a command to the object with a key.</param>
-    /// <param name="model">Returns the next state and the right reply. Replies are compared as JSON.</param>
+    /// <param name="model">Returns the next state and the right reply. Replies are compared by class and JSON.</param>
     /// <param name="keys">How many objects, up to 1,000.</param>
     protected void Linearizable<TState, TCommand, TReply>(
         string name, TState initial, Func<Random, TCommand> draw, Func<AppNode, string, TCommand, Task<TReply>> run,

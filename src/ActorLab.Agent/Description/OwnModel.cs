@@ -16,7 +16,12 @@ internal sealed class OwnModel(object? initial, Func<long, object?> commandOf, F
     private readonly List<object?> _states = [initial];
     private readonly Dictionary<string, List<int>> _byJson = new() { [JsonOf(initial)] = [0] };
 
-    public static string JsonOf(object? value) => JsonSerializer.Serialize(value, WithTuples);
+    /// <summary>With the name of a message's class, because <c>Granted</c> and <c>Denied</c> may have the same fields.</summary>
+    public static string JsonOf(object? value)
+    {
+        var isMessage = value is not (null or IEnumerable) && value.GetType() is { Namespace: not "System", Name: [not '<', ..] };
+        return (isMessage ? $"{value!.GetType().Name} " : "") + JsonSerializer.Serialize(value, WithTuples);
+    }
 
     public ModelAnswer Take(ModelQuery step)
     {

@@ -170,6 +170,11 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>An older description speaks for itself. An older program takes the place of the one with its name in this one.</summary>
     private async Task<Application> OlderBuild(string path, int? nodes, Action<string> progress, CancellationToken stopped)
     {
+        if (!Path.Exists(Split(path).Path))
+        {
+            throw new BadInput($"There is no {SafeText.Shorten(path, 200)}: --upgrade-from needs the old project, dll or description.");
+        }
+
         var older = await Of(Request with { Apps = [path], UpgradeFrom = null }, nodes, progress, stopped).ConfigureAwait(false);
         if (older.Description is not null)
         {

@@ -31,9 +31,12 @@ internal static class AppJudges
         const int minOperations = 20;
         var asked = history.Operations.Where(one => one.InvokedAt < time.TotalMicroseconds).ToList();
         var succeeded = asked.Count(one => one.Outcome == Outcome.Ok);
-        var verdict = asked.Count < minOperations ? RunVerdict.NotReached
-            : succeeded < minShare * asked.Count ? RunVerdict.Broken
-            : RunVerdict.Holds;
+        if (asked.Count < minOperations)
+        {
+            return new(EnoughAnswers, Basis.Nodes, RunVerdict.NotReached, $"It needs {minOperations} operations, and had {asked.Count}.");
+        }
+
+        var verdict = succeeded < minShare * asked.Count ? RunVerdict.Broken : RunVerdict.Holds;
         return new(
             EnoughAnswers, Basis.Nodes, verdict,
             $"{succeeded:N0} of {Counted.Of(asked.Count, "operation")} succeeded, and the description asks for {100 * minShare:0.#}%.");

@@ -60,6 +60,12 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
     public async Task Begin(CancellationToken stopped)
     {
         await Scenario.SetUp(new AppWorkload(Application).Clients[0].Node, stopped).ConfigureAwait(false);
+        var first = new NodeRequest("operations", new OperationOrder(OperationRunner.Membership, "member", "", 0, AskLimit), AskLimit);
+        foreach (var place in Application.Demands.Claims.Length > 0 ? Ids : [])
+        {
+            await this.TryAsk(place, first, stopped).ConfigureAwait(false); // from then on, it tries the claims
+        }
+
         await AppWorkload.WarmUp(Application, this, stopped).ConfigureAwait(false);
         await _hosts.Begin(stopped).ConfigureAwait(false);
     }
@@ -168,9 +174,11 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
         var joining = _orchestrator.Take(new(DeployStep.ScaleUp, place), stopped);
         await ((Task)joining).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var host = _orchestrator.Wanted[^1];
-        return joining.IsCanceled ? [new(FreshJoins, Basis.Nodes, RunVerdict.Undecided, "The run was interrupted.")]
-            : await joining.ConfigureAwait(false) ? [new(FreshJoins, Basis.Nodes, RunVerdict.Holds, $"{host} joined after the storm.")]
-            : [new(FreshJoins, Basis.Nodes, RunVerdict.Broken, $"{host} was started after the storm, and did not come up.")];
+        var (verdict, sentence) = joining.IsCanceled ? (RunVerdict.Undecided, "The run was interrupted.")
+            : await joining.ConfigureAwait(false) ? (RunVerdict.Holds, $"{host} joined after the storm.")
+            : (RunVerdict.Broken, $"{host} was started after the storm, and did not come up.");
+        var meanwhile = await Judge(CancellationToken.None).ConfigureAwait(false);
+        return [.. meanwhile.Where(one => one.Verdict == RunVerdict.Broken), new(FreshJoins, Basis.Nodes, verdict, sentence)];
     }
 
     public async ValueTask DisposeAsync()

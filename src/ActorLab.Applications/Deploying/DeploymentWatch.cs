@@ -40,7 +40,7 @@ internal sealed class DeploymentWatch(Application application)
             {
                 var read = await clients.Send(throughEachNode[turn++ % throughEachNode.Count], stopped).ConfigureAwait(false);
                 var away = Math.Round((clients.Now - (awaySince ?? read.InvokedAt)) / 1e6, 3);
-                Change(was => away > was.AwaySeconds ? was with { SlowestKey = AppJudges.KeyOf(read), AwaySeconds = away } : was);
+                Change(was => away >= was.AwaySeconds ? was with { SlowestKey = AppJudges.KeyOf(read), AwaySeconds = away } : was);
                 awaySince = read.Outcome == Outcome.Ok ? null : awaySince ?? read.InvokedAt;
                 await Task.Delay(awaySince is null ? Between : Between / 10, stopped).ConfigureAwait(false);
             }
@@ -54,6 +54,12 @@ internal sealed class DeploymentWatch(Application application)
         if (maxLost is null && maxAway is null)
         {
             return [];
+        }
+
+        if (maxAway is not null && !new AppWorkload(application).Reads(isFinal: false).Any() && !(Figures?.Lost > maxLost))
+        {
+            const string why = "No key can be read: maxAway needs a Set, Counter, Register or Bank.";
+            return [new(Name, Basis.Nodes, RunVerdict.Undecided, why)];
         }
 
         var limit = Figures?.Lost > maxLost ? $" The description allows {maxLost} to be lost."

@@ -31,7 +31,7 @@ internal sealed class AkkaGaps(MemberViews views)
         if (told.Kind == AgentEventKind.Member && told.Text.Split(' ') is [var name, "Down"]
             && _decisions.FindLast(one => one.By == host && one.Downed.Contains(name)) is { IsOfResolver: true } decision
             && told.At - decision.At < TogetherMicros
-            && views.All.FirstOrDefault(view => view.Uid == told.Subject) is { EndedAt: null } member
+            && views.All.FirstOrDefault(view => view.Uid == told.Subject) is { EndedAt: null, Resolver: not "" } member
             && views.All.Last(view => view.Host == host).Resolver == member.Resolver
             && !_downings.Exists(one => one.Member == member))
         {

@@ -46,6 +46,12 @@ internal sealed class MemberViews
     /// <summary>The first time that a node saw a member again after its removal; null if none has.</summary>
     public (long At, string Sentence)? Return { get; private set; }
 
+    /// <summary>The same for a member that was removed before all had heard of it. That is a known gap of Akka's gossip.</summary>
+    public (long At, string Sentence)? ReturnOfJoiner { get; private set; }
+
+    /// <summary>When the last member of a cluster last ended; null if none has.</summary>
+    public long? EmptiedAt { get; private set; }
+
     public void Hear(string host, AgentEvent told)
     {
         switch (told.Kind)
@@ -74,6 +80,7 @@ internal sealed class MemberViews
     public void Ended(string host, long at)
     {
         Of(host).EndedAt = at;
+        EmptiedAt = _all.Exists(view => view is { EndedAt: null, OwnStatus: not null }) ? EmptiedAt : at;
         if (_all.Count > MaxKept)
         {
             _all.RemoveAt(_all.FindIndex(view => view.EndedAt is not null));
@@ -86,7 +93,15 @@ internal sealed class MemberViews
         if (view.Members.GetValueOrDefault(told.Subject) == "Removed" && status is not ("Removed" or "Down" or "Exiting")
             && view.EndingAt is null)
         {
-            Return ??= (told.At, $"{view.Host} had removed {name}, and then saw that same member again as {status}.");
+            var seen = (told.At, $"{view.Host} had removed {name}, and then saw that same member again as {status}.");
+            if (status is "Joining" or "WeaklyUp" && told.Subject != view.Uid)
+            {
+                ReturnOfJoiner ??= seen;
+            }
+            else
+            {
+                Return ??= seen;
+            }
         }
 
         view.Members[told.Subject] = status;

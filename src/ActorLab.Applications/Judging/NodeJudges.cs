@@ -44,11 +44,15 @@ internal sealed class NodeJudges
     /// <inheritdoc cref="MemberViews.States"/>
     public IReadOnlyList<string> States => Locked(() => _views.States.ToList());
 
+    /// <inheritdoc cref="MemberViews.EmptiedAt"/>
+    public long? EmptiedAt => Locked(() => _views.EmptiedAt);
+
     public IReadOnlyList<KnownOverlap> Overlaps => Locked(() => _overlaps.Values.ToList());
 
     /// <summary>What Akka's known gaps have done so far.</summary>
     public IReadOnlyList<(long At, string Sentence)> Gaps => Locked(() => _overlaps.Values.Where(one => one.Symptom is not null)
-        .DistinctBy(one => one.Cause).Select(one => (one.From, $"{one.Cause} {one.Symptom}")).Concat(_restarts).ToList());
+        .DistinctBy(one => one.Cause).Select(one => (one.From, $"{one.Cause} {one.Symptom}")).Concat(_restarts)
+        .Concat(_views.ReturnOfJoiner is { } returned ? [returned] : []).ToList());
 
     public void Hear(Decision decision)
     {
@@ -124,7 +128,7 @@ internal sealed class NodeJudges
     [
         .. declared.Union(_claims.Keys).Select(name => _broken.GetValueOrDefault(name) ?? (_claims.GetValueOrDefault(name)
             ? new RunFinding(name, Basis.Actors, RunVerdict.Holds, "It was true.")
-            : new RunFinding(name, Basis.Actors, RunVerdict.NotReached, "It was never true."))),
+            : new RunFinding(name, Basis.Actors, RunVerdict.NotReached, "It was never seen to be true."))),
     ]);
 
     private void Break(string judge, long at, string sentence) =>

@@ -35,7 +35,8 @@ internal static class ClusterRun
             Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
             result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
             run.World.Log.Mix(result.Sentence);
-            result = AppRuns.Explained(deployed, result) with { CutShort = result.CutShort ?? run.Job.Doubt };
+            result = AppRuns.Explained(deployed, result, judges, CancellationToken.None);
+            result = result with { CutShort = result.CutShort ?? run.Job.Doubt };
         });
         Seq<RunFinding> found = trouble is Escaped { Judge: { } by } ? [new(by, Basis.Actors, RunVerdict.Broken, trouble.Message)] : [];
         result = trouble is null ? result! : new RunResult(began ?? long.MaxValue, new History([]), [], 0, null, found)
@@ -60,7 +61,8 @@ internal static class ClusterRun
     }
 
     /// <summary>Runs a judge outside the simulation, because it may use threads and real time limits.</summary>
-    private static JudgeOfRun Outside(JudgeOfRun judge) => (history, stopped) => HookSwitch.Outside(() => judge(history, stopped));
+    private static JudgeOfRun Outside(JudgeOfRun judge) =>
+        (history, stopped) => World.Current.WaitOutside(() => judge(history, stopped));
 
     private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, RunRecording recording, long began)
     {

@@ -22,7 +22,7 @@ internal static class WideStorms
         /// <summary>Deployments, and nothing else.</summary>
         Planned,
 
-        /// <summary>Many faults of one or two stores or services, while all nodes stay up.</summary>
+        /// <summary>Many faults of stores or services, while all nodes stay up.</summary>
         Stores,
 
         /// <summary>Deployments, which may be hasty, under the faults of <c>all</c>.</summary>
@@ -39,7 +39,8 @@ internal static class WideStorms
         kind = kind == Kind.Stores && !ofStores.Any() ? Kind.Troubled : kind;
         var more = kind switch
         {
-            Kind.Stores => Some(ofStores.Where(fault => fault.Name != "crash.write"), 2).Select(fault => Every(fault, patience / 2)),
+            Kind.Stores => Some(ofStores.Where(fault => fault.Name != "crash.write"), Math.Max(2, ofStores.Count() / 3))
+                .Select(fault => Every(fault, patience / 2)),
             Kind.Mixed => Some(ofStores.Where(fault => !fault.IsInAll(faults.Host)), 1).Select(fault => Every(fault, 3 * patience)),
             _ => [],
         };

@@ -46,6 +46,11 @@ internal sealed class AppRunNodes(LabParts lab, AppNodes app) : ProcessRunNodes(
             return Task.WhenAll(wanted.Select(host => Strike(new FaultAction.Restart(host), stopped)));
         }
 
+        if (action is FaultAction.Restart { Node: var twin } && Orchestrator.PlaceOf(twin) is var place && place != twin)
+        {
+            return Task.WhenAll(FaultStriker.Disarm(Lab.Faults, place, stopped), base.Strike(action, stopped));
+        }
+
         if (action is not FaultAction.Database fault)
         {
             return base.Strike(action, stopped);

@@ -10,7 +10,6 @@ internal static class AppRuns
     public static readonly TimeSpan LeastRecovery = TimeSpan.FromSeconds(40);
 
     private const int UsersPerNode = 4;
-    private const string AfterGap = "A known gap of Akka: ";
 
     /// <exception cref="BadInput">No node has any.</exception>
     public static void RequireClients(Application application)
@@ -44,19 +43,15 @@ internal static class AppRuns
     }
 
     /// <summary>Takes what a known gap explains out of the verdict, and names the builds in the failure of an upgrade.</summary>
-    public static RunResult Explained(DeployedNodes nodes, RunResult result)
+    public static RunResult Explained(DeployedNodes nodes, RunResult result, Seq<JudgeOfRun> judges, CancellationToken stopped)
     {
         var request = nodes.Application.Request;
-        return result with { Findings = [.. result.Findings.Select(one => one.Verdict == RunVerdict.Broken ? Explain(one) : one)] };
+        var findings = GapExcuses.Apply(result, judges, nodes.Reports.Judges.Overlaps, request.FailsOnAkkaGaps, stopped);
+        return result with { Findings = [.. findings.Select(WithBuilds)] };
 
-        RunFinding Explain(RunFinding broken) =>
-            GapBehind(broken, result, nodes.Reports.Judges.Overlaps) is { } gap ? broken with
-            {
-                Verdict = request.FailsOnAkkaGaps ? RunVerdict.Broken : RunVerdict.NotReached,
-                Sentence = $"{AfterGap}{gap.Cause} {broken.Sentence}",
-            }
-            : request.UpgradeFrom is null ? broken
-            : broken with { Sentence = $"From {request.UpgradeFrom} to {request.Apps[0]}. {broken.Sentence}" };
+        RunFinding WithBuilds(RunFinding finding) => finding.Verdict == RunVerdict.Broken && request.UpgradeFrom is { } older
+            ? finding with { Sentence = $"From {older} to {request.Apps[0]}. {finding.Sentence}" }
+            : finding;
     }
 
     public static TestRecord RecordOf(TestRequest request, DeployedNodes nodes, RunResult result)
@@ -66,14 +61,13 @@ internal static class AppRuns
         var promise = application.HasCluster
             ? $"{SingleInstanceJudge.Claim} After any faults the cluster becomes whole again, and no node crashes by itself."
             : "After any faults every key answers again, and no node crashes by itself.";
-        var excused = result.Findings.Where(one => one.Sentence.StartsWith(AfterGap, StringComparison.Ordinal));
         return TestRecord.Of(request, promise, application.Nodes.Count, result) with
         {
             Application = new AppRecord(
                 reports.Overrides.ToDictionary(), [.. reports.Warnings, .. Doubts(application, reports, result)],
                 [.. reports.Decisions.Select(one => $"{(one.At - result.Began) / 1e6:0.0} s: {one.Sentence}.")])
             {
-                AkkaGaps = [.. excused.Select(one => one.Sentence[AfterGap.Length..]), .. reports.Judges.Gaps.Select(gap => gap.Sentence)],
+                AkkaGaps = [.. GapExcuses.In(result), .. reports.Judges.Gaps.Select(gap => gap.Sentence)],
                 Deployment = nodes.Deployment.Figures,
             },
         };
@@ -108,16 +102,7 @@ internal static class AppRuns
         };
     }
 
-    /// <summary>A gap explains a wrong answer only if its key was in use while an actor had two instances.</summary>
-    private static KnownOverlap? GapBehind(RunFinding broken, RunResult result, IReadOnlyList<KnownOverlap> overlaps)
-    {
-        var keys = broken.Evidence is { } read ? read.Verdict.Proof.Select(at => AppJudges.KeyOf(read.History.Operations[at])) : [];
-        var used = result.History.Operations.Where(one => one.Outcome != Outcome.Failed && keys.Contains(AppJudges.KeyOf(one))).ToList();
-        return overlaps.FirstOrDefault(gap =>
-            used.Exists(one => result.Began + one.InvokedAt <= gap.To && result.Began + one.CompletedAt >= gap.From));
-    }
-
-    /// <summary>What a verdict of "holds" does not say.</summary>
+    /// <summary>What a verdict does not say.</summary>
     private static IEnumerable<string> Doubts(Application application, AgentReports reports, RunResult result)
     {
         if (reports.FirstError is var (at, sentence) && at - result.Began < (result.Faults.FirstOrDefault()?.From ?? long.MaxValue))
@@ -125,7 +110,13 @@ internal static class AppRuns
             yield return sentence;
         }
 
-        if (application.Workloads.Count == 0)
+        if (application.HasCluster && result.Failure is { Evidence: not null }
+            && reports.Judges.EmptiedAt - result.Began is > 0 and var end)
+        {
+            yield return $"No member outlived {end / 1e6:0.0} s, so all that was only in memory was lost then.";
+        }
+
+        if (application.Workloads.Count == 0 && application.Demands.Scenario.Length == 0)
         {
             yield return "The operations only asked for membership. Whether the application itself answers takes a description to judge.";
         }

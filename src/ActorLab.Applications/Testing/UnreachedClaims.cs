@@ -11,8 +11,11 @@ internal static class UnreachedClaims
             || judge.Name.StartsWith(AgentJudges.Sometimes, StringComparison.Ordinal));
 
     /// <returns>Why the runs with these findings are undecided together; null if they are not.</returns>
-    public static string? In(IEnumerable<JudgeRow> findings) => findings
-        .Where(judge => IsClaim(judge) || judge.Name is UpgradeJudge.Name or AppJudges.EnoughAnswers).GroupBy(judge => judge.Name)
-        .Where(same => same.All(judge => judge.Verdict == RunVerdict.NotReached))
-        .Select(same => $"{same.Key}: No run has reached it, so try more runs, a longer time or other faults.").FirstOrDefault();
+    public static string? In(IEnumerable<JudgeRow> findings)
+    {
+        var unreached = findings.Where(judge => IsClaim(judge) || judge.Name is UpgradeJudge.Name or AppJudges.EnoughAnswers)
+            .GroupBy(judge => judge.Name).Where(same => same.All(judge => judge.Verdict == RunVerdict.NotReached))
+            .Select(same => $"{same.Key}: {same.First().Sentence}").ToList();
+        return unreached.Count == 0 ? null : $"{string.Join(' ', unreached)} Try more runs, a longer time or other faults.";
+    }
 }

@@ -20,7 +20,7 @@ internal static class FaultTable
     private const string OnlyPackets = "the links of an application only delay or drop packets";
     private const string NoDisks = "only the simulated disks of roles can be damaged";
     private const string NoJournal = "only an application has a journal";
-    private const string NoDatabase = "only an application has a database";
+    public const string NoDatabase = "only an application has a database";
     private const string NoServices = "only a simulated application has the services of its description";
 
     public static IReadOnlyList<Fault> All { get; } =
@@ -183,7 +183,7 @@ internal static class FaultTable
     }
 
     /// <summary>Half of the episodes strike one node, and the others all. A restart always strikes all.</summary>
-    public static Fault OfDatabase(string name, string help, DatabaseTrouble trouble, int maxDelayMillis = 0)
+    private static Fault OfDatabase(string name, string help, DatabaseTrouble trouble, int maxDelayMillis = 0)
     {
         var fault = Episodes(name, Apps, help, (node, random, _) =>
         {

@@ -18,10 +18,10 @@ internal static class WideFaults
             StormWeight = 0, // Cluster Bootstrap promises nothing beyond its stable margin
             WhyNotElsewhere = "only a simulated application gets the lab's discovery",
         },
-        FaultTable.OfDatabase("database.stuck", "commits reach the database up to 25 s late", DatabaseTrouble.LateCommit, 25_000) with
-        {
-            NotInAll = Everywhere,
-        },
+        FaultTable.Episodes("database.stuck", Apps, "one node's commits reach the database 5 to 25 s late", (node, random, _) => new(
+            new Database(DatabaseTrouble.LateCommit, node, TimeSpan.FromMilliseconds(random.Between(5_000, 25_000))),
+            new Database(DatabaseTrouble.LateCommit, node, IsOver: true),
+            Wait.Millis(500, 5_000))) with { NotInAll = Everywhere, NeedsDatabase = true, WhyNotElsewhere = FaultTable.NoDatabase },
         Deployment("roll", "each node is replaced by one on another address, which starts first", DeployStep.Roll),
         Deployment("roll.hasty", "the same, but a node that has not stopped within up to 5 s is killed", DeployStep.Roll) with
         {

@@ -13,6 +13,13 @@ public sealed class BugSearchSpecs : IDisposable
     private readonly Workplace _here = new();
 
     [Fact]
+    public async Task The_plain_search_finds_three_real_bugs() => Assert.Matches(
+        @"(?s)(seed \d+, .*){3}",
+        await _here.Lab(
+            0, "bench", "bugs", "--list", Apps.Source("Bugs/yardstick.json"), "--threads=1", "--for=1m", "--fixed-runs=0",
+            "empty-map-delta", "false-singleton-timeout", "set-deltas-out-of-order"));
+
+    [Fact]
     public async Task A_rollback_that_cannot_read_an_event_names_its_type_and_both_builds() => Assert.Matches(
         "Ledger/Old to .*ledger.cs#Storms.*old build.*Ledger.Audited",
         await _here.Lab(

@@ -34,6 +34,9 @@ public sealed class DescribedModelTests
     public void Equal_states_get_one_number() =>
         Assert.Equal([1, 2, 1], new long[] { 7, 8, 7 }.Select(command => _model.Take(new("", 0, command)).State));
 
+    [Fact]
+    public void Replies_of_different_classes_differ() => Assert.NotEqual(OwnModel.JsonOf(new Granted()), OwnModel.JsonOf(new Denied()));
+
     private static RunFinding Judge(Func<ModelQuery, ModelAnswer> ask, params string?[] replies)
     {
         var operations = replies.Select((reply, i) => new HistoryOperation(
@@ -41,4 +44,8 @@ public sealed class DescribedModelTests
             reply is null ? Outcome.Unknown : Outcome.Ok, reply));
         return new DescribedModel("list", ask).Judge("list", new History([.. operations]), CancellationToken.None);
     }
+
+    private sealed record Granted;
+
+    private sealed record Denied;
 }

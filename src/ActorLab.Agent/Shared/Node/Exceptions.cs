@@ -53,6 +53,6 @@ internal static partial class Exceptions
     private static partial Regex Serializer();
 
     [GeneratedRegex(
-        @"time[ds]? ?out\b|stuck|DeathPact|ActorKilled|store.*(failed|crashed)|\blease\b|terminat(ed|ing)", RegexOptions.IgnoreCase)]
+        @"\btime[ds]? ?out\b|stuck|DeathPact|ActorKilled|store.*(failed|crashed)|\blease\b|\bterminat(ed|ing)\b", RegexOptions.IgnoreCase)]
     private static partial Regex GivingUp();
 }

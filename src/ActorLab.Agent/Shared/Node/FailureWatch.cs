@@ -13,6 +13,10 @@ internal sealed partial class FailureWatch(ExtendedActorSystem system)
     private const int SlowLoopFailures = 5;
     private const long SlowLoopMillis = 20_000;
     private const long ShortLifeMillis = 1_000;
+
+    /// <summary>An actor that restarts in place, and lasts longer than this, may well be serving between bad messages.</summary>
+    private const long ShortRestartMillis = 50;
+
     private const int MaxStreaks = 10_000;
 
     private readonly Lock _gate = new();
@@ -85,9 +89,7 @@ internal sealed partial class FailureWatch(ExtendedActorSystem system)
                 _streaks.Clear();
             }
 
-            // Akka reports no start that fails, and no restart as a start.
-            if (!_streaks.TryGetValue(actor, out var streak)
-                || now - (streak.StartedAt ?? (wasStarting ? now : streak.FailedAt)) > ShortLifeMillis)
+            if (!_streaks.TryGetValue(actor, out var streak) || !streak.GoesOn(now, wasStarting))
             {
                 streak = _streaks[actor] = new Streak(now);
             }
@@ -126,5 +128,9 @@ internal sealed partial class FailureWatch(ExtendedActorSystem system)
         public long? StartedAt { get; set; }
 
         public int Failures { get; set; }
+
+        /// <summary>Akka reports no start that fails, and no restart as a start.</summary>
+        public bool GoesOn(long now, bool wasStarting) =>
+            StartedAt is { } start ? now - start <= ShortLifeMillis : wasStarting || now - FailedAt <= ShortRestartMillis;
     }
 }

@@ -15,16 +15,13 @@ internal sealed class OperationRunner
     private readonly NodeAgent _node;
     private readonly Lazy<ClusterApp> _app;
     private readonly Lazy<HttpClient> _http;
+    private bool _triesClaims;
 
     public OperationRunner(NodeAgent agent)
     {
         _node = agent;
         _app = new(() => Descriptions.Load(agent.Config.Description));
         _http = new(agent.NewHttpClient);
-        if (agent.Config.HasClaims)
-        {
-            _ = KeepTryingClaims();
-        }
     }
 
     public ClusterApp Description => _app.Value;
@@ -34,6 +31,12 @@ internal sealed class OperationRunner
         if (WhyNotNow() is { } why)
         {
             return Refusal(503, why);
+        }
+
+        // No other operation comes before the set-up is done.
+        if (_node.Config.HasClaims && order.Workload != AppDemands.Step && !Interlocked.Exchange(ref _triesClaims, true))
+        {
+            _ = KeepTryingClaims();
         }
 
         if (order.Workload == Membership)

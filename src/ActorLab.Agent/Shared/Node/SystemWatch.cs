@@ -42,9 +42,7 @@ internal sealed class SystemWatch(NodeAgent node)
     /// <summary>It has a thread of its own, so a gap between two ticks means that the whole process stood still.</summary>
     private void KeepTicking(ExtendedActorSystem system)
     {
-        var cluster = system.Settings.Config.GetConfig("akka.cluster");
-        var resolver = $"{node.Cluster.Settings.DowningProviderType?.Name} {cluster.GetString("split-brain-resolver.active-strategy")} "
-            + $"{node.Patience()}";
+        var resolver = ResolverOf(system);
         while (node.System == system && !system.WhenTerminated.IsCompleted)
         {
             AgentEvent.Tell(AgentEventKind.Tick, $"{node.Cluster.SelfUniqueAddress.Uid}", resolver);
@@ -57,6 +55,18 @@ internal sealed class SystemWatch(NodeAgent node)
             AgentEvent.Tell(AgentEventKind.Warning, "", $"The actor system of {node.Config.Node} has ended, but its process goes on, "
                 + "so it will never rejoin unless something restarts it.");
         }
+    }
+
+    private string ResolverOf(ExtendedActorSystem system)
+    {
+        var settings = system.Settings.Config.GetConfig("akka.cluster.split-brain-resolver");
+        var margin = system.Settings.Config.GetString("akka.cluster.down-removal-margin", "off").ToLowerInvariant()
+            is "off" or "false" or "no" or ""
+            ? TimeSpan.Zero
+            : system.Settings.Config.GetTimeSpan("akka.cluster.down-removal-margin");
+        return margin > TimeSpan.Zero && margin < settings.GetTimeSpan("stable-after")
+            ? ""
+            : $"{node.Cluster.Settings.DowningProviderType?.Name} {settings.GetString("active-strategy")} {node.Patience()}";
     }
 
     private void Hear(object message, FailureWatch failures)

@@ -1,5 +1,8 @@
+using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Applications;
+using ActorLab.Checking;
+using ActorLab.Core;
 using ActorLab.Lab;
 
 namespace ActorLab.Tests.Applications;
@@ -12,7 +15,7 @@ public sealed class NodeJudgesTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly NodeJudges _judges = new();
-    private readonly Dictionary<string, string> _resolvers = new() { ["n1"] = "", ["n2"] = "" };
+    private readonly Dictionary<string, string> _resolvers = new() { ["n1"] = "usual", ["n2"] = "usual" };
     private long _now;
 
     public NodeJudgesTests()
@@ -46,9 +49,15 @@ public sealed class NodeJudgesTests
     [InlineData("both sides stay")]
     [InlineData("slow shutdown")]
     [InlineData("other settings")]
+    [InlineData("short margin")]
     public void The_same_symptom_from_another_cause_is_a_failure(string cause)
     {
-        _resolvers["n2"] = cause == "other settings" ? "slower" : "";
+        _resolvers["n2"] = cause == "other settings" ? "slower" : "usual";
+        if (cause == "short margin")
+        {
+            _resolvers["n1"] = _resolvers["n2"] = "";
+        }
+
         Pass(1);
         Downs("n1", "n2", byResolver: cause != "auto-down");
         if (cause == "both sides stay")
@@ -64,6 +73,25 @@ public sealed class NodeJudgesTests
         Assert.Equal([SingleInstanceJudge.Name], Broken);
         Assert.Empty(Stuck);
         Assert.Empty(_judges.Gaps);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(20, false)]
+    public void A_gap_explains_a_lost_write_only_if_it_was_made_meanwhile(long gapAt, bool isExplained)
+    {
+        var client = Address.Parse("n1/client");
+        var history = new History(
+        [
+            new(client, 1, new PlainCall("add", "lost", 1L), 1, 2, Outcome.Ok, null),
+            new(client, 2, new PlainCall("add", "lost", 2L), 21, 22, Outcome.Ok, null),
+            new(client, 3, new PlainCall("read", "lost") { IsFinal = true }, 50, 51, Outcome.Ok, JsonNode.Parse("[2]")),
+        ]);
+        JudgeOfRun judge = (all, _) => RunFinding.Of("Set", Examined.By(PlainJudges.Named("set"), all, new PlainOptions()));
+        var result = new RunResult(0, history, [], 40, null, [judge(history, default)]);
+        var findings = GapExcuses.Apply(result, [judge], [new(gapAt, gapAt + 10, "", null)], staysBroken: false, default);
+        Assert.Equal(RunVerdict.Broken, result.Verdict);
+        Assert.Equal(isExplained ? RunVerdict.Holds : RunVerdict.Broken, Assert.Single(findings).Verdict);
     }
 
     [Fact]
@@ -124,7 +152,7 @@ public sealed class NodeJudgesTests
             [.. _judges.JudgeClaims(["Sometimes x"]).Select(one => new JudgeRow(one.Name, one.Basis, one.Verdict, ""))];
         Tells("n1", AgentEventKind.Claim, "Sometimes x", bool.FalseString);
         var first = Rows();
-        Assert.StartsWith("Sometimes x: No run", UnreachedClaims.In(first));
+        Assert.StartsWith("Sometimes x: ", UnreachedClaims.In(first));
         Tells("n2", AgentEventKind.Claim, "Sometimes x", bool.TrueString);
         Assert.Null(UnreachedClaims.In([.. first, .. Rows()]));
     }

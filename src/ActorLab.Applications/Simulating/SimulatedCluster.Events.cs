@@ -1,0 +1,101 @@
+using ActorLab.Agent;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+// What the processes report and how they end, and the sentences that tell the user.
+internal sealed partial class SimulatedCluster
+{
+    /// <summary>Adds a warning for each address that the nodes have tried in vain. Call it after the run.</summary>
+    public void ReportMissingHosts()
+    {
+        foreach (var (address, caller) in Network.Missing)
+        {
+            Reports.Hear(Ids[0].Name, new AgentEvent(0, AgentEventKind.Warning, AgentEvent.Outside, MissingHost(address, caller)));
+        }
+    }
+
+    /// <summary>What each node is doing, and how it sees the others.</summary>
+    public string Describe() => string.Join(' ', Nodes.Select(node => node.Peek("GET", "status")?["members"]!.AsArray() switch
+    {
+        null => $"{node.Name} is {(node.Process.IsDead ? "down" : Application.HasCluster ? "starting" : "running")}.",
+        [] => $"{node.Name} is in no cluster.",
+        var members => $"{node.Name}{(node.IsRunning ? "" : ", paused,")} sees " + string.Join(", ", members.Select(member =>
+            $"{member!["node"]} {member["status"]}{((bool)member["reachable"]! ? "" : " and unreachable")}")) + ".",
+    }));
+
+    private static string LastWords(SimulatedNode node) =>
+        node.LastLine.Length == 0 ? "" : $" after printing \"{SafeText.Shorten(node.LastLine, 300)}\"";
+
+    private static string MissingHost(string address, string caller) =>
+        $"The simulation has no {address}, so it refused the application's connection{caller}.";
+
+    private string BuildOf(SimulatedNode node) =>
+        Application.Older is null ? "" : $" with the {(ReferenceEquals(node.Build, Application) ? "new" : "old")} build";
+
+    private string Hints() => string.Concat(Network.Missing.Take(1).Select(one => $" {MissingHost(one.Address, one.Caller)}"))
+        + (Bootstraps ? " With --seed-nodes lab, it runs without Cluster Bootstrap." : "");
+
+    private void Hear(SimulatedProcess process, AgentEvent told)
+    {
+        if (process.IsDead)
+        {
+            return;
+        }
+
+        var node = _nodes[process.Name];
+        if (told.Kind == AgentEventKind.Finding && Application.Older is not null)
+        {
+            told = told with { Text = $"It runs{BuildOf(node)}. {told.Text}" };
+        }
+
+        _world.As(_world.Driver, () => Reports.Hear(node.Name, told));
+        Recording.Hear(node.Name, told);
+        node.IsOrdered |= told.Kind == AgentEventKind.Killed;
+        node.Cause ??= told.Kind == AgentEventKind.Ending ? AgentReports.CauseOf(told.Subject) : null;
+        if (told.Kind == AgentEventKind.Refusal)
+        {
+            _world.End(DoesNotStart(node, told.Text));
+        }
+    }
+
+    private CannotSimulate DoesNotStart(SimulatedNode node, string why) => new(
+        $"{Path.GetFileNameWithoutExtension(Application.ProgramOf(node.Name).Path)} does not start as {node.Name}: "
+        + $"{char.ToLowerInvariant(why[0])}{why[1..]}{Hints()}");
+
+    private void Ended(SimulatedNode node, int code, Exception? uncaught)
+    {
+        Reports.Judges.Hear(node.Name, new AgentEvent(TraceRing.Now, AgentEventKind.Ending, "", ""));
+        Reports.Judges.Ended(node.Name, TraceRing.Now);
+        var cause = uncaught?.GetBaseException();
+        var how = cause is null
+            ? $"exited with code {code}{LastWords(node)}"
+            : $"threw {cause.GetType().Name}: {SafeText.Shorten(cause.Message.TrimEnd('.'), 400)}";
+        Recording.Print(_world.Driver, uncaught?.ToString(), node.Name);
+        Recording.Note(node.Name, code == 0 ? TraceKind.Stop : TraceKind.Crash, node switch
+        {
+            { IsOrdered: true } => code == SimulatedProcess.Killed ? $"{node.Name} is killed" : $"{node.Name} has stopped",
+            { Cause: { } why } => $"{node.Name} ends, because {why}",
+            _ => $"{node.Name} {how}",
+        });
+        if (!_isUp)
+        {
+            _world.End(DoesNotStart(node, $"it {how}, and a node must keep running: pass what it needs with --arg and --env."));
+        }
+        else if (!node.IsOrdered)
+        {
+            Mishap ??= node.Cause is not null || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true ? null
+                : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
+            _world.After(RestartAfter, _world.Driver, () =>
+            {
+                if (_nodes[node.Name] == node && !node.IsRetired)
+                {
+                    Start(new NodeId(node.Name));
+                }
+            });
+        }
+    }
+}
