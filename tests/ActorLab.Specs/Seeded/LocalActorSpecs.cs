@@ -12,8 +12,8 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Everything")]
     [InlineData("Waits_end_on_time", "--stall=0")]
     [InlineData("Locks_keep_others_out")]
-    [InlineData("A_finalizer_with_a_monitor_changes_no_step")]
-    [InlineData("A_finalizer_with_a_lock_changes_no_step")]
+    [InlineData("A_finalizer_with_a_monitor_changes_no_step", "--strategy=uniform")] // a switch of threads would be a step
+    [InlineData("A_finalizer_with_a_lock_changes_no_step", "--strategy=uniform")]
     [InlineData("WithTestKit.Expects")]
     [InlineData("FalseAlarms.Generic_message")]
     public async Task Ordinary_code_holds_and_repeats(string test, params string[] more) =>

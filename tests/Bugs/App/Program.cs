@@ -4,7 +4,7 @@ using Microsoft.Extensions.Hosting;
 var builder = Host.CreateApplicationBuilder(args);
 Action<AkkaConfigurationBuilder> addFeature = builder.Configuration["FEATURE"] switch
 {
-    "Membership" => _ => { },
+    "Membership" => AddNothing,
     "Snapshots" => Cart.AddWithFrequentSnapshots,
     "SqlDefaults" => Cart.AddOnSqlDefaults,
     "RememberedEntities" => Cart.AddRemembered,
@@ -32,3 +32,7 @@ Action<AkkaConfigurationBuilder> addFeature = builder.Configuration["FEATURE"] s
 
 builder.Services.AddAkka("app", akka => addFeature(akka.WithCluster()));
 builder.Build().Run();
+
+static void AddNothing(AkkaConfigurationBuilder akka)
+{
+}
