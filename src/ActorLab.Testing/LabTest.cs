@@ -66,6 +66,11 @@ public static class LabTest
     /// <param name="file">A kept run, which names its application by a path relative to itself.</param>
     public static Task<LabTestResult> Replay<TTests>(string file) => StartLab(typeof(TTests), ["replay", file, "--yes"]);
 
+    /// <summary>Runs <c>lab simulate --tests</c> on all rows of one test.</summary>
+    internal static Task<LabTestResult> SimulateTest(Type tests, string method, int runs) => StartLab(tests, Kept(
+        "simulate",
+        ["--tests", LibraryOf(tests), "--filter", $"FullyQualifiedName={tests.FullName}.{method}", "--runs", $"{runs}"]));
+
     private static string[] Test(string[] arguments) => Kept("test", [.. arguments, .. Unless(arguments, "--shrink-time", "0")]);
 
     private static string[] Kept(string command, string[] arguments) =>

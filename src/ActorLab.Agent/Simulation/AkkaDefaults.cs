@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text;
 using System.Text.RegularExpressions;
+using ActorLab.Seeded;
 
 namespace ActorLab.Agent;
 
@@ -12,6 +13,8 @@ internal static partial class AkkaDefaults
 {
     private const string Watched = $"type = \"ActorLab.Agent.{nameof(WatchedDispatchers)}, ActorLab.Agent\"";
 
+    private const string OfProbes = "Akka.TestKit.CallingThreadDispatcherConfigurator, Akka.TestKit";
+
     private const string Silent = $"akka.stdout-logger-class = \"ActorLab.Agent.{nameof(SilentLogger)}, ActorLab.Agent\"";
 
     private static readonly Dictionary<(Assembly, string), byte[]> Known = [];
@@ -19,9 +22,9 @@ internal static partial class AkkaDefaults
     /// <param name="assembly">The assembly whose resource is being read.</param>
     /// <param name="name">The name of the resource.</param>
     /// <param name="own">Its contents.</param>
-    /// <param name="hasAgent">Whether an agent relays Akka's log, so that the console would only repeat it.</param>
+    /// <param name="channel">That of the process which reads it.</param>
     /// <returns>Null for another resource.</returns>
-    public static Stream? Read(Assembly assembly, string name, Stream own, bool hasAgent)
+    public static Stream? Read(Assembly assembly, string name, Stream own, AgentChannel channel)
     {
         if (!name.StartsWith("Akka.", StringComparison.Ordinal) || !name.EndsWith(".conf", StringComparison.Ordinal))
         {
@@ -33,8 +36,13 @@ internal static partial class AkkaDefaults
         {
             // Every start parses these, and they are mostly comments.
             var text = DispatcherType().Replace(Comment().Replace(reader.ReadToEnd(), ""), Watched);
-            var more = hasAgent && name == "Akka.Configuration.akka.conf" ? Silent : "";
-            bytes = Known[(assembly, name)] = Encoding.UTF8.GetBytes($"{Throughput().Replace(text, "throughput = 1")}\n{more}");
+            text = channel.IsOfTestProject
+                ? text.Replace(OfProbes, "ActorLab.Agent.WatchedTestKit, ActorLab.Agent", StringComparison.Ordinal)
+                : Throughput().Replace(text, "throughput = 1");
+
+            // A node's agent relays Akka's log, so the console would only repeat it.
+            var more = channel.ConfigJson != "" && name == "Akka.Configuration.akka.conf" ? Silent : "";
+            bytes = Known[(assembly, name)] = Encoding.UTF8.GetBytes($"{text}\n{more}");
         }
 
         return new MemoryStream(bytes);

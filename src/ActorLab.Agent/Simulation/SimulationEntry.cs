@@ -31,7 +31,7 @@ internal static class SimulationEntry
         var seed = Random.Shared.Next(1 << 30);
         Context.SetUp(channel.Process);
         channel.Process.LocalState = channel;
-        channel.Process.ReadResource = (assembly, name, own) => AkkaDefaults.Read(assembly, name, own, hasAgent: channel.ConfigJson != "");
+        channel.Process.ReadResource = (assembly, name, own) => AkkaDefaults.Read(assembly, name, own, channel);
         AgentEvent.Sink = (kind, subject, text) => Channel.OnEvent((int)kind, subject, text);
         AssemblyFallback.Has = name => Context.Has(name) || name == "Microsoft.AspNetCore.Hosting";
         CurrentProcess.Killer = Kill;
@@ -71,10 +71,15 @@ internal static class SimulationEntry
     /// <inheritdoc cref="ClusterApp.RunSetUp"/>
     public static Task<string?> SetUpDatabase(string description) => Descriptions.Load(description).RunSetUp();
 
-    /// <summary>Runs a test method.</summary>
-    public static Task Test(AgentChannel channel)
+    /// <summary>Runs a test. Without a name it warms Akka up before the first run, and lists the tests of a project.</summary>
+    public static async Task Test(AgentChannel channel)
     {
-        AkkaVersion.Require(Uses, needsCluster: false);
+        var hasAkka = !channel.IsOfTestProject || Context.Has("Akka");
+        if (hasAkka)
+        {
+            AkkaVersion.Require(Uses, needsCluster: false);
+        }
+
         channel.Process.LocalState = new TestProcess(channel, new InMemoryStores(channel.Folder, channel.Process.Name) { IsOfTest = true });
         if (!_isInstalled)
         {
@@ -83,8 +88,24 @@ internal static class SimulationEntry
             _isInstalled = true;
         }
 
-        return TestMethodRunner.Run(Context.Program, channel);
+        if (hasAkka && channel.TestName.Length == 0)
+        {
+            await WarmUpAkka().ConfigureAwait(false);
+        }
+
+        World.Current.Trail?.IsOfLibrary = type => type.Assembly != Context.Program && Exceptions.IsOfAkka(type);
+        if (channel.IsOfTestProject)
+        {
+            await TestFramework.Run(Context.Program, channel).ConfigureAwait(false);
+        }
+        else if (channel.TestName.Length > 0)
+        {
+            await TestMethodRunner.Run(Context.Program, channel).ConfigureAwait(false);
+        }
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static Task WarmUpAkka() => Akka.Actor.ActorSystem.Create("first").Terminate();
 
     private static void Kill()
     {

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using ActorLab.Seeded;
@@ -12,15 +11,8 @@ internal static class TestMethodRunner
 
     private static (Type Type, MethodInfo Method)? _found;
 
-    /// <summary>Without a name it only starts an actor system, to warm Akka up before the first run.</summary>
     public static async Task Run(Assembly tests, AgentChannel channel)
     {
-        if (channel.TestName.Length == 0)
-        {
-            await Akka.Actor.ActorSystem.Create("first").Terminate().ConfigureAwait(false);
-            return;
-        }
-
         var (type, method) = _found ??= Find(tests, channel.TestName);
         var instance = method.IsStatic ? null : Create(type);
         var lifetime = instance is null ? null : type.GetInterface("IAsyncLifetime");
@@ -47,7 +39,7 @@ internal static class TestMethodRunner
             select (type, method)).ToList();
         if (found is not [var (_, only)] || only.GetParameters().Length > 0)
         {
-            AgentEvent.Refuse(found.Count == 1 ? $"The test {name} has parameters: call it from a method without any, and name that one."
+            AgentEvent.Refuse(found.Count == 1 ? $"The test {name} has parameters: run it with --tests and --filter."
                 : $"It has {(found.Count == 0 ? "no method" : "several methods")} called {name}: name one as Namespace.Class.Method.");
         }
 
@@ -65,21 +57,17 @@ internal static class TestMethodRunner
             .FirstOrDefault(one => one.GetParameters().All(parameter => parameter.ParameterType.Name == "ITestOutputHelper"));
         if (constructor is null)
         {
-            AgentEvent.Refuse($"The constructor of {type.Name} needs more than an ITestOutputHelper: create its fixtures in the test.");
+            AgentEvent.Refuse($"The constructor of {type.Name} needs more than an ITestOutputHelper: run it with --tests and --filter.");
         }
 
-        object[] outputs = [.. constructor.GetParameters().Select(one => DispatchProxy.Create(one.ParameterType, typeof(Output)))];
+        object[] outputs = [.. constructor.GetParameters().Select(one => Late.Implement(one.ParameterType, Print))];
         return constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, outputs, null);
     }
 
-    [SuppressMessage("Performance", "CA1852", Justification = "DispatchProxy derives from it.")]
-    private class Output : DispatchProxy
+    private static object? Print(string method, object?[] arguments)
     {
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
-        {
-            World.Current.Process.Print?.Invoke(
-                args is [string format, object[] values] ? string.Format(null, format, values) : $"{args?.FirstOrDefault()}");
-            return null;
-        }
+        TestResults.Print(
+            arguments is [string format, object[] values] ? string.Format(null, format, values) : $"{arguments.FirstOrDefault()}");
+        return null;
     }
 }

@@ -9,7 +9,8 @@ namespace ActorLab.Agent;
 
 /// <summary>
 /// Akka's own dispatcher on the executor that its settings name, with a note of each message for the story. A mailbox gives its thread
-/// back after every message, because only there can the seed let another actor in.
+/// back after every message, because only there can the seed let another actor in. The tests of a project keep their throughput, which
+/// some of them depend on: their threads may switch at every message that they send.
 /// </summary>
 internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
 {
@@ -18,7 +19,10 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
     public WatchedDispatchers(Config config, IDispatcherPrerequisites prerequisites)
         : base(config, prerequisites)
     {
-        _dispatcher = new Watched(this, ConfigureExecutor());
+        var deadline = Config.GetTimeSpan("throughput-deadline-time").Ticks;
+        _dispatcher = SimulationEntry.Channel.IsOfTestProject
+            ? new Watched(this, Config.GetInt("throughput"), deadline > 0 ? deadline : null, ConfigureExecutor())
+            : new Watched(this, throughput: 1, deadline: null, ConfigureExecutor());
         World.Current.Process.IsInUsersCode =
             () => InternalCurrentActorCellKeeper.Current is { Props.Type: { } actor } && !Exceptions.IsOfAkka(actor);
 
@@ -33,8 +37,8 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
 
     public override MessageDispatcher Dispatcher() => _dispatcher;
 
-    private sealed class Watched(MessageDispatcherConfigurator owner, ExecutorServiceFactory executor)
-        : Dispatcher(owner, owner.Config.GetString("id"), throughput: 1, null, executor, owner.Config.GetTimeSpan("shutdown-timeout"))
+    private sealed class Watched(MessageDispatcherConfigurator owner, int throughput, long? deadline, ExecutorServiceFactory executor)
+        : Dispatcher(owner, owner.Config.GetString("id"), throughput, deadline, executor, owner.Config.GetTimeSpan("shutdown-timeout"))
     {
         private readonly World _world = World.Current;
         private readonly AgentChannel _channel = SimulationEntry.Channel;
@@ -52,9 +56,14 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
                 report(from, path.Name, message);
             }
 
+            if (_world.Trail is { } trail)
+            {
+                TrailNotes.Send(trail, cell, envelope);
+            }
+
             MessageKinds.Note(cell, envelope.Message, _channel);
             base.Dispatch(cell, envelope);
-            _world.MayPreempt(place: 0);
+            _world.MayPreempt(World.AfterSend);
         }
 
         public override void SystemDispatch(ActorCell cell, SystemMessage message)
@@ -64,7 +73,29 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
                 _loops.Failed(failed.Child, failed.Cause);
             }
 
+            if (_world.Trail is not { } trail)
+            {
+                base.SystemDispatch(cell, message);
+                return;
+            }
+
+            // A test races with the actors that it stops and watches, as it does with those that it tells.
+            TrailNotes.Introduce(trail, cell);
             base.SystemDispatch(cell, message);
+            _world.MayPreempt(World.AfterSend);
+        }
+
+        public override void Attach(ActorCell cell)
+        {
+            if (_world.Trail is not { } trail)
+            {
+                base.Attach(cell);
+                return;
+            }
+
+            TrailNotes.Introduce(trail, cell);
+            base.Attach(cell);
+            _world.MayPreempt(World.AfterSend);
         }
     }
 }

@@ -24,7 +24,25 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     public static string AgentLibrary => typeof(ClusterApp).Assembly.Location;
 
     /// <exception cref="BadInput">It is not there, or does not build into a program.</exception>
-    public static async Task<AppBuild> Of(string path, Action<string> progress, CancellationToken stopped, bool isTest = false)
+    public static Task<AppBuild> Of(string path, Action<string> progress, CancellationToken stopped, bool isTest = false) =>
+        Build(path, progress, isTest, RequireProgram, stopped);
+
+    /// <exception cref="BadInput">It is not there, does not build, or is not a test project.</exception>
+    public static Task<AppBuild> OfTests(string path, Action<string> progress, CancellationToken stopped)
+    {
+        var shown = SafeText.Shorten(path, 200);
+        var isProject = Directory.Exists(path) || Path.GetExtension(path).ToLowerInvariant() is ".csproj" or ".fsproj" or ".vbproj" or ".dll";
+        return !Path.Exists(path) || !isProject
+            ? throw new BadInput($"{shown} is not a project: --tests needs one test project, its folder or its built dll.")
+            : Build(path, progress, isTest: true, Require, stopped);
+
+        string Require(string library) =>
+            IsProgram(library) ? library : throw new BadInput($"{shown} has no tests that dotnet test could run: name a test project.");
+    }
+
+    /// <summary>Its last function returns the built dll, or refuses it.</summary>
+    private static async Task<AppBuild> Build(
+        string path, Action<string> progress, bool isTest, Func<string, string> require, CancellationToken stopped)
     {
         var file = Directory.Exists(path) ? ProjectIn(path) : File.Exists(path) ? Path.GetFullPath(path)
             : throw new BadInput(
@@ -42,7 +60,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
             return !IsProgram(dll) && new FileInfo(file).LinkTarget is { } target
                 ? throw new BadInput($"{SafeText.Shorten(path, 200)} is a link to {SafeText.Shorten(target, 200)}: "
                     + "--app needs a project, its folder, a built dll or a .cs file.")
-                : new(RequireProgram(dll), !isTest && IsBuiltDescription(dll));
+                : new(require(dll), !isTest && IsBuiltDescription(dll));
         }
 
         var source = extension == ".cs" ? Read(file) : "";
@@ -65,7 +83,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
             return exit != 0
                 ? throw new BadInput($"{path} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(path)} shows all.")
                 : lines.LastOrDefault(line => line.EndsWith(".dll", StringComparison.Ordinal)) is { } library
-                    ? new(RequireProgram(library), isDescription || (!isTest && IsBuiltDescription(library)))
+                    ? new(require(library), isDescription || (!isTest && IsBuiltDescription(library)))
                 : throw new BadInput($"{path} has several target frameworks: build it, and name the dll of one.");
         }
         finally

@@ -46,6 +46,10 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>A method with local actors, which is simulated in the place of a cluster; null for none.</summary>
     public string? Test { get; init; }
 
+    /// <summary>Whether the project's own framework finds and runs <see cref="Test"/>. That is empty for all tests.</summary>
+    [System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsTestProject { get; init; }
+
     public IEnumerable<string> Around(IEnumerable<string> others) => [.. Words(), .. others];
 
     /// <summary>The same, with each of its paths changed.</summary>
@@ -59,8 +63,8 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>The switches that say the same.</summary>
     public IEnumerable<string> Words() =>
     [
-        .. Apps.SelectMany(app => new[] { "--app", app }),
-        .. Test is null ? [] : new[] { "--test", Test },
+        .. Apps.SelectMany(app => new[] { IsTestProject ? "--tests" : "--app", app }),
+        .. Test is null || IsTestProject ? [] : new[] { "--test", Test },
         .. Arguments.Select(argument => $"--arg={argument}"),
         .. Environment.SelectMany(pair => new[] { "--env", $"{pair.Key}={pair.Value}" }),
         .. Settings.SelectMany(pair => new[] { "--settings", $"{pair.Key}={pair.Value}" }),

@@ -54,7 +54,9 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         var (programs, described) = (new List<ProgramManifest>(), default((string Library, AppManifest Manifest)?));
         foreach (var (path, type, count, roles) in request.Apps.Select(Split))
         {
-            var built = await AppBuild.Of(path, progress, stopped, isTest: request.Test is not null).ConfigureAwait(false);
+            var built = await (request.IsTestProject
+                ? AppBuild.OfTests(path, progress, stopped)
+                : AppBuild.Of(path, progress, stopped, isTest: request.Test is not null)).ConfigureAwait(false);
             if (request.Test is not null || (type is null && !built.IsDescription))
             {
                 programs.Add(new ProgramManifest(built.Library, count ?? (request.Apps.Count == 1 ? UsualNodes : 1), roles, [], []));
@@ -77,7 +79,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             RuntimeSettings.Of(program.Path); // one that cannot get the agent is refused before any starts
         }
 
-        var name = request.Test ?? described?.Manifest.Type.Split('.', '+')[^1]
+        var name = (request.Test is "" ? null : request.Test) ?? described?.Manifest.Type.Split('.', '+')[^1]
             ?? string.Join(" + ", programs.Select(program => Path.GetFileNameWithoutExtension(program.Path)).Distinct());
         if (described?.Manifest.NeedsPostgres == true && !request.UsesPostgres)
         {

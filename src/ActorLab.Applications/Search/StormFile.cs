@@ -32,6 +32,10 @@ internal sealed record StormFile(
     /// <summary>What <c>--stall</c> said.</summary>
     public TimeSpan? MaxStall { get; init; }
 
+    /// <summary>The schedule of a project's test, in the place of the strategy; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FirstCome? FirstCome { get; init; }
+
     public static bool IsOne(string path)
     {
         try
@@ -53,14 +57,15 @@ internal sealed record StormFile(
     }
 
     /// <exception cref="CommandFailed">It cannot be written.</exception>
-    public static string Save(TestRecord record, AppRequest app, int? nodes, string? storm, StormOptions options)
+    public static string Save(TestRecord record, AppRequest app, int? nodes, string? storm, StormOptions options, FirstCome? firstCome = null)
     {
         var path = Path.Combine(record.Folder!, Name);
         var file = new StormFile(
             CurrentFormat, app.WithPaths(one => Path.GetRelativePath(record.Folder!, one)), nodes, record.Seed,
             storm is null ? null : Storm.Read(storm), options.Recovery, record.TraceHash)
         {
-            Strategy = Enum.Parse<Strategy>(record.Simulation?.Strategy ?? nameof(Strategy.Uniform), ignoreCase: true),
+            Strategy = Enum.TryParse<Strategy>(record.Simulation?.Strategy, ignoreCase: true, out var strategy) ? strategy : default,
+            FirstCome = firstCome,
             MaxStall = options.MaxStall,
         };
         WholeFile.Write(path, "The run", JsonSerializer.Serialize(file, Options));
@@ -86,6 +91,10 @@ internal sealed record StormFile(
             if (file.App is not { Apps: { Count: > 0 } apps, Arguments: not null, Environment: not null, Settings: not null }
                 || apps.Concat([file.App.SqlFile ?? ".", file.App.UpgradeFrom ?? "."])
                     .Any(one => string.IsNullOrEmpty(one) || one.Contains('\0'))
+                || (file.App.IsTestProject && string.IsNullOrEmpty(file.App.Test))
+                || file.FirstCome is { Departures: null } or { Delays: null }
+                || file.FirstCome?.Departures.Any(one => one is not { Step.Lane: not null, Time.TotalHours: >= 0 and <= 6 }) == true
+                || file.FirstCome?.Delays.Any(one => one is not { Stall.TotalHours: >= 0 and <= 6 }) == true
                 || file.MaxStall is { TotalHours: < 0 or > 6 }
                 || (file.App.Test is null && file.Storm is not { Plan: not null, Time.TotalHours: > 0 and <= 6 })
                 || file.Storm?.Operations.Any(one => one is not { Client: >= 0, At.Ticks: >= 0 }) == true

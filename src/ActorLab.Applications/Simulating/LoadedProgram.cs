@@ -19,7 +19,10 @@ internal sealed class LoadedProgram
     {
         using var outside = new HookSwitch.Off();
         var copies = Path.Combine(scratch, $"{Environment.ProcessId}-program{Count++}");
-        _context = new ProgramContext(program.Path, Path.GetDirectoryName(application.Description), copies);
+
+        // A test adapter lies beside the tests, and is in no list of their packages.
+        var extras = Path.GetDirectoryName(application.Request.IsTestProject ? program.Path : application.Description);
+        _context = new ProgramContext(program.Path, extras, copies);
         var agent = _context.LoadFromAssemblyName(typeof(SimulationEntry).Assembly.GetName());
         _entry = agent.GetType(typeof(SimulationEntry).FullName!, throwOnError: true)!;
     }

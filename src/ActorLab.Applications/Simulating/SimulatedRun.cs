@@ -22,15 +22,23 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
 
     public World World => Hosts.World;
 
+    /// <summary>Null for a cluster.</summary>
+    public string? Test => job.Test ?? application.Request.Test;
+
     public SimulatedHosts Hosts { get; } = new(
-        application, job.Seed, scratch, job.LoadsAfresh || application.Request.LoadsAfresh, job.StormOptions.SchedulingOf(job.Seed))
+        application, job.Seed, scratch, job.LoadsAfresh || application.Request.LoadsAfresh, job.StormOptions.SchedulingOf(job.Seed) with
+        {
+            FirstCome = job.FirstCome,
+            HasTrail = application.Request.IsTestProject,
+            IsTold = job.IsTold,
+        })
     {
         Postgres = postgres,
     };
 
     public RunRecording Recording { get; } = new(isFull: job.Folder is not null);
 
-    public TestRequest Request { get; } = new(application.Name, new Dictionary<string, string>(), job.Seed, time)
+    public TestRequest Request { get; } = new(job.Test ?? application.Name, new Dictionary<string, string>(), job.Seed, time)
     {
         OtherCommand = job.Command,
     };
@@ -46,7 +54,7 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
             Math.Round(World.Now.TotalSeconds, 3),
             Math.Round((CpuTime(Hosts.Postgres) - _cpuAtStart).TotalSeconds, 4))
         {
-            Strategy = $"{job.StormOptions.SchedulingOf(job.Seed).Strategy}".ToLowerInvariant(),
+            Strategy = job.FirstCome is null ? $"{job.StormOptions.SchedulingOf(job.Seed).Strategy}".ToLowerInvariant() : "first-come",
             Reached = job.Folder is null ? Reached.Take() : null,
         },
     };

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorLab.Lab;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
@@ -31,6 +32,24 @@ internal sealed record SimulationJob(long Seed, StormOptions StormOptions)
 
     /// <summary>Whether garbage is collected afterwards, so that <see cref="SimulationOutcome.HeapBytes"/> is current.</summary>
     public bool Collects { get; init; }
+
+    /// <summary>Whether it only asks for the tests of a project. The outcome's JSON is their list then.</summary>
+    public bool ListsTests { get; init; }
+
+    /// <summary>The test of a project that it runs; null for the one that the application names, if any.</summary>
+    public string? Test { get; init; }
+
+    /// <inheritdoc cref="Scheduling.FirstCome"/>
+    public FirstCome? FirstCome { get; init; }
+
+    /// <inheritdoc cref="Scheduling.IsTold"/>
+    public bool IsTold { get; init; }
+
+    /// <summary>Whether the outcome lists all departures from first-come order.</summary>
+    public bool ReportsDepartures { get; init; }
+
+    /// <summary>Why the test fails, a line each, for the report.</summary>
+    public IReadOnlyList<string> Why { get; init; } = [];
 }
 
 /// <summary>What came of a <see cref="SimulationJob"/>.</summary>
@@ -54,6 +73,9 @@ internal sealed record SimulationOutcome(string Json)
 
     /// <summary>Whether the worker is stuck or worn out, and must be replaced.</summary>
     public bool IsLast { get; init; }
+
+    /// <summary>Null unless a test of a project has run to its end.</summary>
+    public TestOutcome? Test { get; init; }
 
     [System.Text.Json.Serialization.JsonIgnore]
     public TestRecord Record => field ??= RecordIn(Json);

@@ -22,6 +22,7 @@ internal sealed class JobRunner(WorkerSetup setup)
     private bool _hasSpares;
     private int _runs;
     private int _leftLogs;
+    private string? _tests;
     private volatile RunRecording? _underWay;
 
     /// <summary>Saves the logs of the run that is under way, if there is one. Safe for any thread.</summary>
@@ -43,8 +44,12 @@ internal sealed class JobRunner(WorkerSetup setup)
     {
         if (_application.Request.Test is { } test)
         {
-            WarmUp((hosts, recording) => TestMethodRun.Start(hosts, "", recording));
-            WarmUp((hosts, recording) => TestMethodRun.Start(hosts, test, recording), mayEscape: true);
+            WarmUp(ListTests);
+            if (test.Length > 0)
+            {
+                WarmUp((hosts, recording) => TestMethodRun.Start(hosts, test, recording), mayEscape: true);
+            }
+
             return;
         }
 
@@ -59,6 +64,11 @@ internal sealed class JobRunner(WorkerSetup setup)
     /// <exception cref="Console.BadInput">The faults make no sense.</exception>
     public SimulationOutcome Do(SimulationJob job)
     {
+        if (job.ListsTests)
+        {
+            return new SimulationOutcome(_tests!);
+        }
+
         var storm = _application.Request.Test is not null ? null
             : job.Storm is not null ? Storm.Read(job.Storm)
             : job.StormOptions.StormOf(job.Seed, _application with { MayHaveJournal = _hasJournal != false }, _patience);
@@ -75,10 +85,10 @@ internal sealed class JobRunner(WorkerSetup setup)
         var world = run.World;
         var before = job.KeepsSteps && !run.Hosts.LoadsAfresh ? LoadedProgram.Statics() : null;
         _underWay = run.Recording;
-        var record = storm is null ? TestMethodRun.Do(run) : ClusterRun.Do(run, storm, _patience);
+        var (record, test) = storm is null ? TestMethodRun.Do(run) : (ClusterRun.Do(run, storm, _patience), null);
         _underWay = null;
         var after = before is null || world.IsStuck ? null : LoadedProgram.Statics();
-        if (after?.StaleSince(before!).ToList() is [_, ..] stale && record.Verdict != RunVerdict.Undecided)
+        if (after?.StaleSince(before!).ToList() is [_, ..] stale && record.Verdict != RunVerdict.Undecided && job.Test is null)
         {
             record = Repeatability.Undecided(record, Repeatability.Stale(stale));
         }
@@ -94,7 +104,8 @@ internal sealed class JobRunner(WorkerSetup setup)
             _logs.Leave(job.Seed, run.Recording.Logs);
         }
 
-        var steps = !world.IsStuck && (job.KeepsSteps || record.Verdict == RunVerdict.Broken) ? $"{NextFolder()}.steps" : null;
+        var keepsSteps = !world.IsStuck && job.Test is null && (job.KeepsSteps || record.Verdict == RunVerdict.Broken);
+        var steps = keepsSteps ? $"{NextFolder()}.steps" : null;
         if (steps is not null)
         {
             File.WriteAllLines(steps, world.Log.Lines());
@@ -104,11 +115,21 @@ internal sealed class JobRunner(WorkerSetup setup)
         {
             Storm = record.Verdict == RunVerdict.Holds && job.Folder is null ? null : storm?.ToJson(),
             Steps = steps,
+            Test = test,
             HeapBytes = job.Collects ? GC.GetTotalMemory(forceFullCollection: true) : GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes,
             HadRestart = run.Recording.Events.Any(one => one.Kind == TraceKind.Restart),
             ChangedFields = [.. after?.ChangedSince(before!) ?? []],
             IsLast = world.IsStuck || World.AbandonedThreads > MaxAbandonedThreads || LoadedProgram.Count > MaxLoadedPrograms,
         };
+    }
+
+    private async Task ListTests(SimulatedHosts hosts, RunRecording recording)
+    {
+        var thrown = await TestMethodRun.Start(hosts, "", recording, tests => _tests = tests).ConfigureAwait(false);
+        if (_application.Request.IsTestProject && _tests is null)
+        {
+            throw new CannotSimulate($"The tests of {_application.Name} cannot be listed: {thrown?.GetBaseException().Message}");
+        }
     }
 
     private async Task StartCluster(SimulatedHosts hosts, RunRecording recording, bool rolls)

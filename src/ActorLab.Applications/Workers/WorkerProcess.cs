@@ -70,6 +70,11 @@ internal sealed class WorkerProcess : IDisposable
 
         // The optimising thread never ends. A new one would inherit the one processor of the run that started it.
         start.Environment.TryAdd("DOTNET_TC_BackgroundWorkerTimeoutMs", "FFFFFFFF");
+        if (setup.Application.Request.IsTestProject)
+        {
+            start.Environment.TryAdd("DOTNET_GCHeapHardLimit", "80000000"); // 2 GB, so a test that fills memory costs only itself
+        }
+
         start.Environment[PostgresAddress.Variable] = setup.Postgres is null ? null : PostgresAddress.Placeholder;
         _remark = remark;
         _process = ChildProcesses.Start(start);

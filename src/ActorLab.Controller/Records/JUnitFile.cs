@@ -9,9 +9,6 @@ internal static class JUnitFile
 {
     public const string What = "The JUnit report";
 
-    /// <exception cref="Console.CommandFailed">It cannot be written.</exception>
-    public static void Write(string path, IReadOnlyList<TestRecord> runs) => WholeFile.Write(path, What, stream => Of(runs).Save(stream));
-
     public static XDocument Of(IReadOnlyList<TestRecord> runs) => Of(
         $"lab {(runs[0].Command.StartsWith("lab simulate", StringComparison.Ordinal) ? "simulate" : "test")} {runs[0].Name}",
         [.. runs.Select(run => new JUnitCase(
@@ -25,7 +22,8 @@ internal static class JUnitFile
             new XAttribute("name", Text(suite)),
             new XAttribute("tests", cases.Count),
             new XAttribute("failures", cases.Count(one => one.Verdict == RunVerdict.Broken)),
-            new XAttribute("errors", cases.Count(one => one.Verdict is not (RunVerdict.Holds or RunVerdict.Broken))),
+            new XAttribute("errors", cases.Count(one => !one.IsSkipped && one.Verdict is not (RunVerdict.Holds or RunVerdict.Broken))),
+            cases.Any(one => one.IsSkipped) ? new XAttribute("skipped", cases.Count(one => one.IsSkipped)) : null,
             new XAttribute("time", Math.Round(cases.Sum(one => one.Seconds), 3)),
             cases.Select(CaseOf))));
 
@@ -35,10 +33,10 @@ internal static class JUnitFile
         return new XElement(
             "testcase",
             new XAttribute("classname", Text(one.Class)),
-            new XAttribute("name", one.Name),
+            new XAttribute("name", Text(one.Name)),
             new XAttribute("time", one.Seconds),
-            one.Verdict == RunVerdict.Holds
-                ? new XElement("system-out", $"{Text(one.Sentence)}\n{details}")
+            one.IsSkipped ? new XElement("skipped", new XAttribute("message", Text(one.Sentence)), details)
+                : one.Verdict == RunVerdict.Holds ? new XElement("system-out", $"{Text(one.Sentence)}\n{details}")
                 : new XElement(
                     one.Verdict == RunVerdict.Broken ? "failure" : "error",
                     new XAttribute("type", Text(one.Failure ?? "undecided")),
@@ -54,4 +52,8 @@ internal static class JUnitFile
 
 /// <summary>One test case. Its failure is the name of what broke, and its details are lines.</summary>
 internal sealed record JUnitCase(
-    string Class, string Name, double Seconds, RunVerdict Verdict, string? Failure, string Sentence, IReadOnlyList<string> Details);
+    string Class, string Name, double Seconds, RunVerdict Verdict, string? Failure, string Sentence, IReadOnlyList<string> Details)
+{
+    /// <summary>Whether its verdict does not count.</summary>
+    public bool IsSkipped { get; init; }
+}

@@ -77,6 +77,7 @@ internal static class ReplayApp
             Storm = file.Storm?.ToJson(),
             Folder = TestFolder.For(root, request.Name, request.Seed),
             Command = request.Command(),
+            FirstCome = file.FirstCome,
             Until = until,
             WaitsForDebugger = parsed.GetRequiredValue(Debug),
         };
@@ -107,22 +108,30 @@ internal static class ReplayApp
         }
 
         var wasCutShort = record is { Verdict: RunVerdict.Undecided, Judges.Count: 0 };
-        if (record.TraceHash == file.TraceHash || wasCutShort || job.Until is not null || job.WaitsForDebugger)
+        var failsAgain = file.App.IsTestProject && record.Verdict == RunVerdict.Broken;
+        if (record.TraceHash == file.TraceHash || failsAgain || wasCutShort || job.Until is not null || job.WaitsForDebugger)
         {
             view.Show(record);
             view.ShowStory(record);
             return record.Exit;
         }
 
-        view.Warn($"The faults and operations are the same, but not the steps (the file has {file.TraceHash}): "
-            + $"the application, its packages, .NET or the lab has changed since. So they get {Counted.Of(schedules, "schedule")}.");
         if (record.Folder is not null)
         {
             Directory.Delete(record.Folder, recursive: true); // the search reports the schedule that matters
         }
 
-        var request = new SearchRequest(
-            file.App, job.StormOptions with { FixedStorm = job.Storm }, file.Seed, schedules, Path.GetFullPath(TestFolder.Usual))
+        var root = Path.GetFullPath(TestFolder.Usual);
+        if (file.App.IsTestProject)
+        {
+            view.Warn($"That schedule passes now. The code has changed, so the test gets {Counted.Of(schedules, "other schedule")}.");
+            var again = new SuiteRequest(file.App with { Test = "" }, job.StormOptions with { Strategy = null }, 1, schedules, root);
+            return await SimulateTests.Run(again, test => test.Name == file.App.Test, junit: null, json: false).ConfigureAwait(false);
+        }
+
+        view.Warn($"The faults and operations are the same, but not the steps (the file has {file.TraceHash}): "
+            + $"the application, its packages, .NET or the lab has changed since. So they get {Counted.Of(schedules, "schedule")}.");
+        var request = new SearchRequest(file.App, job.StormOptions with { FixedStorm = job.Storm }, file.Seed, schedules, root)
         {
             Nodes = file.Nodes,
             Threads = Environment.ProcessorCount,

@@ -58,13 +58,16 @@ internal static class SimulateApp
     {
         var ofRoles = (SynchronousCommandLineAction)simulate.Action!;
         Option[] own = [.. Subject, Rate, Recovery, KeepGoing, JUnit, For, StrategyName, Stall];
-        Array.ForEach(own, simulate.Options.Add);
+        Array.ForEach([.. own, .. SimulateTests.All], simulate.Options.Add);
         simulate.Description += "\n\nWith --app, your own Akka.NET application runs from the seed. The faults are wide by default, rates "
             + "follow its cluster's settings, and the time after clock= is how far its clocks may be off (1s by default). "
             + "--out is a folder, --json prints a line for each run, "
-            + "and the first failure ends the search.";
-        simulate.SetAction(
-            parsed => SubjectOf(parsed, own) is var (app, nodes) ? Run(parsed, app, nodes) : Task.FromResult(ofRoles.Invoke(parsed)));
+            + "and the first failure ends the search."
+            + "\n\nWith --tests, the tests that you already have run in virtual time, and --json prints a line for each test.";
+        simulate.SetAction(parsed =>
+            SimulateTests.IsAsked(parsed) ? SimulateTests.Run(parsed, WithSchedules(parsed, new(FaultList.None, null, null, null, null)))
+            : SubjectOf(parsed, own) is var (app, nodes) ? Run(parsed, app, nodes)
+            : Task.FromResult(ofRoles.Invoke(parsed)));
         return simulate;
     }
 
@@ -76,7 +79,7 @@ internal static class SimulateApp
         var settings = parsed.GetRequiredValue(AppSwitches.Settings);
         if (AppSwitches.Read(parsed, settings, []) is not { } app)
         {
-            return own.FirstOrDefault(option => IsGiven(parsed, option.Name)) is { } stray
+            return own.FirstOrDefault(option => parsed.IsGiven(option.Name)) is { } stray
                 ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.")
                 : null;
         }
@@ -105,7 +108,7 @@ internal static class SimulateApp
     private static async Task<int> Run(ParseResult parsed, AppRequest app, int? nodes)
     {
         var request = RequestOf(parsed, app) with { Nodes = nodes };
-        var junit = Given(parsed, JUnit.Name);
+        var junit = parsed.Given(JUnit.Name);
         var io = PbmIo.OfProcess();
         var renderer = Renderers.For(io, json: false);
         var spread = SpreadLab.Of(parsed, null);
@@ -143,42 +146,40 @@ internal static class SimulateApp
             AppRequest.FailOnAkkaGaps,
         ];
         if (((string[])["--list", "--set", "--quiet", .. app.Test is null ? [] : ofClusters])
-            .FirstOrDefault(name => IsGiven(parsed, name)) is { } stray)
+            .FirstOrDefault(name => parsed.IsGiven(name)) is { } stray)
         {
             throw new BadInput($"{stray} does not apply to {(app.Test is null ? "an application" : "--test")}: leave it out.");
         }
 
-        TimeSpan? Time(string name) => Given(parsed, name) is { } text ? TestCommand.TimeOf(name, text) : null;
-        var plan = Given(parsed, "--plan");
+        TimeSpan? Time(string name) => parsed.Given(name) is { } text ? TestCommand.TimeOf(name, text) : null;
+        var plan = parsed.Given("--plan");
         var seed = parsed.GetRequiredValue<string>("--seed");
         var runs = parsed.GetValue<int?>("--runs") ?? (parsed.IsGiven(For) ? MaxRuns : 1);
         var stormOptions = new StormOptions(
-            Given(parsed, "--faults") ?? (plan is null && app.UpgradeFrom is null ? FaultTable.WideName : FaultList.None),
+            parsed.Given("--faults") ?? (plan is null && app.UpgradeFrom is null ? FaultTable.WideName : FaultList.None),
             plan is null ? null : JsonSerializer.Serialize(SimulateCommand.PlanIn(plan), FaultJson.Options),
-            Time("--time"), parsed.GetValue(Rate), Time(Recovery.Name))
-        {
-            Strategy = Enum.TryParse<Strategy>(parsed.GetRequiredValue(StrategyName), ignoreCase: true, out var strategy) ? strategy : null,
-            MaxStall = Given(parsed, Stall.Name) is { } stall ? StallOf(stall) : null,
-        };
+            Time("--time"), parsed.GetValue(Rate), Time(Recovery.Name));
+        stormOptions = WithSchedules(parsed, stormOptions);
         return parsed.GetValue<string>("name") is not null ? throw new BadInput("lab simulate takes a scenario or --app, not both.")
             : runs > MaxRuns ? throw new BadInput($"An application takes up to {MaxRuns:N0} runs at a time: go on with a later --seed.")
             : new SearchRequest(
-                app, stormOptions, GivenSwitches.SeedOf(seed), runs, Path.GetFullPath(Given(parsed, "--out") ?? TestFolder.Usual))
+                app, stormOptions, GivenSwitches.SeedOf(seed), runs, Path.GetFullPath(parsed.Given("--out") ?? TestFolder.Usual))
             {
                 PlanFile = plan,
                 For = Time(For.Name),
                 Threads = parsed.GetRequiredValue<int>("--threads"),
-                ShrinkTime = TestCommand.ShrinkTimeOf(Given(parsed, "--shrink-time") ?? "1m"),
+                ShrinkTime = TestCommand.ShrinkTimeOf(parsed.Given("--shrink-time") ?? "1m"),
                 GoesOn = run => run.Verdict == RunVerdict.Holds || parsed.GetRequiredValue(KeepGoing),
             };
     }
 
+    private static StormOptions WithSchedules(ParseResult parsed, StormOptions options) => options with
+    {
+        Strategy = Enum.TryParse<Strategy>(parsed.GetRequiredValue(StrategyName), ignoreCase: true, out var strategy) ? strategy : null,
+        MaxStall = parsed.Given(Stall) is { } stall ? StallOf(stall) : null,
+    };
+
     private static TimeSpan StallOf(string text) => text == "0" ? TimeSpan.Zero
         : Durations.TryParse(text, out var time) && time.TotalMinutes is >= 0 and <= 1 ? time
         : throw new BadInput($"{Stall.Name} needs a time from 0 to 1m, such as 50ms, not \"{SafeText.Shorten(text, 40)}\".");
-
-    private static bool IsGiven(ParseResult parsed, string name) =>
-        parsed.GetResult(name) is System.CommandLine.Parsing.OptionResult { Implicit: false };
-
-    private static string? Given(ParseResult parsed, string name) => IsGiven(parsed, name) ? parsed.GetValue<string>(name) : null;
 }

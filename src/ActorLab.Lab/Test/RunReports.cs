@@ -23,16 +23,23 @@ internal sealed class RunReports(string? junit, bool json)
     /// <param name="records">Of the runs.</param>
     /// <param name="trouble">Why not all was done; null if it was.</param>
     /// <param name="io">Where it is said.</param>
-    public void Write(IReadOnlyList<TestRecord> records, string? trouble, PbmIo io)
+    public void Write(IReadOnlyList<TestRecord> records, string? trouble, PbmIo io) =>
+        Write(records.Count == 0 ? null : JUnitFile.Of(records), records.Select(record => record.ToJson()), trouble, io);
+
+    /// <param name="cases">For JUnit's file; null to write none.</param>
+    /// <param name="lines">Each is one object of JSON.</param>
+    /// <param name="trouble">Why not all was done; null if it was.</param>
+    /// <param name="io">Where it is said.</param>
+    public void Write(System.Xml.Linq.XDocument? cases, IEnumerable<string> lines, string? trouble, PbmIo io)
     {
-        if (junit is not null && records.Count > 0)
+        if (junit is not null && cases is not null)
         {
-            JUnitFile.Write(junit, records);
+            WholeFile.Write(junit, JUnitFile.What, cases.Save);
         }
 
-        foreach (var record in json ? records : [])
+        foreach (var line in json ? lines : [])
         {
-            io.Out.WriteLine(record.ToJson());
+            io.Out.WriteLine(line);
         }
 
         io.Out.Flush();

@@ -30,13 +30,26 @@ internal static partial class Caller
                 && !space.StartsWith("System.Runtime", StringComparison.Ordinal)
             && TypeOf(frame) != typeof(AppContext) && (own >= 0 || TypeOf(frame).Namespace != "System.Threading"));
         var through = outermost is null ? "" : $" through {NameOf(outermost.GetMethod()!)}";
-        var line = frames.ElementAtOrDefault(own)?.GetFileName() is { } file
-            ? $" ({file[(file.LastIndexOfAny(['/', '\\']) + 1)..]}, line {frames[own].GetFileLineNumber()})"
-            : "";
+        var line = own >= 0 && LineOf(frames[own]) is { } text ? $" ({text})" : "";
         return own < 0 ? through : $"{through} in {NameOf(frames[own].GetMethod()!)}{line}";
     }
 
+    /// <returns>Such as <c>Mailer.cs, line 12</c>; null if the calling thread is in no code of the user's.</returns>
+    public static string? UsersLine(Func<Type, bool> isOfLibrary)
+    {
+        var own = Array.Find(
+            new StackTrace(fNeedFileInfo: true).GetFrames(),
+            frame => frame.GetMethod()?.DeclaringType is { } type && IsUsers(type) && !isOfLibrary(type) && frame.GetFileLineNumber() > 0);
+        return own is null ? null : LineOf(own);
+    }
+
+    /// <summary>The last part of a path, whichever system compiled the file.</summary>
+    public static string FileName(string path) => path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
+
     public static bool IsStaticConstructor() => new StackTrace().GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor");
+
+    private static string? LineOf(StackFrame frame) =>
+        frame.GetFileName() is { } file ? $"{FileName(file)}, line {frame.GetFileLineNumber()}" : null;
 
     private static Type TypeOf(StackFrame frame) => frame.GetMethod()!.DeclaringType!;
 

@@ -4,7 +4,8 @@ namespace ActorLab.Seeded;
 /// <param name="Owner">Its process.</param>
 /// <param name="Work">An item of the thread pool, a task, an action, or a thread that has waited.</param>
 /// <param name="IsUsers">Whether the user's own code has queued it. Most work is that of libraries, so this gets more stalls.</param>
-internal readonly record struct ReadyWork(SimulatedProcess Owner, object Work, bool IsUsers = false)
+/// <param name="Ticket">Null in a run without a <see cref="Trail"/>.</param>
+internal readonly record struct ReadyWork(SimulatedProcess Owner, object Work, bool IsUsers = false, Ticket? Ticket = null)
 {
     /// <summary>The same object for all steps of one mailbox, thread or asynchronous method.</summary>
     public object Lane => (Work as IBlockedThread)?.Strand ?? Work;
@@ -32,7 +33,7 @@ internal class Scheduler(World world, long seed, TimeSpan maxStall)
     public virtual long StepTicks => TimeSpan.TicksPerMicrosecond;
 
     /// <summary>The sum of all stalls so far.</summary>
-    public TimeSpan Stalled { get; private set; }
+    public TimeSpan Stalled { get; protected set; }
 
     protected World World => world;
 
@@ -42,6 +43,7 @@ internal class Scheduler(World world, long seed, TimeSpan maxStall)
 
     public static Scheduler For(World world, long seed, Scheduling scheduling) => scheduling.Strategy switch
     {
+        _ when scheduling.FirstCome is { } plan => new FirstComeScheduler(world, plan),
         Strategy.Priorities => new PriorityScheduler(world, seed, scheduling.MaxStall),
         Strategy.Starve => new StarvingScheduler(world, seed, scheduling.MaxStall),
         Strategy.Stalls => new StallingScheduler(world, seed, scheduling.MaxStall),

@@ -82,13 +82,16 @@ internal sealed partial class StepLog
     /// <summary>A line for each step: the hash after it, a space, and what it did.</summary>
     public IEnumerable<string> Lines() => Steps.Append(_step with { Hash = Hash }).Select(step => $"{step.Hash:x16} {TextOf(step)}");
 
+    /// <returns>The asynchronous method that work of this type continues; null for other work.</returns>
+    public static string? MethodOf(Type work) => work.GenericTypeArguments is [.., { DeclaringType: { } owner } machine]
+        && Method().Match(machine.Name) is { Success: true } name ? $"{owner.Name}.{name.Groups[1]}" : null;
+
     private static string TextOf(Step step) =>
         string.Create(CultureInfo.InvariantCulture, $"{step.Process} at {step.At / 1e7:0.000000} s ") + step switch
         {
             { Message: { } message } => $"sends {message.Name} to {step.To}",
             { To: string { Length: > 0 } question } => $"answers \"{question[..Math.Min(question.Length, 200)].ReplaceLineEndings(" ")}\"",
-            { Work: Type { GenericTypeArguments: [.., { DeclaringType: { } owner } machine] } }
-                when Method().Match(machine.Name) is { Success: true } name => $"continues {owner.Name}.{name.Groups[1]}",
+            { Work: Type type } when MethodOf(type) is { } method => $"continues {method}",
             { Work: Type type } => $"runs {type.Name}",
             _ => $"continues the thread {step.Work}",
         };

@@ -29,6 +29,15 @@ internal sealed record Scheduling(Strategy Strategy, TimeSpan MaxStall)
 
     public static readonly Scheduling Uniform = new(Strategy.Uniform, TimeSpan.Zero);
 
+    /// <summary>Takes the place of the strategy; null to follow that.</summary>
+    public FirstCome? FirstCome { get; init; }
+
+    /// <summary>Whether the run has a <see cref="Trail"/>, as one in first-come order must.</summary>
+    public bool HasTrail { get => field || FirstCome is not null; init; }
+
+    /// <summary>See <see cref="Trail.IsTold"/>.</summary>
+    public bool IsTold { get; init; }
+
     /// <summary>Seeds take the strategies in turn, and seed 1 is uniform.</summary>
     public static Strategy StrategyOf(long seed) => (Strategy)((ulong)(seed - 1) % (ulong)Enum.GetValues<Strategy>().Length);
 }

@@ -72,6 +72,7 @@ internal sealed partial class World
             Unwind(self);
         }
 
+        waiter.Ticket = Trail?.Resume(isSwitch: list is null && millis == 0);
         if (!waiter.Owner.IsDead)
         {
             list?.Add(waiter);
@@ -120,6 +121,8 @@ internal sealed partial class World
 
         public bool IsDone { get; private set; }
 
+        public Ticket? Ticket { get; set; }
+
         public bool WaitsFor(object subject)
         {
             foreach (var one in subjects)
@@ -157,7 +160,7 @@ internal sealed partial class World
         private void Wake()
         {
             _isAwake = true;
-            world._ready.Add(new(owner, this));
+            world._ready.Add(new(owner, this, Ticket: Ticket));
         }
     }
 }

@@ -19,6 +19,9 @@ internal sealed partial class World
     /// <summary>How much real time one step may take.</summary>
     public int StepLimitSeconds { get; set; } = 30;
 
+    /// <summary>How much real time the whole run may take; null for any.</summary>
+    public int? RunLimitSeconds { get; set; }
+
     /// <summary>Waits for another real process, in no virtual time. The work must have a time limit of its own.</summary>
     public T WaitOutside<T>(Func<T> work)
     {
@@ -55,6 +58,11 @@ internal sealed partial class World
                 // Asking for the place can crash the real process, so the sentence goes out without it first.
                 LastWords?.Invoke(NeverWaits($" ({Log.Current})"));
                 return new Escaped(NeverWaits(PlaceOf(_strand.Thread) ?? $" ({Log.Current})"));
+            }
+
+            if (second >= RunLimitSeconds && !Debugger.IsAttached)
+            {
+                return new Escaped($"One run takes more than {second} s of real time, and is at step {Log.Count:N0}: {Log.Current}.");
             }
 
             if (second % RemarkEverySeconds == 0)

@@ -58,6 +58,7 @@ internal sealed partial class World
     {
         _seed = (ulong)seed;
         Scheduler = Scheduler.For(this, seed, scheduling ?? Scheduling.Uniform);
+        Trail = scheduling?.HasTrail == true ? new Trail(scheduling.IsTold) : null;
         Process = Driver = new SimulatedProcess(this, "lab");
         Driver.Ended += (_, uncaught) => End(uncaught);
     }
@@ -95,6 +96,9 @@ internal sealed partial class World
     public StepLog Log { get; } = new();
 
     public Scheduler Scheduler { get; }
+
+    /// <summary>Null unless its scheduling asks for one.</summary>
+    public Trail? Trail { get; }
 
     /// <summary>How often this step has drawn random bytes.</summary>
     public long Draws => _inStep.Draws;
@@ -142,7 +146,7 @@ internal sealed partial class World
     {
         if (!_isOver && !Process.IsDead)
         {
-            _ready.Add(new(owner, work, Process.IsInUsersCode?.Invoke() == true));
+            _ready.Add(new(owner, work, Process.IsInUsersCode?.Invoke() == true, Trail?.Issue(work)));
         }
     }
 
@@ -222,7 +226,7 @@ internal sealed partial class World
     {
         if (!Process.IsDead)
         {
-            _timers.Enqueue(new(owner, work), (_now + delay.Ticks, _order++));
+            _timers.Enqueue(new(owner, work, Ticket: Trail?.Issue(work)), (_now + delay.Ticks, _order++));
         }
     }
 
@@ -282,11 +286,8 @@ internal sealed partial class World
             return null;
         }
 
-        var place = Scheduler.Choose(_ready);
-        var chosen = _ready[place];
-        var (owner, work, _) = chosen;
-        _ready[place] = _ready[^1];
-        _ready.RemoveAt(_ready.Count - 1);
+        var chosen = Trail is null ? TakeAny() : TakeInOrder(Trail);
+        var (owner, work, _, ticket) = chosen;
         if (owner.Held is not null || owner.IsDead)
         {
             owner.Held?.Add(work);
@@ -295,7 +296,7 @@ internal sealed partial class World
 
         if (owner != Driver && Scheduler.StallOf(chosen) is { Ticks: > 0 } stall)
         {
-            Schedule(stall, new Stalled(this, chosen));
+            Schedule(stall, new Stalled(this, chosen with { Ticket = Trail?.Stalls(ticket!, stall) }));
             return null;
         }
 
@@ -308,10 +309,13 @@ internal sealed partial class World
 
         Process = owner;
         owner.BeforeStep?.Invoke();
-        _now += Scheduler.StepTicks;
+        Trail?.Begins(ticket!);
+
+        // A trail does not keep how long each step took, so all take the same.
+        _now += Trail is null ? Scheduler.StepTicks : TimeSpan.TicksPerMicrosecond;
         _stepOwner = owner;
         Log.Begin(_now, owner, work is Waiter waiter ? waiter.Strand.Thread : work);
-        _inStep = (Log.Count, 0, 0, 0);
+        _inStep = (Trail?.Salt ?? Log.Count, 0, 0, 0);
         return work;
     }
 }

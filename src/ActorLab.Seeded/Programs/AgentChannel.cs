@@ -14,6 +14,12 @@ internal sealed class AgentChannel(SimulatedProcess process)
     /// <summary>For a test: the method to run, as <c>Type.Method</c>.</summary>
     public string TestName { get; init; } = "";
 
+    /// <summary>Whether it runs a test of a project, through that project's own framework.</summary>
+    public bool IsOfTestProject { get; init; }
+
+    /// <summary>Gets all tests of that project as JSON, if <see cref="TestName"/> is empty.</summary>
+    public Action<string>? OnTestsListed { get; init; }
+
     /// <summary>For a test: the folder of its stores, whose name is unique to the run.</summary>
     public string Folder { get; init; } = "";
 

@@ -1,0 +1,122 @@
+using System.Reflection;
+using ActorLab.Seeded;
+
+namespace ActorLab.Agent;
+
+/// <summary>A test, and the way to have its framework run it alone, with its fixtures.</summary>
+internal sealed record RunnableTest(ListedTest Listed, Func<TestResults, Task> Run);
+
+/// <summary>Collects what a framework reports of one test. A theory whose rows cannot be listed has several results.</summary>
+internal sealed class TestResults
+{
+    private TestFailed? _failure;
+    private string? _skipReason;
+    private bool _hasPassed;
+
+    public static void Print(string? output)
+    {
+        foreach (var line in output?.Split('\n') ?? [])
+        {
+            World.Current.Process.Print?.Invoke(line.TrimEnd('\r'));
+        }
+    }
+
+    public void Passed() => _hasPassed = true;
+
+    public void Failed(string? type, string? message, string? stack) =>
+        _failure ??= new TestFailed((type ?? "").Split('.', '+')[^1], message ?? "", stack ?? "");
+
+    public void Skipped(string? reason) => _skipReason ??= reason ?? "";
+
+    /// <exception cref="TestFailed">The test or one of its fixtures has failed.</exception>
+    /// <exception cref="TestSkipped">Nothing of it ran.</exception>
+    public void RequirePassed()
+    {
+        if (_failure is not null)
+        {
+            throw _failure;
+        }
+
+        if (!_hasPassed)
+        {
+            throw _skipReason is not null
+                ? new TestSkipped(_skipReason)
+                : World.Current.Escape("has no result from its framework", "see whether dotnet test runs it");
+        }
+    }
+}
+
+/// <summary>Finds and runs the tests of a project through the runner of its own framework.</summary>
+internal static class TestFramework
+{
+    /// <summary>The assembly by which each framework is known, and the way to list its tests.</summary>
+    private static readonly (string Assembly, Func<Assembly, Task<List<RunnableTest>>> List)[] Known =
+    [
+        ("xunit.v3.core", XunitRunner.ListVersion3),
+        ("xunit.execution.dotnet", XunitRunner.ListVersion2),
+        ("nunit.framework", NUnitRunner.List),
+        ("MSTest.TestFramework", MSTestRunner.List),
+        ("Microsoft.VisualStudio.TestPlatform.TestFramework", MSTestRunner.List),
+    ];
+
+    private static OrderedDictionary<string, RunnableTest>? _tests;
+
+    /// <summary>Runs the test that the channel names. Without a name it reports the list of all.</summary>
+    /// <inheritdoc cref="TestResults.RequirePassed" path="/exception"/>
+    public static async Task Run(Assembly project, AgentChannel channel)
+    {
+        _tests ??= await List(project).ConfigureAwait(false);
+        if (channel.TestName.Length == 0)
+        {
+            channel.OnTestsListed!(AgentJson.Write(_tests.Select(one => one.Value.Listed with { Name = one.Key })));
+            return;
+        }
+
+        if (!_tests.TryGetValue(channel.TestName, out var test))
+        {
+            AgentEvent.Refuse($"It has no test called {channel.TestName}.");
+        }
+
+        var results = new TestResults();
+        await test!.Run(results).ConfigureAwait(false);
+        results.RequirePassed();
+    }
+
+    private static async Task<OrderedDictionary<string, RunnableTest>> List(Assembly project)
+    {
+        AppContext.SetSwitch("ActorLab.IsSimulated", true); // makes a [SimulatedFact] an ordinary test
+        var found = new List<RunnableTest>();
+        foreach (var (assembly, list) in Known.Where(one => AssemblyFallback.Has(one.Assembly)))
+        {
+            try
+            {
+                found.AddRange(await list(project).ConfigureAwait(false));
+            }
+            catch (Exception e) when (e is TypeLoadException or MissingMemberException or FileNotFoundException)
+            {
+                AgentEvent.Refuse($"The lab cannot use its version of {assembly}: {e.Message}");
+            }
+        }
+
+        var tests = new OrderedDictionary<string, RunnableTest>();
+        foreach (var rows in found.GroupBy(one => one.Listed.FullName).OrderBy(rows => rows.Key, StringComparer.Ordinal))
+        {
+            foreach (var test in rows)
+            {
+                var name = rows.Skip(1).Any() ? NameOfRow(test.Listed) : rows.Key;
+                var unique = Enumerable.Range(1, int.MaxValue).Select(copy => copy == 1 ? name : $"{name} #{copy}");
+                tests.Add(unique.First(one => !tests.ContainsKey(one)), test);
+            }
+        }
+
+        return tests;
+    }
+
+    private static string NameOfRow(ListedTest test)
+    {
+        var arguments = test.DisplayName.IndexOf('(', StringComparison.Ordinal) is >= 0 and var at
+            ? test.DisplayName[at..]
+            : $" {test.DisplayName}";
+        return (test.FullName + arguments).ReplaceLineEndings(" ");
+    }
+}

@@ -1,0 +1,75 @@
+using ActorLab.Core;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>Why a test is flaky, in words.</summary>
+/// <param name="Cause">See <see cref="TestVerdict.Cause"/>.</param>
+/// <param name="Sentence">When it fails.</param>
+/// <param name="Details">The lines of code, and each departure from first-come order.</param>
+internal sealed record Explanation(string? Cause, string Sentence, IReadOnlyList<string> Details)
+{
+    public const string Order = "order", Slowness = "slowness", Chance = "chance";
+
+    /// <param name="shrunk">A told run of the smallest schedule that ends otherwise than the plain one.</param>
+    /// <param name="nearest">A told run of the schedule next to it, which ends as the plain one does.</param>
+    /// <param name="plainPasses">If it does not, then <paramref name="shrunk"/> is the run that passes.</param>
+    public static Explanation Of(TestOutcome shrunk, TestOutcome nearest, bool plainPasses)
+    {
+        var told = shrunk.Told.Where(one => one.Departure.Kind != DepartureKind.Switch || !IsHeldAfter(one, shrunk)).ToList();
+        if (told.Count == 0)
+        {
+            return new(Chance, "It fails for some random numbers or hash codes, in the same order of steps.", []);
+        }
+
+        var stalls = told.FindAll(one => one.Departure.Kind == DepartureKind.Stall);
+        var cause = stalls.Count > 0 ? Slowness : Order;
+        var when = plainPasses ? "It fails when" : "It fails unless";
+        var steps = told.ConvertAll(ClauseOf);
+        if (stalls.Count == 0 && Overtaking(shrunk.Deliveries, nearest.Deliveries) is var (first, second))
+        {
+            var lines = new[] { first, second }.Where(one => one.Line is not null).Select(one => $"{one.Message} is sent at {one.Line}.");
+            return new(
+                cause, $"{when} {NameOf(first)} reaches {first.To} before {NameOf(second)}.",
+                [.. lines, .. steps.Select(step => $"That happens when {step}.")]);
+        }
+
+        var main = told.IndexOf(stalls.Count > 0 ? stalls[^1] : told[^1]);
+        return new(cause, $"{when} {steps[main]}.", [.. steps.Where((_, at) => at != main).Select(step => $"It also needs that {step}.")]);
+    }
+
+    /// <summary>Such a switch is told with the wait or the stall that follows it.</summary>
+    private static bool IsHeldAfter(ToldDeparture change, TestOutcome run)
+    {
+        var next = change.Departure.Step with { Round = change.Departure.Step.Round + 1 };
+        return run.Told.Any(one => one.Departure.Step == next && one.Departure.Kind != DepartureKind.Switch);
+    }
+
+    private static string ClauseOf(ToldDeparture told) => told.Departure.Kind switch
+    {
+        DepartureKind.Stall => $"this step is {told.Departure.Time.TotalMilliseconds:N0} ms late or more: {told.Step}",
+        DepartureKind.Wait when told.Until == told.Step => $"{told.Step} runs before the earlier one of its kind",
+        DepartureKind.Wait => $"{told.Until} runs before {told.Step}",
+        _ => $"other work runs in the middle of {told.Step}",
+    };
+
+    /// <summary>The earliest two messages that reach one receiver in this order in one run, and the other way round in the other.</summary>
+    private static (Delivery First, Delivery Second)? Overtaking(IReadOnlyList<Delivery> run, IReadOnlyList<Delivery> other)
+    {
+        var expected = other.GroupBy(one => one.To).ToDictionary(same => same.Key, same => new Queue<Delivery>(same));
+        foreach (var delivery in run)
+        {
+            if (expected.GetValueOrDefault(delivery.To)?.TryDequeue(out var usual) == true && !AreAlike(usual!, delivery))
+            {
+                return expected[delivery.To].Any(later => AreAlike(later, delivery)) ? (delivery, usual!) : null;
+            }
+        }
+
+        return null;
+    }
+
+    private static bool AreAlike(Delivery one, Delivery other) => one.Message == other.Message && one.From == other.From;
+
+    private static string NameOf(Delivery delivery) =>
+        delivery.From is null ? delivery.Message : $"{delivery.Message} from {SafeText.Shorten(delivery.From, 100)}";
+}

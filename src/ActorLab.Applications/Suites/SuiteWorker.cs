@@ -1,0 +1,67 @@
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>A worker process for one test after another. It is replaced whenever a test has ended it or may have damaged it.</summary>
+internal sealed class SuiteWorker(WorkerPool pool, CancellationToken stopped) : IDisposable
+{
+    private WorkerProcess? _process;
+    private string? _lastTest;
+    private bool _mayBeDamaged;
+
+    /// <summary>Whether its process has run another test than the last.</summary>
+    public bool HasRunOthers { get; private set; }
+
+    /// <summary>Starts the process now, so that it warms up meanwhile.</summary>
+    public WorkerProcess Start() => _process ??= pool.Fresh();
+
+    /// <summary>A run whose process dies is undecided.</summary>
+    public async Task<SimulationOutcome> Do(SimulationJob job)
+    {
+        if (_lastTest != job.Test)
+        {
+            RenewIfDamaged();
+        }
+
+        HasRunOthers |= _lastTest is not null && _lastTest != job.Test;
+        _lastTest = job.Test;
+        try
+        {
+            var outcome = await Start().Do(job, stopped).ConfigureAwait(false);
+            _mayBeDamaged |= outcome.Test is { WasCutOff: true };
+            if (_process!.IsSpent)
+            {
+                Renew();
+            }
+
+            return outcome;
+        }
+        catch (CannotSimulate e)
+        {
+            Renew();
+            return new SimulationOutcome(TestRecord.NotMade(job.Test!, job.Seed, job.Command, e.Message).ToJson());
+        }
+    }
+
+    /// <summary>The next run gets a new process.</summary>
+    public void Renew()
+    {
+        _process?.Dispose();
+        _process = null;
+        _lastTest = null;
+        _mayBeDamaged = false;
+        HasRunOthers = false;
+    }
+
+    /// <summary>A run that was cut off may have left a static lock taken, or the console redirected.</summary>
+    public void RenewIfDamaged()
+    {
+        if (_mayBeDamaged)
+        {
+            Renew();
+        }
+    }
+
+    public void Dispose() => Renew();
+}

@@ -1,0 +1,121 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <content>What follows a failure: ruling out static state, shrinking, explaining, and keeping its report.</content>
+internal sealed partial class TestSearch
+{
+    /// <summary>A shrunk schedule is tried with this many other random numbers.</summary>
+    private const int OtherSeeds = 4;
+
+    private async Task<TestVerdict?> AlwaysFailing(Run plain)
+    {
+        if (plain.Outcome.Test?.Missed is { } missed)
+        {
+            return Verdict(TestStatus.NotSimulated, missed) with { Details = [plain.Outcome.Record.Sentence] };
+        }
+
+        witness.Renew();
+        return await Confirm(plain.Job, Verdict(TestStatus.AlwaysFailing, plain.Outcome.Record.Sentence)).ConfigureAwait(false);
+    }
+
+    /// <summary>Shrinks the run that ends otherwise than the plain one with the fewest departures.</summary>
+    private async Task<TestVerdict?> Flaky(Run plain)
+    {
+        Worker.RenewIfDamaged();
+        var again = await Do(Worker, plain.Job with { KeepsSteps = true }).ConfigureAwait(false);
+        if (again.Passes != plain.Passes)
+        {
+            return KeepsStaticState(plain, again);
+        }
+
+        var other = _runs.Where(run => plain.Passes ? run.Fails : run.Passes).MinBy(run => run.Outcome.Test!.DepartureCount)!;
+        var seed = other.Job.Seed;
+        bool EndsAlike(SimulationOutcome outcome) =>
+            outcome.Record.Verdict == other.Outcome.Record.Verdict && outcome.Test!.Failure == other.Outcome.Test!.Failure;
+        Task<SimulationOutcome> Try(Departure[] departures, bool isTold) =>
+            Worker.Do(_schedules.With(seed, departures) with { IsTold = isTold });
+
+        var whole = await Worker.Do(other.Job with { ReportsDepartures = true }).ConfigureAwait(false);
+        var shrinker = new ScheduleShrinker(whole.Test?.Departures ?? [], Try, EndsAlike);
+        using var over = new CancellationTokenSource(request.ShrinkTime);
+        await shrinker.Shrink(over.Token).ConfigureAwait(false);
+        var shrunk = shrinker.IsMinimal ? await Try(shrinker.Smallest, isTold: true).ConfigureAwait(false) : null;
+        if (shrunk is null || !EndsAlike(shrunk))
+        {
+            var failing = plain.Passes ? other.Job : plain.Job;
+            var sentence = $"It fails under seed {failing.Seed}, and that schedule was not shrunk to a few steps.";
+            return await Confirm(failing, Verdict(TestStatus.Flaky, sentence)).ConfigureAwait(false);
+        }
+
+        var nearest = await Try(shrinker.Nearest, isTold: true).ConfigureAwait(false);
+        var why = Explanation.Of(shrunk.Test!, nearest.Test ?? new(), plain.Passes);
+        var needsLuck = false;
+        for (var trial = 1; trial <= OtherSeeds && why.Cause != Explanation.Chance && !needsLuck; trial++)
+        {
+            var outcome = await Worker.Do(_schedules.With(seed + trial, shrinker.Smallest)).ConfigureAwait(false);
+            needsLuck = outcome.Record.Verdict != other.Outcome.Record.Verdict;
+        }
+
+        var verdict = Verdict(TestStatus.Flaky, why.Sentence) with
+        {
+            Cause = why.Cause,
+            Details = [.. why.Details, .. needsLuck ? ["It also depends on random numbers or hash codes."] : Array.Empty<string>()],
+        };
+        return await Confirm(plain.Passes ? _schedules.With(seed, shrinker.Smallest) : plain.Job, verdict).ConfigureAwait(false);
+    }
+
+    /// <summary>The plain schedule has ended in two ways in one process, so its runs do not start from the same state.</summary>
+    private TestVerdict? KeepsStaticState(Run first, Run later)
+    {
+        if (first.Fails && Worker.HasRunOthers)
+        {
+            return null;
+        }
+
+        RenewAll();
+        var cause = later.Outcome.ChangedFields.Length > 0
+            ? Repeatability.Cause(later.Outcome.ChangedFields)
+            : $"Something static outlives a run: add {AppRequest.LoadAfresh}, which is slower.";
+        var (ends, failure) = first.Passes ? ("passes once, and fails", later) : ("fails once, and passes", first);
+        return Verdict(TestStatus.NotSimulated, $"It {ends} when it runs again in the same process. {cause}") with
+        {
+            Details = [failure.Outcome.Record.Sentence],
+        };
+    }
+
+    /// <summary>Has the witness run a failure again, as its replay will, and keeps the report of that run.</summary>
+    /// <returns>Null if it does not fail there.</returns>
+    private async Task<TestVerdict?> Confirm(SimulationJob job, TestVerdict verdict)
+    {
+        var isFlaky = verdict.Status == TestStatus.Flaky;
+        if (isFlaky)
+        {
+            await witness.Do(_schedules.Plain).ConfigureAwait(false); // static constructors run once, and would shift the steps
+        }
+
+        var folder = TestFolder.For(request.Root, SafeText.Shorten(test.Name, 100), job.Seed);
+        var command = $"lab replay {ShellWord.Of(TestWords.Shown(Path.Combine(folder, StormFile.Name)))}";
+        string[] why = isFlaky ? [verdict.Sentence, .. verdict.Details] : [];
+        var record = (await witness.Do(job with { Folder = folder, Command = command, Why = why }).ConfigureAwait(false)).Record;
+        if (record.Verdict != RunVerdict.Broken)
+        {
+            if (record.Folder is not null)
+            {
+                Directory.Delete(folder, recursive: true);
+            }
+
+            return null;
+        }
+
+        var app = request.App with { Test = test.Name };
+        return verdict with
+        {
+            Details = isFlaky ? [.. verdict.Details, record.Sentence] : verdict.Details,
+            Folder = record.Folder,
+            Replay = record.Folder is null ? null : StormFile.Save(record, app, null, null, request.Options, job.FirstCome),
+        };
+    }
+}

@@ -1,0 +1,120 @@
+namespace ActorLab.Seeded;
+
+/// <summary>Takes the oldest work first, but for the departures and delays of its plan. It needs the world's <see cref="Trail"/>.</summary>
+internal sealed class FirstComeScheduler : Scheduler
+{
+    /// <summary>A wait ends after this many other steps, because they may be polling for the one that waits.</summary>
+    private const int MaxOvertaken = 20_000;
+
+    /// <summary>After the last of the user's messages, the test needs a few more steps to look at it.</summary>
+    private const int Aftermath = 2;
+
+    private readonly Dictionary<StepName, StepName?> _waits = [];
+    private readonly Dictionary<StepName, TimeSpan> _stalls = [];
+    private readonly HashSet<(StepName Step, int Place, int Visit)> _switches = [];
+    private readonly HashSet<StepName> _awaited = [];
+    private readonly IReadOnlyList<Delay> _delays;
+    private readonly int[] _openings = new int[Enum.GetValues<Opening>().Length];
+    private int[]? _beforeBody;
+    private int[]? _afterBody;
+
+    public FirstComeScheduler(World world, FirstCome plan)
+        : base(world, seed: 0, TimeSpan.Zero)
+    {
+        _delays = plan.Delays;
+        foreach (var one in plan.Departures)
+        {
+            switch (one.Kind)
+            {
+                case DepartureKind.Wait:
+                    _waits[one.Step] = one.Until;
+                    _awaited.UnionWith(one.Until is { } until ? [until] : []);
+                    break;
+                case DepartureKind.Stall:
+                    _stalls[one.Step] = one.Time;
+                    break;
+                default:
+                    _switches.Add((one.Step, one.Place, one.Visit));
+                    break;
+            }
+        }
+    }
+
+    /// <summary>One count for each kind of <see cref="Opening"/>.</summary>
+    public OpeningCount[] Openings =>
+    [
+        .. _openings.Select(
+            (all, kind) => new OpeningCount(_beforeBody?[kind] ?? 0, Math.Min(all, _afterBody?[kind] + Aftermath ?? all), all)),
+    ];
+
+    /// <summary>An actor of the user's starts, or it or a probe gets a message. A test's body is from the first to the last.</summary>
+    public void MarkBody()
+    {
+        _afterBody = [.. _openings];
+        _beforeBody ??= _afterBody;
+    }
+
+    public override int Choose(List<ReadyWork> ready)
+    {
+        var next = ready[Oldest(ready)].Ticket!;
+        if (next.Lane.IsOfActor || World.IsBusy || next.Name.Number == 0)
+        {
+            DelayAt(Opening.Step, next.Name);
+            if (ready.Count > 1)
+            {
+                DelayAt(Opening.Choice, next.Name);
+            }
+        }
+
+        var place = Oldest(ready);
+        _awaited.Remove(ready[place].Ticket!.Name);
+        return place;
+    }
+
+    public override TimeSpan StallOf(ReadyWork chosen)
+    {
+        var stall = _stalls.GetValueOrDefault(chosen.Ticket!.Name);
+        Stalled += stall;
+        return stall;
+    }
+
+    public override bool Preempts(int place)
+    {
+        var trail = World.Trail!;
+        var step = trail.Current.Name;
+        var opening = place switch
+        {
+            World.AfterSend => Opening.Send,
+            World.BeforeAnswer => Opening.Answer,
+            _ => Opening.Lock,
+        };
+        return DelayAt(opening, step with { Round = step.Round + 1 }) || _switches.Contains((step, place, trail.VisitsOf(place)));
+    }
+
+    /// <summary>Counts an opening, and holds the step back if the plan has a delay there.</summary>
+    private bool DelayAt(Opening opening, StepName step)
+    {
+        var number = _openings[(int)opening]++;
+        if (_delays.Count == 0 || _delays.FirstOrDefault(one => one.At == opening && one.Number == number) is not { } delay)
+        {
+            return false;
+        }
+
+        if (delay.Stall > TimeSpan.Zero)
+        {
+            _stalls[step] = delay.Stall;
+        }
+        else
+        {
+            _waits[step] = null;
+        }
+
+        return true;
+    }
+
+    /// <summary>The oldest work that does not wait, or the oldest of all if all of it does.</summary>
+    private int Oldest(List<ReadyWork> ready) => _waits.Count == 0 ? 0 : Math.Max(0, ready.FindIndex(one => !Waits(one.Ticket!)));
+
+    private bool Waits(Ticket ticket) => ticket.TimesOvertaken < MaxOvertaken
+        && _waits.TryGetValue(ticket.Name, out var until) && (until is null || _awaited.Contains(until.Value));
+}
