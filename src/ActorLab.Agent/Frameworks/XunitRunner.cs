@@ -12,6 +12,9 @@ internal static class XunitRunner
     private const string Abstractions = "xunit.abstractions", Execution = "xunit.execution.dotnet";
     private const string Common = "xunit.v3.common", Core = "xunit.v3.core";
 
+    /// <summary>The options with which xunit lists each row of a theory, and starts no threads of its own for one test.</summary>
+    private static readonly string[] SwitchedOn = ["PreEnumerateTheories", "DisableParallelization", "SynchronousMessageReporting"];
+
     public static async Task<List<RunnableTest>> ListVersion2(Assembly project)
     {
         Type Interface(string name) => Late.TypeIn(Abstractions, $"Xunit.Abstractions.{name}");
@@ -22,10 +25,11 @@ internal static class XunitRunner
         var discoverer = Late.Call(framework, "GetDiscoverer", info)!;
         var executor = Late.Call(framework, "GetExecutor", project.GetName())!;
         var messages = new List<object>();
-        await Until(
-            "IDiscoveryCompleteMessage", sink, messages.Add,
-            heard => Late.Call(discoverer, "Find", false, heard, Options(Interface("ITestFrameworkDiscoveryOptions")))).ConfigureAwait(false);
-        return [.. messages.Where(one => Late.Is(one, "ITestCaseDiscoveryMessage")).Select(one => TestOf(Late.Get<object>(one, "TestCase")))];
+        var discovery = Options(Interface("ITestFrameworkDiscoveryOptions"));
+        await Until("IDiscoveryCompleteMessage", sink, messages.Add, heard => Late.Call(discoverer, "Find", false, heard, discovery))
+            .ConfigureAwait(false);
+        var found = messages.Where(one => Late.Is(one, "ITestCaseDiscoveryMessage"));
+        return [.. found.Select(one => TestOf(Late.Get<object>(one, "TestCase")))];
 
         RunnableTest TestOf(object test)
         {
@@ -83,7 +87,8 @@ internal static class XunitRunner
 
             var executor = Late.Call(ofRun, "GetExecutor", project)!;
             var options = Options(Interface("ITestFrameworkExecutionOptions"));
-            await ((ValueTask)Late.Call(executor, "RunTestCases", Only(test, Interface("ITestCase")), sink, options)!).ConfigureAwait(false);
+            var tests = Only(test, Interface("ITestCase"));
+            await ((ValueTask)Late.Call(executor, "RunTestCases", tests, sink, options)!).ConfigureAwait(false);
             if (startUp is not null)
             {
                 await ((ValueTask)Late.Call(startUp, "StopAsync")!).ConfigureAwait(false);
@@ -137,7 +142,8 @@ internal static class XunitRunner
         else if (Late.Is(message, "IFailureInformation") || Late.Is(message, "IErrorMetadata"))
         {
             string?[] All(string property) => Late.Get<string?[]>(message, property);
-            results.Failed(All("ExceptionTypes")[0], string.Join(" ---> ", All("Messages")), string.Join('\n', All("StackTraces").AsEnumerable().Reverse()));
+            var stack = string.Join('\n', Enumerable.Reverse(All("StackTraces"))); // the innermost cause first
+            results.Failed(All("ExceptionTypes")[0], string.Join(" ---> ", All("Messages")), stack);
         }
         else if (Late.Is(message, "ITestOutput"))
         {
@@ -166,9 +172,8 @@ internal static class XunitRunner
         return true;
     });
 
-    /// <summary>Without these, xunit would start threads of its own for one test.</summary>
-    private static object Options(Type type) => Late.Implement(type, (method, arguments) => (method, arguments) is ("GetValue", [string name])
-        && name.Split('.')[^1] is "DisableParallelization" or "SynchronousMessageReporting" or "PreEnumerateTheories" ? true : null);
+    private static object Options(Type type) => Late.Implement(type, (method, arguments) =>
+        method == "GetValue" && SwitchedOn.Contains($"{arguments[0]}".Split('.')[^1]) ? true : null);
 
     private static Array Only(object test, Type type)
     {

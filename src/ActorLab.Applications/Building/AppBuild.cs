@@ -31,7 +31,8 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     public static Task<AppBuild> OfTests(string path, Action<string> progress, CancellationToken stopped)
     {
         var shown = SafeText.Shorten(path, 200);
-        var isProject = Directory.Exists(path) || Path.GetExtension(path).ToLowerInvariant() is ".csproj" or ".fsproj" or ".vbproj" or ".dll";
+        var isProject = Directory.Exists(path)
+            || Path.GetExtension(path).ToLowerInvariant() is ".csproj" or ".fsproj" or ".vbproj" or ".dll";
         return !Path.Exists(path) || !isProject
             ? throw new BadInput($"{shown} is not a project: --tests needs one test project, its folder or its built dll.")
             : Build(path, progress, isTest: true, Require, stopped);

@@ -57,7 +57,8 @@ internal sealed record StormFile(
     }
 
     /// <exception cref="CommandFailed">It cannot be written.</exception>
-    public static string Save(TestRecord record, AppRequest app, int? nodes, string? storm, StormOptions options, FirstCome? firstCome = null)
+    public static string Save(
+        TestRecord record, AppRequest app, int? nodes, string? storm, StormOptions options, FirstCome? firstCome = null)
     {
         var path = Path.Combine(record.Folder!, Name);
         var file = new StormFile(

@@ -31,11 +31,12 @@ internal sealed record Explanation(string? Cause, string Sentence, IReadOnlyList
             var lines = new[] { first, second }.Where(one => one.Line is not null).Select(one => $"{one.Message} is sent at {one.Line}.");
             return new(
                 cause, $"{when} {NameOf(first)} reaches {first.To} before {NameOf(second)}.",
-                [.. lines, .. steps.Select(step => $"That happens when {step}.")]);
+                [.. lines, .. steps.Select((step, at) => $"{(at == 0 ? "That happens" : "And")} when {step}.")]);
         }
 
         var main = told.IndexOf(stalls.Count > 0 ? stalls[^1] : told[^1]);
-        return new(cause, $"{when} {steps[main]}.", [.. steps.Where((_, at) => at != main).Select(step => $"It also needs that {step}.")]);
+        var others = steps.Where((_, at) => at != main);
+        return new(cause, $"{when} {steps[main]}.", [.. others.Select(step => $"That takes this too: {step}.")]);
     }
 
     /// <summary>Such a switch is told with the wait or the stall that follows it.</summary>

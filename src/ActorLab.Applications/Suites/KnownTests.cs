@@ -4,7 +4,7 @@ using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
-/// <summary>The tests that a team knows to be flaky or not simulated. The file has a name on each line, and comments after <c>#</c>.</summary>
+/// <summary>The tests that a team knows to be flaky or not simulated. Each line is a name, or a comment after <c>#</c>.</summary>
 internal sealed class KnownTests(IReadOnlySet<string> names)
 {
     public const string FileName = "known-flaky.txt";
@@ -18,7 +18,8 @@ internal sealed class KnownTests(IReadOnlySet<string> names)
     {
         try
         {
-            return new(TextFile.Read(path, MaxBytes).Split('\n').Select(line => line.Trim()).Where(line => !line.StartsWith('#')).ToHashSet());
+            var lines = TextFile.Read(path, MaxBytes).Split('\n').Select(line => line.Trim());
+            return new(lines.Where(line => !line.StartsWith('#')).ToHashSet());
         }
         catch (Exception e) when (e is FormatException or IOException or UnauthorizedAccessException)
         {

@@ -13,12 +13,14 @@ internal sealed class ScheduleShrinker(
     IEnumerable<Departure> departures, Func<Departure[], bool, Task<SimulationOutcome>> run, Func<SimulationOutcome, bool> endsAlike)
 {
     /// <summary>More departures than this make no explanation, so they are not made smaller.</summary>
-    public const int MaxExplained = 6;
+    private const int MaxExplained = 8;
+
+    private const int MaxLengthened = 20;
 
     /// <summary>The smallest so far.</summary>
     public Departure[] Smallest { get; private set; } = [.. departures];
 
-    /// <summary>Whether no single departure can go.</summary>
+    /// <summary>Whether only a few departures are left, and none of them can go.</summary>
     public bool IsMinimal { get; private set; }
 
     /// <summary>The schedule next to the smallest, which ends in the other way: its last wait is one step shorter.</summary>
@@ -29,6 +31,7 @@ internal sealed class ScheduleShrinker(
     {
         await Try(Smallest.Where(one => one.Kind == DepartureKind.Stall), over).ConfigureAwait(false);
         await Remove(over).ConfigureAwait(false);
+        await LengthenWaits(over).ConfigureAwait(false);
         if (over.IsCancellationRequested || Smallest.Length > MaxExplained)
         {
             return;
@@ -59,6 +62,19 @@ internal sealed class ScheduleShrinker(
         foreach (var attempt in DeltaDebugging.Attempts(() => Smallest).TakeWhile(_ => !over.IsCancellationRequested))
         {
             attempt.Removed = await Try(Smallest.Except(attempt.Parts[0]), over).ConfigureAwait(false) ? 0 : null;
+        }
+    }
+
+    /// <summary>One long wait often does what several short ones do together.</summary>
+    private async Task LengthenWaits(CancellationToken over)
+    {
+        foreach (var wait in Smallest.Where(one => one.Until is not null).Take(MaxLengthened))
+        {
+            if (Smallest.Length > 1 && Smallest.Contains(wait)
+                && await Try(Replace(wait, wait with { Until = null }), over).ConfigureAwait(false))
+            {
+                await Remove(over).ConfigureAwait(false);
+            }
         }
     }
 

@@ -50,8 +50,8 @@ internal sealed class SuiteSearch(WorkerPool pool, SuiteRequest request, Action<
         var wanted = all.FindAll(isWanted.Invoke);
         var project = SafeText.Shorten(request.App.Apps[0], 200);
         return all.Count == 0 ? throw new BadInput($"{project} has no tests of xunit, NUnit or MSTest: name a test project.")
-            : wanted.Count == 0 ? throw new BadInput(
-                $"--filter matches none of the {Counted.Of(all.Count, "test")} in {project}, such as {SafeText.Shorten(all[0].FullName, 200)}.")
+            : wanted.Count == 0 ? throw new BadInput($"--filter matches none of the {Counted.Of(all.Count, "test")} in {project}, "
+                + $"such as {SafeText.Shorten(all[0].FullName, 200)}.")
             : wanted;
     }
 

@@ -86,7 +86,9 @@ internal sealed class TestFilter
             word.Append(Next ?? throw Mistake(@"it ends in \"));
         }
 
-        return word.ToString().Trim() is { Length: > 0 } text ? text : throw Mistake($"a name or a value is missing at character {_at + 1}");
+        return word.ToString().Trim() is { Length: > 0 } text
+            ? text
+            : throw Mistake($"a name or a value is missing at character {_at + 1}");
     }
 
     private List<Func<ListedTest, bool>> Separated(char separator, Func<Func<ListedTest, bool>> part)

@@ -10,6 +10,9 @@ internal sealed partial class TestSearch
     /// <summary>A shrunk schedule is tried with this many other random numbers.</summary>
     private const int OtherSeeds = 4;
 
+    /// <summary>If one schedule does not shrink to a few departures, another may. This many are tried.</summary>
+    private const int MaxShrunk = 3;
+
     private async Task<TestVerdict?> AlwaysFailing(Run plain)
     {
         if (plain.Outcome.Test?.Missed is { } missed)
@@ -31,7 +34,25 @@ internal sealed partial class TestSearch
             return KeepsStaticState(plain, again);
         }
 
-        var other = _runs.Where(run => plain.Passes ? run.Fails : run.Passes).MinBy(run => run.Outcome.Test!.DepartureCount)!;
+        using var over = new CancellationTokenSource(request.ShrinkTime);
+        var others = _runs.Where(run => plain.Passes ? run.Fails : run.Passes).OrderBy(run => run.Outcome.Test!.DepartureCount).ToList();
+        foreach (var other in others.Take(MaxShrunk).TakeWhile(_ => !over.IsCancellationRequested))
+        {
+            if (await Explain(other, plain.Passes, over.Token).ConfigureAwait(false) is var (why, schedule))
+            {
+                var verdict = Verdict(TestStatus.Flaky, why.Sentence) with { Cause = why.Cause, Details = why.Details };
+                return await Confirm(plain.Passes ? schedule : plain.Job, verdict).ConfigureAwait(false);
+            }
+        }
+
+        var failing = plain.Passes ? others[0].Job : plain.Job;
+        var sentence = $"It fails under seed {failing.Seed}, and that schedule was not shrunk to a few steps.";
+        return await Confirm(failing, Verdict(TestStatus.Flaky, sentence)).ConfigureAwait(false);
+    }
+
+    /// <returns>Null if the run's schedule does not shrink to a few departures in time.</returns>
+    private async Task<(Explanation Why, SimulationJob Schedule)?> Explain(Run other, bool plainPasses, CancellationToken over)
+    {
         var seed = other.Job.Seed;
         bool EndsAlike(SimulationOutcome outcome) =>
             outcome.Record.Verdict == other.Outcome.Record.Verdict && outcome.Test!.Failure == other.Outcome.Test!.Failure;
@@ -40,31 +61,26 @@ internal sealed partial class TestSearch
 
         var whole = await Worker.Do(other.Job with { ReportsDepartures = true }).ConfigureAwait(false);
         var shrinker = new ScheduleShrinker(whole.Test?.Departures ?? [], Try, EndsAlike);
-        using var over = new CancellationTokenSource(request.ShrinkTime);
-        await shrinker.Shrink(over.Token).ConfigureAwait(false);
+        await shrinker.Shrink(over).ConfigureAwait(false);
         var shrunk = shrinker.IsMinimal ? await Try(shrinker.Smallest, isTold: true).ConfigureAwait(false) : null;
         if (shrunk is null || !EndsAlike(shrunk))
         {
-            var failing = plain.Passes ? other.Job : plain.Job;
-            var sentence = $"It fails under seed {failing.Seed}, and that schedule was not shrunk to a few steps.";
-            return await Confirm(failing, Verdict(TestStatus.Flaky, sentence)).ConfigureAwait(false);
+            return null;
         }
 
         var nearest = await Try(shrinker.Nearest, isTold: true).ConfigureAwait(false);
-        var why = Explanation.Of(shrunk.Test!, nearest.Test ?? new(), plain.Passes);
-        var needsLuck = false;
-        for (var trial = 1; trial <= OtherSeeds && why.Cause != Explanation.Chance && !needsLuck; trial++)
+        var why = Explanation.Of(shrunk.Test!, nearest.Test ?? new(), plainPasses);
+        for (var trial = 1; trial <= OtherSeeds && why.Cause != Explanation.Chance; trial++)
         {
             var outcome = await Worker.Do(_schedules.With(seed + trial, shrinker.Smallest)).ConfigureAwait(false);
-            needsLuck = outcome.Record.Verdict != other.Outcome.Record.Verdict;
+            if (outcome.Record.Verdict != other.Outcome.Record.Verdict)
+            {
+                why = why with { Details = [.. why.Details, "It also depends on random numbers or hash codes."] };
+                break;
+            }
         }
 
-        var verdict = Verdict(TestStatus.Flaky, why.Sentence) with
-        {
-            Cause = why.Cause,
-            Details = [.. why.Details, .. needsLuck ? ["It also depends on random numbers or hash codes."] : Array.Empty<string>()],
-        };
-        return await Confirm(plain.Passes ? _schedules.With(seed, shrinker.Smallest) : plain.Job, verdict).ConfigureAwait(false);
+        return (why, _schedules.With(seed, shrinker.Smallest));
     }
 
     /// <summary>The plain schedule has ended in two ways in one process, so its runs do not start from the same state.</summary>

@@ -36,7 +36,7 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
             verdict = await Search().ConfigureAwait(false);
             verdict = verdict?.Status != TestStatus.Stable ? verdict : verdict with
             {
-                Details = [$"It passes in a process of its own. After other tests it failed, so one of them leaves static state. {failure}"],
+                Details = ["It failed after other tests had run in its process, so one of them leaves static state.", failure],
             };
         }
 

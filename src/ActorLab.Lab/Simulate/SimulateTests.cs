@@ -22,7 +22,8 @@ internal static class SimulateTests
     /// <summary>The switches of <c>lab simulate</c> that apply to tests too.</summary>
     private static readonly string[] Shared =
     [
-        "--runs", "--seed", "--threads", "--shrink-time", "--out", "--json", "--junit", "--env", "--strategy", "--stall", AppRequest.LoadAfresh,
+        "--runs", "--seed", "--threads", "--shrink-time", "--out", "--json", "--junit", "--env", "--strategy", "--stall",
+        AppRequest.LoadAfresh,
     ];
 
     public static Option<string> Tests { get; } = Switches.Text(
@@ -36,7 +37,8 @@ internal static class SimulateTests
 
     public static Task<int> Run(ParseResult parsed, StormOptions options)
     {
-        var stray = parsed.CommandResult.Command.Options.Except(All).FirstOrDefault(one => parsed.IsGiven(one) && !Shared.Contains(one.Name));
+        var stray = parsed.CommandResult.Command.Options.Except(All)
+            .FirstOrDefault(one => parsed.IsGiven(one) && !Shared.Contains(one.Name));
         if ((stray?.Name ?? parsed.GetValue<string>("name")) is { } name)
         {
             throw new BadInput($"{SafeText.Shorten(name, 60)} does not apply to --tests: leave it out.");
@@ -79,7 +81,8 @@ internal static class SimulateTests
                 using var pool = await WorkerPool.Start(request.App, null, view.Remark, signals.Token).ConfigureAwait(false);
                 name = pool.Application.Name;
                 watch.Start();
-                search = new SuiteSearch(pool, request, (test, done) => view.Progress(test, done, search!.Count, watch.Elapsed), signals.Token);
+                search = new SuiteSearch(
+                    pool, request, (test, done) => view.Progress(test, done, search!.Count, watch.Elapsed), signals.Token);
                 await search.Run(isWanted).ConfigureAwait(false);
             },
             signals.Token).ConfigureAwait(false);

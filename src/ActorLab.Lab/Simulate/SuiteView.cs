@@ -74,9 +74,10 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
     public void ShowList(string path) =>
         _tests.Row("list", $"{TestWords.Shown(path)}; keep a copy for --known-flaky, and only new ones fail");
 
-    private static IEnumerable<Cell[]> RowsOf(List<TestVerdict> alike) => alike[0].Status <= TestStatus.Skipped && alike.Count > MaxAlikeRows
-        ? [RowOf(alike[0], Counted.Of(alike.Count, "test"))]
-        : alike.Select(test => RowOf(test, test.Name));
+    private static IEnumerable<Cell[]> RowsOf(List<TestVerdict> alike) =>
+        alike[0].Status <= TestStatus.Skipped && alike.Count > MaxAlikeRows
+            ? [RowOf(alike[0], Counted.Of(alike.Count, "test"))]
+            : alike.Select(test => RowOf(test, test.Name));
 
     private static Cell[] RowOf(TestVerdict test, string name) =>
     [

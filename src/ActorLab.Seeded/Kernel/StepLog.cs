@@ -84,7 +84,7 @@ internal sealed partial class StepLog
 
     /// <returns>The asynchronous method that work of this type continues; null for other work.</returns>
     public static string? MethodOf(Type work) => work.GenericTypeArguments is [.., { DeclaringType: { } owner } machine]
-        && Method().Match(machine.Name) is { Success: true } name ? $"{owner.Name}.{name.Groups[1]}" : null;
+        && Method().Match(machine.Name) is { Success: true } name ? $"{owner.Name.Split('`')[0]}.{name.Groups[1]}" : null;
 
     private static string TextOf(Step step) =>
         string.Create(CultureInfo.InvariantCulture, $"{step.Process} at {step.At / 1e7:0.000000} s ") + step switch
