@@ -65,6 +65,7 @@ internal static class TestFramework
     /// <inheritdoc cref="TestResults.RequirePassed" path="/exception"/>
     public static async Task Run(Assembly project, AgentChannel channel)
     {
+        AppContext.SetSwitch("ActorLab.IsSimulated", true); // for the test's own code to read
         _tests ??= await List(project).ConfigureAwait(false);
         if (channel.TestName.Length == 0)
         {
@@ -84,8 +85,10 @@ internal static class TestFramework
 
     private static async Task<OrderedDictionary<string, RunnableTest>> List(Assembly project)
     {
-        AppContext.SetSwitch("ActorLab.IsSimulated", true); // makes a [SimulatedFact] an ordinary test
         var found = new List<RunnableTest>();
+
+        // An attribute may start a program to decide on a skip. That must cost only the tests that have it.
+        World.Current.SurvivesEscapes = true;
         foreach (var (assembly, list) in Known.Where(one => AssemblyFallback.Has(one.Assembly)))
         {
             try
@@ -98,6 +101,7 @@ internal static class TestFramework
             }
         }
 
+        World.Current.SurvivesEscapes = false;
         var tests = new OrderedDictionary<string, RunnableTest>();
         foreach (var rows in found.GroupBy(one => one.Listed.FullName).OrderBy(rows => rows.Key, StringComparer.Ordinal))
         {

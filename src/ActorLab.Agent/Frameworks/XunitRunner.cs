@@ -21,15 +21,19 @@ internal static class XunitRunner
         var sink = Interface("IMessageSink");
         var info = Late.New(Late.TypeIn(Execution, "Xunit.Sdk.ReflectionAssemblyInfo"), project);
         var sources = Late.Implement(Interface("ISourceInformationProvider"), (_, _) => null);
-        var framework = Late.New(Late.TypeIn(Execution, "Xunit.Sdk.TestFrameworkProxy"), info, sources, Sink(sink, _ => { }));
+        var remarks = new List<object>();
+        var framework = Late.New(Late.TypeIn(Execution, "Xunit.Sdk.TestFrameworkProxy"), info, sources, Sink(sink, remarks.Add));
         var discoverer = Late.Call(framework, "GetDiscoverer", info)!;
         var executor = Late.Call(framework, "GetExecutor", project.GetName())!;
         var messages = new List<object>();
         var discovery = Options(Interface("ITestFrameworkDiscoveryOptions"));
         await Until("IDiscoveryCompleteMessage", sink, messages.Add, heard => Late.Call(discoverer, "Find", false, heard, discovery))
             .ConfigureAwait(false);
-        var found = messages.Where(one => Late.Is(one, "ITestCaseDiscoveryMessage"));
-        return [.. found.Select(one => TestOf(Late.Get<object>(one, "TestCase")))];
+        var found = messages.FindAll(one => Late.Is(one, "ITestCaseDiscoveryMessage"))
+            .ConvertAll(one => TestOf(Late.Get<object>(one, "TestCase")));
+        var trouble = remarks.Where(one => Late.Is(one, "IDiagnosticMessage")).Select(one => Late.Get<string>(one, "Message"))
+            .FirstOrDefault(text => text.StartsWith("Exception during discovery", StringComparison.Ordinal));
+        return trouble is null ? found : [.. found, .. Unlisted(project, found, trouble)];
 
         RunnableTest TestOf(object test)
         {
@@ -94,6 +98,25 @@ internal static class XunitRunner
                 await ((ValueTask)Late.Call(startUp, "StopAsync")!).ConfigureAwait(false);
             }
         }
+    }
+
+    /// <summary>When an attribute throws, xunit 2 leaves the rest of its class out. Those tests must not just vanish.</summary>
+    private static IEnumerable<RunnableTest> Unlisted(Assembly project, List<RunnableTest> found, string trouble)
+    {
+        var fact = Late.TypeIn("xunit.core", "Xunit.FactAttribute");
+        var listed = found.Select(one => one.Listed.FullName).ToHashSet();
+        var cause = trouble.Split('\n').LastOrDefault(line => line.Contains("Exception: ", StringComparison.Ordinal))?.Trim(' ', '-', '>');
+        return
+            from type in project.GetExportedTypes()
+            where !type.IsAbstract || type.IsSealed
+            from method in type.GetMethods()
+            let name = $"{type.FullName}.{method.Name}"
+            where !listed.Contains(name) && method.CustomAttributes.Any(one => one.AttributeType.IsAssignableTo(fact))
+            select new RunnableTest(new(type.FullName!, name, name, []), _ =>
+            {
+                AgentEvent.Refuse($"xunit could not list it. The first error in the project was {cause}");
+                return Task.CompletedTask;
+            });
     }
 
     private static ListedTest Listed(object test, string type, string method, string displayName)

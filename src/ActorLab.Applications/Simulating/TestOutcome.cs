@@ -39,7 +39,9 @@ internal sealed partial record TestOutcome
         {
             SkipReason = (thrown as TestSkipped)?.Message,
             Failure = thrown is null or TestSkipped ? null : KindOf(thrown) + LineOf(thrown, run.Test!),
-            Missed = thrown is null ? null : MissedIn(run),
+            Missed = thrown is null ? null
+                : thrown.Message.Contains(Escaped.Uncontrolled, StringComparison.Ordinal) ? "One of its attributes leaves the simulation."
+                : MissedIn(run),
             WasCutOff = thrown is not (null or TestFailed or TestSkipped),
             DepartureCount = trail.Departures.Count(),
             Departures = run.Job.ReportsDepartures ? [.. trail.Departures] : [],

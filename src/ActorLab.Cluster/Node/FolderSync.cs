@@ -11,6 +11,11 @@ internal static class FolderSync
     /// <exception cref="IOException">The folder cannot be opened or synced; its HResult is the error number of the system.</exception>
     public static void Flush(string folder)
     {
+        if (AppContext.TryGetSwitch("ActorLab.IsSimulated", out _))
+        {
+            return; // native code does not see the folders of a simulated test
+        }
+
         var handle = Open(folder, ReadOnly);
         if (handle < 0)
         {

@@ -6,6 +6,9 @@ internal sealed class Escaped(string sentence) : Exception(sentence)
     /// <summary>The name of the judge that takes this for a failure; null if it leaves a run undecided.</summary>
     public string? Judge { get; init; }
 
+    /// <summary>The words by which the sentence of <see cref="World.Escape"/> is known again.</summary>
+    public const string Uncontrolled = "which a simulation cannot control";
+
     /// <summary>The usual advice.</summary>
     public const string StandIn = "switch that off, or give it a stand-in with ReplaceInSimulation in a description";
 }
@@ -109,6 +112,9 @@ internal sealed partial class World
     /// <summary>Runs first on the run's first thread, from which all its other threads descend.</summary>
     public Action? Confine { get; set; }
 
+    /// <summary>Whether a call that would leave the simulation only throws, and does not end the run.</summary>
+    public bool SurvivesEscapes { get; set; }
+
     /// <summary>Dice for one purpose, which other purposes do not disturb.</summary>
     public Dice DiceFor(int purpose) => new(Dice.Scramble(_seed) + (ulong)purpose);
 
@@ -182,7 +188,13 @@ internal sealed partial class World
     {
         if (!Process.IsDead)
         {
-            End(new Escaped($"{Process.Title} {does}{HookSwitch.Outside(Caller.Here)}, which a simulation cannot control: {advice}."));
+            var sentence = $"{Process.Title} {does}{HookSwitch.Outside(Caller.Here)}, {Escaped.Uncontrolled}: {advice}.";
+            if (SurvivesEscapes)
+            {
+                return new PlatformNotSupportedException(sentence);
+            }
+
+            End(new Escaped(sentence));
         }
 
         return new ProcessEnded();

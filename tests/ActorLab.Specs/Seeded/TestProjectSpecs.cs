@@ -35,7 +35,7 @@ public sealed class TestProjectSpecs : IDisposable
 
     [Fact]
     public async Task A_test_that_spoils_its_process_costs_only_itself() => Assert.Collection(
-        (await Simulate(1, "Xunit2", "--filter=Kind=Troubles", "--runs=2"))
+        (await Simulate(1, "Xunit2", "--filter=Troubles", "--runs=2"))
             .Select(test => $"{test["status"]} {test["sentence"]} {test["details"]}"),
         counts => Assert.Matches("^notSimulated It passes once.*Troubles._runs", counts),
         exits => Assert.Matches("^alwaysFailing .*exited with code 7", exits),
@@ -45,7 +45,8 @@ public sealed class TestProjectSpecs : IDisposable
         udp => Assert.Matches(@"^notSimulated .*UDP socket.*Troubles.cs, line \d+", udp),
         overflows => Assert.Matches("^notSimulated .*Stack overflow", overflows),
         spoils => Assert.Matches("^stable", spoils),
-        spoiled => Assert.Matches("(?s)^stable .*leaves static state", spoiled));
+        spoiled => Assert.Matches("(?s)^stable .*leaves static state", spoiled),
+        unlisted => Assert.Matches("^notSimulated xunit could not list it.*starts the program true", unlisted));
 
     [Fact]
     public async Task Xunit_3_runs_a_hosted_test_kit_and_a_web_application() => Assert.Equal(

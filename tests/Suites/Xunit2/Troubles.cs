@@ -46,3 +46,16 @@ public sealed class Troubles
 
     private static int Depth() => Depth() + 1;
 }
+
+public sealed class DockerFactAttribute : FactAttribute
+{
+    public DockerFactAttribute() => System.Diagnostics.Process.Start("true").WaitForExit();
+}
+
+public sealed class TroublesOfListing
+{
+    [DockerFact]
+    public void Asks_a_program_whether_to_skip()
+    {
+    }
+}
