@@ -66,7 +66,7 @@ internal static class NUnitRunner
             ["NumberOfTestWorkers"] = 0,
             ["RunOnMainThread"] = true,
             ["SynchronousEvents"] = true,
-            ["RandomSeed"] = 1,
+            ["RandomSeed"] = Random.Shared.Next(),
             ["WorkDirectory"] = AppContext.BaseDirectory,
         };
 

@@ -49,12 +49,10 @@ internal static class XunitRunner
     public static async Task<List<RunnableTest>> ListVersion3(Assembly project)
     {
         Type Interface(string name) => Late.TypeIn(Common, $"Xunit.Sdk.{name}");
-        var factory = Assembly.Load(Core).GetType("Xunit.v3.RegisteredEngineConfig") // from 4.0 on
-            ?? Late.TypeIn(Core, "Xunit.v3.ExtensibilityPointFactory");
         var serializer = Late.Get<object>(Interface("SerializationHelper"), "Instance");
         EnterContext();
         Late.Call(serializer, "AddRegisteredSerializers", project, new List<string>());
-        var framework = Late.Call(factory, "GetTestFramework", project)!;
+        var framework = NewFramework();
         var found = new List<RunnableTest>();
         Func<object, ValueTask<bool>> add = test =>
         {
@@ -74,6 +72,11 @@ internal static class XunitRunner
             return new(listed, results => Run(fresh(), results));
         }
 
+        // From 4.0 on, another class makes it.
+        object NewFramework() => Assembly.Load(Core).GetType("Xunit.v3.RegisteredEngineConfig") is { } engine
+            ? Late.Call(engine, "GetTestFramework", project, null)!
+            : Late.Call(Late.TypeIn(Core, "Xunit.v3.ExtensibilityPointFactory"), "GetTestFramework", project)!;
+
         static void EnterContext() => Late.Call(Late.TypeIn(Core, "Xunit.TestContext"), "SetForInitialization", null, false, false);
 
         async Task Run(object test, TestResults results)
@@ -82,7 +85,7 @@ internal static class XunitRunner
             var sink = Sink(Interface("IMessageSink"), message => Hear(message, results));
             var startUp = project.GetCustomAttributes().Where(one => Late.Is(one, "ITestPipelineStartupAttribute"))
                 .Select(one => Late.New(Late.Get<Type>(one, "TestPipelineStartupType"))).FirstOrDefault();
-            var ofRun = Late.Call(factory, "GetTestFramework", project)!;
+            var ofRun = NewFramework();
             if (startUp is not null)
             {
                 await ((ValueTask)Late.Call(startUp, "StartAsync", sink)!).ConfigureAwait(false);
@@ -166,7 +169,8 @@ internal static class XunitRunner
         {
             string?[] All(string property) => Late.Get<string?[]>(message, property);
             var stack = string.Join('\n', Enumerable.Reverse(All("StackTraces"))); // the innermost cause first
-            results.Failed(All("ExceptionTypes")[0], string.Join(" ---> ", All("Messages")), stack);
+            var where = Late.Is(message, "ITestFailed") ? "" : "(in the clean-up after it) ";
+            results.Failed(All("ExceptionTypes")[0], where + string.Join(" ---> ", All("Messages")), stack);
         }
         else if (Late.Is(message, "ITestOutput"))
         {

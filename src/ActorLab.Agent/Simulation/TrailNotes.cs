@@ -5,7 +5,7 @@ using Akka.Actor.Internal;
 
 namespace ActorLab.Agent;
 
-/// <summary>Tells a run's <see cref="Trail"/> which actor each mailbox belongs to, and which messages are sent.</summary>
+/// <summary>Tells a run's <see cref="Trail"/> which actor each mailbox belongs to, and it and a report which messages are sent.</summary>
 internal static class TrailNotes
 {
     private const int MaxLetters = 40;
@@ -24,19 +24,30 @@ internal static class TrailNotes
         Introduce(trail, to);
         var isUsers = IsProbe(to) || IsUsers(to);
         MarkBody(isUsers);
-        if (!trail.IsTold)
+        var report = isUsers ? SimulationEntry.Channel.OnLocalMessage : null;
+        if (!trail.IsTold && report is null)
         {
             return;
         }
 
         // A test's own thread counts as its test actor, which is the sender of what it tells.
         var running = InternalCurrentActorCellKeeper.Current is { } cell && !IsProbe(cell) ? cell : null;
+        var handled = running?.CurrentMessage is { } message ? TextOf(message) : null;
+        var from = envelope.Message is Terminated ended ? ended.ActorRef : running?.Self;
+        if (running is not null && handled is null && running.Self.Equals(to.Parent) && !running.Self.Equals(envelope.Sender))
+        {
+            // A parent passes on what was sent to its child before that had started.
+            handled = $"the start of {NameOf(to)}";
+            from = null;
+        }
 
-        // The guardian only passes on what was sent to an actor before it had started.
-        var from = envelope.Message is Terminated ended ? ended.ActorRef : running?.Self.Path.Elements is ["user"] ? null : running?.Self;
-        trail.Sends(
-            new Delivery(TextOf(envelope.Message), from is null ? null : NameOf(from.Path), NameOf(to), isUsers),
-            running is null ? null : (NameOf(running.Self.Path), running.CurrentMessage is { } handled ? TextOf(handled) : null));
+        report?.Invoke(from?.Path.Name, to.Self.Path.Name, envelope.Message);
+        if (trail.IsTold)
+        {
+            trail.Sends(
+                new Delivery(TextOf(envelope.Message), from is null ? null : NameOf(from.Path), NameOf(to), isUsers),
+                running is null ? null : (NameOf(running), handled));
+        }
     }
 
     private static bool IsProbe(ActorCell cell) => cell.Props.Type?.Name == "InternalTestActor";

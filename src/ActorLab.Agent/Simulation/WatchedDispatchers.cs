@@ -48,17 +48,16 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
         {
             var path = cell.Self.Path;
             _world.Log.Sends(envelope.Message.GetType(), path, path.Uid);
-            if (_channel.OnLocalMessage is { } report && UserMessages.Within(envelope.Message) is { } message
+            if (_world.Trail is { } trail)
+            {
+                TrailNotes.Send(trail, cell, envelope);
+            }
+            else if (_channel.OnLocalMessage is { } report && UserMessages.Within(envelope.Message) is { } message
                 && path.Elements is ["user", _, ..])
             {
                 // The guardian only passes on what was sent to an actor before it had started.
                 var from = InternalCurrentActorCellKeeper.Current?.Self.Path.Elements is ["user", .., var name] ? name : null;
                 report(from, path.Name, message);
-            }
-
-            if (_world.Trail is { } trail)
-            {
-                TrailNotes.Send(trail, cell, envelope);
             }
 
             MessageKinds.Note(cell, envelope.Message, _channel);

@@ -34,7 +34,7 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         var isProject = Directory.Exists(path)
             || Path.GetExtension(path).ToLowerInvariant() is ".csproj" or ".fsproj" or ".vbproj" or ".dll";
         return !Path.Exists(path) || !isProject
-            ? throw new BadInput($"{shown} is not a project: --tests needs one test project, its folder or its built dll.")
+            ? throw new BadInput($"There is no project {shown}: --tests needs one test project, its folder or its built dll.")
             : Build(path, progress, isTest: true, Require, stopped);
 
         string Require(string library) =>

@@ -56,7 +56,9 @@ internal static class TestMethodRun
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default));
         var (limit, words) = application.Request.IsTestProject ? (ProjectLimit, "ten minutes") : (Limit, "an hour");
         world.After(limit, world.Driver, () => ended.TrySetResult(
-            new TimeoutException($"After {words} of virtual time it is still waiting: something that it awaits never comes.")));
+            new TimeoutException($"After {words} of virtual time it is still waiting: " + (world.WaitingForLocks > 0
+                ? $"it is a deadlock, with {Counted.Of(world.WaitingForLocks, "thread")} waiting for a lock."
+                : "something that it awaits never comes."))));
         return ended.Task;
 
         void Hear(int kind, string subject, string text)

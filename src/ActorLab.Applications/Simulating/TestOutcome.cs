@@ -26,6 +26,9 @@ internal sealed partial record TestOutcome
     /// <summary>For each <see cref="Opening"/>; empty unless the run was in first-come order.</summary>
     public IReadOnlyList<OpeningCount> Openings { get; init; } = [];
 
+    /// <summary>The shortest first; empty unless the run had no departure.</summary>
+    public IReadOnlyList<TimeLimit> Limits { get; init; } = [];
+
     /// <summary>Empty unless the job <see cref="SimulationJob.IsTold"/>.</summary>
     public IReadOnlyList<ToldDeparture> Told { get; init; } = [];
 
@@ -46,6 +49,7 @@ internal sealed partial record TestOutcome
             DepartureCount = trail.Departures.Count(),
             Departures = run.Job.ReportsDepartures ? [.. trail.Departures] : [],
             Openings = (run.World.Scheduler as FirstComeScheduler)?.Openings ?? [],
+            Limits = trail.Departures.Any() ? [] : [.. trail.Limits.Shortest],
             Told = trail.IsTold ? [.. trail.Told] : [],
             Deliveries = [.. trail.Deliveries.Where(one => one.IsUsers)],
         };
@@ -58,7 +62,7 @@ internal sealed partial record TestOutcome
     {
         var method = test.Split('(', ' ')[0].Split('.')[^1];
         var frames = Frame().Matches(thrown.StackTrace ?? "")
-            .Where(one => one.Groups["method"].Value.StartsWith(test.Split('.')[0], StringComparison.Ordinal)).ToList();
+            .Where(one => one.Groups["method"].Value.StartsWith($"{test.Split('.')[0]}.", StringComparison.Ordinal)).ToList();
         var frame = frames.FirstOrDefault(one => one.Groups["method"].Value.Contains(method, StringComparison.Ordinal))
             ?? frames.LastOrDefault();
         return frame is null ? "" : $" at {Caller.FileName(frame.Groups["file"].Value)}, line {frame.Groups["line"].Value}";

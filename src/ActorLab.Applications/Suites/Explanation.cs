@@ -51,6 +51,7 @@ internal sealed record Explanation(string? Cause, string Sentence, IReadOnlyList
         DepartureKind.Stall => $"this step is {told.Departure.Time.TotalMilliseconds:N0} ms late or more: {told.Step}",
         DepartureKind.Wait when told.Until == told.Step => $"{told.Step} runs before the earlier one of its kind",
         DepartureKind.Wait => $"{told.Until} runs before {told.Step}",
+        _ when told.Until is { } line => $"other work runs while a thread is at {line}",
         _ => $"other work runs in the middle of {told.Step}",
     };
 

@@ -31,7 +31,8 @@ internal sealed class TestFilter
     private static IEnumerable<string> ValuesOf(ListedTest test, string property) => property.ToUpperInvariant() switch
     {
         "FULLYQUALIFIEDNAME" => [test.FullName],
-        "DISPLAYNAME" or "NAME" => [test.DisplayName],
+        "DISPLAYNAME" => [test.DisplayName],
+        "NAME" => [test.DisplayName, test.FullName[Math.Min(test.Class.Length + 1, test.FullName.Length)..]],
         "CLASSNAME" => [test.Class],
         _ => test.Traits.Where(one => one.Key.Equals(property, StringComparison.OrdinalIgnoreCase)).Select(one => one.Value),
     };

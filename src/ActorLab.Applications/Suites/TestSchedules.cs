@@ -1,3 +1,4 @@
+using System.Numerics;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -13,23 +14,34 @@ internal sealed class TestSchedules(SuiteRequest request, string test)
     /// <summary>Steps of this share of a range cover it evenly, however many are taken.</summary>
     private const double GoldenRatio = 0.618_033_988_749_895;
 
+    /// <summary>A second delay may undo the first, so each kind is tried alone this often first.</summary>
+    private const int SingleRounds = 6;
+
     /// <summary>The kinds of delay, which the schedules take in turn.</summary>
     private static readonly (Opening At, bool IsStall)[] Kinds =
     [
-        (Opening.Answer, false), (Opening.Answer, true), (Opening.Send, false), (Opening.Step, true), (Opening.Choice, false),
-        (Opening.Send, true), (Opening.Choice, false), (Opening.Lock, false), (Opening.Step, true),
+        (Opening.Answer, false), (Opening.Answer, true), (Opening.Send, false), (Opening.Lock, false), (Opening.Choice, false),
+        (Opening.Step, true), (Opening.Send, true),
     ];
 
-    /// <summary>Where the probes stall, in turn. A late answer is what most time limits are about.</summary>
-    private static readonly Opening[] Probed = [Opening.Answer, Opening.Step, Opening.Answer, Opening.Send];
+    /// <summary>Where the probes stall, in turn, beside the time limits.</summary>
+    private static readonly Opening[] Probed = [Opening.Answer, Opening.Step, Opening.Send];
+
+    private TestOutcome _plain = new();
+    private (Opening At, bool IsStall)[] _kinds = [];
+
+    /// <summary>See <see cref="AppRequest.LoadsAfresh"/>.</summary>
+    public bool LoadsAfresh { get; set; } = request.App.LoadsAfresh;
 
     /// <summary>First-come order, with no departure.</summary>
     public SimulationJob Plain => With(request.Seed, FirstCome.Plain);
 
-    /// <summary>Those of the plain run. Set them before any other schedule is drawn.</summary>
-    public IReadOnlyList<OpeningCount> Openings { get; set; } = [];
-
-    public SimulationJob With(long seed, FirstCome? plan) => new(seed, request.Options) { Test = test, FirstCome = plan };
+    /// <summary>The other schedules are drawn from what the plain run has shown.</summary>
+    public void Follow(TestOutcome plain)
+    {
+        _plain = plain;
+        _kinds = [.. Kinds.Where(kind => plain.Openings[(int)kind.At].All > 0 && (!kind.IsStall || request.MaxStall > TimeSpan.Zero))];
+    }
 
     public SimulationJob With(long seed, IEnumerable<Departure> departures) => With(seed, new FirstCome([.. departures], []));
 
@@ -37,39 +49,59 @@ internal sealed class TestSchedules(SuiteRequest request, string test)
     public SimulationJob Draw(int number)
     {
         var seed = request.Seed + number;
-        if (request.Options.Strategy is not null || number % 3 == 0)
+        if (request.Options.Strategy is not null || number % 3 == 0 || _kinds.Length == 0)
         {
             return With(seed, plan: null);
         }
 
-        var turn = number - 1 - (number / 3);
-        var (at, isStall) = Kinds[turn % Kinds.Length];
-        List<Delay> delays = [Spread(at, turn / Kinds.Length, salt: turn % Kinds.Length, isStall ? request.MaxStall : TimeSpan.Zero)];
+        var (round, turn) = Math.DivRem(number - 1 - (number / 3), _kinds.Length);
+        var (at, isStall) = _kinds[turn];
+        List<Delay> delays = [Spread(at, round, salt: turn, isStall ? request.MaxStall : TimeSpan.Zero)];
         var dice = new Dice((ulong)seed);
-        if (dice.Below(3) == 0)
+        if (round >= SingleRounds && dice.Below(3) == 0)
         {
             // Only the first may be a stall, so the machine is never slower than it was said to be.
-            delays.Add(Spread(dice.Below(2) == 0 ? Opening.Send : Opening.Choice, (int)dice.Below(1 << 20), salt: 0, TimeSpan.Zero));
+            delays.Add(Spread(_kinds[dice.Below(_kinds.Length)].At, (int)dice.Below(1 << 20), salt: 0, TimeSpan.Zero));
         }
 
         return With(seed, new FirstCome([], delays));
     }
 
-    /// <summary>The plain run with one stall. Each number picks another step.</summary>
-    public SimulationJob Probe(int number, TimeSpan stall) =>
-        With(request.Seed, new FirstCome([], [Spread(Probed[number % Probed.Length], number / 2, salt: Kinds.Length, stall)]));
-
-    /// <summary>Two of three lie in the test's own code, and not in the start or the end of its actor system.</summary>
-    private Delay Spread(Opening at, int turn, int salt, TimeSpan stall)
+    /// <summary>The plain run with one stall. Every other probe comes just after a time limit is set, the shortest first.</summary>
+    public SimulationJob Probe(int number, TimeSpan stall)
     {
-        var (before, after, all) = Openings[(int)at];
-        if (all == 0 && at != Opening.Step)
+        var limits = _plain.Limits;
+        if (number % 2 == 0 && number / 2 < limits.Count)
         {
-            return Spread(Opening.Step, turn, salt, stall);
+            return With(request.Seed, new FirstCome([], [new(Opening.Pause, limits[number / 2].Step, stall)]));
         }
 
-        var (from, to) = after > before && turn % 3 != 2 ? (before, after) : (0, all);
-        var start = new Dice((ulong)(request.Seed + ((long)salt << 32))).Below(1_000) / 1_000.0;
-        return new Delay(at, from + (int)((start + (turn * GoldenRatio)) % 1 * (to - from)), stall);
+        Opening[] kinds = [.. Probed.Where(at => at == Opening.Step || _plain.Openings[(int)at].All > 0)];
+        var (round, turn) = Math.DivRem(number - Math.Min(limits.Count, (number + 1) / 2), kinds.Length);
+        return With(request.Seed, new FirstCome([], [Spread(kinds[turn], round, salt: Kinds.Length, stall)]));
+    }
+
+    private SimulationJob With(long seed, FirstCome? plan) =>
+        new(seed, request.Options) { Test = test, FirstCome = plan, LoadsAfresh = LoadsAfresh };
+
+    /// <summary>Two of three lie in the test's own code, and not in the start or the end of its actor system.</summary>
+    private Delay Spread(Opening at, int round, int salt, TimeSpan stall)
+    {
+        var (before, after, all) = _plain.Openings[(int)at];
+        var hasBody = after > before && after - before < all;
+        var (from, to, turn) = !hasBody ? (0, all, round)
+            : round % 3 == 2 ? (0, all, round / 3)
+            : (before, after, round - (round / 3));
+        var count = Math.Max(1, to - from);
+
+        // A stride without a common divisor comes to every opening once, before it comes to any again.
+        var stride = (int)Math.Ceiling(count * GoldenRatio);
+        while (BigInteger.GreatestCommonDivisor(stride, count) > 1)
+        {
+            stride++;
+        }
+
+        var start = new Dice((ulong)(request.Seed + ((long)salt << 32))).Below(count);
+        return new Delay(at, from + (int)((start + ((long)turn * stride)) % count), stall);
     }
 }

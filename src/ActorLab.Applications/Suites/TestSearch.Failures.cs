@@ -13,6 +13,9 @@ internal sealed partial class TestSearch
     /// <summary>If one schedule does not shrink to a few departures, another may. This many are tried.</summary>
     private const int MaxShrunk = 3;
 
+    /// <summary>Loading the program for a run takes seconds, so a test that needs that gets at most this many.</summary>
+    private const int AfreshRuns = 20;
+
     private async Task<TestVerdict?> AlwaysFailing(Run plain)
     {
         if (plain.Outcome.Test?.Missed is { } missed)
@@ -21,7 +24,11 @@ internal sealed partial class TestSearch
         }
 
         witness.Renew();
-        return await Confirm(plain.Job, Verdict(TestStatus.AlwaysFailing, plain.Outcome.Record.Sentence)).ConfigureAwait(false);
+        var verdict = Verdict(TestStatus.AlwaysFailing, plain.Outcome.Record.Sentence) with
+        {
+            Details = ["If dotnet test passes it, it relies on another test, on today's date, or on what a simulated machine lacks."],
+        };
+        return await Confirm(plain.Job, verdict).ConfigureAwait(false);
     }
 
     /// <summary>Shrinks the run that ends otherwise than the plain one with the fewest departures.</summary>
@@ -31,7 +38,7 @@ internal sealed partial class TestSearch
         var again = await Do(Worker, plain.Job with { KeepsSteps = true }).ConfigureAwait(false);
         if (again.Passes != plain.Passes)
         {
-            return KeepsStaticState(plain, again);
+            return await KeepsStaticState(plain, again).ConfigureAwait(false);
         }
 
         using var over = new CancellationTokenSource(request.ShrinkTime);
@@ -84,22 +91,27 @@ internal sealed partial class TestSearch
     }
 
     /// <summary>The plain schedule has ended in two ways in one process, so its runs do not start from the same state.</summary>
-    private TestVerdict? KeepsStaticState(Run first, Run later)
+    private async Task<TestVerdict?> KeepsStaticState(Run first, Run later)
     {
+        if (_schedules.LoadsAfresh || later.IsUndecided)
+        {
+            const string differs = "One schedule has ended in two ways, so something outside the simulation affects it.";
+            string[] endings = [first.Outcome.Record.Sentence, later.Outcome.Record.Sentence];
+            return Verdict(TestStatus.NotSimulated, differs) with { Details = endings };
+        }
+
         if (first.Fails && Worker.HasRunOthers)
         {
             return null;
         }
 
+        _schedules.LoadsAfresh = true;
+        _wanted = Math.Min(_wanted, AfreshRuns);
+        var verdict = await Search().ConfigureAwait(false);
         RenewAll();
-        var cause = later.Outcome.ChangedFields.Length > 0
-            ? Repeatability.Cause(later.Outcome.ChangedFields)
-            : $"Something static outlives a run: add {AppRequest.LoadAfresh}, which is slower.";
-        var (ends, failure) = first.Passes ? ("passes once, and fails", later) : ("fails once, and passes", first);
-        return Verdict(TestStatus.NotSimulated, $"It {ends} when it runs again in the same process. {cause}") with
-        {
-            Details = [failure.Outcome.Record.Sentence],
-        };
+        var fields = later.Outcome.ChangedFields is [_, ..] changed ? $" in {string.Join(", ", changed.Take(4))}" : "";
+        var remark = $"It keeps static state{fields} from run to run, so it got only a few schedules, each in a newly loaded program.";
+        return verdict is null ? null : verdict with { Details = [.. verdict.Details, remark] };
     }
 
     /// <summary>Has the witness run a failure again, as its replay will, and keeps the report of that run.</summary>
@@ -126,7 +138,7 @@ internal sealed partial class TestSearch
             return null;
         }
 
-        var app = request.App with { Test = test.Name };
+        var app = request.App with { Test = test.Name, LoadsAfresh = job.LoadsAfresh };
         return verdict with
         {
             Details = isFlaky ? [.. verdict.Details, record.Sentence] : verdict.Details,

@@ -18,10 +18,12 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
     /// <summary>For this many schedules, a stable test gets one more with a longer stall.</summary>
     private const int RunsPerProbe = 5;
 
-    private static readonly TimeSpan[] LongStalls = [.. new[] { 8, 4, 2, 1, 0.5 }.Select(seconds => TimeSpan.FromSeconds(seconds))];
+    private static readonly TimeSpan[] LongStalls =
+        [.. new[] { 8_000, 4_000, 2_000, 1_000, 500, 250, 100, 50 }.Select(millis => TimeSpan.FromMilliseconds(millis))];
 
     private readonly TestSchedules _schedules = new(request, test.Name);
     private readonly List<Run> _runs = [];
+    private int _wanted = request.Runs;
 
     private SuiteWorker Worker => workers[0];
 
@@ -57,15 +59,22 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
         }
 
         _runs.Add(plain);
-        _schedules.Openings = plain.Outcome.Test?.Openings ?? [];
-        await RunUpTo(plain.Fails ? HopelessRuns : request.Runs).ConfigureAwait(false);
-        await RunUpTo(_runs.TrueForAll(run => run.Fails) ? 0 : request.Runs).ConfigureAwait(false);
-        if (!_runs.Exists(run => run.Fails))
+        if (plain.IsUndecided)
         {
-            return _runs.Find(run => !run.Passes) is { } undecided ? NotSimulated(undecided) : await Stable().ConfigureAwait(false);
+            return NotSimulated(plain);
         }
 
-        return await (_runs.Exists(run => run.Passes) ? Flaky(plain) : AlwaysFailing(plain)).ConfigureAwait(false);
+        _schedules.Follow(plain.Outcome.Test!);
+        await RunUpTo(plain.Fails ? HopelessRuns : _wanted).ConfigureAwait(false);
+        await RunUpTo(_runs.TrueForAll(run => run.Fails) ? 0 : _wanted).ConfigureAwait(false);
+        if (_runs.Exists(run => run.Fails) && _runs.Exists(run => run.Passes))
+        {
+            return await Flaky(plain).ConfigureAwait(false);
+        }
+
+        return _runs.Find(run => run.IsUndecided) is { } undecided
+            ? NotSimulated(undecided)
+            : await (plain.Passes ? Stable() : AlwaysFailing(plain)).ConfigureAwait(false);
     }
 
     /// <summary>It stops after a run without a verdict, which may have cost its process.</summary>
@@ -91,7 +100,7 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
     private async Task<TestVerdict?> Stable()
     {
         var stalls = new Queue<TimeSpan>(LongStalls.Where(stall => stall > request.MaxStall).Append(request.MaxStall));
-        var probes = request.Runs / RunsPerProbe;
+        var probes = _wanted / RunsPerProbe;
         for (var probe = 0; probe < probes;)
         {
             var run = await Do(Worker, _schedules.Probe(probe, stalls.Peek())).ConfigureAwait(false);

@@ -48,7 +48,8 @@ internal static class LockHooks
         private bool AwaitFree(object gate, int millis) => World.Current.Poll(
             () =>
             {
-                var isFree = Take(gate);
+                // The thread that asks may be the one that has it, and would get it a second time.
+                var isFree = !World.Current.IsHeldHere(gate) && Take(gate);
                 if (isFree)
                 {
                     exit(gate);

@@ -51,6 +51,9 @@ internal enum Opening
 
     /// <summary>A thread is at a lock or an atomic operation.</summary>
     Lock,
+
+    /// <summary>Any step has ended. A stall there holds back all work that is ready, as a starved pool does.</summary>
+    Pause,
 }
 
 /// <summary>Holds back the work that is due at one opening (Emmi and others, "Delay-Bounded Scheduling", 2011).</summary>

@@ -15,6 +15,7 @@ internal sealed class FirstComeScheduler : Scheduler
     private readonly HashSet<StepName> _awaited = [];
     private readonly IReadOnlyList<Delay> _delays;
     private readonly int[] _openings = new int[Enum.GetValues<Opening>().Length];
+    private Delay? _pause;
     private int[]? _beforeBody;
     private int[]? _afterBody;
 
@@ -22,6 +23,7 @@ internal sealed class FirstComeScheduler : Scheduler
         : base(world, seed: 0, TimeSpan.Zero)
     {
         _delays = plan.Delays;
+        _pause = _delays.FirstOrDefault(one => one.At == Opening.Pause);
         foreach (var one in plan.Departures)
         {
             switch (one.Kind)
@@ -56,6 +58,15 @@ internal sealed class FirstComeScheduler : Scheduler
 
     public override int Choose(List<ReadyWork> ready)
     {
+        if (_pause is { } pause && World.Log.Count >= pause.Number)
+        {
+            _pause = null;
+            foreach (var work in ready)
+            {
+                _stalls[work.Ticket!.Name] = pause.Stall;
+            }
+        }
+
         var next = ready[Oldest(ready)].Ticket!;
         if (next.Lane.IsOfActor || World.IsBusy || next.Name.Number == 0)
         {

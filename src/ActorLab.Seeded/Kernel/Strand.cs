@@ -21,6 +21,9 @@ internal sealed class Strand(Thread thread)
     /// <summary>The process in whose code it waits; null while it is idle in the pool.</summary>
     public SimulatedProcess? Owner { get; set; }
 
+    /// <summary>Whether the calling thread has this monitor or <see cref="Lock"/>.</summary>
+    public static bool IsEntered(object gate) => Monitor.IsEntered(gate) || gate is Lock { IsHeldByCurrentThread: true };
+
     public void GiveTurn() => _turn.Pass();
 
     /// <summary>Blocks the strand's own thread until its turn, and answers questions meanwhile.</summary>
@@ -65,7 +68,7 @@ internal sealed class Strand(Thread thread)
 
         if (_asked.Lock != gate)
         {
-            _asked = (gate, Ask(() => Monitor.IsEntered(gate) || gate is Lock { IsHeldByCurrentThread: true }));
+            _asked = (gate, Ask(() => IsEntered(gate)));
         }
 
         return _asked.IsHeld;

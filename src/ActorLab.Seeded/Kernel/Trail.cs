@@ -3,7 +3,7 @@ namespace ActorLab.Seeded;
 /// <summary>A departure that a run has made, with its steps in words.</summary>
 /// <param name="Departure">What it was.</param>
 /// <param name="Step">The step that was held back.</param>
-/// <param name="Until">Of a wait: the last step that went first.</param>
+/// <param name="Until">Of a wait: the last step that went first. Of a switch: the user's line at which it came, if any.</param>
 /// <param name="Overtakers">Of a wait: all steps that went first, in order.</param>
 internal sealed record ToldDeparture(Departure Departure, string Step, string? Until, IReadOnlyList<StepName> Overtakers);
 
@@ -20,11 +20,13 @@ internal sealed class Trail(bool isTold)
     private readonly Dictionary<object, Lane> _mailboxes = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<Type, Lane?> _methods = [];
     private readonly Dictionary<int, int> _visits = [];
-    private readonly List<(Departure Departure, Ticket Ticket)> _departures = [];
+    private readonly List<(Departure Departure, Ticket Ticket, string? Line)> _departures = [];
     private readonly List<Delivery> _deliveries = [];
     private int _threads;
 
     public bool IsTold => isTold;
+
+    public TimeLimits Limits { get; } = new();
 
     /// <summary>The step that is under way.</summary>
     public Ticket Current { get; private set; } = new Lane("test", "the test").Issue();
@@ -36,7 +38,7 @@ internal sealed class Trail(bool isTold)
 
     public IEnumerable<ToldDeparture> Told => _departures.Select(one => one.Departure.Kind == DepartureKind.Wait
         ? new ToldDeparture(one.Departure, $"{one.Ticket}", $"{one.Ticket.LastOvertaker}", one.Ticket.Overtakers ?? [])
-        : new ToldDeparture(one.Departure, $"{one.Ticket}", null, []));
+        : new ToldDeparture(one.Departure, $"{one.Ticket}", one.Line, []));
 
     /// <summary>Empty unless the run is told.</summary>
     public IReadOnlyList<Delivery> Deliveries => _deliveries;
@@ -138,7 +140,7 @@ internal sealed class Trail(bool isTold)
     {
         if (losesTurn)
         {
-            Add(new(DepartureKind.Switch, Current.Name) { Place = place, Visit = VisitsOf(place) }, Current);
+            Add(new(DepartureKind.Switch, Current.Name) { Place = place, Visit = VisitsOf(place) }, Current, UsersLine());
         }
 
         _visits[place] = VisitsOf(place) + 1;
@@ -173,11 +175,11 @@ internal sealed class Trail(bool isTold)
 
     private string? UsersLine() => isTold ? HookSwitch.Outside(() => Caller.UsersLine(IsOfLibrary)) : null;
 
-    private void Add(Departure departure, Ticket ticket)
+    private void Add(Departure departure, Ticket ticket, string? line = null)
     {
         if (_departures.Count < MaxKept)
         {
-            _departures.Add((departure, ticket));
+            _departures.Add((departure, ticket, line));
         }
     }
 

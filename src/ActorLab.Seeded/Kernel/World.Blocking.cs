@@ -15,6 +15,9 @@ internal sealed partial class World
     /// <summary>The threads that wait for something that gives no signal, so they are asked after every step.</summary>
     private readonly List<Waiter> _polled = [];
 
+    /// <summary>How many threads are waiting for a lock.</summary>
+    public int WaitingForLocks => _polled.Count;
+
     /// <summary>Blocks the calling thread until one of the subjects is signalled, and lets the rest of the world run.</summary>
     /// <param name="subjects">None, to wait only for the time.</param>
     /// <param name="isDone">Asked at each signal, on any thread of the run, until it says yes. Null takes any signal.</param>
@@ -64,6 +67,9 @@ internal sealed partial class World
     /// <summary>Whether another thread of the run has this monitor or <see cref="Lock"/>.</summary>
     public bool IsHeld(object gate) => _strands.Exists(strand => strand != _strand && strand.Holds(gate));
 
+    /// <summary>Whether the calling thread has it. One of a dead process gives it up when another thread asks for it.</summary>
+    public bool IsHeldHere(object gate) => _strand.Owner?.IsDead != true && Strand.IsEntered(gate);
+
     private bool Block(Waiter waiter, List<Waiter>? list, int millis)
     {
         var self = _strand;
@@ -73,6 +79,11 @@ internal sealed partial class World
         }
 
         waiter.Ticket = Trail?.Resume(isSwitch: list is null && millis == 0);
+        if (list is not null)
+        {
+            Trail?.Limits.Set(waiter.Ticket!, Log.Count, TimeSpan.FromMilliseconds(millis));
+        }
+
         if (!waiter.Owner.IsDead)
         {
             list?.Add(waiter);
@@ -153,6 +164,7 @@ internal sealed partial class World
             {
                 world._waiters.Remove(this);
                 world._polled.Remove(this);
+                world.Trail?.Limits.RunsOut(Ticket!);
                 Wake();
             }
         }

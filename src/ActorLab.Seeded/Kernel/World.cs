@@ -1,18 +1,5 @@
 namespace ActorLab.Seeded;
 
-/// <summary>Something left the simulation, or would keep it from ending. The message is a sentence for the user.</summary>
-internal sealed class Escaped(string sentence) : Exception(sentence)
-{
-    /// <summary>The name of the judge that takes this for a failure; null if it leaves a run undecided.</summary>
-    public string? Judge { get; init; }
-
-    /// <summary>The words by which the sentence of <see cref="World.Escape"/> is known again.</summary>
-    public const string Uncontrolled = "which a simulation cannot control";
-
-    /// <summary>The usual advice.</summary>
-    public const string StandIn = "switch that off, or give it a stand-in with ReplaceInSimulation in a description";
-}
-
 /// <summary>Work that waits for a time, and may be called off until then.</summary>
 internal abstract class Alarm : IThreadPoolWorkItem
 {
@@ -238,7 +225,9 @@ internal sealed partial class World
     {
         if (!Process.IsDead)
         {
-            _timers.Enqueue(new(owner, work, Ticket: Trail?.Issue(work)), (_now + delay.Ticks, _order++));
+            var ticket = Trail?.Issue(work);
+            Trail?.Limits.Set(ticket!, Log.Count, delay);
+            _timers.Enqueue(new(owner, work, Ticket: ticket), (_now + delay.Ticks, _order++));
         }
     }
 
@@ -265,6 +254,7 @@ internal sealed partial class World
                 }
                 else if (timer.Work is not Alarm { IsOff: true })
                 {
+                    Trail?.Limits.RunsOut(timer.Ticket!);
                     _ready.Add(timer);
                 }
             }

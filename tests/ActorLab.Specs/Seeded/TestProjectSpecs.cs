@@ -14,14 +14,16 @@ public sealed class TestProjectSpecs : IDisposable
     public async Task A_flaky_test_is_explained_and_replays_and_can_be_known()
     {
         var tests = await Simulate(1, "Xunit2", "--filter=Kind=Races", "--runs=40");
-        Assert.Equal(["flaky", "flaky", "flaky", "stable"], tests.Select(test => (string)test["status"]!));
-        Assert.Equal(["chance", "order", "slowness", null], tests.Select(test => (string?)test["cause"]));
+        Assert.Equal(["flaky", "flaky", "flaky", "stable", "stable", "flaky"], tests.Select(test => (string)test["status"]!));
+        Assert.Equal(["chance", "order", "slowness", null, null, "order"], tests.Select(test => (string?)test["cause"]));
         Assert.Equal(
             "It fails when Terminated from /user/other reaches the probe testActor1 before \"hello\" from /user/echo.",
             (string)tests[1]["sentence"]!);
         Assert.Contains("\"hello\" is sent at Actors.cs, line 7.", tests[1]["details"]!.AsArray().GetValues<string>());
         Assert.Matches(@"this step is (99|10[01]) ms late", (string)tests[2]["sentence"]!);
         Assert.Equal(2, (double)tests[3]["survivesSeconds"]!); // TestKit waits for 3 s
+        Assert.Equal(0.25, (double)tests[4]["survivesSeconds"]!);
+        Assert.Contains("deadlock", $"{tests[5]["details"]}", StringComparison.Ordinal);
 
         Assert.Contains("at Races.cs, line 18", await _here.Lab(1, "replay", (string)tests[1]["replay"]!), StringComparison.Ordinal);
         await Simulate(0, "Xunit2", "--filter=A_die", "--runs=40", "--known-flaky=lab-tests/known-flaky.txt", "--junit=tests.xml");
@@ -37,7 +39,7 @@ public sealed class TestProjectSpecs : IDisposable
     public async Task A_test_that_spoils_its_process_costs_only_itself() => Assert.Collection(
         (await Simulate(1, "Xunit2", "--filter=Troubles", "--runs=2"))
             .Select(test => $"{test["status"]} {test["sentence"]} {test["details"]}"),
-        counts => Assert.Matches("^notSimulated It passes once.*Troubles._runs", counts),
+        counts => Assert.Matches("(?s)^stable .*static state in Troubles._runs", counts),
         exits => Assert.Matches("^alwaysFailing .*exited with code 7", exits),
         fills => Assert.Matches("^notSimulated .*MB of memory", fills),
         hangs => Assert.Matches("^alwaysFailing .*still waiting", hangs),

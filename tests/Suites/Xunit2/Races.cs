@@ -38,5 +38,26 @@ public sealed class Races(ITestOutputHelper output) : TestKit(output: output)
     }
 
     [Fact]
+    public async Task Sends_a_question_with_a_short_limit() =>
+        Assert.Equal("hello", await Sys.ActorOf<Echo>().Ask<string>("hello", TimeSpan.FromMilliseconds(400)));
+
+    [Fact]
     public void A_die_never_shows_one() => Assert.NotEqual(1, Random.Shared.Next(1, 7));
+}
+
+[Trait("Kind", "Races")]
+public sealed class Threads
+{
+    [Fact]
+    public Task Two_tasks_take_two_locks()
+    {
+        var (left, right) = (new Lock(), new Lock());
+        return Task.WhenAll(Task.Run(() => TakeBoth(left, right)), Task.Run(() => TakeBoth(right, left)));
+
+        static void TakeBoth(Lock first, Lock second)
+        {
+            using var outer = first.EnterScope();
+            using var inner = second.EnterScope();
+        }
+    }
 }
