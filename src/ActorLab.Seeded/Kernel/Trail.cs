@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ActorLab.Seeded;
 
 /// <summary>A departure that a run has made, with its steps in words.</summary>
@@ -17,11 +19,13 @@ internal sealed class Trail(bool isTold)
     private const int MaxKept = 100_000;
 
     private readonly Dictionary<string, Lane> _lanes = [];
-    private readonly Dictionary<object, Lane> _mailboxes = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<Type, Lane?> _methods = [];
     private readonly Dictionary<int, int> _visits = [];
     private readonly List<(Departure Departure, Ticket Ticket, string? Line)> _departures = [];
     private readonly List<Delivery> _deliveries = [];
+
+    /// <summary>Weak, because a test may check that a stopped actor is collected.</summary>
+    private readonly ConditionalWeakTable<object, Lane> _mailboxes = [];
     private int _threads;
 
     public bool IsTold => isTold;
@@ -46,7 +50,7 @@ internal sealed class Trail(bool isTold)
     /// <summary>Decides the random bytes of the current step, which so do not depend on how many steps came before it.</summary>
     public long Salt => (long)Dice.Scramble(Current.Lane.Hash + ((ulong)Current.Name.Number << 16) + (ulong)Current.Name.Round);
 
-    public bool Knows(object mailbox) => _mailboxes.ContainsKey(mailbox);
+    public bool Knows(object mailbox) => _mailboxes.TryGetValue(mailbox, out _);
 
     /// <summary>Says whose steps a piece of work takes.</summary>
     /// <param name="mailbox">The work.</param>
@@ -54,8 +58,9 @@ internal sealed class Trail(bool isTold)
     /// <param name="waiting">Returns how many messages it has.</param>
     public void Introduce(object mailbox, string actor, Func<int> waiting)
     {
-        _mailboxes[mailbox] = LaneOf($"actor {actor}", actor, isOfActor: true);
-        _mailboxes[mailbox].Waiting = waiting;
+        var lane = LaneOf($"actor {actor}", actor, isOfActor: true);
+        lane.Waiting = isTold ? waiting : null;
+        _mailboxes.AddOrUpdate(mailbox, lane);
     }
 
     /// <summary>For work that the current step queues, or arms a timer for.</summary>
@@ -63,7 +68,7 @@ internal sealed class Trail(bool isTold)
     {
         var line = UsersLine();
         Current.Line ??= line;
-        var lane = _mailboxes.GetValueOrDefault(work) ?? work switch
+        var lane = _mailboxes.TryGetValue(work, out var ofActor) ? ofActor : work switch
         {
             IBlockedThread { Strand.Thread.Name: var name } =>
                 LaneOf($"thread {_threads++}", name is null ? $"a thread of {Current.Lane.Title}" : $"the thread {name}"),
