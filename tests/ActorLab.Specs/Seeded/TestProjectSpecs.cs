@@ -48,7 +48,7 @@ public sealed class TestProjectSpecs : IDisposable
         overflows => Assert.Matches("^notSimulated .*Stack overflow", overflows),
         spoils => Assert.Matches("^stable", spoils),
         spoiled => Assert.Matches("(?s)^stable .*leaves static state", spoiled),
-        unlisted => Assert.Matches("^notSimulated xunit could not list it.*starts the program true", unlisted));
+        attribute => Assert.Matches("(?s)^notSimulated One of its attributes.*starts the program true", attribute));
 
     [Fact]
     public async Task Xunit_3_runs_a_hosted_test_kit_and_a_web_application() => Assert.Equal(
