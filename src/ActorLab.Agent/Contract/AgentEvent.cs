@@ -46,6 +46,9 @@ internal enum AgentEventKind
 
     /// <summary>This process has first written to a persistence id. The subject is the journal's section.</summary>
     Stored,
+
+    /// <summary>A peer keeps writing to a connection that this node no longer reads. The subject is the peer.</summary>
+    Crossed,
 }
 
 /// <summary>

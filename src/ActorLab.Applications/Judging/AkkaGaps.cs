@@ -18,6 +18,7 @@ internal sealed class AkkaGaps(MemberViews views)
 
     private readonly List<Decision> _decisions = [];
     private readonly List<Downing> _downings = [];
+    private readonly List<(string Leaver, long At, string Cause)> _handOvers = [];
     private readonly HashSet<MemberView> _restarted = [];
 
     public void Hear(Decision decision)
@@ -28,7 +29,11 @@ internal sealed class AkkaGaps(MemberViews views)
 
     public void Hear(string host, AgentEvent told)
     {
-        if (told.Kind == AgentEventKind.Member && told.Text.Split(' ') is [var name, "Down"]
+        if (told.Kind == AgentEventKind.Started && told.Subject.StartsWith("singleton", StringComparison.Ordinal))
+        {
+            NoteFalseHandOver(views.All.Last(view => view.Host == host), told.At);
+        }
+        else if (told.Kind == AgentEventKind.Member && told.Text.Split(' ') is [var name, "Down"]
             && _decisions.FindLast(one => one.By == host && one.Downed.Contains(name)) is { IsOfResolver: true } decision
             && told.At - decision.At < TogetherMicros
             && views.All.FirstOrDefault(view => view.Uid == told.Subject) is { EndedAt: null, Resolver: not "" } member
@@ -40,9 +45,11 @@ internal sealed class AkkaGaps(MemberViews views)
         }
     }
 
-    /// <returns>The cause, if a resolver had downed this member by then, and its own was late; otherwise null.</returns>
+    /// <returns>The gap that made another node start this member's actors by then; null if there is none.</returns>
     public string? WhyStillRunning(string? uid, long at) =>
-        _downings.Find(one => one.Member.Uid == uid && one.Decision.At <= at && IsLate(one)) is { } late ? CauseOf(late) : null;
+        _downings.Find(one => one.Member.Uid == uid && one.Decision.At <= at && IsLate(one)) is { } late
+            ? CauseOf(late)
+            : _handOvers.Find(one => one.Leaver == uid && one.At == at).Cause;
 
     /// <summary>The nodes that a gap has left running for good, each once. An operator would restart them.</summary>
     /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
@@ -54,6 +61,7 @@ internal sealed class AkkaGaps(MemberViews views)
             var late = _downings.Find(one => one.Member == view && IsLate(one) && view.Uptime - one.Uptime > 1.5 * patience);
             var cause = late is not null && IsShutOut(view) ? $"{CauseOf(late)} It went on outside the cluster."
                 : view.OwnStatus is "Joining" or "WeaklyUp" && view.Uptime - view.ChangedAt > 1.5 * patience ? WhyStillJoining(view)
+                : view.OwnStatus is null ? WhyNeverWelcomed(view)
                 : null;
             if (cause is not null && _restarted.Add(view))
             {
@@ -88,6 +96,35 @@ internal sealed class AkkaGaps(MemberViews views)
             && knew.TrueForAll(view => view.EndedAt is not null || view.OwnStatus is "Joining" or "WeaklyUp")
             ? $"{joiner.Host} stayed Joining, because every member that knew of it, such as {contact.Host}, had ended."
             : null;
+    }
+
+    private string? WhyNeverWelcomed(MemberView joiner)
+    {
+        var members = views.All.Where(view => view is { EndedAt: null, OwnStatus: "Up" }).ToList();
+        return members.Count > 0 && members.TrueForAll(member => joiner.DeafTo.Contains(member) || member.DeafTo.Contains(joiner))
+            ? $"{joiner.Host} could not join, because its connections with {string.Join(" and ", members.Select(one => one.Host))} "
+                + "were crossed: one side wrote where the other had stopped reading."
+            : null;
+    }
+
+    /// <summary>
+    /// The oldest member is leaving, and its successor has ended. The next in line asks that successor's address to hand over, and a
+    /// new process there answers that it is done. Nobody asks the oldest.
+    /// </summary>
+    private void NoteFalseHandOver(MemberView starter, long at)
+    {
+        if (starter.LastReturn is not var (name, seenAt) || at - seenAt > TogetherMicros)
+        {
+            return;
+        }
+
+        foreach (var leaver in views.All.Where(view => starter.Members.GetValueOrDefault(view.Uid ?? "") is "Leaving" or "Exiting"))
+        {
+            _handOvers.Add((leaver.Uid!, at,
+                $"{name} had restarted, and told {starter.Host} that a hand-over was done, which {leaver.Host} had not made yet."));
+        }
+
+        _handOvers.RemoveRange(0, Math.Max(0, _handOvers.Count - MaxKept));
     }
 
     private sealed record Downing(MemberView Member, Decision Decision, TimeSpan Uptime);

@@ -18,6 +18,12 @@ internal sealed class MemberView(string host)
 
     public string? OwnStatus => Members.GetValueOrDefault(Uid ?? "");
 
+    /// <summary>The processes whose connections with it have been crossed, so that it did not hear them.</summary>
+    public HashSet<MemberView> DeafTo { get; } = [];
+
+    /// <summary>The last time that it saw a node join or come up whose earlier process it had removed; null if it has not.</summary>
+    public (string Host, long At)? LastReturn { get; set; }
+
     /// <summary>How long it has run, without its pauses.</summary>
     public TimeSpan Uptime { get; set; }
 
@@ -72,6 +78,9 @@ internal sealed class MemberViews
             case AgentEventKind.Member when told.Text.Split(' ') is [var name, var status]:
                 Change(Of(host), told, name, status);
                 break;
+            case AgentEventKind.Crossed when _all.FindLast(view => view.Host == told.Subject && view.EndedAt is null) is { } peer:
+                Of(host).DeafTo.Add(peer);
+                break;
             default:
                 break; // says nothing of members
         }
@@ -102,6 +111,12 @@ internal sealed class MemberViews
             {
                 Return ??= seen;
             }
+        }
+
+        if (status is "Joining" or "Up" && _all.Exists(earlier => earlier.Host == name && earlier.Uid != told.Subject
+            && view.Members.GetValueOrDefault(earlier.Uid ?? "") == "Removed"))
+        {
+            view.LastReturn = (name, told.At);
         }
 
         view.Members[told.Subject] = status;

@@ -48,9 +48,9 @@ public sealed class AppInputTests
     [Fact]
     public void Any_bytes_are_a_handshake_or_not()
     {
-        Assert.Equal(300, LinkHandle.OriginPort(ByteString.CopyFrom([0x12, 9, 8, 1, 0x12, 5, 0x0A, 3, 0x18, 0xAC, 2])));
+        Assert.Equal(300, AkkaPackets.OriginPort(ByteString.CopyFrom([0x12, 9, 8, 1, 0x12, 5, 0x0A, 3, 0x18, 0xAC, 2])));
         Gen.Byte[0, 0x1A].Array[0, 12]
-            .Sample(bytes => _ = LinkHandle.OriginPort(ByteString.CopyFrom(bytes)), seed: "0000000000001", iter: 5_000);
+            .Sample(bytes => _ = AkkaPackets.OriginPort(ByteString.CopyFrom(bytes)), seed: "0000000000001", iter: 5_000);
     }
 
     [Fact]

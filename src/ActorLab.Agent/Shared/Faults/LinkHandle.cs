@@ -12,6 +12,7 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
     private readonly AssociationHandle _inner;
     private readonly PeerLinks _links;
     private readonly Queue<(ByteString? Packet, long Due)> _held = new();
+    private readonly bool _isOutbound;
     private IHandleEventListener? _above;
     private PeerLink? _peer;
 
@@ -24,6 +25,7 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
         _inner = inner;
         _links = links;
         _peer = peer;
+        _isOutbound = peer is not null;
         ReadHandlerSource.Task.ContinueWith(
             above =>
             {
@@ -35,7 +37,7 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
 
     public void Notify(IHandleEvent ev)
     {
-        if (ev is InboundPayload packet && (_peer ??= _links.At(OriginPort(packet.Payload))) is { } peer)
+        if (ev is InboundPayload packet && (_peer ??= _links.At(AkkaPackets.OriginPort(packet.Payload))) is { } peer)
         {
             if (!peer.Admits())
             {
@@ -43,6 +45,7 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
             }
 
             _links.Received?.Invoke(peer.Name, packet.Payload.Memory);
+            peer.Crossing.Hear(packet.Payload, _isOutbound);
         }
 
         _above!.Notify(ev);
@@ -61,34 +64,6 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
 
     [Obsolete("Akka calls it through the overload with a reason.")]
     public override void Disassociate() => Send(null, TimeSpan.Zero);
-
-    /// <summary>The port in a handshake: in Akka's WireFormats.proto, instruction.handshakeInfo.origin.port.</summary>
-    internal static int? OriginPort(ByteString packet)
-    {
-        try
-        {
-            return Find(packet, 2)?.ReadBytes() is { } instruction && Find(instruction, 2)?.ReadBytes() is { } handshake
-                && Find(handshake, 1)?.ReadBytes() is { } origin ? Find(origin, 3)?.ReadInt32() : null;
-        }
-        catch (InvalidProtocolBufferException)
-        {
-            return null; // Akka refuses it too
-        }
-
-        static CodedInputStream? Find(ByteString message, int field)
-        {
-            var input = message.CreateCodedInput();
-            for (uint tag; (tag = input.ReadTag()) != 0; input.SkipLastField())
-            {
-                if (WireFormat.GetTagFieldNumber(tag) == field)
-                {
-                    return input;
-                }
-            }
-
-            return null;
-        }
-    }
 
     /// <param name="packet">Null closes the connection.</param>
     /// <param name="delay">How long it is held at least.</param>

@@ -34,6 +34,8 @@ internal sealed class PeerLink(string name)
 
     public string Name => name;
 
+    public CrossingWatch Crossing { get; } = new(name);
+
     /// <summary>The peer does not hear this node.</summary>
     public bool IsMute { get; private set; }
 

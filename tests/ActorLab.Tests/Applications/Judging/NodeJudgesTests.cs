@@ -117,6 +117,38 @@ public sealed class NodeJudgesTests
     }
 
     [Fact]
+    public void A_node_that_cannot_join_is_in_a_gap_only_when_its_connections_with_all_members_are_crossed()
+    {
+        _resolvers["n3"] = "usual";
+        Pass(30);
+        Tells("n3", AgentEventKind.Crossed, "n1");
+        Assert.Empty(Stuck);
+        Tells("n2", AgentEventKind.Crossed, "n3");
+        Assert.Equal(["n3"], Stuck);
+    }
+
+    [Theory]
+    [InlineData("Exiting", 1, true)]
+    [InlineData("Exiting", 10, false)]
+    [InlineData("Removed", 1, false)]
+    public void Two_singletons_are_a_gap_only_if_one_is_leaving_and_a_restarted_node_has_just_come_up(string status, int ago, bool isGap)
+    {
+        const string singleton = "singleton /user/orders";
+        _resolvers["n3"] = "usual";
+        Pass(1);
+        Tells("n2", AgentEventKind.Started, singleton);
+        Sees("n1", "n2", status);
+        Sees("n1", "n3", "Removed");
+        Ends("n3");
+        Tells("n1", AgentEventKind.Member, "another uid", "n3 Up");
+        Pass(ago);
+        Tells("n1", AgentEventKind.Started, singleton);
+        Pass(3);
+        Assert.Equal(isGap ? [] : [SingleInstanceJudge.Name], Broken);
+        Assert.Equal(isGap ? 1 : 0, _judges.Gaps.Count);
+    }
+
+    [Fact]
     public void A_node_that_is_down_must_end()
     {
         Sees("n2", "n2", "Down");

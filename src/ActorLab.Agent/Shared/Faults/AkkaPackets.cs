@@ -1,0 +1,48 @@
+using Google.Protobuf;
+
+namespace ActorLab.Agent;
+
+/// <summary>Reads single fields of remoting's packets. The numbers are those of Akka's WireFormats.proto.</summary>
+internal static class AkkaPackets
+{
+    /// <summary>No heartbeat is longer than this.</summary>
+    private const int HeartbeatBytes = 8;
+
+    /// <summary>No packet that only acknowledges is longer than this, unless many system messages were lost.</summary>
+    private const int AcknowledgementBytes = 64;
+
+    /// <summary>The port in a handshake, which is instruction.handshakeInfo.origin.port; null for any other packet.</summary>
+    public static int? OriginPort(ByteString packet)
+    {
+        try
+        {
+            return Find(packet, 2)?.ReadBytes() is { } instruction && Find(instruction, 2)?.ReadBytes() is { } handshake
+                && Find(handshake, 1)?.ReadBytes() is { } origin ? Find(origin, 3)?.ReadInt32() : null;
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            return null; // Akka refuses it too
+        }
+    }
+
+    public static bool IsHeartbeat(ByteString packet) => packet.Length is > 0 and <= HeartbeatBytes && !IsPayload(packet);
+
+    /// <summary>Whether it holds a message for an actor.</summary>
+    public static bool IsMessage(ByteString packet) => packet.Length > AcknowledgementBytes && IsPayload(packet);
+
+    private static bool IsPayload(ByteString packet) => WireFormat.GetTagFieldNumber(packet[0]) == 1;
+
+    private static CodedInputStream? Find(ByteString message, int field)
+    {
+        var input = message.CreateCodedInput();
+        for (uint tag; (tag = input.ReadTag()) != 0; input.SkipLastField())
+        {
+            if (WireFormat.GetTagFieldNumber(tag) == field)
+            {
+                return input;
+            }
+        }
+
+        return null;
+    }
+}
