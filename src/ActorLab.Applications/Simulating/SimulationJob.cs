@@ -45,6 +45,9 @@ internal sealed record SimulationJob(long Seed, StormOptions StormOptions)
     /// <inheritdoc cref="Scheduling.IsTold"/>
     public bool IsTold { get; init; }
 
+    /// <summary>Whether a test's clock shows the real date.</summary>
+    public bool BeginsToday { get; init; }
+
     /// <summary>Whether the outcome lists all departures from first-come order.</summary>
     public bool ReportsDepartures { get; init; }
 

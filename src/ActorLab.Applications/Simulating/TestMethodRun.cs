@@ -27,11 +27,14 @@ internal static class TestMethodRun
     /// <param name="test">Its name; empty for the warm-up.</param>
     /// <param name="recording">Gets its log.</param>
     /// <param name="listed">In the warm-up of a test project, gets its tests as JSON.</param>
+    /// <param name="skew">How far its clock is ahead of the world's.</param>
     /// <returns>What the test threw; null if it returned.</returns>
-    public static Task<Exception?> Start(SimulatedHosts hosts, string test, RunRecording recording, Action<string>? listed = null)
+    public static Task<Exception?> Start(
+        SimulatedHosts hosts, string test, RunRecording recording, Action<string>? listed = null, TimeSpan skew = default)
     {
         var (world, application) = (hosts.World, hosts.Application);
         var process = hosts.NewProcess("test", application.Request.Environment, Judge);
+        process.Skew(skew, TimeSpan.Zero);
         var ended = new TaskCompletionSource<Exception?>();
         var channel = new AgentChannel(process)
         {
@@ -96,7 +99,8 @@ internal static class TestMethodRun
         {
             began = TraceRing.Now;
             run.SetBreakpoint(() => "");
-            thrown = await Start(run.Hosts, run.Test!, run.Recording).ConfigureAwait(false);
+            var skew = run.Job.BeginsToday ? world.RealStart - World.Epoch : TimeSpan.Zero;
+            thrown = await Start(run.Hosts, run.Test!, run.Recording, skew: skew).ConfigureAwait(false);
             world.Log.Mix(thrown?.GetType().Name ?? "");
         });
         if (trouble is Console.BadInput)

@@ -70,7 +70,7 @@ internal sealed partial record TestOutcome
 
     private static string? MissedIn(SimulatedRun run) => SimulatedNetwork.Current.Missing.FirstOrDefault() is ({ } address, var caller)
         ? $"The simulation has no {address}, so it refused the connection{caller}."
-        : run.Recording.MovedStores.Count > 0 ? TestMethodRun.MovedStoresNote(run.Recording) : null;
+        : run.Recording.MovedStores.Count > 0 ? TestMethodRun.MovedStoresNote(run.Recording) : run.World.Lack;
 
     [GeneratedRegex(@"^\s*at (?<method>.*?) in (?<file>.*):line (?<line>\d+)", RegexOptions.Multiline)]
     private static partial Regex Frame();

@@ -23,10 +23,16 @@ internal sealed partial class TestSearch
             return Verdict(TestStatus.NotSimulated, missed) with { Details = [plain.Outcome.Record.Sentence] };
         }
 
+        if ((await Do(Worker, plain.Job with { BeginsToday = true }).ConfigureAwait(false)).Passes)
+        {
+            var date = $"It passes only with today's date, and a simulation begins in {World.Epoch.Year}.";
+            return Verdict(TestStatus.NotSimulated, date) with { Details = [plain.Outcome.Record.Sentence] };
+        }
+
         witness.Renew();
         var verdict = Verdict(TestStatus.AlwaysFailing, plain.Outcome.Record.Sentence) with
         {
-            Details = ["If dotnet test passes it, it relies on another test, on today's date, or on what a simulated machine lacks."],
+            Details = ["If dotnet test passes it, it relies on another test, or on what a simulated machine lacks."],
         };
         return await Confirm(plain.Job, verdict).ConfigureAwait(false);
     }

@@ -88,6 +88,7 @@ internal static class FileHooks
 
     [Hook(DotNetInternals.Stat, IsBefore = true)]
     [Hook(DotNetInternals.StatLink, IsBefore = true)]
+    [Hook(DotNetInternals.StatLinkOfTar, IsBefore = true)]
     [Hook(DotNetInternals.Access, IsBefore = true)]
     public static void Inspect(ref string path, ref byte more) => path = Dated(path);
 
@@ -117,6 +118,7 @@ internal static class FileHooks
 
     [Hook(DotNetInternals.Rename, IsBefore = true)]
     [Hook(DotNetInternals.Link, IsBefore = true)]
+    [Hook(DotNetInternals.LinkOfTar, IsBefore = true)]
     public static void Move(ref string from, ref string to) => (from, to) = (ForWriting(from), ForWriting(to));
 
     /// <summary>The target counts as changed too, because the system would write through the link.</summary>
@@ -167,6 +169,13 @@ internal static class FileHooks
     [Hook(DotNetInternals.WatchFiles)]
     public static void Watch(object watcher)
     {
+        // Only a watcher that a test starts itself counts. Every host watches its settings, and seldom relies on that.
+        var caller = World.Current.Trail is null ? "" : HookSwitch.Outside(Caller.Here);
+        if (caller.StartsWith(" through FileSystemWatcher.", StringComparison.Ordinal)
+            || caller.StartsWith(" through PhysicalFileProvider.Watch ", StringComparison.Ordinal))
+        {
+            World.Current.Lack ??= $"A file watcher never fires in a simulation, and one is started{caller}.";
+        }
     }
 
     private static string ForReading(string path) => Map(path, (disk, one) => disk.ForReading(one));

@@ -70,6 +70,9 @@ internal sealed partial class World
     /// <summary>The process whose step is running.</summary>
     public SimulatedProcess Process { get; private set; }
 
+    /// <summary>What a test has asked for, and silently did not get; null if nothing.</summary>
+    public string? Lack { get; set; }
+
     /// <summary>When it was created, by the real clock.</summary>
     public DateTime RealStart { get; } = DateTime.UtcNow;
 

@@ -1,6 +1,6 @@
 namespace ActorLab.Seeded;
 
-// The rows for files: every call with a path that the core library makes to a Unix system.
+// The rows for files: every call with a path that the core library or that for tar files makes to a Unix system.
 internal static partial class DotNetInternals
 {
     private const string Unix = "Interop+Sys";
@@ -82,6 +82,12 @@ internal static partial class DotNetInternals
 
     [MemberOf("System.IO.FileStatus", IsUnixOnly = true)]
     public const string FileDate = "UnixTimeToDateTimeOffset(Int64,Int64)";
+
+    [MemberOf(Unix, "System.Formats.Tar", IsUnixOnly = true)]
+    public const string StatLinkOfTar = "LStat(String,FileStatus&) ";
+
+    [MemberOf(Unix, "System.Formats.Tar", IsUnixOnly = true)]
+    public const string LinkOfTar = "Link(String,String) ";
 
     [MemberOf("System.IO.FileSystemWatcher", "System.IO.FileSystem.Watcher")]
     public const string WatchFiles = "StartRaisingEventsIfNotDisposed()";

@@ -44,8 +44,12 @@ public sealed class TestProjectSpecs : IDisposable
         fills => Assert.Matches("^notSimulated .*MB of memory", fills),
         hangs => Assert.Matches("^alwaysFailing .*still waiting", hangs),
         database => Assert.Matches("^notSimulated .*no database.example:5432", database),
+        mutex => Assert.Matches("^notSimulated .*named Mutex", mutex),
+        watcher => Assert.Matches(@"^notSimulated A file watcher.*Troubles.cs, line \d+", watcher),
+        date => Assert.Matches("^notSimulated .*today's date", date),
         udp => Assert.Matches(@"^notSimulated .*UDP socket.*Troubles.cs, line \d+", udp),
         overflows => Assert.Matches("^notSimulated .*Stack overflow", overflows),
+        tar => Assert.Matches("^stable", tar),
         spoils => Assert.Matches("^stable", spoils),
         spoiled => Assert.Matches("(?s)^stable .*leaves static state", spoiled),
         attribute => Assert.Matches("(?s)^notSimulated One of its attributes.*starts the program true", attribute));

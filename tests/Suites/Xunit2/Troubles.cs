@@ -33,10 +33,37 @@ public sealed class Troubles
     public void Needs_a_database() => new TcpClient("database.example", 5432).Dispose();
 
     [Fact]
+    public void Needs_a_named_mutex() => new Mutex(false, "suite").Dispose();
+
+    [Fact]
+    public async Task Needs_a_watcher()
+    {
+        var created = new TaskCompletionSource();
+        using var watcher = new FileSystemWatcher(Directory.CreateTempSubdirectory().FullName);
+        watcher.Created += (_, _) => created.SetResult();
+        watcher.EnableRaisingEvents = true;
+        await File.WriteAllTextAsync(Path.Combine(watcher.Path, "new"), "");
+        await created.Task.WaitAsync(TimeSpan.FromSeconds(10));
+    }
+
+    [Fact]
+    public void Needs_the_date() => Assert.NotEqual(new DateTime(2030, 1, 1), DateTime.UtcNow.Date);
+
+    [Fact]
     public void Opens_a_UDP_socket() => new UdpClient().Dispose();
 
     [Fact]
     public void Overflows_its_stack() => Assert.True(Depth() > 0);
+
+    [Fact]
+    public void Packs_a_tar_file()
+    {
+        var folder = Directory.CreateTempSubdirectory().FullName;
+        File.WriteAllText(Path.Combine(folder, "page"), "text");
+        using var packed = new MemoryStream();
+        System.Formats.Tar.TarFile.CreateFromDirectory(folder, packed, includeBaseDirectory: false);
+        Assert.NotEqual(0, packed.Length);
+    }
 
     [Fact]
     public void Spoils_the_next() => _isSpoiled = true;
