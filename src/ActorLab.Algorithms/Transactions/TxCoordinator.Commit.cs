@@ -100,6 +100,8 @@ public partial class TxCoordinator
             Sessions = state.Sessions.Remove(session.Id),
             Votings = state.Votings.Remove(session.Id),
             Ended = session.Name is null ? state.Ended : [.. state.Ended.TakeLast(MaxEndedRemembered - 1), (session.Name, how)],
+            EndedIds = session.Name is null ? state.EndedIds
+                : [.. state.EndedIds.TakeLast(MaxEndedRemembered - 1), (session.Id, session.Name)],
         };
     }
 

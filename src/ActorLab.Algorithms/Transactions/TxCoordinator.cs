@@ -190,9 +190,22 @@ public partial class TxCoordinator(Map<string, KeySpan> ranges) : IRole<TxState,
             Found found => Proceed(state, next with { Call = rest with { Rows = call.Rows.AddRange(found.Rows) } }, turn),
             Written { Row: var (key, value) } => Proceed(state, next with { Writes = session.Writes.Set(key, value) }, turn),
             Voted vote => Proceed(state, next with { Stamps = session.Stamps!.And(vote.Stamps) }, turn),
-            Refused refused => Abort(state.Seen(refused.Latest), session, refused.Why, turn),
+            Refused refused => Abort(state.Seen(refused.Latest), session, WhyRefused(state, call, refused), turn),
             _ => state.With(session with { Call = call with { BlockedBy = ((Blocked)response).By } }),
         };
+    }
+
+    /// <summary>A range's reason may begin with the id of the transaction that won. A user gets the name of its session instead.</summary>
+    private static string WhyRefused(TxState state, Call call, Refused refused)
+    {
+        if (call.Caller != Address.Outside || refused.Why.Split(' ', 2) is not [var subject, var rest])
+        {
+            return refused.Why;
+        }
+
+        var sessions = state.Sessions.Values.Where(open => open.Name is not null).Select(open => (open.Id, Name: open.Name!));
+        var name = sessions.Concat(state.EndedIds).FirstOrDefault(known => $"{known.Id}" == subject).Name;
+        return name is null ? refused.Why : $"session {name} {rest}";
     }
 
     private static string WhyLate(TxState state, Call call) => call switch

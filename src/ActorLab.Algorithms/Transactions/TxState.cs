@@ -31,6 +31,9 @@ public sealed record TxState(TxDisk Disk) : IOnDisk<TxDisk>
     /// <summary>How the last few named sessions ended.</summary>
     public Seq<(string Name, string How)> Ended { get; init; }
 
+    /// <summary>The transactions of those sessions. A range knows a writer only by its id.</summary>
+    internal Seq<(TransactionId Id, string Name)> EndedIds { get; init; }
+
     public Session? Named(string name) => Sessions.Values.FirstOrDefault(session => session.Name == name);
 
     public TxState With(Session session) => this with { Sessions = Sessions.Set(session.Id, session) };

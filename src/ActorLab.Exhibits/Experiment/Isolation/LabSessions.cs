@@ -58,7 +58,7 @@ internal sealed class LabSessions(TemporaryLab bench) : ISessionDatabase
     {
         var answer = await Call(step.Session, step.Verb, [("session", $"t{step.Session}"), ("key", step.Key), ("value", step.Value)], stopped).ConfigureAwait(false);
         return NodeClient.SentenceOf(answer) is { } refusal
-            ? new StepEvent(step, Refusal: _sessions.Aggregate(refusal.Replace("Session t", "T"), (text, known) => text.Replace($"{known.Key} ", $"T{known.Value} ")))
+            ? new StepEvent(step, Refusal: _sessions.Aggregate(refusal.Replace("Session t", "T").Replace("session t", "T"), (text, known) => text.Replace($"{known.Key} ", $"T{known.Value} ")))
             : new StepEvent(step, answer["rows"]!.AsArray().Where(row => row!["value"] is not null).ToMap(row => (string)row!["key"]!, row => (string)row!["value"]!));
     }
 

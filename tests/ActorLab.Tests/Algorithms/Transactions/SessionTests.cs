@@ -107,6 +107,20 @@ public sealed class SessionTests
     public void A_sum_must_be_a_number_that_fits(string value) =>
         Assert.Contains("64-bit", _store.Run($"write alice {value}; add alice 1").Text, StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData(1, "session b")]
+    [InlineData(2, "n2.1.1")]
+    public void The_loser_of_a_conflict_is_told_the_name_of_a_session_on_its_node(int node, string winner)
+    {
+        _store.Begin("a");
+        _store.Begin("b", node: node);
+        _store.Do("b", "write alice 2", node);
+        _store.Do("b", "commit", node);
+        Assert.Equal(
+            $"Session a was aborted because {winner} changed alice after its snapshot, and the first committer wins.",
+            _store.Do("a", "write alice 1").Text);
+    }
+
     [Fact]
     public void A_deadlock_ends_when_one_side_runs_out_of_time()
     {
