@@ -26,6 +26,7 @@ internal static class BenOrOnCluster
                 Tally tally => $"decided {string.Join(" and ", ValuesOf(tally))}",
                 _ => null,
             },
+            MessageName = message => message is HostMessage.Step step ? MessageNames.Of(step.Message) : null,
             Explain = (property, _) => property == "Validity"
                 ? "it had decided a value that no loyal process began with"
                 : "one loyal process had decided 0 and another 1",

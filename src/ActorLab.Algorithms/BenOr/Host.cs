@@ -144,7 +144,13 @@ public sealed class Host(Set<NodeId> nodes) : IRole<HostState, HostDisk, HostMes
             turn.Tell(to, new HostMessage.Step(part.Instance, (BenOrMessage)message));
         }
 
-        return said is [var only] && only.Equals(truth) ? part : part with { Victims = part.Victims.Add(to.Node) };
+        if (said is [var only] && only.Equals(truth))
+        {
+            return part;
+        }
+
+        turn.Note(said.IsEmpty ? $"says nothing to {to}" : $"lies to {to}");
+        return part with { Victims = part.Victims.Add(to.Node) };
     }
 
     private static void Announce(Part part, Turn<HostMessage> turn)

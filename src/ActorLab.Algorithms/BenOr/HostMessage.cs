@@ -29,13 +29,20 @@ public sealed record Tally(Decide Plan, Map<NodeId, Decision> Decisions);
 /// <summary>Each message carries its instance, so the first one to arrive makes a node join.</summary>
 public abstract record HostMessage(Instance Instance)
 {
-    public sealed record Step(Instance Instance, BenOrMessage Message) : HostMessage(Instance);
+    public sealed record Step(Instance Instance, BenOrMessage Message) : HostMessage(Instance)
+    {
+        /// <summary>Diagrams name a message by its first word, so that is the paper's type.</summary>
+        public override string ToString() => $"{Canonical.Text(Message)} of {Instance.Convener}#{Instance.Number}";
+    }
 
     /// <summary>Asks for the messages from a step on; null asks only for the decision.</summary>
     public sealed record Resend(Instance Instance, Position? From) : HostMessage(Instance);
 
     /// <summary>For the convener's answer. No process acts on it.</summary>
     public sealed record Decided(Instance Instance, Decision Decision) : HostMessage(Instance);
+
+    /// <summary>The canonical text uses a case's own <c>ToString</c> only if its base has one too.</summary>
+    public override string ToString() => $"{GetType().Name} of {Instance.Convener}#{Instance.Number}";
 }
 
 /// <summary>The last instance of each convener that this node joined. After a crash it stays out of those, having forgotten what it said.</summary>

@@ -61,11 +61,11 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
     /// <summary>The bookkeeping of the lab's own client is not part of anybody's algorithm.</summary>
     private static bool IsOfClient(Type state) => state.IsGenericType && state.GetGenericTypeDefinition() == typeof(ClientState<>);
 
-    private static string SendsOf(Happening turn) => string.Join(
+    private string SendsOf(Happening turn) => string.Join(
         "; ",
         from send in turn.Effects.OfType<Effect.Send>()
         where send.To != turn.Where
-        group send.To by MessageNames.Of(send.Message) into kind
+        group send.To by MessageName(send.Message) into kind
         select $"{kind.Key} to {string.Join(", ", kind.Select(to => NameOf(to, turn.Where)).Distinct())}");
 
     /// <summary>A role of another node is named by that node, and one of the same node by its own name.</summary>
@@ -80,8 +80,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         Input.Deliver { Message: var message } when IsAsked(turn) =>
             $"{turn.Where} is asked: {Described((message as Invoke)?.Command ?? message)}",
         Input.Deliver { Message: IWork work } => $"{turn.Where} finishes {work.Name}",
-        Input.Deliver own when own.Sender == turn.Where => $"{turn.Where} gets its own {MessageNames.Of(own.Message)}",
-        Input.Deliver deliver => $"{turn.Where} gets {MessageNames.Of(deliver.Message)} from {NameOf(deliver.Sender, turn.Where)}",
+        Input.Deliver own when own.Sender == turn.Where => $"{turn.Where} gets its own {MessageName(own.Message)}",
+        Input.Deliver deliver => $"{turn.Where} gets {MessageName(deliver.Message)} from {NameOf(deliver.Sender, turn.Where)}",
         _ => $"{turn.Where} starts from its disk",
     };
 
@@ -96,6 +96,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         var said = Guarded(() => form.Why(turn)) is { } why ? notes.Where(Turncoats.IsOfBetrayal).Prepend(why) : notes;
         return string.Join("; ", said.Concat(answers).Distinct()) is { Length: > 0 } text ? text : null;
     }
+
+    private string MessageName(object message) => Guarded(() => form.MessageName(message)) ?? MessageNames.Of(message);
 
     private string Described(object value) => SafeText.Shorten(Guarded(() => form.Describe(value)) ?? Canonical.Text(value), 2 * MaxValue);
 

@@ -34,6 +34,12 @@ public sealed record LiveForm
     public Func<object, string?> Describe { get; init; } = _ => null;
 
     /// <summary>
+    /// Names a message where a step is told, for example after the message that it wraps; returns null to use its type's name. Commands
+    /// that select messages, such as link rules, always take the type's name.
+    /// </summary>
+    public Func<object, string?> MessageName { get; init; } = _ => null;
+
+    /// <summary>
     /// Replaces the algorithm's workload on the live page, for example with one that leaves the user's keys alone. Given n and the lab's
     /// nodes, it returns the nth command as typed after the palette's name. The lab adds <c>--node</c> for node n modulo the number of
     /// nodes, if that node is running.

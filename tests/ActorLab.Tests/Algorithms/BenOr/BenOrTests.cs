@@ -32,6 +32,16 @@ public sealed class BenOrTests
         Assert.Empty(host.Restart().Forget().Hear("n1/process", ask).Effects);
     }
 
+    [Fact]
+    public void A_message_is_shown_under_the_papers_name_and_selected_by_its_type()
+    {
+        var step = new HostMessage.Step(new Instance(new NodeId("n1"), 1, Parse("inputs=0,1,1")), new BenOrMessage.Proposal(2, 1));
+        Assert.Equal("Proposal { Round = 2, Value = 1 } of n1#1", Canonical.Text(step));
+        Assert.Equal("Proposal", EventText.TypeOf(Canonical.Text(step)));
+        Assert.Equal("Proposal", BenOrOnCluster.Form.Live.MessageName(step));
+        Assert.Equal("Step", MessageNames.Of(step));
+    }
+
     [Theory]
     [InlineData("inputs=0,2")]
     [InlineData("inputs=0,1,1 tolerate=2")]
