@@ -33,13 +33,7 @@ public sealed class SignedTraitor(Council council, Signer own, bool mayForge) : 
         turn.Note("is a traitor");
         if (council.Commanders.Contains(turn.Self.Node))
         {
-            foreach (var other in council.Others(RelayPath.Of(turn.Self.Node)))
-            {
-                foreach (var order in council.Orders)
-                {
-                    Do(turn.Choose(_orders), own.Sign("", order), other, turn);
-                }
-            }
+            Command(turn);
         }
 
         return new GeneralState.Traitor(default);
@@ -53,11 +47,51 @@ public sealed class SignedTraitor(Council council, Signer own, bool mayForge) : 
             foreach (var other in council.Others(signed.Path.Then(turn.Self.Node)))
             {
                 var deed = turn.Choose(_deeds);
+                if (deed == Deed.Hide)
+                {
+                    turn.NoteSilence(other, signed.Path.Then(turn.Self.Node));
+                }
+                else if (deed != Deed.Pass)
+                {
+                    turn.NoteLie(other);
+                }
+
                 Do(deed, own.Add("", deed == Deed.Forge ? Changed(signed) : signed), other, turn);
             }
         }
 
         return state;
+    }
+
+    /// <summary>The first order that he signs counts as the truth.</summary>
+    private void Command(Turn<GeneralsMessage> turn)
+    {
+        var path = RelayPath.Of(turn.Self.Node);
+        string? truth = null;
+        foreach (var other in council.Others(path))
+        {
+            var isTold = false;
+            foreach (var order in council.Orders)
+            {
+                var deed = turn.Choose(_orders);
+                if (deed != Deed.Hide)
+                {
+                    isTold = true;
+                    truth ??= order;
+                    if (order != truth || deed == Deed.Pad)
+                    {
+                        turn.NoteLie(other);
+                    }
+                }
+
+                Do(deed, own.Sign("", order), other, turn);
+            }
+
+            if (!isTold)
+            {
+                turn.NoteSilence(other, path);
+            }
+        }
     }
 
     private static void Do(Deed deed, Signed signed, NodeId other, Turn<GeneralsMessage> turn)

@@ -29,15 +29,17 @@ public sealed class Traitor(Council council, Lies lies) : IRole<GeneralState, No
     {
         var state = new GeneralState.Traitor(default);
         turn.Note("is a traitor");
-        return council.Commanders.Contains(turn.Self.Node) ? Lie(state, RelayPath.Of(turn.Self.Node), turn) : state;
+        var self = turn.Self.Node;
+        return council.Commanders.Contains(self) ? Lie(state, RelayPath.Of(self), council.Opinions.Find(self), turn) : state;
     }
 
     public GeneralState Receive(GeneralState state, Address sender, GeneralsMessage message, Turn<GeneralsMessage> turn) =>
-        message is Oral(var path, _) && path.Count <= council.M && council.IsPossible(path, sender.Node, turn.Self.Node)
-            ? Lie((GeneralState.Traitor)state, path.Then(turn.Self.Node), turn)
+        message is Oral(var path, var order) && path.Count <= council.M && council.IsPossible(path, sender.Node, turn.Self.Node)
+            ? Lie((GeneralState.Traitor)state, path.Then(turn.Self.Node), order, turn)
             : state; // There is nothing that a loyal general would say to this.
 
-    private GeneralState.Traitor Lie(GeneralState.Traitor state, RelayPath path, Turn<GeneralsMessage> turn)
+    /// <summary>The truth is what he was told. A commander without an opinion has none, so his first word counts as the truth.</summary>
+    private GeneralState.Traitor Lie(GeneralState.Traitor state, RelayPath path, string? truth, Turn<GeneralsMessage> turn)
     {
         foreach (var other in council.Others(path))
         {
@@ -49,12 +51,17 @@ public sealed class Traitor(Council council, Lies lies) : IRole<GeneralState, No
 
             if (word is null)
             {
-                turn.Note($"says nothing to {other} on the path {path}");
+                turn.NoteSilence(other, path);
+                continue;
             }
-            else
+
+            truth ??= word;
+            if (word != truth)
             {
-                turn.Tell(Council.AddressOf(other), new Oral(path, word));
+                turn.NoteLie(other);
             }
+
+            turn.Tell(Council.AddressOf(other), new Oral(path, word));
         }
 
         return state;

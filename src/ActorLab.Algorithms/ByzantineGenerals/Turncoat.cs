@@ -48,10 +48,10 @@ public abstract class Turncoat(Conspiracy conspiracy) : IRole<GeneralState, NoDi
     public GeneralState Boot(NoDisk disk, Turn<GeneralsMessage> turn)
     {
         turn.Note($"is a traitor: {Plan.Traitors[turn.Self.Node]}");
-        Begin(turn);
+        Confess(null, Begin, turn);
         if (Plan.Commander == turn.Self.Node)
         {
-            Speak(null, turn);
+            Confess((RelayPath.Of(turn.Self.Node), Plan.Order), inner => Speak(null, inner), turn);
         }
 
         return new GeneralState.Disloyal(default);
@@ -69,10 +69,38 @@ public abstract class Turncoat(Conspiracy conspiracy) : IRole<GeneralState, NoDi
 
         if (path.Count <= Council.M)
         {
-            Speak(message, turn);
+            Confess((path.Then(turn.Self.Node), order), inner => Speak(message, inner), turn);
         }
 
         return new GeneralState.Disloyal(traitor.Heard.Set(path, traitor.Heard.FindOr(path, default).Add(order)));
+    }
+
+    /// <summary>Lets him speak, and notes where that differs from the truth. That is null if a loyal general would be silent.</summary>
+    private void Confess((RelayPath Path, string Order)? truth, Action<Turn<GeneralsMessage>> speak, Turn<GeneralsMessage> turn)
+    {
+        var (_, effects) = turn.Nest((Turn<GeneralsMessage> inner) =>
+        {
+            speak(inner);
+            return NoDisk.Instance;
+        });
+        var sends = effects.OfType<Effect.Send>().ToList();
+        foreach (var victim in sends.Where(send => ((GeneralsMessage)send.Message).Saying != truth).Select(send => send.To.Node).Distinct())
+        {
+            turn.NoteLie(victim);
+        }
+
+        if (truth is { Path: var path })
+        {
+            foreach (var victim in Council.Others(path).Except(sends.Select(send => send.To.Node)))
+            {
+                turn.NoteSilence(victim, path);
+            }
+        }
+
+        foreach (var effect in effects)
+        {
+            turn.Pass(effect);
+        }
     }
 
     /// <summary>What he does before anybody speaks.</summary>

@@ -10,7 +10,10 @@ internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer)
     public Observer Observer => observer;
 
     public Property Property => new Property.Always(
-        Name, "No two loyal replicas execute different commands at the same place in the log.", world => world.Observed(observer).Conflict is null);
+        Name, "No two loyal replicas execute different commands at the same place in the log.", world => world.Observed(observer).Conflict is null)
+    {
+        Explain = world => Explain(Name, world),
+    };
 
     /// <param name="executed">How far a replica has executed.</param>
     /// <param name="since">What it executed after an index.</param>

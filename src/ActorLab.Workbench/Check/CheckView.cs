@@ -106,7 +106,8 @@ internal sealed class CheckView(IRenderer renderer, bool json)
         {
             renderer.Show(new Output.Line([Cell.Bad(title)]));
             StoryWords.Show(renderer, $"{error}".Split('\n', StringSplitOptions.RemoveEmptyEntries));
-            StoryWords.Show(renderer, words.Counterexample(story, error is null ? violated : null));
+            StoryWords.Show(
+                renderer, error is null && violated is not null ? words.Brief(story, violated) : words.Counterexample(story, null));
         }
 
         renderer.Show(new Output.Line(

@@ -14,6 +14,8 @@ internal sealed class StoryWords(string name, CheckTarget target, Seq<ClusterFor
 
     private const int MaxFacts = 6;
     private const int MaxFactLength = 160;
+    private const int MaxLinesInFull = 50;
+    private const int MaxWidthInFull = 200;
 
     public static StoryWords For(AlgorithmSet algorithms, string name, CheckTarget target)
     {
@@ -36,23 +38,41 @@ internal sealed class StoryWords(string name, CheckTarget target, Seq<ClusterFor
         [.. Steps(story, violated), .. Ending(story, violated) is { } ending ? [ending] : Array.Empty<string>()];
 
     /// <summary>The steps, with the lies marked, and the step after which no run avoids the violation.</summary>
-    public IEnumerable<string> Steps(Story story, Property? violated)
+    public IEnumerable<string> Steps(Story story, Property? violated) => LinesOf(story.Marked(MarksOf(story, violated)));
+
+    /// <summary>As <see cref="Counterexample"/>, but a long and wide story with a traitor is told as an outline around its lies.</summary>
+    public IEnumerable<string> Brief(Story story, Property? violated)
+    {
+        var lines = LinesOf(story.ToString());
+        var isUnwieldy = lines.Length > MaxLinesInFull && lines.Any(line => line.Length > MaxWidthInFull);
+        if (!isUnwieldy || story.LoopsTo is not null || !story.Steps.Any(step => LieIn(step) is not null))
+        {
+            return Counterexample(story, violated);
+        }
+
+        return
+        [
+            .. StoryOutline.Of(story, MarksOf(story, violated)),
+            .. Ending(story, violated) is { } ending ? [ending] : Array.Empty<string>(),
+            "This is an outline: lab replay shows every change and message.",
+        ];
+    }
+
+    private Func<StoryStep, int, IEnumerable<string>> MarksOf(Story story, Property? violated)
     {
         var noReturn = violated is Property.Always always && always != ModelChecker.DeadlockFreedom
             ? Replay(story)?.PointOfNoReturn(always) ?? 0
             : 0;
-        var traitors = story.Boots.Where(boot => NotesOf(boot).Any(note => note.StartsWith("is a traitor", StringComparison.Ordinal)))
-            .Select(boot => boot.Where).ToSet();
-        return LinesOf(story.Marked((step, number) => new[]
+        return (step, number) => new[]
         {
-            LieIn(step, traitors),
+            LieIn(step),
             violated is Property.Temporal && (step.Kind == StepKind.Crash || step.Torn is not null) && IsForGood(story, step, number)
                 ? $"{step.Where.Node} never comes back"
                 : null,
             number > 0 && number == noReturn
                 ? $"{(number == story.Steps.Count ? "this step" : "from here on, every run")} violates {violated!.Name}"
                 : null,
-        }.OfType<string>().Select(mark => Mark + mark)));
+        }.OfType<string>().Select(mark => Mark + mark);
     }
 
     /// <summary>The steps of a run that breaks nothing, with the algorithm's highlights marked.</summary>
@@ -117,16 +137,11 @@ internal sealed class StoryWords(string name, CheckTarget target, Seq<ClusterFor
         !story.Steps.Skip(Math.Min(number, story.LoopsTo ?? number))
             .Any(later => later.Kind == StepKind.Restart && later.Where.Node == crash.Where.Node);
 
-    /// <summary>A role that rewrites a loyal one's messages notes each lie. Of other traitors, all that they say is suspect.</summary>
-    private static string? LieIn(StoryStep step, Set<Address> traitors)
+    /// <summary>A traitor notes each lie, and each message that it withholds.</summary>
+    private static string? LieIn(StoryStep step)
     {
-        var lies = NotesOf(step).Where(note => note.StartsWith("lies to ", StringComparison.Ordinal)
-            || note.StartsWith("says nothing to ", StringComparison.Ordinal)).Distinct().ToList();
-        var told = step.Effects.OfType<Effect.Send>().Select(send => send.To.Node).Distinct().ToList();
-        return lies.Count > 0 ? $"the traitor {step.Where.Node} {string.Join(", and ", lies)}"
-            : traitors.Contains(step.Where) && told.Count > 0
-                ? $"the traitor {step.Where.Node} tells {string.Join(" and ", told)} whatever it likes"
-            : null;
+        var lies = NotesOf(step).Where(Turncoats.IsOfBetrayal).Distinct().ToList();
+        return lies.Count > 0 ? $"the traitor {step.Where.Node} {string.Join(", and ", lies)}" : null;
     }
 
     private static IEnumerable<string> NotesOf(StoryStep step) => step.Effects.OfType<Effect.Note>().Select(note => note.Text);

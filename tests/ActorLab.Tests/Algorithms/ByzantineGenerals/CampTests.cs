@@ -39,6 +39,17 @@ public sealed class CampTests(ITestOutputHelper output)
         Assert.Equal(report, lab.Last("n1"));
     }
 
+    [Theory]
+    [InlineData("n3:relay-liar", "lies to n2/general; lies to n4/general")]
+    [InlineData("n1:two-faced", "lies to n3/general")]
+    [InlineData("n3:silent", "says nothing to n2 on the path n1:n3; says nothing to n4 on the path n1:n3")]
+    public void A_traitor_notes_each_lie_and_no_truth(string traitors, string notes)
+    {
+        var lab = new CampLab(4);
+        lab.Order("n1", "attack", traitors: traitors);
+        Assert.Equal(notes, string.Join("; ", lab.Notes.Where(Turncoats.IsOfBetrayal)));
+    }
+
     /// <summary>Several orders, from several commanders, signed and not: each battle has a name of its own.</summary>
     [Fact]
     public void Several_orders_follow_each_other()

@@ -10,7 +10,7 @@ public sealed class StoryWordsTests
 {
     [Theory]
     [InlineData("increment", "", "  2 thread t2: read", "from here on, every run violates fin", "x is 1, but 2 threads have written.")]
-    [InlineData("generals", "n=3", "  2 w/general receives", "the traitor w tells v", "but the loyal lieutenant v obeys retreat.")]
+    [InlineData("generals", "n=3", "  2 w/general receives", "the traitor w lies to v/general", "but the loyal lieutenant v obeys retreat.")]
     [InlineData("lying-raft", "", " 12 n1/server receives", "the traitor n1 lies to n3", "another loyal replica \"put k1 v1\".")]
     public void A_counterexample_marks_the_step_that_matters_and_ends_with_the_values(
         string name, string values, string step, string mark, string ending)
@@ -20,6 +20,17 @@ public sealed class StoryWordsTests
         Assert.StartsWith($"      {StoryWords.Mark}{mark}", lines[marked], StringComparison.Ordinal);
         Assert.StartsWith(step, lines.Take(marked).Last(line => char.IsDigit(line[2])), StringComparison.Ordinal);
         Assert.EndsWith(ending, lines[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_long_story_with_a_traitor_is_an_outline_that_shows_the_lie()
+    {
+        var target = TargetOf("lying-raft", "");
+        var verdict = target.Check(new CheckOptions()).Verdicts.First(one => one.Kind == VerdictKind.Violated);
+        var lines = StoryWords.For(AlgorithmIndex.Known, "lying-raft", target).Brief(verdict.Story!, verdict.Property).ToList();
+        Assert.InRange(lines.Count, verdict.Story!.Steps.Count, 30);
+        Assert.All(lines, line => Assert.InRange(line.Length, 1, 140));
+        Assert.Contains(lines, line => line.EndsWith("Value is \"forged\", not \"v1\"", StringComparison.Ordinal));
     }
 
     [Fact]
