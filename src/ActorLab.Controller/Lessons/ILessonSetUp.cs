@@ -5,7 +5,7 @@ namespace ActorLab.Lab;
 /// <summary>What a lesson needs to know of the lab in which it runs.</summary>
 internal interface ILessonSetUp
 {
-    /// <exception cref="BadInput">The lesson has a command or a scenario that no lab knows.</exception>
+    /// <exception cref="BadInput">The lesson has a command, a scenario, a model or a node that its lab does not know.</exception>
     void RequireKnown(LessonPlan plan, PaletteSet palettes);
 
     /// <returns>A sentence if what the lesson says would not be true in this lab; otherwise null.</returns>

@@ -74,6 +74,9 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
 
     public string Fill(string text) => LinePattern.Fill(text, Values);
 
+    /// <summary>A text for the student, who should not see the names of words that the lesson has yet to find.</summary>
+    public string Show(string text) => LinePattern.Show(text, Values);
+
     private LessonState At(int number)
     {
         var state = this with { Number = number, Done = 0, Answer = null, Transcript = [], Note = null };

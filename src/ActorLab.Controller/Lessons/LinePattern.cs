@@ -18,6 +18,10 @@ internal static partial class LinePattern
     public static string Fill(string text, Map<string, string> values) =>
         Name().Replace(text, match => values.FindOr(match.Groups[1].Value, match.Value));
 
+    /// <summary>Replaces the names that have a value, and puts dots in place of the others.</summary>
+    public static string Show(string text, Map<string, string> values) =>
+        Name().Replace(text, match => values.FindOr(match.Groups[1].Value, "…"));
+
     /// <returns>The values, with those that this line gives to new names; null if it does not match.</returns>
     public static Map<string, string>? Match(string pattern, string line, Map<string, string> values)
     {

@@ -15,25 +15,7 @@ internal sealed class LessonSetUp(LabParts lab) : ILessonSetUp
         Settings = IsSharded(plan) ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
     };
 
-    public void RequireKnown(LessonPlan plan, PaletteSet palettes)
-    {
-        if (Course.ScenarioOf(plan) is { } scenario && !AlgorithmIndex.RunsOnNodes(scenario))
-        {
-            throw new BadInput($"The lesson {plan.Name}, run: {Suggest.Unknown("scenario", scenario, AlgorithmIndex.FormNames)}");
-        }
-
-        foreach (var command in plan.Commands.Where(command => !command.IsForLab))
-        {
-            try
-            {
-                CommandLine.Parse(CommandLine.Split(command.Line), palettes);
-            }
-            catch (BadInput e)
-            {
-                throw new BadInput($"The lesson {plan.Name}, line {command.LineNumber}: {e.Message}");
-            }
-        }
-    }
+    public void RequireKnown(LessonPlan plan, PaletteSet palettes) => LessonNames.RequireKnown(plan, palettes);
 
     public string? WhyNot(LessonPlan plan, bool hasNodes)
     {

@@ -32,7 +32,7 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
             case LessonPhase.Ready when hasShortcuts is not null:
                 foreach (var command in state.Step.Commands.Skip(state.Done))
                 {
-                    output.Line("  ", Cell.Strong(state.Fill(command.Line)));
+                    output.Line("  ", Cell.Strong(state.Show(command.Line)));
                 }
 
                 Hint("Enter runs this, or you can type it yourself.", "lesson next runs this, or you can type it yourself.");
@@ -64,15 +64,15 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
         ["number"] = state.Number,
         ["phase"] = state.Phase.ToString().ToLowerInvariant(),
         ["step"] = state.Step.Title,
-        ["say"] = state.Fill(state.Step.Say),
-        ["question"] = state.Fill(state.Step.Prediction?.Question ?? ""),
-        ["choices"] = ArrayOf((state.Step.Prediction?.Choices ?? []).Select(choice => (JsonNode)state.Fill(choice))),
+        ["say"] = state.Show(state.Step.Say),
+        ["question"] = state.Show(state.Step.Prediction?.Question ?? ""),
+        ["choices"] = ArrayOf((state.Step.Prediction?.Choices ?? []).Select(choice => (JsonNode)state.Show(choice))),
         ["answer"] = state.Answer,
-        ["commands"] = ArrayOf(state.Step.Commands.Skip(state.Done).Select(command => (JsonNode)state.Fill(command.Line))),
+        ["commands"] = ArrayOf(state.Step.Commands.Skip(state.Done).Select(command => (JsonNode)state.Show(command.Line))),
         ["transcript"] = ArrayOf(state.Transcript.Select(OutputJson.Write)),
         ["note"] = state.Note,
         ["right"] = state.Phase == LessonPhase.Seen ? state.Step.Prediction?.Right : null,
-        ["why"] = state.Phase == LessonPhase.Seen ? state.Fill(state.Step.Why) : null,
+        ["why"] = state.Phase == LessonPhase.Seen ? state.Show(state.Step.Why) : null,
         ["summary"] = state.Phase == LessonPhase.Finished ? Summary(state) : null,
         ["next"] = Course.After(state.Plan)?.Name,
     };
@@ -88,13 +88,13 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
         var step = state.Step;
         output.Line("");
         output.Line(state.Number == 0 ? step.Title : $"Step {state.Number} of {state.Plan.Steps.Count}: {step.Title}", Tone.Strong);
-        Paragraph(state.Fill(step.Say));
+        Paragraph(state.Show(step.Say));
         if (step.Prediction is { } prediction)
         {
-            output.Line(Cell.Warn("Predict: "), state.Fill(prediction.Question));
+            output.Line(Cell.Warn("Predict: "), state.Show(prediction.Question));
             foreach (var (choice, text) in prediction.Choices.Index())
             {
-                output.Line(Cell.Warn($"  {Prediction.Letter(choice)}) "), state.Fill(text));
+                output.Line(Cell.Warn($"  {Prediction.Letter(choice)}) "), state.Show(text));
             }
         }
     }
@@ -106,10 +106,10 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
             var verdict = state.Answer is not { } answer ? Cell.Strong("It was ")
                 : answer == right ? Cell.Good("You were right: ")
                 : Cell.Bad($"You chose {Prediction.Letter(answer)}, but it was ");
-            output.Line(verdict, $"{Prediction.Letter(right)}) {state.Fill(prediction.Choices[right])}");
+            output.Line(verdict, $"{Prediction.Letter(right)}) {state.Show(prediction.Choices[right])}");
         }
 
-        output.Line(Cell.Warn("Why: "), state.Fill(state.Step.Why));
+        output.Line(Cell.Warn("Why: "), state.Show(state.Step.Why));
         Hint("Enter goes on.", "lesson next goes on.");
     }
 

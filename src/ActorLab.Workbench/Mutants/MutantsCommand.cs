@@ -84,7 +84,7 @@ internal static class MutantsCommand
     /// <summary>A program without mutants has no survivor, so it passes.</summary>
     public static int ExitOf(IEnumerable<MatrixRow> rows) => rows.Select(row => row.Verdict).Append(RunVerdict.Holds).Worst().ToExitCode();
 
-    private static IReadOnlyList<Mutant> Asked(AlgorithmSet algorithms, string? name)
+    internal static IReadOnlyList<Mutant> Asked(AlgorithmSet algorithms, string? name)
     {
         if (name is null)
         {
