@@ -3,6 +3,7 @@
 import argparse
 import json
 import re
+import resource
 import shutil
 import statistics
 import subprocess
@@ -34,20 +35,28 @@ def count(pattern, output):
     return int(found[1].replace(",", ""))
 
 
+def processor_seconds():
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
+
+
 def race(title, rounds, **contestants):
     """Each of the two contestants is a function that returns what it counted."""
     seconds, counts = {name: [] for name in contestants}, set()
+    processor = {name: [] for name in contestants}
     for _ in range(rounds):
         for name, contestant in contestants.items():
-            start = time.perf_counter()
+            start, used = time.perf_counter(), processor_seconds()
             counts.add(contestant())
             seconds[name].append(time.perf_counter() - start)
+            processor[name].append(processor_seconds() - used)
     if len(counts) > 1:
         sys.exit(f"{title}: the counts differ: {counts}.")
     ours, theirs = map(statistics.median, seconds.values())
     print(f"{title}: ratio {ours / theirs:.2f}; both count {counts.pop():,}")
     for name, times in seconds.items():
-        print(f"  {name:10} {statistics.median(times):7.3f} s  ({min(times):.3f} to {max(times):.3f})")
+        cpu = statistics.median(processor[name])
+        print(f"  {name:10} {statistics.median(times):7.3f} s  ({min(times):.3f} to {max(times):.3f}), {cpu:.3f} s of CPU time")
 
 
 def spin(options, folder):
@@ -55,9 +64,10 @@ def spin(options, folder):
     run(["spin", "-a", "twophase.pml"], folder)
     run("gcc -O2 -w -DSAFETY -DNOREDUCE -DNOFAIR -DNOBOUNDCHECK -DNOCOMP -DMURMUR -o pan pan.c".split(), folder)
     pan = ["env", "GLIBC_TUNABLES=glibc.malloc.hugetlb=1", "./pan", "-n", "-w26"]  # Huge pages, which the lab uses too.
+    lab = [options.lab, "check", "twophase", "--set", "rms=9", "--threads", str(options.threads)]
     race(
-        "two-phase commit", options.rounds or 3,
-        lab=lambda: count(r"([\d,]+) distinct worlds", run([options.lab, "check", "twophase", "--set", "rms=9"], folder)),
+        f"two-phase commit, the lab with --threads {options.threads}", options.rounds or 3,
+        lab=lambda: count(r"([\d,]+) distinct worlds", run(lab, folder)),
         Spin=lambda: count(r"errors: 0\s+(\d+) states, stored", run(pan, folder)))
 
 
@@ -89,6 +99,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("rival", choices=rivals)
     parser.add_argument("--rounds", type=int, help="default: 3 for Spin, 11 for Porcupine")
+    parser.add_argument("--threads", type=int, default=1, help="the lab's threads beside Spin, which has one; default: 1")
     parser.add_argument("--lab", type=absolute, default=HERE.parents[1] / "src/ActorLab.Lab/bin/Debug/net10.0/lab", help="the program to time")
     parser.add_argument("--source", type=absolute, help="a checkout of Porcupine, instead of a download")
     options = parser.parse_args()

@@ -4,18 +4,26 @@ using ActorLab.Console;
 
 namespace ActorLab.Lab;
 
-/// <summary>etcd itself, with its defaults: its members sync their logs on every commit.</summary>
+/// <summary>etcd itself, with its defaults unless flags are given: its members sync their logs on every commit.</summary>
 internal sealed class EtcdTarget : BenchTarget
 {
+    /// <summary>
+    /// The lab's election timeouts, 150 to 300 ms. etcd counts them in heartbeats and draws from once to twice the flag, so only a short
+    /// heartbeat gives the same range.
+    /// </summary>
+    public static readonly IReadOnlyList<string> TimeoutsOfLab = ["--election-timeout", "150", "--heartbeat-interval", "10"];
+
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actorlab-bench-etcd-").FullName;
     private readonly Dictionary<string, (int Peer, int Client)> _ports;
     private readonly Dictionary<string, Process> _processes = [];
     private readonly HttpClient _metrics = new() { Timeout = TimeSpan.FromSeconds(5) };
+    private readonly IReadOnlyList<string> _flags;
 
-    private EtcdTarget(int members)
+    private EtcdTarget(int members, IReadOnlyList<string> flags)
     {
+        _flags = flags;
         var free = Ports.Free(2 * members);
         _ports = Enumerable.Range(0, members).ToDictionary(i => $"e{i + 1}", i => (free[2 * i], free[(2 * i) + 1]));
     }
@@ -44,9 +52,9 @@ internal sealed class EtcdTarget : BenchTarget
         }
     }
 
-    public static async Task<BenchTarget> Start(int members, CancellationToken stopped)
+    public static async Task<BenchTarget> Start(int members, IReadOnlyList<string> flags, CancellationToken stopped)
     {
-        var etcd = new EtcdTarget(members);
+        var etcd = new EtcdTarget(members, flags);
         try
         {
             foreach (var member in etcd.Members)
@@ -131,6 +139,7 @@ internal sealed class EtcdTarget : BenchTarget
             "--listen-client-urls", $"http://127.0.0.1:{client}", "--advertise-client-urls", $"http://127.0.0.1:{client}",
             "--initial-cluster", string.Join(',', _ports.Select(other => $"{other.Key}=http://127.0.0.1:{other.Value.Peer}")),
             "--initial-cluster-state", state,
+            .. _flags,
         ];
 
         var process = await ChildProcesses.StartAsync(new("etcd", arguments) { RedirectStandardError = true }).ConfigureAwait(false);

@@ -22,8 +22,14 @@ internal static class FailoverBench
         StartLab startLab, int members, int trials, string store, long seed, bool against, IRenderer renderer, CancellationToken stopped)
     {
         renderer.Show(new Output.Line([$"{members} members, lab store {store}, {trials} trials, {Writers} writers on the followers, seed {seed}"]));
+        var targets = await ThroughputBench.Targets(startLab, members, store, against, EtcdTarget.TimeoutsOfLab).ConfigureAwait(false);
+        if (against)
+        {
+            renderer.Show(new Output.Line([$"etcd has the lab's election timeouts: {string.Join(' ', EtcdTarget.TimeoutsOfLab)}"]));
+        }
+
         var rows = new List<Cell[]>();
-        foreach (var start in await ThroughputBench.Targets(startLab, members, store, against).ConfigureAwait(false))
+        foreach (var start in targets)
         {
             await using var target = await start(stopped).ConfigureAwait(false);
             var dice = new Random((int)(seed % int.MaxValue));

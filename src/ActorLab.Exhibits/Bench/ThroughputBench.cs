@@ -63,10 +63,10 @@ internal static class ThroughputBench
     /// <summary>How to start each of what is measured.</summary>
     /// <exception cref="CommandFailed">etcd is not installed.</exception>
     public static async Task<IReadOnlyList<Func<CancellationToken, Task<BenchTarget>>>> Targets(
-        StartLab startLab, int members, string store, bool against) =>
+        StartLab startLab, int members, string store, bool against, IReadOnlyList<string>? etcdFlags = null) =>
         !against ? [stopped => LabTarget.Start(startLab, members, store, stopped)]
         : await EtcdTarget.Version().ConfigureAwait(false) is null ? throw new CommandFailed("There is no etcd on this machine: Debian's package etcd-server has it.")
-        : [stopped => LabTarget.Start(startLab, members, store, stopped), stopped => EtcdTarget.Start(members, stopped)];
+        : [stopped => LabTarget.Start(startLab, members, store, stopped), stopped => EtcdTarget.Start(members, etcdFlags ?? [], stopped)];
 
     private static IEnumerable<string> Names(List<WriteLoad.Result> results) => results.Select(result => result.Target).Distinct();
 
