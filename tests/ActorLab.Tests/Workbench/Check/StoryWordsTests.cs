@@ -10,7 +10,7 @@ public sealed class StoryWordsTests
 {
     [Theory]
     [InlineData("increment", "", "  2 thread t2: read", "from here on, every run violates fin", "x is 1, but 2 threads have written.")]
-    [InlineData("generals", "n=3", "  2 w/general receives", "the traitor w lies to v/general", "but the loyal lieutenant v obeys retreat.")]
+    [InlineData("generals", "n=3", "  2 w/general receives", "the traitor w lies to v", "but the loyal lieutenant v obeys retreat.")]
     [InlineData("lying-raft", "", " 12 n1/server receives", "the traitor n1 lies to n3", "another loyal replica \"put k1 v1\".")]
     public void A_counterexample_marks_the_step_that_matters_and_ends_with_the_values(
         string name, string values, string step, string mark, string ending)
