@@ -36,6 +36,8 @@ internal static class ActorTree
             ChildrenOf(one).Count(), CellOf(one)?.NumberOfMessages ?? 0))];
     }
 
+    public static IEnumerable<IActorRef> All(ExtendedActorSystem system) => Walk(system.Provider.RootGuardian, int.MaxValue);
+
     /// <summary>What lives on this node. Entities are counted, and those of the region <paramref name="listed"/> are named.</summary>
     public static Placement PlacementOf(ExtendedActorSystem system, string? listed)
     {

@@ -79,8 +79,10 @@ internal sealed class ServiceServer(ServiceHandler service, ServiceChannel chann
         World.Current.Log.Mix($"{request}");
         var answer = await Answer(request).ConfigureAwait(false);
         channel.Struck += channel.LosesAnswers || channel.Delay > TimeSpan.Zero ? 1 : 0;
+        var ids = request.Headers.Where(header => header.Key.Split('-') is [.., "id"] or [.., "idempotency", "key"])
+            .Select(header => $", with {header.Key} {header.Value}");
         channel.Handled?.Invoke(
-            $"{service.Host} handles {request} from {request.From}{(channel.LosesAnswers ? "; its answer is lost" : "")}");
+            $"{service.Host} handles {request} from {request.From}{string.Concat(ids)}{(channel.LosesAnswers ? "; its answer is lost" : "")}");
         if (channel.LosesAnswers)
         {
             context.Abort();

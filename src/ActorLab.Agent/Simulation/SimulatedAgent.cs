@@ -1,3 +1,4 @@
+using System.Web;
 using ActorLab.Seeded;
 using Akka.Actor.Internal;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +18,15 @@ internal sealed class SimulatedAgent : NodeAgent
         Journal.Latency = Stores.OwnServer is not null ? null : () => TimeSpan.FromMilliseconds(1) + dice.UpTo(latency);
         Links.Sending = channel.OnPacketSent is null ? null : ReportPacket;
         Links.Received = channel.OnPacketReceived;
-        channel.Serve = (method, path, body) => routes.Answer(method, path, _ => $"{Config.Incarnation}", body);
+        channel.Serve = (method, path, body) => path.Split('?') is [var route, var query]
+            ? Look(routes, route, name => HttpUtility.ParseQueryString(query)[name])
+            : routes.Answer(method, path, _ => $"{Config.Incarnation}", body);
+        if (World.Current.Acts is { } acts)
+        {
+            var tracer = new ActTracer(this, acts);
+            channel.Process.ProbeListener = tracer;
+            Journal.Storing = tracer.Stores;
+        }
     }
 
     public AgentChannel Channel { get; }
@@ -40,6 +49,12 @@ internal sealed class SimulatedAgent : NodeAgent
             : base.ReceivedBy(host);
 
     public override Akka.Configuration.Config Finish(Akka.Configuration.Config settings) => new FlatConfig(settings);
+
+    /// <summary>An actor's fields can be read only here, where nothing runs meanwhile.</summary>
+    private Task<(int, string)> Look(AgentRoutes routes, string route, Func<string, string?> query) =>
+        route != "akka/fields" || System is null
+            ? routes.Answer("GET", route, query, "")
+            : Task.FromResult((200, AgentJson.Write(ActorFields.Of(System, query("actor") ?? ""))));
 
     private void ReportPacket(string peer, ReadOnlyMemory<byte> bytes)
     {

@@ -43,6 +43,9 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>Whether Cluster Bootstrap may form its cluster in a simulation.</summary>
     public bool HasDiscovery { get; init; }
 
+    /// <summary>Whether a worker loads it with probes, so that stories can follow causes and name lines.</summary>
+    public bool IsTraced { get; init; }
+
     /// <summary>Builds what needs building, and reads the description if there is one.</summary>
     /// <param name="request">What to build.</param>
     /// <param name="nodes">What <c>--nodes</c> says; null if it is not given.</param>
@@ -130,6 +133,16 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         var first = NodeId.Range(Nodes.Count).Select(node => node.Name).ToList();
         return [.. first, .. first.Select(Twins.OtherOf)];
     }
+
+    /// <summary>How many of its first nodes have all its programs. A scenario names nodes, so it keeps them all.</summary>
+    public int FewestNodes()
+    {
+        var kinds = Nodes.Select(AgentJson.Write).ToList();
+        return Demands.Scenario.Length > 0 ? Nodes.Count : kinds.Max(kinds.IndexOf) + 1;
+    }
+
+    /// <summary>The same programs on fewer nodes.</summary>
+    public Application WithFirstNodes(int count) => this with { Nodes = [.. Nodes.Take(count)], Older = Older?.WithFirstNodes(count) };
 
     public ProgramManifest ProgramOf(string host) => Nodes[Array.IndexOf(Hosts(), Twins.PlaceOf(host))];
 

@@ -20,13 +20,14 @@ internal enum Moment
 /// <param name="nameOf">The node with a remoting port.</param>
 internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 {
-    private const int MaxKept = 200;
+    private const int MaxKept = 200, MaxLives = 20_000;
 
     private readonly Lock _gate = new();
     private readonly OrderedDictionary<string, SortedDictionary<string, string>> _overrides = [];
     private readonly List<string> _warnings = [];
     private readonly Queue<Decision> _decisions = new();
     private readonly OrderedDictionary<StoredId, string> _stored = [];
+    private readonly Queue<(string Node, AgentEvent Told)> _lives = new();
     private Map<string, long> _kills = [];
 
     /// <summary>Told each decision of a resolver, and once each warning that <see cref="WentOutside"/> is not told.</summary>
@@ -62,6 +63,9 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
     /// <summary>The latest ones, oldest first.</summary>
     public IReadOnlyList<Decision> Decisions => Locked(() => _decisions.ToList());
 
+    /// <summary>The latest starts and ends of entities and singletons.</summary>
+    public IReadOnlyList<(string Node, AgentEvent Told)> Lives => Locked(() => _lives.ToList());
+
     /// <summary>Each setting that the lab changed, with its value, or that of each node where they differ.</summary>
     public IReadOnlyList<(string What, string How)> Overrides =>
         Locked(() => _overrides.Select(setting => (setting.Key, TextOf(setting.Value))).ToList());
@@ -82,6 +86,15 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
         Judges.Hear(node, told);
         lock (_gate)
         {
+            if (told.Kind is AgentEventKind.Started or AgentEventKind.Stopped)
+            {
+                _lives.Enqueue((node, told));
+                if (_lives.Count > MaxLives)
+                {
+                    _lives.Dequeue();
+                }
+            }
+
             switch (told.Kind)
             {
                 case AgentEventKind.Override when _overrides.Count < MaxKept:

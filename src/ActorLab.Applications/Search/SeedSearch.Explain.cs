@@ -142,10 +142,18 @@ internal sealed partial class SeedSearch
         await Task.WhenAll(inFreshProcess, failsAfresh).ConfigureAwait(false);
         var fresh = await inFreshProcess.ConfigureAwait(false);
         var difference = Repeatability.Difference(found, fresh);
+        if (difference is not null && request.App.Test is null)
+        {
+            // The probes should change nothing. If they have, a story without lines of code is better than a lost failure.
+            fresh = await pool.DoFresh(job with { KeepsSteps = true }, stopped, mayTrace: false).ConfigureAwait(false);
+            difference = Repeatability.Difference(found, fresh);
+        }
+
         if (difference is not null && fresh.Record.Verdict == RunVerdict.Broken)
         {
             view.Remark(difference);
-            difference = Repeatability.Difference(fresh, await pool.DoFresh(job with { Folder = null }, stopped).ConfigureAwait(false));
+            var again = await pool.DoFresh(job with { Folder = null }, stopped, mayTrace: false).ConfigureAwait(false);
+            difference = Repeatability.Difference(fresh, again);
         }
 
         if (difference is null && fresh.Record.Verdict == RunVerdict.Broken && !await failsAfresh.ConfigureAwait(false))
@@ -189,18 +197,24 @@ internal sealed partial class SeedSearch
         var outcomes = new Dictionary<Storm, SimulationOutcome>(ReferenceEqualityComparer.Instance);
         var shrinker = new StormShrinker(
             storm, whole, async trial => (outcomes[trial] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,
-            smaller => view.Progress($"shrinking: it fails with {smaller.Size()}"));
+            smaller => view.Progress($"shrinking: it fails with {smaller.Size()}"))
+        {
+            Nodes = pool.Application.Nodes.Count,
+            MinNodes = pool.Application.FewestNodes(),
+        };
         var smallest = await shrinker.Shrink(over.Token).ConfigureAwait(false);
         var folder = Path.Combine(whole.Folder!, RunShrinker.ShortFolder);
         var file = TestWords.Shown(Path.Combine(folder, StormFile.Name));
         var job = JobOf(smallest) with { Folder = folder, Command = $"lab replay {ShellWord.Of(file)}" };
         if (!outcomes.TryGetValue(smallest, out var found)
-            || Kept(await Confirm(found, job).ConfigureAwait(false)) is not { Verdict: RunVerdict.Broken, Folder: not null } shrunk)
+            || await Confirm(found, job).ConfigureAwait(false)
+                is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } } confirmed)
         {
             view.ShowStory(whole);
             return whole;
         }
 
+        var shrunk = Kept(await WithNoReturn(confirmed, job).ConfigureAwait(false));
         view.ShowShrunk(storm, smallest, shrinker.IsMinimal, shrunk);
         return whole with
         {
@@ -208,5 +222,23 @@ internal sealed partial class SeedSearch
             Replay = shrunk.Replay,
             Simulation = whole.Simulation! with { Story = shrunk.Simulation!.Story },
         };
+    }
+
+    /// <summary>Looks for the step that decides a confirmed failure, and writes its report again with that.</summary>
+    private async Task<SimulationOutcome> WithNoReturn(SimulationOutcome confirmed, SimulationJob job)
+    {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        over.CancelAfter(request.ShrinkTime / 4);
+        view.Progress("looking for the moment of no return");
+        var search = new NoReturnSearch(async (at, seed) =>
+        {
+            var fork = job with { Folder = null, Until = TimeSpan.FromMicroseconds(at), ForkSeed = seed };
+            return (await pool.Do(fork, stopped).ConfigureAwait(false)).Record.Failure == confirmed.Record.Failure;
+        });
+        var noReturn = await search.Among([.. confirmed.Rows.Select(row => row.At)], request.Threads, over.Token).ConfigureAwait(false);
+        var again = noReturn is null ? null : await pool.DoTraced(job with { Folder = null }, stopped).ConfigureAwait(false);
+        return again?.Record.TraceHash == confirmed.Record.TraceHash
+            ? await pool.DoTraced(job with { NoReturn = noReturn }, stopped).ConfigureAwait(false)
+            : confirmed;
     }
 }

@@ -99,6 +99,7 @@ internal sealed record StormFile(
                 || file.MaxStall is { TotalHours: < 0 or > 6 }
                 || (file.App.Test is null && file.Storm is not { Plan: not null, Time.TotalHours: > 0 and <= 6 })
                 || file.Storm?.Operations.Any(one => one is not { Client: >= 0, At.Ticks: >= 0 }) == true
+                || file.Storm?.Nodes < 1
                 || file.Storm?.Aims.Any(one => one is not { From.Ticks: >= 0, Delay.Ticks: >= 0, For.Ticks: >= 0 }) == true)
             {
                 throw new JsonException("It lacks its application or its storm, or has a time below 0.");

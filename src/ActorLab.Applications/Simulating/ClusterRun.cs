@@ -24,7 +24,7 @@ internal static class ClusterRun
             nodes.Began += () =>
             {
                 began = TraceRing.Now;
-                run.SetBreakpoint(cluster.Describe);
+                run.SetBreakpoint(cluster.Describe, cluster.Look);
             };
             await cluster.Start().ConfigureAwait(false);
             var recovery = run.Job.StormOptions.Recovery;
@@ -57,21 +57,37 @@ internal static class ClusterRun
         }
 
         var record = run.Measured(AppRuns.RecordOf(run.Request, deployed!, result));
-        return record.Folder is null ? record : Keep(record, result, storm, run.Recording, began.Value);
+        return record.Folder is null ? record : Keep(record, result, storm, run, began.Value);
     }
 
     /// <summary>Runs a judge outside the simulation, because it may use threads and real time limits.</summary>
     private static JudgeOfRun Outside(JudgeOfRun judge) =>
         (history, stopped) => World.Current.WaitOutside(() => judge(history, stopped));
 
-    private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, RunRecording recording, long began)
+    private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, SimulatedRun run, long began)
     {
+        var recording = run.Recording;
         recording.AddStatements(began, began + (long)storm.Time.TotalMicroseconds);
-        var story = new RecordedStory(recording, began);
-        record = record with { Simulation = record.Simulation! with { Story = [.. story.Story(result, storm.Time)] } };
-        var picture = story.PictureOf(
-            $"{record.Name}, seed {record.Seed}", result.Failure?.At, (long)storm.Time.TotalMicroseconds,
-            node => new Address(new NodeId(node), node == SqlStory.Lane ? "sql" : "app"), result.History.Operations);
-        return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture));
+        var story = new RecordedStory(recording.Events, result, began, storm.Time);
+        if (run.World.Acts is { } acts)
+        {
+            story.Follow(acts, run.StormBegan);
+        }
+
+        var noReturn = run.Job.NoReturn;
+        var rows = run.Rows = story.Rows(recording.Logs, noReturn?.At);
+        string?[] lines =
+        [
+            .. rows.Select(row => row.ToLine()),
+            result.Failure is { } failure ? $"  verdict  {failure.Sentence}" : null,
+            noReturn is null ? null : $"    order  {noReturn.Sentence}",
+        ];
+        record = record with { Simulation = record.Simulation! with { Story = [.. lines.OfType<string>()] } };
+        var picture = story.PictureOf($"{record.Name}, seed {record.Seed}", rows);
+        return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture)
+        {
+            Opening = StoryReport.Of(rows, noReturn),
+            Mask = new Secrets(run.Application.Request).Mask,
+        });
     }
 }

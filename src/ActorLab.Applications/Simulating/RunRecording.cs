@@ -6,32 +6,6 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>Something that a story or a picture may show.</summary>
-/// <param name="At">On <see cref="TraceRing.Now"/>'s clock, which is the run's.</param>
-/// <param name="Where">A node or an actor; empty for a fault.</param>
-/// <param name="Kind">How a picture draws it.</param>
-/// <param name="What">A clause, or a message of the user's, which is asked for its text only after the run.</param>
-internal sealed record RunEvent(long At, string Where, TraceKind Kind, object What)
-{
-    /// <summary>The other end of a message.</summary>
-    public string? Peer { get; init; }
-
-    /// <summary>The same object for the sending and the arrival of a message.</summary>
-    public object? Identity { get; init; }
-
-    /// <summary>The entity or singleton that starts or stops; null for other events.</summary>
-    public string? Actor { get; init; }
-
-    /// <summary>Whether it is a request to a service or the database. The story tells those if it tells the operations.</summary>
-    public bool IsOfService { get; init; }
-
-    /// <summary>The cuts from here on; null if they do not change.</summary>
-    public Set<Link>? Cuts { get; init; }
-
-    /// <summary>Whether the story tells it. A picture shows all.</summary>
-    public bool IsTold { get; init; }
-}
-
 /// <summary>
 /// Keeps the logs and events of a simulated run. It takes no step and draws no dice, so the run is the same without it.
 /// </summary>
@@ -128,8 +102,7 @@ internal sealed class RunRecording(bool isFull)
     {
         if (isFull && told.Kind is AgentEventKind.Started or AgentEventKind.Stopped)
         {
-            var verb = told.Kind == AgentEventKind.Started ? "starts" : "stops";
-            Add(new(told.At, node, TraceKind.Note, $"{told.Subject} {verb} on {node}") { Actor = told.Subject });
+            Add(RunEvent.OfLife(node, told));
         }
         else if (told.Kind == AgentEventKind.Killed)
         {

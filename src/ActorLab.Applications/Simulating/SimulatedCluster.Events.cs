@@ -27,6 +27,10 @@ internal sealed partial class SimulatedCluster
             $"{member!["node"]} {member["status"]}{((bool)member["reachable"]! ? "" : " and unreachable")}")) + ".",
     }));
 
+    /// <summary>Asks every host without a step. The answer is null for one that is down or starting.</summary>
+    public Dictionary<string, string?> Look(string route) =>
+        Nodes.ToDictionary(node => node.Name, node => node.Peek("GET", route)?.ToJsonString());
+
     private static string LastWords(SimulatedNode node) =>
         node.LastLine.Length == 0 ? "" : $" after printing \"{SafeText.Shorten(node.LastLine, 300)}\"";
 

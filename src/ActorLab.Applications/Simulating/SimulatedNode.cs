@@ -69,12 +69,14 @@ internal sealed class SimulatedNode
         var answer = new TaskCompletionSource<NodeAnswer>();
         var body = request.Body is null ? "" : AgentJson.Write(request.Body);
         _asked.Add(answer);
+        _world.As(Process, () => _world.Cause = request.Body is OperationOrder order ? _world.Acts?.Add(RootOf(order)) : null);
         _world.Post(Process, async () =>
         {
             var (status, json) = await serve(request.Body is null ? "GET" : "POST", request.Path, body).ConfigureAwait(false);
             _world.Log.Mix(status == NodeAnswer.Done && request.Body is not null ? json : "");
             _world.Post(_world.Driver, () => answer.TrySetResult(new NodeAnswer(Name, status, JsonNode.Parse(json))));
         });
+        _world.Cause = null;
         try
         {
             return await answer.Task.WaitAsync(request.Limit + Slack, stopped).ConfigureAwait(false);
@@ -148,4 +150,7 @@ internal sealed class SimulatedNode
         JsonObject status => ((string?)status["clusterStatus"], (bool)status["roles"]![0]!["running"]!),
         var isReady => ("Up", (bool)isReady),
     };
+
+    private static Act RootOf(OperationOrder order) =>
+        new(ActKind.Operation, $"{order.F} {order.Key} {(order.Value == 0 ? "" : order.Value)}".Replace("  ", " ").TrimEnd());
 }

@@ -36,6 +36,15 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
         Postgres = postgres,
     };
 
+    /// <summary>On the world's clock.</summary>
+    public TimeSpan StormBegan { get; private set; }
+
+    /// <inheritdoc cref="SimulationOutcome.Rows"/>
+    public List<StoryRow> Rows { get; set; } = [];
+
+    /// <inheritdoc cref="SimulationOutcome.Answers"/>
+    public Dictionary<string, string?>? Answers { get; private set; }
+
     public RunRecording Recording { get; } = new(isFull: job.Folder is not null);
 
     public TestRequest Request { get; } = new(job.Test ?? application.Name, new Dictionary<string, string>(), job.Seed, time)
@@ -62,19 +71,35 @@ internal sealed class SimulatedRun(Application application, SimulationJob job, T
     /// <summary>The record of a run that no judge has seen.</summary>
     public TestRecord Undecided(string why) => Measured(TestRecord.NotMade(Request.Name, Request.Seed, Request.Command(), why));
 
-    /// <summary>Breaks into the debugger at the job's time, counted from now. Without a debugger, it ends the run there.</summary>
-    public void SetBreakpoint(Func<string> describe)
+    /// <summary>
+    /// The storm or the test begins now. At the job's time it breaks into the debugger, goes on under another seed, or ends.
+    /// </summary>
+    /// <param name="describe">Says what the nodes are doing.</param>
+    /// <param name="look">Asks each node a route; null if there are no nodes.</param>
+    public void SetBreakpoint(Func<string> describe, Func<string, Dictionary<string, string?>>? look = null)
     {
+        StormBegan = World.Now;
+        if (job.WaitsForDebugger && World.Acts is { } acts)
+        {
+            acts.BreaksAt = StormBegan + job.Until;
+            return;
+        }
+
         World.Breakpoint = job.Until is not { } until ? null : (World.Now + until, Arrive);
 
         void Arrive()
         {
-            if (job.WaitsForDebugger)
+            if (job.ForkSeed is { } seed)
+            {
+                Dice.Salt = Dice.Scramble((ulong)seed);
+            }
+            else if (job.WaitsForDebugger)
             {
                 Debugger.Break();
             }
             else
             {
+                Answers = job.Question is null ? null : look?.Invoke(job.Question);
                 World.End(new CannotSimulate(
                     $"Stopped at {job.Until!.Value.TotalSeconds:0.###} s, after step {World.Log.Count:N0}. {describe()}".TrimEnd()));
             }

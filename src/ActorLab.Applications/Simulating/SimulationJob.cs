@@ -27,6 +27,15 @@ internal sealed record SimulationJob(long Seed, StormOptions StormOptions)
 
     public bool WaitsForDebugger { get; init; }
 
+    /// <summary>With this, the run does not stop at <see cref="Until"/>, but goes on with other dice.</summary>
+    public long? ForkSeed { get; init; }
+
+    /// <summary>A route that each node is asked when the run stops; null for none.</summary>
+    public string? Question { get; init; }
+
+    /// <summary>For the report; null if it was not looked for.</summary>
+    public NoReturn? NoReturn { get; init; }
+
     /// <summary>Why the search as a whole is undecided, for the report; null if it is not.</summary>
     public string? Doubt { get; init; }
 
@@ -76,6 +85,12 @@ internal sealed record SimulationOutcome(string Json)
 
     /// <summary>Whether the worker is stuck or worn out, and must be replaced.</summary>
     public bool IsLast { get; init; }
+
+    /// <summary>The story of a cluster's run that has a report.</summary>
+    public IReadOnlyList<StoryRow> Rows { get; init; } = [];
+
+    /// <summary>The JSON of each host for <see cref="SimulationJob.Question"/>, or null for one that is down.</summary>
+    public Dictionary<string, string?>? Answers { get; init; }
 
     /// <summary>Null unless a test of a project has run to its end.</summary>
     public TestOutcome? Test { get; init; }

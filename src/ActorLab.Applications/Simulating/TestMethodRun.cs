@@ -14,7 +14,7 @@ internal static class TestMethodRun
     public const string MovedStores = "The lab has moved the data of";
 
     private const string Judge = "The test";
-    private const int MaxLogLines = 300;
+    private const int MaxLogLines = 300, MaxMessages = 30;
 
     /// <summary>For one run of a project's test, so that the other tests get their turn.</summary>
     private const int MaxRealSeconds = 60;
@@ -154,12 +154,16 @@ internal static class TestMethodRun
     private static TestRecord Keep(TestRecord record, SimulatedRun run, long began, Exception? thrown)
     {
         var recording = run.Recording;
-        var story = new RecordedStory(recording, began);
-        record = record with { Simulation = record.Simulation! with { Story = [.. story.Messages()] } };
-        var picture = story.PictureOf(
-            $"{record.Name}, seed {record.Seed}", null, long.MaxValue, actor => new(new NodeId("local"), actor), []);
+        var story = recording.Events.Where(one => one.Kind == TraceKind.Send).TakeLast(MaxMessages)
+            .Select(one => new StoryRow(one.At - began, $"{one.Where} sends {RunPicture.TextOf(one.What)} to {one.Peer}").ToLine());
+        record = record with { Simulation = record.Simulation! with { Story = [.. story] } };
+        var secrets = new Secrets(run.Application.Request);
+        var title = $"{record.Name}, seed {record.Seed}";
+        var picture = RunPicture.Of(title, recording.Events, began, actor => new(new NodeId("local"), actor));
+        picture = TestPage.MaskedIn(picture, secrets.Mask) with { IsExcerpt = true };
         var page = new ReportPage(
-            $"{record.Name}, seed {record.Seed}",
+            title,
+            TestPage.Contents,
             run.Job.Why.Count == 0 ? Empty : Section("Why", [.. run.Job.Why.Select(line => Paragraph(line))]),
             picture.Events.IsEmpty ? Empty : Section("The messages, in the order in which they were sent", DiagramHtml.Embedded(picture)),
             thrown is null ? Empty : Section("The exception", Log(TestOutcome.KindOf(thrown), $"{thrown}".Split('\n'))),
@@ -169,6 +173,7 @@ internal static class TestMethodRun
         {
             Banner = TestPage.BannerOf(record),
             Command = record.Command,
+            Mask = secrets.Mask,
         };
         try
         {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using ActorLab.Core;
 using ActorLab.Lab;
 
@@ -14,6 +15,10 @@ internal sealed record Storm(long Seed, TimeSpan Time, FaultPlan Plan, Seq<Aimed
 {
     /// <summary>Whether a new node must be able to join at the end.</summary>
     public bool AddsFreshNode { get; init; }
+
+    /// <summary>How many of the application's first nodes take part in a simulation; null for all.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Nodes { get; init; }
 
     /// <exception cref="JsonException">The JSON is not a storm.</exception>
     public static Storm Read(string json) => JsonSerializer.Deserialize<Storm>(json, FaultJson.Options) ?? throw new JsonException();

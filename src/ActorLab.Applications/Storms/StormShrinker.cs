@@ -3,7 +3,7 @@ using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
-/// <summary>Takes faults and operations out of a storm for as long as the same judge finds it broken.</summary>
+/// <summary>Takes faults, operations, idle time and nodes out of a storm for as long as the same judge finds it broken.</summary>
 /// <param name="storm">The one that failed.</param>
 /// <param name="failed">Its record.</param>
 /// <param name="run">Simulates a storm.</param>
@@ -19,6 +19,12 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
 
     private Storm _smallest = storm;
     private TestRecord _record = failed;
+
+    /// <summary>How many nodes the application has.</summary>
+    public int Nodes { get; init; }
+
+    /// <inheritdoc cref="Application.FewestNodes"/>
+    public int MinNodes { get; init; }
 
     /// <summary>Whether no single fault or operation could be taken out, in the time there was.</summary>
     public bool IsMinimal { get; private set; }
@@ -46,7 +52,53 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
         }
 
         IsMinimal = !over.IsCancellationRequested;
+        await DropIdleTime(over).ConfigureAwait(false);
+        await DropNodes(over).ConfigureAwait(false);
         return _smallest;
+    }
+
+    /// <summary>Closes each long gap between two things that the storm does, the last one first. A cut may need its length.</summary>
+    private async Task DropIdleTime(CancellationToken over)
+    {
+        var times = _smallest.Plan.Schedule.Select(fault => fault.At).Concat(_smallest.Operations.Select(one => one.At))
+            .Concat(_smallest.Aims.Select(aim => aim.From)).Append(TimeSpan.Zero).Append(_smallest.Time).Order().ToList();
+        var gaps = times.Zip(times.Skip(1), (from, to) => (From: from, To: to));
+        foreach (var (from, to) in gaps.Where(gap => gap.To - gap.From >= 2 * Margin).Reverse())
+        {
+            var idle = TimeSpan.FromSeconds(Math.Floor((to - from - (Margin / 2)).TotalSeconds));
+            TimeSpan Earlier(TimeSpan at) => at >= to ? at - idle : at;
+            if (!over.IsCancellationRequested)
+            {
+                await Fails(SeedsPerTrial - 1, _smallest with
+                {
+                    Time = Earlier(_smallest.Time),
+                    Plan = _smallest.Plan with { Schedule = [.. _smallest.Plan.Schedule.Select(one => one with { At = Earlier(one.At) })] },
+                    Aims = [.. _smallest.Aims.Select(aim => aim with { From = Earlier(aim.From) })],
+                    Operations = [.. _smallest.Operations.Select(one => one with { At = Earlier(one.At) })],
+                }).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private static bool LeavesMembers(FaultAction action) => action is FaultAction.Journal or FaultAction.Plugin or FaultAction.Service;
+
+    /// <summary>
+    /// Takes the last node away while no fault names it. Three stay if the faults can split them or end one, because a smaller cluster
+    /// would lose its majority, and so fail for another reason.
+    /// </summary>
+    private async Task DropNodes(CancellationToken over)
+    {
+        var actions = FaultSpans.FaultsOf(_smallest.Plan).Select(fault => fault.Action).ToList();
+        var isMild = _smallest.Aims.IsEmpty && !_smallest.Deploys() && actions.TrueForAll(LeavesMembers);
+        for (var count = Nodes - 1; count >= Math.Max(MinNodes, isMild ? 1 : 3) && !over.IsCancellationRequested; count--)
+        {
+            var smaller = _smallest with { Nodes = count };
+            var isNamed = smaller.ToJson().Contains($"\"n{count + 1}", StringComparison.Ordinal);
+            if (isNamed || !await Fails(SeedsPerTrial, smaller).ConfigureAwait(false))
+            {
+                return;
+            }
+        }
     }
 
     /// <summary>Ends the storm soon after the failure, or else after the last thing that it does. Shorter runs are faster, too.</summary>

@@ -126,7 +126,24 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         result = result with { CutShort = result.CutShort ?? UnreachedClaims.In(_judged) };
         var record = AppRuns.RecordOf(request, nodes, result) with { Folder = folder };
         var logs = (await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false)).Lines;
-        return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null));
+        return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null)
+        {
+            Opening = result.Failure is null ? ReportPart.Empty : StoryReport.Of(StoryOf(result, app.Reports, run.Time), null),
+            Mask = new Secrets(named).Mask,
+        });
+    }
+
+    /// <summary>An agent on a real process sees no messages, only where entities and singletons live.</summary>
+    private static List<StoryRow> StoryOf(RunResult result, AgentReports reports, TimeSpan time)
+    {
+        RunEvent Told(long at, string clause) => new(at, "", TraceKind.Fault, clause) { IsTold = true };
+        List<RunEvent> events =
+        [
+            .. result.Faults.Select(one => Told(result.Began + one.From, $"{one.Fault}, until {one.To / 1e6:0.0} s: {one.Effect}")),
+            .. reports.Decisions.Select(decision => Told(decision.At, decision.Sentence)),
+            .. reports.Lives.Select(life => RunEvent.OfLife(life.Node, life.Told)),
+        ];
+        return new RecordedStory(events, result, result.Began, time).Rows([], null);
     }
 
     /// <summary>Whether the lab needs spare nodes.</summary>

@@ -81,8 +81,10 @@ internal sealed class JobRunner(WorkerSetup setup)
         }
 
         var folder = NextFolder();
-        var run = new SimulatedRun(_application, job, storm?.Time ?? default, folder, _postgres);
+        var application = storm?.Nodes is { } count ? _application.WithFirstNodes(count) : _application;
+        var run = new SimulatedRun(application, job, storm?.Time ?? default, folder, _postgres);
         var world = run.World;
+        world.Acts = application.IsTraced && (job.Folder is not null || job.WaitsForDebugger) ? new ActLog() : null;
         var before = job.KeepsSteps && !run.Hosts.LoadsAfresh ? LoadedProgram.Statics() : null;
         _underWay = run.Recording;
         var (record, test) = storm is null ? TestMethodRun.Do(run) : (ClusterRun.Do(run, storm, _patience), null);
@@ -116,6 +118,8 @@ internal sealed class JobRunner(WorkerSetup setup)
             Storm = record.Verdict == RunVerdict.Holds && job.Folder is null ? null : storm?.ToJson(),
             Steps = steps,
             Test = test,
+            Rows = run.Rows,
+            Answers = run.Answers,
             HeapBytes = job.Collects ? GC.GetTotalMemory(forceFullCollection: true) : GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes,
             HadRestart = run.Recording.Events.Any(one => one.Kind == TraceKind.Restart),
             ChangedFields = [.. after?.ChangedSince(before!) ?? []],

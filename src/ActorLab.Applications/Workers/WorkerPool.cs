@@ -88,7 +88,13 @@ internal sealed class WorkerPool : IDisposable
 
     /// <summary>Runs a job in a worker that has made no other run.</summary>
     /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
-    public Task<SimulationOutcome> DoFresh(SimulationJob job, CancellationToken stopped) => Do(Fresh(job.WaitsForDebugger), job, stopped);
+    public Task<SimulationOutcome> DoFresh(SimulationJob job, CancellationToken stopped, bool mayTrace = true) =>
+        Do(Fresh(job.WaitsForDebugger, isTraced: mayTrace && Application.Request.Test is null), job, stopped);
+
+    /// <summary>Runs a job in a worker whose stories name lines of code, and which may have made other runs.</summary>
+    /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
+    public Task<SimulationOutcome> DoTraced(SimulationJob job, CancellationToken stopped) =>
+        TakeWarmest(onlyTraced: true) is { } worker ? Do(worker, job, stopped) : DoFresh(job, stopped);
 
     /// <summary>Runs seeds in order. One that does not repeat is undecided.</summary>
     /// <param name="seeds">The range of seeds, and the options of their storms.</param>
@@ -144,8 +150,12 @@ internal sealed class WorkerPool : IDisposable
     }
 
     /// <summary>Starts a worker outside the pool. The caller disposes of it.</summary>
-    public WorkerProcess Fresh(bool isDebugged = false) =>
-        new(_dotnet, new WorkerSetup(Application, _scratch.FullName, Postgres?.Data), RemarkOnce, isDebugged);
+    public WorkerProcess Fresh(bool isDebugged = false, bool isTraced = false)
+    {
+        var older = Application.Older is null ? null : Application.Older with { IsTraced = isTraced };
+        var application = Application with { IsTraced = isTraced, Older = older };
+        return new(_dotnet, new WorkerSetup(application, _scratch.FullName, Postgres?.Data), RemarkOnce, isDebugged);
+    }
 
     public void Dispose()
     {
@@ -187,11 +197,11 @@ internal sealed class WorkerPool : IDisposable
     }
 
     /// <summary>The idle worker that has made the most runs has compiled the most code. Null if none is idle.</summary>
-    private WorkerProcess? TakeWarmest()
+    private WorkerProcess? TakeWarmest(bool onlyTraced = false)
     {
         lock (_idle)
         {
-            var warmest = _idle.MaxBy(worker => worker.Jobs);
+            var warmest = _idle.Where(worker => worker.IsTraced || !onlyTraced).MaxBy(worker => worker.Jobs);
             _idle.RemoveAll(worker => worker == warmest);
             return warmest;
         }

@@ -76,6 +76,7 @@ internal sealed class WorkerProcess : IDisposable
         }
 
         start.Environment[PostgresAddress.Variable] = setup.Postgres is null ? null : PostgresAddress.Placeholder;
+        IsTraced = setup.Application.IsTraced;
         _remark = remark;
         _process = ChildProcesses.Start(start);
         _errors = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
@@ -83,6 +84,9 @@ internal sealed class WorkerProcess : IDisposable
             .ContinueWith(_ => _lines.Writer.Complete(), TaskScheduler.Default);
         Send(setup);
     }
+
+    /// <inheritdoc cref="Application.IsTraced"/>
+    public bool IsTraced { get; }
 
     /// <summary>Whether it must not get another job.</summary>
     public bool IsSpent { get; private set; }

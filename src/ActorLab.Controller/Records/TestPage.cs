@@ -26,19 +26,33 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
 
     private IEnumerable<LogLine> LogsOfRun => Logs.Where(line => line.At >= Result.Began - LogLeadMicros);
 
+    /// <summary>For an application: its story and its lines of code.</summary>
+    public ReportPart Opening { get; init; } = Empty;
+
+    /// <inheritdoc cref="ReportPage.Mask"/>
+    public Func<string, string>? Mask { get; init; }
+
+    /// <summary>The report of an application's failure opens with its story and its diagram.</summary>
+    private bool IsStoryFirst => Record is { Application: not null, Verdict: RunVerdict.Broken };
+
+    private ReportPart Summary => Section(
+        "",
+        Paragraph(Cell.Strong("Promise. "), Record.Promise),
+        Paragraph(Cell.Strong("Operations. "), $"{TestWords.OperationsOf(Record)}."),
+        Paragraph(Cell.Strong("Faults. "), $"{TestWords.FaultsOf(Record)}."),
+        Record.Program is { } program ? Of(program) : Empty, Plots(TestPlots.Of(Result)));
+
+    private ReportPart Diagram => Picture is null ? Empty : Section(
+        Record.Simulation is null ? "The space-time diagram at that moment" : "The space-time diagram",
+        DiagramHtml.Embedded(MaskedIn(Picture, Mask)));
+
     public ReportPage ToPage() => new(
         $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
-        Section("", Paragraph(Cell.Strong("Promise. "), Record.Promise),
-            Paragraph(Cell.Strong("Operations. "), $"{TestWords.OperationsOf(Record)}."),
-            Paragraph(Cell.Strong("Faults. "), $"{TestWords.FaultsOf(Record)}."),
-            Record.Program is { } program ? Of(program) : Empty, Plots(TestPlots.Of(Result))),
-        LastErrorOf(Record),
+        Mask is null ? Empty : Contents,
+        IsStoryFirst ? Join(Opening, Diagram) : Join(Summary, LastErrorOf(Record), Opening),
         Story.Count > 0 ? Section("The messages that led to it, and what the nodes logged", StoryOf(Story)) : Empty,
-        Record.Simulation is { Story.Count: > 0 } simulation ? Section("What happened", StoryOf(simulation.Story)) : Empty,
         Result.Failure is { } failure ? Around(failure) : Empty,
-        Picture is null ? Empty
-            : Section(Record.Simulation is null ? "The space-time diagram at that moment" : "The space-time diagram",
-                DiagramHtml.Embedded(Picture)),
+        IsStoryFirst ? Summary : Diagram,
         Section("Judges",
             Table(new Output.Table(
                 ["judge", "verdict", "reads", "why"], [.. Result.Findings.OrderByDescending(one => one.Verdict).Select(RowOf)]))),
@@ -61,6 +75,18 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     {
         Banner = BannerOf(Record),
         Command = Record.Command,
+        Mask = Mask,
+    };
+
+    /// <summary>What a page of the user's own code says before anyone shares it.</summary>
+    public static ReportPart Contents => Paragraph(Cell.Dim(
+        "Before you share this page: it holds lines of your code, the contents of messages, and logs. What looks like a password, a token "
+        + "or a connection string is masked here, but not in the other files of its folder."));
+
+    public static Picture MaskedIn(Picture picture, Func<string, string>? mask) => mask is null ? picture : picture with
+    {
+        Events = [.. picture.Events.Select(one => one with { Trace = one.Trace with { Text = mask(one.Trace.Text) } })],
+        Violation = picture.Violation is { } broken ? broken with { Claim = mask(broken.Claim), Reason = mask(broken.Reason) } : null,
     };
 
     /// <summary>The nodes of an algorithm serve many runs. All others were started for this one, so all that they wrote counts.</summary>
@@ -75,10 +101,6 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         record.Verdict,
         TestWords.WordOf(record.Verdict).Text + (record.FailedAtSeconds is { } at ? $" at {at:0.0} s" : ""),
         record.Sentence);
-
-    private static ReportPart StoryOf(IReadOnlyList<string> story) => Table(new Output.Table(
-        [Column.Right("time"), "event"],
-        [.. story.Select(line => line.Trim().Split("  ", 2)).Select(parts => new Cell[] { parts.Length > 1 ? parts[0] : "", parts[^1] })]));
 
     private static ReportPart StoryOf(IReadOnlyList<StoryLine> story) => Table(new Output.Table(
         [Column.Right("time (s)"), "who", "what"],

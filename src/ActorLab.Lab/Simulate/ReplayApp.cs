@@ -14,10 +14,12 @@ internal static class ReplayApp
         "--schedules", "How many schedules an application's faults and operations get if its steps have changed", 100, 1, 100_000);
 
     private static readonly Option<string> Until = Switches.Text(
-        "--until", "Stop an application's run at this time of its story, and show what each node sees", "TIME", "the end");
+        "--until", "Stop an application's run at this time of its story; in a terminal, open a prompt there", "TIME", "the end");
 
     private static readonly Option<bool> Debug = Switches.Flag(
-        "--debug", "Wait for a debugger before an application's run; with --until, break at that time");
+        "--debug", "Wait for a debugger before an application's run; with --until, break in your first handler from then on");
+
+    private static readonly Option<bool> Prompt = Switches.Flag("--prompt", "Open the prompt of --until also if the input is a pipe");
 
     private static readonly Option<bool> Yes = Switches.Flag("--yes", "Build and run the application that the file names without asking");
 
@@ -25,6 +27,7 @@ internal static class ReplayApp
     {
         var ofRoles = (AsynchronousCommandLineAction)replay.Action!;
         replay.Options.Add(Until);
+        replay.Options.Add(Prompt);
         replay.Options.Add(Debug);
         replay.Options.Add(Yes);
         replay.Options.Add(Schedules);
@@ -32,7 +35,7 @@ internal static class ReplayApp
             + "holds, 3 if undecided.";
         replay.SetAction((parsed, stopped) =>
             parsed.GetRequiredValue<string[]>("file") is [var path] && StormFile.IsOne(path) ? Run(parsed, path)
-            : new Option[] { Until, Debug, Schedules }.FirstOrDefault(parsed.IsGiven) is { } stray
+            : new Option[] { Until, Prompt, Debug, Schedules }.FirstOrDefault(parsed.IsGiven) is { } stray
                 ? throw new BadInput($"{stray.Name} is for a run of lab simulate --app: leave it out.")
             : ofRoles.InvokeAsync(parsed, stopped));
         return replay;
@@ -58,6 +61,13 @@ internal static class ReplayApp
                 "--on-cluster plays a cluster's faults in real time, so it takes no --until, --debug or test of local actors.");
         }
 
+        var canPrompt = until is not null && file.Storm is not null && !parsed.GetRequiredValue(Debug);
+        if (parsed.GetRequiredValue(Prompt) && !canPrompt)
+        {
+            throw new BadInput("--prompt needs --until and the run of a cluster, and takes no --debug.");
+        }
+
+        var prompts = canPrompt && (parsed.GetRequiredValue(Prompt) || (io.InIsTerminal && io.OutIsTerminal));
         ReplayConsent.OfUser.Require(path, file.App, parsed.GetRequiredValue(Yes), io);
         var renderer = Renderers.For(io, json: false);
         var root = Path.GetFullPath(TestFolder.Usual);
@@ -84,6 +94,7 @@ internal static class ReplayApp
         var trouble = await SimulationTrouble.Of(
             async () => exit = await (isOnCluster
                 ? OnCluster(file, request, root, renderer, io.OutIsTerminal, signals.Token)
+                : prompts ? Explore(file, job, io, renderer, signals.Token)
                 : Simulate(file, job, parsed.GetRequiredValue(Schedules), new SearchView(renderer, io.OutIsTerminal), signals.Token))
                 .ConfigureAwait(false),
             signals.Token).ConfigureAwait(false);
@@ -93,6 +104,23 @@ internal static class ReplayApp
         }
 
         return exit;
+    }
+
+    /// <summary>Runs it to its end once, for its story, and then opens the prompt at the job's time.</summary>
+    private static async Task<int> Explore(StormFile file, SimulationJob job, PbmIo io, IRenderer renderer, CancellationToken stopped)
+    {
+        var view = new SearchView(renderer, io.OutIsTerminal);
+        using var pool = await WorkerPool.Start(file.App, file.Nodes, view.Remark, stopped).ConfigureAwait(false);
+        AppFaults.RequireSimulated(file.Storm!.Plan, pool.Application);
+        var whole = await pool.DoFresh(job with { Until = null }, stopped).ConfigureAwait(false);
+        if (whole.Record.TraceHash != file.TraceHash)
+        {
+            view.Warn("The steps are not those of the file: the application, its packages, .NET or the lab has changed since.");
+        }
+
+        var run = new StoppedRun(pool, job with { Folder = null }) { At = job.Until!.Value };
+        await new StoppedPrompt(run, whole.Rows).Run(io, renderer, stopped).ConfigureAwait(false);
+        return ExitCode.Undecided;
     }
 
     private static async Task<int> Simulate(StormFile file, SimulationJob job, int schedules, SearchView view, CancellationToken stopped)

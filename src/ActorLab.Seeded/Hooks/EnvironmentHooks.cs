@@ -51,11 +51,21 @@ internal static class EnvironmentHooks
     public static Assembly? EntryAssembly() => Own.EntryAssembly ?? HookSwitch.Outside(Assembly.GetEntryAssembly);
 
     [Hook("System.AppContext", "GetData(String)")]
-    public static object? Data(string name) =>
-        Own.AppData.TryGetValue(name, out var value) ? value : HookSwitch.Outside(() => AppContext.GetData(name));
+    public static object? Data(string name) => Probes.IsOne(name) ? Probes.Hear(name, null)
+        : Own.AppData.TryGetValue(name, out var value) ? value : HookSwitch.Outside(() => AppContext.GetData(name));
 
     [Hook("System.AppContext", "SetData(String,Object)")]
-    public static void SetData(string name, object? value) => Own.AppData[name] = value;
+    public static void SetData(string name, object? value)
+    {
+        if (Probes.IsOne(name))
+        {
+            Probes.Hear(name, (object?[]?)value);
+        }
+        else
+        {
+            Own.AppData[name] = value;
+        }
+    }
 
     [Hook("System.AppContext", "SetSwitch(String,Boolean)")]
     public static void SetSwitch(string name, bool isOn) => Own.AppData[name] = $"{isOn}";

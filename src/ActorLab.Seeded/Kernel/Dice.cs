@@ -5,6 +5,9 @@ internal struct Dice(ulong seed)
 {
     private ulong _state = Scramble(seed);
 
+    /// <summary>Changes all further draws of all dice, so that a run goes on as under another seed. The run's end resets it.</summary>
+    public static ulong Salt { get; set; }
+
     public static ulong Scramble(ulong value)
     {
         value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9;
@@ -12,7 +15,7 @@ internal struct Dice(ulong seed)
         return value ^ (value >> 31);
     }
 
-    public ulong Next() => Scramble(_state += 0x9E3779B97F4A7C15);
+    public ulong Next() => Scramble((_state += 0x9E3779B97F4A7C15) + Salt);
 
     /// <summary>From 0, and below the limit.</summary>
     public long Below(long limit) => (long)Math.BigMul(Next(), (ulong)limit, out _);

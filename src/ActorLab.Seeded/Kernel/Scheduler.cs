@@ -5,7 +5,9 @@ namespace ActorLab.Seeded;
 /// <param name="Work">An item of the thread pool, a task, an action, or a thread that has waited.</param>
 /// <param name="IsUsers">Whether the user's own code has queued it. Most work is that of libraries, so this gets more stalls.</param>
 /// <param name="Ticket">Null in a run without a <see cref="Trail"/>.</param>
-internal readonly record struct ReadyWork(SimulatedProcess Owner, object Work, bool IsUsers = false, Ticket? Ticket = null)
+/// <param name="Cause">See <see cref="World.Cause"/>.</param>
+internal readonly record struct ReadyWork(
+    SimulatedProcess Owner, object Work, bool IsUsers = false, Ticket? Ticket = null, Act? Cause = null)
 {
     /// <summary>The same object for all steps of one mailbox, thread or asynchronous method.</summary>
     public object Lane => (Work as IBlockedThread)?.Strand ?? Work;

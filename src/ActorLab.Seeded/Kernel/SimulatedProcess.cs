@@ -85,6 +85,9 @@ internal sealed class SimulatedProcess
     /// <summary>State of the lab's agent in this process.</summary>
     public object? LocalState { get; set; }
 
+    /// <summary>Null unless the run is traced.</summary>
+    public IProbeListener? ProbeListener { get; set; }
+
     /// <summary>What its wall clock shows at a virtual time, both in ticks.</summary>
     public long Clock(long now) =>
         now + _skew.Offset + (long)((Int128)(now - _skew.Since) * _skew.DriftPerSecond / TimeSpan.TicksPerSecond);

@@ -108,9 +108,15 @@ internal sealed class Trail(bool isTold)
             }
         }
 
-        if (chosen.LastOvertaker is { } last)
+        EndsWaiting(chosen);
+    }
+
+    /// <summary>The work is chosen, or the run ends while it is still ready.</summary>
+    public void EndsWaiting(Ticket ticket)
+    {
+        if (ticket.LastOvertaker is { } last)
         {
-            Add(new(DepartureKind.Wait, chosen.Name) { Until = last.Name }, chosen);
+            Add(new(DepartureKind.Wait, ticket.Name) { Until = last.Name }, ticket);
         }
     }
 

@@ -73,6 +73,7 @@ internal sealed partial class World
     private bool Block(Waiter waiter, List<Waiter>? list, int millis)
     {
         var self = _strand;
+        var cause = Cause;
         if (_isOver)
         {
             Unwind(self);
@@ -106,6 +107,7 @@ internal sealed partial class World
 
         waiter.Owner.BlockedInPool -= ofPool;
         Process = waiter.Owner;
+        Cause = cause;
         return _isOver ? throw new ProcessEnded() : waiter.IsDone;
     }
 

@@ -93,6 +93,12 @@ internal sealed partial class World
     /// <summary>Null unless its scheduling asks for one.</summary>
     public Trail? Trail { get; }
 
+    /// <summary>Null unless the run is traced.</summary>
+    public ActLog? Acts { get; set; }
+
+    /// <summary>What has led to the code that is running. Work, timers and packets inherit it; the lab's own steps have none.</summary>
+    public Act? Cause { get; set; }
+
     /// <summary>How often this step has drawn random bytes.</summary>
     public long Draws => _inStep.Draws;
 
@@ -117,12 +123,15 @@ internal sealed partial class World
             done => End(done.Exception?.InnerException ?? (done.IsCanceled ? new TaskCanceledException(done) : null)),
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default));
         NewPoolStrand(first: Confine).GiveTurn();
-        if (Watch() is { } stuck)
+        var stuck = Watch();
+        Dice.Salt = 0;
+        if (stuck is not null)
         {
             IsStuck = true;
             return _trouble ?? stuck;
         }
 
+        _ready.ForEach(work => Trail?.EndsWaiting(work.Ticket!));
         Finished?.Invoke();
         return _trouble;
     }
@@ -142,7 +151,7 @@ internal sealed partial class World
     {
         if (!_isOver && !Process.IsDead)
         {
-            _ready.Add(new(owner, work, Process.IsInUsersCode?.Invoke() == true, Trail?.Issue(work)));
+            _ready.Add(new(owner, work, Process.IsInUsersCode?.Invoke() == true, Trail?.Issue(work), Cause));
         }
     }
 
@@ -153,7 +162,8 @@ internal sealed partial class World
 
     public void After(TimeSpan delay, SimulatedProcess owner, Alarm work) => Arm(delay, owner, work);
 
-    public void Schedule(TimeSpan delay, IKernelEvent happening) => _timers.Enqueue(new(Driver, happening), (_now + delay.Ticks, _order++));
+    public void Schedule(TimeSpan delay, IKernelEvent happening) =>
+        _timers.Enqueue(new(Driver, happening, Cause: Cause), (_now + delay.Ticks, _order++));
 
     /// <summary>Does something at once, in this step, as another process.</summary>
     public void As(SimulatedProcess other, Action work)
@@ -230,7 +240,7 @@ internal sealed partial class World
         {
             var ticket = Trail?.Issue(work);
             Trail?.Limits.Set(ticket!, Log.Count, delay);
-            _timers.Enqueue(new(owner, work, Ticket: ticket), (_now + delay.Ticks, _order++));
+            _timers.Enqueue(new(owner, work, Ticket: ticket, Cause: Cause), (_now + delay.Ticks, _order++));
         }
     }
 
@@ -253,6 +263,7 @@ internal sealed partial class World
                 _timers.Dequeue();
                 if (timer.Work is IKernelEvent happening)
                 {
+                    Cause = timer.Cause;
                     happening.Happen();
                 }
                 else if (timer.Work is not Alarm { IsOff: true })
@@ -292,7 +303,7 @@ internal sealed partial class World
         }
 
         var chosen = Trail is null ? TakeAny() : TakeInOrder(Trail);
-        var (owner, work, _, ticket) = chosen;
+        var (owner, work, _, ticket, cause) = chosen;
         if (owner.Held is not null || owner.IsDead)
         {
             owner.Held?.Add(work);
@@ -313,6 +324,7 @@ internal sealed partial class World
         }
 
         Process = owner;
+        Cause = owner == Driver ? null : cause;
         owner.BeforeStep?.Invoke();
         Trail?.Begins(ticket!);
 

@@ -10,54 +10,22 @@ namespace ActorLab.Seeded;
 /// </summary>
 internal static class PreemptionPoints
 {
-    private static readonly Dictionary<string, string> Copies = [];
-
-    /// <returns>The path of the copy; that of the original if it has no such place, or cannot be rewritten.</returns>
-    public static string Add(string library, string folder)
+    /// <returns>Whether it has any such place.</returns>
+    public static bool Add(ModuleDefinition module)
     {
-        if (!Copies.TryGetValue(library, out var path))
+        if (!module.GetMemberReferences().OfType<MethodReference>().Any(Synchronizes))
         {
-            var copy = Path.Combine(folder, Path.GetFileName(library));
-            path = Copies[library] = TryRewrite(library, copy) ? copy : library;
-            ProcessHooks.Originals[path] = library;
-        }
-
-        return path;
-    }
-
-    private static bool TryRewrite(string library, string copy)
-    {
-        using var resolver = new DefaultAssemblyResolver();
-        resolver.AddSearchDirectory(Path.GetDirectoryName(library));
-        var reading = new ReaderParameters
-        {
-            AssemblyResolver = resolver,
-            SymbolReaderProvider = new DefaultSymbolReaderProvider(throwIfNoSymbol: false),
-        };
-        try
-        {
-            using var module = ModuleDefinition.ReadModule(library, reading);
-            if (!module.GetMemberReferences().OfType<MethodReference>().Any(Synchronizes))
-            {
-                return false;
-            }
-
-            var point = module.ImportReference(typeof(Thread).GetMethod(nameof(Thread.SpinWait)));
-            var places = 0;
-            foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(one => one.HasBody))
-            {
-                Insert(method.Body, point, ref places);
-            }
-
-            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            module.Write(copy, new WriterParameters { WriteSymbols = module.HasSymbols });
-            return true;
-        }
-        catch (Exception e) when (e is not OutOfMemoryException)
-        {
-            World.Remark?.Invoke($"Threads will not switch at the locks of {Path.GetFileName(library)}: {e.Message}");
             return false;
         }
+
+        var point = module.ImportReference(typeof(Thread).GetMethod(nameof(Thread.SpinWait)));
+        var places = 0;
+        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(one => one.HasBody))
+        {
+            Insert(method.Body, point, ref places);
+        }
+
+        return true;
     }
 
     /// <summary>The call is <c>Thread.SpinWait(-place)</c>: see <see cref="ThreadHooks.Spin"/>.</summary>

@@ -24,11 +24,13 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     private readonly string? _extraFolder;
     private readonly string _scratch;
     private readonly string _folder;
+    private readonly ProbePlan? _probes;
 
     /// <param name="library">The program's dll.</param>
     /// <param name="extraFolder">A folder with more assemblies, such as the description's.</param>
     /// <param name="scratch">A folder for copies of assemblies.</param>
-    public ProgramContext(string library, string? extraFolder, string scratch)
+    /// <param name="probes">Null unless its runs may be traced.</param>
+    public ProgramContext(string library, string? extraFolder, string scratch, ProbePlan? probes = null)
         : base(library)
     {
         _resolver = new AssemblyDependencyResolver(library);
@@ -36,7 +38,8 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         _extraFolder = extraFolder;
         _scratch = scratch;
         _folder = Path.GetDirectoryName(library)!;
-        Program = LoadFromAssemblyPath(PreemptionPoints.Add(library, scratch));
+        _probes = probes;
+        Program = LoadFromAssemblyPath(CopyOfUsers(library));
     }
 
     /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
@@ -102,8 +105,8 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         var path = PathOf(assemblyName, labs);
         if (File.Exists(path))
         {
-            return LoadFromAssemblyPath(_files.Projects.Contains(name) && path != labs
-                ? PreemptionPoints.Add(path, _scratch)
+            return LoadFromAssemblyPath(_files.Projects.Contains(name) && path != labs ? CopyOfUsers(path)
+                : name == _probes?.Library ? AssemblyCopies.Of(path, _scratch, _probes.AddToLibrary)
                 : WithMachineCode(path, isLabs: path == labs));
         }
 
@@ -117,6 +120,12 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         var path = unmanagedDllName == "e_sqlite3" ? SqliteLibrary : _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
         return path is null ? 0 : LoadUnmanagedDllFromPath(path);
     }
+
+    private string CopyOfUsers(string path) => AssemblyCopies.Of(path, _scratch, module =>
+    {
+        var hasProbes = _probes?.AddToUsers(module) == true;
+        return PreemptionPoints.Add(module) || hasProbes;
+    });
 
     /// <summary>A program without Akka.NET gets the lab's, because the agent's code names its types.</summary>
     private string? PathOf(AssemblyName assembly, string? labsCopy) => assembly.Name! switch

@@ -1,5 +1,7 @@
+using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 using ActorLab.Checking;
 using ActorLab.Console;
 using static ActorLab.Lab.ReportPart;
@@ -21,12 +23,15 @@ internal sealed record Banner(RunVerdict Verdict, string Headline, params IReadO
 /// scripts
 /// and styles that its parts declare, by their hashes.
 /// </summary>
-internal sealed record ReportPage(string Title, params IReadOnlyList<ReportPart> Parts)
+internal sealed partial record ReportPage(string Title, params IReadOnlyList<ReportPart> Parts)
 {
     public Banner? Banner { get; init; }
 
     /// <summary>The command line that makes the page again.</summary>
     public string? Command { get; init; }
+
+    /// <summary>Takes secrets out of every text but those of a diagram; null for a page that has nothing of the user's.</summary>
+    public Func<string, string>? Mask { get; init; }
 
     /// <summary>The names of the colours, which all pages share.</summary>
     public static string Colours => Resource("report/colours.css");
@@ -62,11 +67,19 @@ internal sealed record ReportPage(string Title, params IReadOnlyList<ReportPart>
         var banner = Banner is null ? "" : $"<div class=\"verdict {Banner.Verdict}\"><b>{Escape(Banner.Headline)}</b>"
             + $"{string.Concat(Banner.Sentences.Select(sentence => Paragraph(sentence).Html))}</div>\n";
         var again = string.IsNullOrEmpty(Command) ? "" : $"<p class=\"again\">To repeat: <code>{Escape(Command)}</code></p>\n";
-        return $"{Head(Title, Colours + Resource("report/report.css"), body)}<h1>{Escape(Title)}</h1>\n{banner}{again}{body.Html}\n</html>\n";
+        var html = $"<h1>{Escape(Title)}</h1>\n{banner}{again}{body.Html}";
+        html = Mask is null ? html : TextOrFrame().Replace(html, Masked);
+        return $"{Head(Title, Colours + Resource("report/report.css"), body)}{html}\n</html>\n";
     }
 
     /// <exception cref="CommandFailed">The file cannot be written.</exception>
     public void Save(string path) => WholeFile.Write(path, "The page", ToHtml());
+
+    private string Masked(Match part) =>
+        part.Value[0] == '<' ? part.Value : WebUtility.HtmlEncode(Mask!(WebUtility.HtmlDecode(part.Value)));
+
+    [GeneratedRegex("<iframe .*?</iframe>|(?<=>)[^<]+", RegexOptions.Singleline)]
+    private static partial Regex TextOrFrame();
 
     private static string PolicyOf(IEnumerable<string> scripts, IEnumerable<string> styles) =>
         $"default-src 'none'; script-src {HashesOf(scripts)}; style-src {HashesOf(styles)}; base-uri 'none'; form-action 'none'";

@@ -23,6 +23,9 @@ internal sealed class JournalFaults
     /// <inheritdoc cref="AgentConfig.ListsStored"/>
     public bool ListsStored { get; set; }
 
+    /// <summary>Told the persistence ids and the task of each write that is handed to the store.</summary>
+    public Action<string[], Task>? Storing { get; set; }
+
     public bool WasCalled { get; private set; }
 
     public long Rejected => Interlocked.Read(ref _rejected);
@@ -58,7 +61,12 @@ internal sealed class JournalFaults
             Kill("before a write was stored");
         }
 
-        var result = await Read(write).ConfigureAwait(false);
+        var result = await Read(() =>
+        {
+            var storing = write();
+            Storing?.Invoke(ids, storing);
+            return storing;
+        }).ConfigureAwait(false);
         if (fault?.Kill == KillPoint.AfterWrite)
         {
             Kill("after a write was stored, before it was acknowledged");

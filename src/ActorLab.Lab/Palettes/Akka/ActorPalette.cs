@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>actor</c>: the actors of the nodes' Akka systems.</summary>
-internal sealed class ActorPalette(AkkaSurvey akka)
+internal sealed class ActorPalette(IAkkaSurvey akka)
 {
     public Palette Palette => new("actor", "The nodes' actors: their tree, the singletons, and dead letters.",
     [

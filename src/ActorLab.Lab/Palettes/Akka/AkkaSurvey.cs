@@ -5,9 +5,8 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Asks the nodes about their actor systems.</summary>
-internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client)
+internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSurvey
 {
-    /// <summary>Asks the named node, or else the first that runs.</summary>
     public Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
         where T : class => client.Read<T>(survey.Asked(node), $"akka/{question}", stopped);
 
@@ -15,8 +14,6 @@ internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client)
     public Task<IReadOnlyList<(NodeInfo Node, T? Answer)>> Poll<T>(string question, CancellationToken stopped)
         where T : class => survey.AskAll((node, token) => client.Read<T>(node, $"akka/{question}", token), stopped);
 
-    /// <summary>Asks every node, and says which did not answer: their part is missing from what the command shows.</summary>
-    /// <exception cref="CommandFailed">None answered.</exception>
     public async Task<List<(string Node, T Answer)>> AskAll<T>(OutputWriter c, string question, CancellationToken stopped)
         where T : class
     {

@@ -1,3 +1,4 @@
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -39,9 +40,8 @@ internal sealed class ClusterPalette(
         .. members.All,
     ]);
 
-    private async Task Show(CommandContext c, CancellationToken stopped)
+    public static void ShowMembers(CommandContext c, NodeStatus status)
     {
-        var status = await akka.ViewOf(c.NodeOrNull("node"), stopped).ConfigureAwait(false);
         c.Table(
             ["node", "address", "roles", "status", "reachable"],
             status.Members.Select(member => new[]
@@ -50,6 +50,12 @@ internal sealed class ClusterPalette(
                 member.Reachable ? Cell.Good("reachable") : Cell.Bad("unreachable"),
             }));
         c.Line($"Count: {status.Members.Count} nodes, as {status.Node} sees them", Tone.Dim);
+    }
+
+    private async Task Show(CommandContext c, CancellationToken stopped)
+    {
+        var status = await akka.ViewOf(c.NodeOrNull("node"), stopped).ConfigureAwait(false);
+        ShowMembers(c, status);
         var outside = supervisor.Nodes.Where(node => status.Members.All(member => member.Node != node.Name)).ToList();
         if (outside.Count > 0)
         {

@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// <summary>
 /// <c>cluster-sharding</c>: what each node really hosts. It does not ask the coordinator, so it works during a partition.
 /// </summary>
-internal sealed class ShardingPalette(AkkaSurvey akka)
+internal sealed class ShardingPalette(IAkkaSurvey akka)
 {
     private static readonly Parameter Region = Parameter.Text("region", "a name from show-regions", 200);
 

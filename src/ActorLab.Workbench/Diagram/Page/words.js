@@ -14,7 +14,8 @@ function spanText(micros) {
 function labels(i) {
   const said = text(E.text[i]);
   switch (kindOf(i)) {
-    case "deliver": case "operation": return gistsOf(said);
+    case "deliver": case "operation": case "send": return gistsOf(said);
+    case "note": return [6, 4, 3, 2, 1].map(words => said.split(" ").slice(0, words).join(" "));
     case "expire": return [said];
     case "step": return [said.includes(": ") ? said.slice(said.indexOf(": ") + 2) : said];
     case "drop": case "duplicate": return [];

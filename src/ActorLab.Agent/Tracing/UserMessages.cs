@@ -24,6 +24,7 @@ internal static class UserMessages
         if (!Envelopes.TryGetValue(type, out var inner))
         {
             inner = Envelopes[type] = type.Name is "Send" or "ActorSelectionMessage" or "ShardingEnvelope"
+                or "ScheduledTellMsg" or "ScheduledTellMsgNoInfluenceReceiveTimeout"
                 ? type.GetProperty("Message")
                 : null;
         }

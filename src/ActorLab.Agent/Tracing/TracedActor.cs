@@ -1,0 +1,67 @@
+using ActorLab.Seeded;
+using Akka.Actor;
+
+namespace ActorLab.Agent;
+
+/// <summary>One of the user's actors in a traced process, and the message that it is handling.</summary>
+internal sealed class TracedActor(ActorCell cell, ActLog log)
+{
+    /// <summary>What its handler's act will be, if a handler runs. A stashed or ignored message has none.</summary>
+    private (ActKind Kind, string Text, Act? Cause)? _arrival;
+
+    public ActorCell Cell => cell;
+
+    /// <summary>Such as <c>Basket basket-1</c>.</summary>
+    public string Name { get; } = NameOf(cell.Self);
+
+    /// <summary>The cause of what it does now; null between messages.</summary>
+    public Act? Turn { get; private set; }
+
+    /// <summary>Null until it persists or recovers.</summary>
+    public TracedEvents? Events { get; set; }
+
+    public bool HasStopped { get; private set; }
+
+    /// <summary>Its class and its name, unless they are the same or Akka has made the name up.</summary>
+    public static string NameOf(IActorRef actor)
+    {
+        var name = Uri.UnescapeDataString(actor.Path.Name);
+        return (actor as ActorRefWithCell)?.Underlying.Props.Type is not { } type ? name
+            : type.Name.Equals(name, StringComparison.OrdinalIgnoreCase) ? type.Name
+            : $"{ObjectText.NameOf(type)} {name}";
+    }
+
+    /// <summary>A message is taken from its mailbox.</summary>
+    public void Takes(ActKind kind, string text, Act? cause) => (_arrival, Turn) = ((kind, text, cause), null);
+
+    /// <summary>The same, for a message that is Akka's business.</summary>
+    public void TakesOther() => (_arrival, Turn) = (null, null);
+
+    /// <param name="handler">Null if Akka handles the message itself.</param>
+    /// <returns>Whether this is the start of its turn.</returns>
+    public bool Handles(SourceLine? handler)
+    {
+        if (_arrival is not var (kind, text, cause))
+        {
+            return false;
+        }
+
+        _arrival = null;
+        cause?.Fate = null;
+        World.Current.Cause = Turn = log.Add(new Act(kind, text) { Actor = Name, Source = handler, Cause = cause });
+        return true;
+    }
+
+    public Act Does(ActKind kind, string text, SourceLine? source) =>
+        log.Add(new Act(kind, text) { Actor = Name, Source = source, Cause = Turn });
+
+    /// <summary>Its start, recovery, failure or end. Those are told for every actor that takes part, whatever caused them.</summary>
+    public void Lives(string clause, SourceLine? source = null, string? persistenceId = null) =>
+        log.Add(new Act(ActKind.Life, clause) { Actor = Name, Source = source, PersistenceId = persistenceId });
+
+    public void Stops()
+    {
+        HasStopped = true;
+        Lives("stops");
+    }
+}

@@ -1,0 +1,59 @@
+using ActorLab.Core;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>Draws selected acts: a lane for each actor on each node, one for a node's other code, and one for each journal.</summary>
+/// <param name="acts">What is drawn.</param>
+/// <param name="began">When the storm began, on the clock of <see cref="RunEvent.At"/>.</param>
+internal sealed class ActEvents(ActSelection acts, long began)
+{
+    public const string Code = "code";
+
+    /// <summary>Takes the place of an event apart. A service has a host alone.</summary>
+    public static Address LaneOf(string where) => where.Split(' ', 2) switch
+    {
+        [var node, var actor] => new(new NodeId(node), actor),
+        _ => new(new NodeId(where), where == SqlStory.Lane ? "sql" : Code),
+    };
+
+    public IEnumerable<RunEvent> Events() => acts.Told.SelectMany(EventsOf);
+
+    /// <summary>An entity's own name says more than its class, and there is room for one.</summary>
+    private static string PlaceOf(Act act) => $"{act.Node} {(act.Actor.Length == 0 ? Code : act.Actor.Split(' ', 2)[^1])}";
+
+    private static string JournalOf(Act persist) => $"journal {persist.Target.Split('.')[^1].Replace("journal", "store")}".TrimEnd();
+
+    private IEnumerable<RunEvent> EventsOf(Act act)
+    {
+        var own = new RunEvent(began + acts.TimeOf(act), PlaceOf(act), TraceKind.Note, act.Text) { Source = act.Source };
+        switch (act)
+        {
+            case { Kind: ActKind.Operation }:
+                break; // the history has it
+            case { Kind: ActKind.Send or ActKind.Persist }:
+                var receipt = acts.Told.FirstOrDefault(one => one.Cause == act && one.Kind == ActKind.Receive);
+                var peer = act.Kind == ActKind.Persist ? JournalOf(act) : receipt is null ? null : PlaceOf(receipt);
+                yield return own with { Kind = TraceKind.Send, Peer = peer, Identity = act };
+                if (act.Fate?.Invoke() is { } fate)
+                {
+                    yield return new(own.At, own.Where, TraceKind.Drop, fate) { Peer = peer, Identity = act };
+                }
+
+                break;
+            case { Kind: ActKind.Receive }:
+                var from = act.Cause is null ? null : PlaceOf(act.Cause);
+                yield return own with { Kind = TraceKind.Deliver, Peer = from, Identity = act.Cause };
+                break;
+            case { Kind: ActKind.Confirmation, Cause: { } persist }:
+                var word = act.IsStored ? "Stored" : "Failed";
+                yield return new(own.At, JournalOf(persist), TraceKind.Deliver, persist.Text) { Peer = own.Where, Identity = persist };
+                yield return new(own.At, JournalOf(persist), TraceKind.Send, word) { Peer = own.Where, Identity = act };
+                yield return own with { Kind = TraceKind.Deliver, What = word, Peer = JournalOf(persist), Identity = act };
+                break;
+            default:
+                yield return own;
+                break;
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>Puts selected acts into words. What one turn does stands under its first line, and repeats are folded.</summary>
+internal sealed class ActWords(ActSelection acts)
+{
+    private const string Indent = "  ", InTurn = "    ";
+
+    /// <summary>What happens within this time may share a line.</summary>
+    private const long SoonMicros = 50_000;
+
+    private readonly HashSet<Act> _told = [.. acts.Told];
+
+    /// <summary>Such as <c>Add</c> for <c>Add { Item = 7 }</c>.</summary>
+    public static string TypeOf(string message) => message.Split(" {")[0];
+
+    public List<StoryRow> Rows()
+    {
+        var rows = new List<(StoryRow Row, string Shape, int Repeats)>();
+        var told = acts.Told.Where(act => act.Kind != ActKind.Operation && act.Question is null).ToList();
+        Act? turn = null;
+        foreach (var (place, act) in told.Index())
+        {
+            if (act.IsStored && place > 0 && told[place - 1] == act.Cause && acts.TimeOf(act) - rows[^1].Row.At < SoonMicros)
+            {
+                var stored = $"{rows[^1].Row.Text}; {act.Cause.Target} stores it{act.Text[Act.Stored.Length..]}";
+                rows[^1] = (rows[^1].Row with { Text = stored }, "", rows[^1].Repeats);
+                turn = act;
+                continue;
+            }
+
+            var isOfTurn = act.Kind is ActKind.Send or ActKind.Persist or ActKind.Call && act.Cause == turn && act.Actor == turn?.Actor;
+            turn = act.Kind is ActKind.Receive or ActKind.Confirmation ? act : isOfTurn ? turn : null;
+            var subject = isOfTurn ? InTurn : $"{Indent}{(act.Actor.Length == 0 ? "code" : act.Actor)} on {act.Node} ";
+            var (source, mishap) = (SourceOf(act), MishapOf(act));
+            var shape = $"{subject}{act.Kind} {TypeOf(act.Text)} {source} {mishap}";
+            if (rows is [.., var last] && last.Shape == shape && acts.TimeOf(act) - last.Row.At < SoonMicros)
+            {
+                rows[^1] = last with { Repeats = last.Repeats + 1 };
+                continue;
+            }
+
+            var text = $"{subject}{PredicateOf(act)}{(source is null ? "" : $" ({source})")}{(mishap is null ? "" : $"; {mishap}")}";
+            var isMishap = mishap is not null || act.Text.StartsWith("throws ", StringComparison.Ordinal)
+                || act is { Kind: ActKind.Confirmation, IsStored: false };
+            rows.Add((new StoryRow(acts.TimeOf(act), text) { Source = source, IsMishap = isMishap }, shape, 0));
+        }
+
+        return rows.ConvertAll(one => one.Repeats == 0 ? one.Row : one.Row with { Text = $"{one.Row.Text}; {one.Repeats} more like it" });
+    }
+
+    /// <summary>Where an actor was set up matters only when nothing starts it again.</summary>
+    private SourceLine? SourceOf(Act act) => act switch
+    {
+        _ when IsLastStop(act) => acts.All.LastOrDefault(one => one.Actor == act.Actor && IsStart(one))?.Source,
+        _ when IsStart(act) => null,
+        _ => act.Source,
+    };
+
+    private static bool IsStart(Act act) => act.Kind == ActKind.Life && act.Text.StartsWith("starts", StringComparison.Ordinal);
+
+    /// <summary>A shard starts its entities when they are needed, so they do not count.</summary>
+    private bool IsLastStop(Act act) => act is { Kind: ActKind.Life, Text: "stops" } && !acts.All.Any(other => other.Actor == act.Actor
+        && IsStart(other) && (other.At > act.At || other.Text.StartsWith("starts under Shard ", StringComparison.Ordinal)));
+
+    private string PredicateOf(Act act) => act switch
+    {
+        { Kind: ActKind.Send, IsAnswer: true } => $"answers {act.Text}",
+        { Kind: ActKind.Send, IsQuestion: true } => $"asks {act.Target}: {act.Text}",
+        { Kind: ActKind.Send } => $"tells {act.Target}: {act.Text}",
+        { Kind: ActKind.Receive, Cause: { } sending } when _told.Contains(sending) && !HasSiblings(sending) => $"gets {TypeOf(act.Text)}",
+        { Kind: ActKind.Receive } => $"gets {act.Text}",
+        { Kind: ActKind.Persist } => $"persists {act.Text}",
+        _ when IsLastStop(act) => "stops, and nothing starts it again from its Props",
+        _ => act.Text,
+    };
+
+    /// <summary>Whether its type alone would not say which message it is.</summary>
+    private bool HasSiblings(Act sending) => acts.Told.Any(other => other != sending && other.Kind == ActKind.Send
+        && other.Text != sending.Text && TypeOf(other.Text) == TypeOf(sending.Text));
+
+    private string? MishapOf(Act act) => act.Fate?.Invoke()
+        ?? (act.IsAnswer && acts.All.FirstOrDefault(one => one.Cause == act)?.Question?.Operation is { } asker
+            && act.Operation is { } own && asker != own
+            ? $"this follows from {own.Text}, but it reaches {asker.Text}"
+            : null);
+}

@@ -1,0 +1,49 @@
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Picks the operations that a story follows.</summary>
+internal static class Culprits
+{
+    /// <summary>A storm with no more than this has been shrunk, so each of its operations matters.</summary>
+    public const int MaxOfStorm = 8;
+
+    private const int MaxOfProof = 5;
+
+    /// <summary>All of a small storm, those that prove a wrong answer, and the one at whose end the run failed.</summary>
+    /// <param name="result">A run that has ended.</param>
+    /// <param name="time">When its faults ended.</param>
+    public static List<HistoryOperation> Of(RunResult result, TimeSpan time)
+    {
+        var all = result.History.Operations;
+        var ofStorm = all.Where(one => one.InvokedAt <= time.TotalMicroseconds).ToList();
+        var evidence = result.Failure?.Evidence;
+        var proof = evidence?.Verdict.Proof.TakeLast(MaxOfProof).Select(index => evidence.History.Operations[index]).ToList() ?? [];
+        return
+        [
+            .. all.Where(one => (ofStorm.Count <= MaxOfStorm && one.InvokedAt <= time.TotalMicroseconds)
+                || proof.Exists(part => part.Client == one.Client && part.Number == one.Number)
+                || (one.CompletedAt is { } end && end == result.Failure?.At && one.Command is not PlainCall { F: "check" })),
+        ];
+    }
+
+    /// <summary>Such as <c>add basket-1 7</c>.</summary>
+    public static string CallOf(HistoryOperation operation) => operation.Command switch
+    {
+        PlainCall call => $"{call.F} {call.Key} {call.Value}".Replace("  ", " ").TrimEnd(),
+        ObjectCommand.Write write => $"write {write.Key} {write.Value}",
+        var read => $"read {((ObjectCommand)read).Key}",
+    };
+
+    public static string EndOf(HistoryOperation operation) => operation switch
+    {
+        { Outcome: Outcome.Ok, Reply: null } => "acknowledged",
+        { Outcome: Outcome.Ok, Reply: ObjectReply.Value value } => $"answered {Canonical.Text(value)}",
+        { Outcome: Outcome.Ok, Reply: var reply } =>
+            $"answered {SafeText.Shorten((reply as System.Text.Json.Nodes.JsonNode)?.ToJsonString() ?? $"{reply}", 120)}",
+        { Outcome: Outcome.Failed } => "refused",
+        _ => "no answer",
+    };
+}

@@ -1,0 +1,111 @@
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Tells a run of an application in a few lines, and as a space-time diagram. Times count from the start of the storm.</summary>
+internal sealed class RecordedStory
+{
+    private const int MaxRows = 60, MaxWarnings = 3;
+
+    /// <summary>A story goes on this long after two instances were found, so that it shows how their overlap ends.</summary>
+    private const long AfterMicros = 2_000_000;
+
+    private readonly IReadOnlyList<RunEvent> _events;
+    private readonly RunResult _result;
+    private readonly long _began;
+    private readonly long _time;
+    private readonly List<HistoryOperation> _culprits;
+    private readonly string _subject;
+
+    /// <param name="events">What the lab and the agents have seen.</param>
+    /// <param name="result">The run.</param>
+    /// <param name="began">When its storm began, on the clock of the events.</param>
+    /// <param name="time">When its faults ended.</param>
+    public RecordedStory(IReadOnlyList<RunEvent> events, RunResult result, long began, TimeSpan time)
+    {
+        (_events, _result, _began, _time) = (events, result, began, (long)time.TotalMicroseconds);
+        _culprits = Culprits.Of(result, time);
+        _subject = result.Failure?.Name is SingleInstanceJudge.Name or AkkaGaps.Name ? result.Failure.Sentence : "";
+        Until = result.Failure?.At + (_subject.Length > 0 ? AfterMicros : 0) ?? long.MaxValue;
+    }
+
+    /// <summary>The last moment that it tells.</summary>
+    public long Until { get; }
+
+    /// <summary>Null unless the run was traced.</summary>
+    public ActSelection? Acts { get; private set; }
+
+    /// <param name="acts">Those of the whole run.</param>
+    /// <param name="began">When the storm began, on their clock.</param>
+    public void Follow(Seeded.ActLog acts, TimeSpan began) => Acts = new ActSelection(acts.All, began, _culprits, Until);
+
+    /// <param name="logs">The warnings about the events of the actors that take part are told.</param>
+    /// <param name="noReturn">The time of the step to mark; null for none.</param>
+    public List<StoryRow> Rows(IEnumerable<LogLine> logs, long? noReturn)
+    {
+        var rows = _culprits.Select(one => new StoryRow(one.InvokedAt, TextOf(one)))
+            .Concat(_events.Where(IsTold).Select(one => new StoryRow(one.At - _began, $"{one.What}")))
+            .Concat(Acts is null ? [] : new ActWords(Acts).Rows())
+            .Concat(Warnings(logs))
+            .Where(row => row.At <= Until).OrderBy(row => row.At).ToList();
+        if (rows.FindLastIndex(row => row.At < noReturn) is >= 0 and var marked)
+        {
+            rows[marked] = rows[marked] with { IsMarked = true };
+        }
+
+        var first = rows.Count - MaxRows;
+        return first <= 0 ? rows : [new(rows[first].At, $"({first} earlier lines are left out)"), .. rows[first..]];
+    }
+
+    /// <param name="title">For the picture.</param>
+    /// <param name="rows">It opens on the marked one, or else on the first mishap.</param>
+    public Picture PictureOf(string title, List<StoryRow> rows)
+    {
+        var operations = Acts is null ? _result.History.Operations.Where(one => one.InvokedAt <= _time).Union(_culprits) : _culprits;
+        var ofClients = operations.SelectMany(one => new RunEvent[]
+        {
+            new(_began + one.InvokedAt, one.Client.Node.Name, TraceKind.Operation, Culprits.CallOf(one)),
+            new(_began + (one.CompletedAt ?? one.InvokedAt), one.Client.Node.Name, TraceKind.Note, Culprits.EndOf(one)),
+        });
+        var drawn = _events.Where(one => one.At >= _began && (IsTold(one) || one.Where == SqlStory.Lane || one.Peer == SqlStory.Lane
+            || (Acts is null && one.At - _began <= _time)));
+        var all = ofClients.Concat(drawn).Concat(Acts is null ? [] : new ActEvents(Acts, _began).Events());
+        var picture = RunPicture.Of(title, all.Where(one => one.At - _began - AfterMicros <= Until), _began, ActEvents.LaneOf);
+        if (_result.Failure is not { } failure || picture.Events.IsEmpty)
+        {
+            return picture;
+        }
+
+        var (row, claim) = rows.Find(one => one.IsMarked) is { } marked ? (marked, "The moment of no return:")
+            : (rows.Find(one => one.IsMishap), "The first thing that goes wrong:");
+        var events = picture.Events.Select(one => one.Trace).Where(one => one.At <= (row?.At ?? Until) && one.Kind != TraceKind.Drop);
+        var place = (int)(events.LastOrDefault()?.Index ?? 0);
+        return picture with
+        {
+            Violation = new(failure.Name, row is null ? failure.Sentence : claim, row?.Text.Trim() ?? "", place),
+            IsExcerpt = Acts is not null,
+        };
+    }
+
+    private static string TextOf(HistoryOperation operation) =>
+        $"a client of {operation.Client.Node} asks {Culprits.CallOf(operation)}: {Culprits.EndOf(operation)}";
+
+    private bool IsTold(RunEvent one) => one.IsTold || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one)));
+
+    private bool IsServed(RunEvent one) => one.IsOfService && (one.Where == SqlStory.Lane || one.At - _began <= _time)
+        && _result.History.Operations.Count(operation => operation.InvokedAt <= _time) <= Culprits.MaxOfStorm;
+
+    /// <summary>The start or end of the actor that a finding names. Without acts, also of one that is named like a culprit's key.</summary>
+    private bool IsAboutCulprit(RunEvent one) => one.Actor is { } actor && (_subject.Contains($"The {actor} was", StringComparison.Ordinal)
+        || (Acts is null && _culprits.Select(AppJudges.KeyOf).Any(key => actor.Split('/')[^1] is var name
+            && (key == name || key == $"{name}-0"))));
+
+    private IEnumerable<StoryRow> Warnings(IEnumerable<LogLine> logs)
+    {
+        var ids = Acts?.Told.Select(act => act.PersistenceId).OfType<string>().Select(id => $"[{id}]").ToHashSet() ?? [];
+        return logs.Where(line => line.At >= _began && line.Level is "warn" or "error" && ids.Any(line.Text.Contains)).Take(MaxWarnings)
+            .Select(line => new StoryRow(line.At - _began, $"  {line.Node} logs: {SafeText.Shorten(line.Text.Split('\n')[0], 300)}"));
+    }
+}

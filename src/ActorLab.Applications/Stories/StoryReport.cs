@@ -1,0 +1,62 @@
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+using static ActorLab.Lab.ReportPart;
+
+namespace ActorLab.Applications;
+
+/// <summary>What the report of an application opens with: the story, the source lines that it names, and where it was decided.</summary>
+internal static class StoryReport
+{
+    private const int Before = 5, After = 4, MaxSourceBytes = 2 << 20, MaxLetters = 200;
+
+    public static ReportPart Of(IReadOnlyList<StoryRow> rows, NoReturn? noReturn)
+    {
+        var files = rows.Where(row => row.Source is not null).OrderByDescending(row => row.IsMishap || row.IsMarked)
+            .GroupBy(row => row.Source!.File).Select(Excerpt).Where(part => part != Empty).ToList();
+        return rows.Count == 0 ? Empty : Join(
+            Section("What happened", Table(new Output.Table([Column.Right("time"), "event"], [.. rows.Select(CellsOf)]))),
+            files.Count == 0 ? Empty : Section("The lines that it names", files),
+            noReturn is null ? Empty : Section("The moment of no return", Paragraph(noReturn.Sentence), PlotOf(noReturn)));
+    }
+
+    private static Cell[] CellsOf(StoryRow row)
+    {
+        var text = row.Text.TrimStart().PadLeft(row.Text.Length, '\u2003');
+        return [row.Time, row.IsMarked ? Cell.Bad($"{text} (no return)") : row.IsMishap ? Cell.Warn(text) : text];
+    }
+
+    private static ReportPart PlotOf(NoReturn noReturn) => noReturn.Forks.Count < 2 ? Empty : Plots(new Plot(
+        Axis.UpTo("the run is followed up to (s)", noReturn.Forks[^1].At / 1e6),
+        Axis.UpTo($"of {NoReturn.Seeds} other schedules", NoReturn.Seeds),
+        [new Series("still fail", Marker.Dot, [.. noReturn.Forks.Select(fork => (fork.At / 1e6, (double)fork.Failed))])],
+        []));
+
+    /// <summary>Empty if the file is not where it was compiled.</summary>
+    private static ReportPart Excerpt(IGrouping<string, StoryRow> file)
+    {
+        var named = file.Select(row => row.Source!.Line).ToHashSet();
+        var source = Read(file.Key);
+        var shown = named.SelectMany(line => Enumerable.Range(line - Before, Before + 1 + After))
+            .Where(line => line >= 1 && line <= source.Length).Distinct().Order().ToList();
+        var lines = shown.SelectMany((line, place) => new[]
+        {
+            place > 0 && shown[place - 1] < line - 1 ? "" : null,
+            $"{(named.Contains(line) ? '>' : ' ')}{line,5}  {SafeText.Shorten(source[line - 1], MaxLetters)}",
+        });
+        return shown.Count == 0 ? Empty : Log(Caller.FileName(file.Key), lines.OfType<string>(), isOpen: true);
+    }
+
+    private static string[] Read(string path)
+    {
+        try
+        {
+            return TextFile.Read(path, MaxSourceBytes).ReplaceLineEndings("\n").Split('\n');
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException or ArgumentException)
+        {
+            return [];
+        }
+    }
+}

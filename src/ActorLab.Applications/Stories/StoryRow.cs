@@ -1,0 +1,22 @@
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>One line of an application's story.</summary>
+/// <param name="At">Microseconds from the start of the storm.</param>
+/// <param name="Text">A clause.</param>
+internal sealed record StoryRow(long At, string Text)
+{
+    /// <summary>Null if no code of the user's was running.</summary>
+    public SourceLine? Source { get; init; }
+
+    /// <summary>Whether something went wrong here: a message or an event got stuck, or an actor threw.</summary>
+    public bool IsMishap { get; init; }
+
+    /// <summary>Whether it is the moment of no return.</summary>
+    public bool IsMarked { get; init; }
+
+    public string Time => $"{At / 1e6:0.00} s";
+
+    public string ToLine() => $"{Time,9}  {Text}{(IsMarked ? "  <- no return" : "")}";
+}

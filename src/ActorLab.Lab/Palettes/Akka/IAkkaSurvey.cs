@@ -1,0 +1,17 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Asks nodes about their actor systems, whether they are processes or those of a stopped simulation.</summary>
+internal interface IAkkaSurvey
+{
+    /// <summary>Asks the named node, or else the first that runs.</summary>
+    Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
+        where T : class;
+
+    /// <summary>Asks every node, and says which did not answer: their part is missing from what the command shows.</summary>
+    /// <exception cref="CommandFailed">None answered.</exception>
+    Task<List<(string Node, T Answer)>> AskAll<T>(OutputWriter c, string question, CancellationToken stopped)
+        where T : class;
+}

@@ -1,0 +1,177 @@
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The prompt of <c>lab replay --until</c>: the console's commands for looking, and steps along the story.</summary>
+internal sealed class StoppedPrompt
+{
+    private const int MaxSteps = 1_000;
+
+    /// <summary>A step has begun within its microsecond, so the run stands after it in the next one.</summary>
+    private static readonly TimeSpan After = TimeSpan.FromMicroseconds(1);
+
+    /// <summary>These need no <c>run</c> before them.</summary>
+    private static readonly string[] Moves = ["step", "back", "go", "story", "debug"];
+
+    private readonly StoppedRun _run;
+    private readonly IReadOnlyList<StoryRow> _story;
+    private readonly ConsoleHost _host;
+
+    public StoppedPrompt(StoppedRun run, IReadOnlyList<StoryRow> story)
+    {
+        (_run, _story) = (run, story);
+        var actors = new ActorPalette(run).Palette;
+        _host = new ConsoleHost(new PaletteSet(
+            [Moving(), actors with { Commands = [.. actors.Commands, Fields()] }, Members(), new ShardingPalette(run).Palette]));
+    }
+
+    /// <summary>Reads and runs lines until the user leaves, or the input ends.</summary>
+    public async Task Run(PbmIo io, IRenderer renderer, CancellationToken stopped)
+    {
+        using var terminal = io.InIsTerminal ? new ProcessTerminal() : null;
+        var editor = terminal is null ? null
+            : new LineEditor(terminal, new PromptHistory(null), line => Task.FromResult(Completer.Complete(line, _host.Palettes, [])));
+        renderer.Show(new Output.Line([await _run.Describe(stopped).ConfigureAwait(false)]));
+        renderer.Show(new Output.Line([Cell.Dim("Type help for the commands, and exit to leave.")]));
+        while (await Read().ConfigureAwait(false) is { } line and not ("exit" or "quit"))
+        {
+            await Do(line, renderer, stopped).ConfigureAwait(false);
+        }
+
+        async Task<string?> Read()
+        {
+            var prompt = $"[{_run.At.TotalSeconds:0.000} s] replay> ";
+            if (editor is null)
+            {
+                var piped = await io.In.ReadLineAsync(stopped).AsTask().WaitAsync(stopped).ConfigureAwait(false);
+                renderer.Show(new Output.Line([Cell.Dim($"{prompt}{piped}")]));
+                return piped?.Trim();
+            }
+
+            var (end, text) = await editor.Read(prompt, stopped).ConfigureAwait(false);
+            return end == LineEnd.EndOfInput || (end == LineEnd.Interrupted && text.Length == 0) ? null
+                : end == LineEnd.Interrupted ? ""
+                : text.Trim();
+        }
+    }
+
+    private static TimeSpan EndOf(StoryRow row) => TimeSpan.FromMicroseconds(row.At) + After;
+
+    private async Task Do(string line, IRenderer renderer, CancellationToken stopped)
+    {
+        if (line == "help")
+        {
+            var commands = from palette in _host.Palettes.Palettes
+                           from command in palette.Commands
+                           select new Cell[] { command.Example, command.Description };
+            renderer.Show(new Output.Table(["for example", ""], [.. commands]));
+        }
+        else if (line.Length > 0)
+        {
+            var (_, outputs) = await _host.Run(Moves.Contains(line.Split(' ')[0]) ? $"run {line}" : line, stopped).ConfigureAwait(false);
+            foreach (var output in outputs.Where(one => one is not Output.Exit))
+            {
+                renderer.Show(output);
+            }
+        }
+    }
+
+    private Palette Moving()
+    {
+        var count = Parameter.Integer("steps", "how many").Between(1, MaxSteps).Or(1);
+        return new("run", "Moves through the run.",
+        [
+            new Console.Command("step", "Goes to the next step of the story.")
+            {
+                Parameters = [count],
+                Example = "step 2",
+                Handler = (c, _) => Move(c, _story.Select(EndOf).Where(at => at > _run.At)),
+            },
+            new Console.Command("back", "Goes to the step before.")
+            {
+                Parameters = [count],
+                Example = "back",
+                Handler = (c, _) => Move(c, _story.Select(EndOf).Where(at => at < _run.At).Reverse().Append(TimeSpan.Zero)),
+            },
+            new Console.Command("go", "Goes to a time, and says how the nodes see each other.")
+            {
+                Parameters = [Parameter.Duration("time", "from the start of the storm").Between(TimeSpan.Zero, TimeSpan.FromHours(6))],
+                Example = "go 2500ms",
+                Handler = async (c, stopped) =>
+                {
+                    _run.At = c.Duration("time");
+                    c.Line(await _run.Describe(stopped).ConfigureAwait(false));
+                },
+            },
+            new Console.Command("story", "Shows the story. What has not happened yet is dim.") { Example = "story", Handler = Story },
+            new Console.Command("debug", "Waits for a debugger, and stops it in your next handler.")
+            {
+                Example = "debug",
+                TimeLimit = TimeSpan.FromHours(6),
+                Handler = (_, stopped) => _run.Debug(stopped),
+            },
+        ]);
+    }
+
+    private Task Move(CommandContext c, IEnumerable<TimeSpan> times)
+    {
+        if (times.Distinct().Take((int)c.Integer("steps")).ToList() is not [.., var time])
+        {
+            throw new CommandFailed("The story ends here.");
+        }
+
+        _run.At = time;
+        foreach (var row in _story.Where(one => EndOf(one) == time))
+        {
+            c.Line(row.ToLine());
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private Task Story(CommandContext c, CancellationToken stopped)
+    {
+        foreach (var row in _story)
+        {
+            c.Line(row.ToLine(), EndOf(row) > _run.At ? Tone.Dim : default);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private Palette Members() => new("cluster", "The Akka cluster.",
+    [
+        new Console.Command("show", "The members as one node sees them.")
+        {
+            Parameters = [Parameter.Node("node", "whose view to show; the first running node's if omitted").AsSwitch()],
+            Example = "cluster show --node n2",
+            Handler = async (c, stopped) =>
+                ClusterPalette.ShowMembers(c, await _run.ViewOf(c.NodeOrNull("node"), stopped).ConfigureAwait(false)),
+        },
+    ]);
+
+    private Console.Command Fields() => new("fields", "Shows the fields of an actor, on every node where it lives.")
+    {
+        Parameters = [Parameter.Text("actor", "its path, its name or its class", 1_000)],
+        Example = "actor fields basket-1",
+        Handler = async (c, stopped) =>
+        {
+            var name = c.Text("actor");
+            var question = $"fields?actor={Uri.EscapeDataString(name)}";
+            var found = await _run.AskAll<List<ActorFields>>(c, question, stopped).ConfigureAwait(false);
+            if (found.TrueForAll(one => one.Answer.Count == 0))
+            {
+                throw new CommandFailed($"No actor {SafeText.Shorten(name, 100)} lives at this time. actor hierarchy lists those that do.");
+            }
+
+            foreach (var (node, actor) in found.SelectMany(one => one.Answer, (one, actor) => (one.Node, actor)))
+            {
+                c.Line($"{actor.Type} {actor.Path} on {node}", Tone.Strong);
+                c.Table(["field", "value"], actor.Values.Select(field => new Cell[] { field.Key, field.Value }));
+            }
+        },
+    };
+}

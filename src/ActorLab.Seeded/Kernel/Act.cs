@@ -1,0 +1,104 @@
+namespace ActorLab.Seeded;
+
+internal enum ActKind
+{
+    /// <summary>A client's operation begins. It has no cause.</summary>
+    Operation,
+    Send,
+
+    /// <summary>A handler begins, or an answer reaches code that has asked. Its cause is the sending.</summary>
+    Receive,
+    Persist,
+
+    /// <summary>An actor hears that its event is stored, or that it is not.</summary>
+    Confirmation,
+
+    /// <summary>The user's code calls a library.</summary>
+    Call,
+
+    /// <summary>An actor starts, recovers, throws or stops.</summary>
+    Life,
+}
+
+/// <summary>A line of the user's code.</summary>
+/// <param name="File">Its full path, as it was compiled.</param>
+/// <param name="Line">From 1.</param>
+internal sealed record SourceLine(string File, int Line)
+{
+    public override string ToString() => $"{Caller.FileName(File)}:{Line}";
+}
+
+/// <summary>Something that a program has done, with its cause.</summary>
+/// <param name="kind">What it is.</param>
+/// <param name="text">A message or an event, or else a clause.</param>
+internal sealed class Act(ActKind kind, string text)
+{
+    /// <summary>How the text of a confirmation begins if all went well.</summary>
+    public const string Stored = "hears that it is stored";
+
+    public ActKind Kind => kind;
+
+    public bool IsStored => kind == ActKind.Confirmation && Text.StartsWith(Stored, StringComparison.Ordinal);
+
+    public string Text { get; set; } = text;
+
+    public TimeSpan At { get; } = World.Current.Now;
+
+    public string Node { get; } = World.Current.Process.Name;
+
+    /// <summary>The same on all nodes, such as <c>Basket basket-1</c>. Empty for code outside the actors.</summary>
+    public string Actor { get; init; } = "";
+
+    /// <summary>Null if no code of the user's was running.</summary>
+    public SourceLine? Source { get; init; }
+
+    /// <summary>Null if it is not known.</summary>
+    public Act? Cause { get; init; }
+
+    /// <summary>The operation that has led to it; null if none has.</summary>
+    public Act? Operation => kind == ActKind.Operation ? this : field ??= Cause?.Operation;
+
+    /// <summary>Of a sending: whom the code has named. Of an event: its journal.</summary>
+    public string Target { get; set; } = "";
+
+    /// <summary>Of a sending: whether the code waits for an answer.</summary>
+    public bool IsQuestion { get; init; }
+
+    /// <summary>Of a sending: whether it goes to code that has asked.</summary>
+    public bool IsAnswer { get; init; }
+
+    /// <summary>Of a sending or an event: where it got stuck, as a clause. Null once it has been handled or confirmed.</summary>
+    public Func<string>? Fate { get; set; }
+
+    /// <summary>Of an answer's receipt: the sending of the question.</summary>
+    public Act? Question { get; init; }
+
+    /// <summary>Of a recovery: whose events were read.</summary>
+    public string? PersistenceId { get; init; }
+}
+
+/// <summary>The acts of all processes of a run, in their order. Adding to it takes no step and draws no dice.</summary>
+internal sealed class ActLog
+{
+    private const int MaxKept = 200_000;
+
+    private readonly List<Act> _all = [];
+
+    public IReadOnlyList<Act> All => _all;
+
+    /// <summary>The messages that have left for another process, each with what its receiver knows it by.</summary>
+    public List<(Act Sending, string Type, string Sender, string Recipient)> InFlight { get; } = [];
+
+    /// <summary>From this time on, the first handler of the user's stops in the debugger. Null for none.</summary>
+    public TimeSpan? BreaksAt { get; set; }
+
+    public Act Add(Act act)
+    {
+        if (_all.Count < MaxKept)
+        {
+            _all.Add(act);
+        }
+
+        return act;
+    }
+}
