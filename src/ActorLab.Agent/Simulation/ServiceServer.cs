@@ -81,8 +81,8 @@ internal sealed class ServiceServer(ServiceHandler service, ServiceChannel chann
         channel.Struck += channel.LosesAnswers || channel.Delay > TimeSpan.Zero ? 1 : 0;
         var ids = request.Headers.Where(header => header.Key.Split('-') is [.., "id"] or [.., "idempotency", "key"])
             .Select(header => $", with {header.Key} {header.Value}");
-        channel.Handled?.Invoke(
-            $"{service.Host} handles {request} from {request.From}{string.Concat(ids)}{(channel.LosesAnswers ? "; its answer is lost" : "")}");
+        var loss = channel.LosesAnswers ? "; its answer is lost" : "";
+        channel.Handled?.Invoke($"{service.Host} handles {request} from {request.From}{string.Concat(ids)}{loss}");
         if (channel.LosesAnswers)
         {
             context.Abort();

@@ -36,7 +36,7 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
                 break;
             case (AkkaProbes.Throws, [ActorCell cell, Exception thrown, ..]):
                 var stack = new StackTrace(thrown.GetBaseException(), fNeedFileInfo: true);
-                ActorOf(cell)?.Lives($"throws {Exceptions.Describe(thrown)}", Caller.Innermost(stack, IsUsers)?.Line);
+                ActorOf(cell)?.Lives($"throws {Exceptions.Describe(thrown)}", Caller.LinesIn(stack, IsUsers).FirstOrDefault());
                 break;
             case (AkkaProbes.Stops, [ActorCell cell]):
                 ActorOf(cell)?.Stops();
@@ -66,14 +66,15 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
         {
             EventsOf(actor).Persists(line);
         }
-        else
+        else if ((actor?.Turn ?? _world.Cause) is { } cause)
         {
-            var clause = $"calls {method.Split('<')[0].Replace("IActorContext", "Context", StringComparison.Ordinal)}";
-            var act = new Act(ActKind.Call, clause) { Actor = actor?.Name ?? "", Source = line, Cause = actor?.Turn ?? _world.Cause };
-            if (act.Cause is not null)
+            log.Add(new Act(ActKind.Call, $"calls {method.Split('<')[0].Replace("IActorContext", "Context", StringComparison.Ordinal)}")
             {
-                log.Add(act);
-            }
+                Actor = actor?.Name ?? "",
+                Source = line,
+                CalledFrom = UsersLines().Take(2).FirstOrDefault(outer => outer.File != line.File),
+                Cause = cause,
+            });
         }
     }
 
@@ -156,7 +157,13 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
             return null;
         }
 
-        var code = Caller.Innermost(new StackTrace(fNeedFileInfo: true), IsUsers);
+        // A reference that is done with hands the message on to the dead letters.
+        if (to.Path.Name == "deadLetters" && _messages.LastSent is { } handedOn && ReferenceEquals(handedOn.Message, message))
+        {
+            return handedOn.Sending;
+        }
+
+        var code = UsersLines().FirstOrDefault();
         if (code is null && !isUsers)
         {
             return null;
@@ -165,7 +172,7 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
         var sending = log.Add(new Act(ActKind.Send, ObjectText.Of(message))
         {
             Actor = actor?.Name ?? "",
-            Source = code?.Line,
+            Source = code,
             Cause = cause,
             Target = TracedActor.NameOf(to),
             IsAnswer = TracedMessages.IsPromise(to),
@@ -194,6 +201,8 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
         var text = ObjectText.Of(message, depth: 3);
         return log.Add(new Act(ActKind.Send, text) { Actor = question.Target, Cause = question, IsAnswer = true });
     }
+
+    private IEnumerable<SourceLine> UsersLines() => Caller.LinesIn(new StackTrace(fNeedFileInfo: true), IsUsers);
 
     private TracedEvents EventsOf(TracedActor actor) => actor.Events ??= new TracedEvents(actor, node.Journal);
 

@@ -3,10 +3,9 @@ using Akka.Actor;
 namespace ActorLab.Agent;
 
 /// <summary>The fields that the classes of one actor declare, but for Akka's base classes.</summary>
-/// <param name="Path">Without its address.</param>
-/// <param name="Type">The actor's class.</param>
+/// <param name="Name">See <see cref="TracedActor.Name"/>.</param>
 /// <param name="Values">By the fields' names.</param>
-internal sealed record ActorFields(string Path, string Type, List<KeyValuePair<string, string>> Values)
+internal sealed record ActorFields(string Name, List<KeyValuePair<string, string>> Values)
 {
     private const int MaxActors = 20;
 
@@ -19,7 +18,7 @@ internal sealed record ActorFields(string Path, string Type, List<KeyValuePair<s
             where instance is not null
             let path = Uri.UnescapeDataString(actor.Path.ToStringWithoutAddress())
             where path == name || path.EndsWith($"/{name}", StringComparison.Ordinal) || instance.GetType().Name == name
-            select new ActorFields(path, instance.GetType().Name, ValuesOf(instance))).Take(MaxActors),
+            select new ActorFields(TracedActor.NameOf(actor), ValuesOf(instance))).Take(MaxActors),
     ];
 
     private static object? InstanceOf(IActorRef actor) => (actor as ActorRefWithCell)?.Underlying is ActorCell cell

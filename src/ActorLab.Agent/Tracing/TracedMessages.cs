@@ -14,6 +14,9 @@ internal sealed class TracedMessages(ActLog log)
     private readonly List<(object Message, IActorRef To, Act Sending, bool IsTaken)> _told = [];
     private readonly List<(IActorRef Promise, Act Question)> _asked = [];
 
+    /// <summary>Null until a message has been told.</summary>
+    public (object Message, Act Sending)? LastSent { get; private set; }
+
     /// <summary>Whether it is the reference that <c>Ask</c> makes for the answer.</summary>
     public static bool IsPromise(IActorRef? actor) => actor?.Path.Parent?.Name == "temp";
 
@@ -57,6 +60,7 @@ internal sealed class TracedMessages(ActLog log)
     public void Passes(Act sending, object message, IActorRef? sender, IActorRef to, Func<Address, string> nameOf)
     {
         var node = World.Current.Process.Name;
+        LastSent = (message, sending);
         if (to is IInternalActorRef { IsLocal: false })
         {
             var peer = nameOf(to.Path.Address);
@@ -71,7 +75,9 @@ internal sealed class TracedMessages(ActLog log)
         }
         else
         {
-            var fate = IsPromise(to) ? "nobody was waiting for it any more" : $"it got no further than {TracedActor.NameOf(to)} on {node}";
+            var fate = IsPromise(to) || (sending.IsAnswer && to.Path.Name == "deadLetters")
+                ? "nobody was waiting for it any more"
+                : $"it got no further than {TracedActor.NameOf(to)} on {node}";
 
             // Akka's own actors handle Akka's own messages where no probe sees it.
             sending.Fate = sending.IsQuestion || sending.IsAnswer || UserMessages.Within(message) is not null ? () => fate : null;

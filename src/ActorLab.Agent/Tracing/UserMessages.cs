@@ -7,7 +7,7 @@ internal static class UserMessages
 {
     private static readonly Dictionary<Type, PropertyInfo?> Envelopes = [];
 
-    /// <returns>The user's message, out of the envelopes of remoting, selections and sharding; null if it is none.</returns>
+    /// <returns>The user's message, out of the envelopes of remoting, selections, sharding and timers; null if it is none.</returns>
     public static object? Within(object? message)
     {
         if (message?.GetType() is not { } type || type.Namespace?.StartsWith("Akka", StringComparison.Ordinal) != true)
@@ -24,7 +24,7 @@ internal static class UserMessages
         if (!Envelopes.TryGetValue(type, out var inner))
         {
             inner = Envelopes[type] = type.Name is "Send" or "ActorSelectionMessage" or "ShardingEnvelope"
-                or "ScheduledTellMsg" or "ScheduledTellMsgNoInfluenceReceiveTimeout"
+                or "ScheduledTellMsg" or "ScheduledTellMsgNoInfluenceReceiveTimeout" or "TimerMsg" or "TimerMsgNotInfluenceReceiveTimeout"
                 ? type.GetProperty("Message")
                 : null;
         }

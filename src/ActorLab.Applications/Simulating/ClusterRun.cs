@@ -17,6 +17,7 @@ internal static class ClusterRun
         DeployedNodes? deployed = null;
         RunResult? result = null;
         long? began = null;
+        string? views = null;
         var trouble = run.Hosts.Run(async () =>
         {
             cluster = new SimulatedCluster(run.Hosts, run.Recording);
@@ -37,6 +38,7 @@ internal static class ClusterRun
             run.World.Log.Mix(result.Sentence);
             result = AppRuns.Explained(deployed, result, judges, CancellationToken.None);
             result = result with { CutShort = result.CutShort ?? run.Job.Doubt };
+            views = run.Job.Folder is null || result.Failure is null ? null : cluster.Describe();
         });
         Seq<RunFinding> found = trouble is Escaped { Judge: { } by } ? [new(by, Basis.Actors, RunVerdict.Broken, trouble.Message)] : [];
         result = trouble is null ? result! : new RunResult(began ?? long.MaxValue, new History([]), [], 0, null, found)
@@ -57,18 +59,18 @@ internal static class ClusterRun
         }
 
         var record = run.Measured(AppRuns.RecordOf(run.Request, deployed!, result));
-        return record.Folder is null ? record : Keep(record, result, storm, run, began.Value);
+        return record.Folder is null ? record : Keep(record, result, storm, run, began.Value, views);
     }
 
     /// <summary>Runs a judge outside the simulation, because it may use threads and real time limits.</summary>
     private static JudgeOfRun Outside(JudgeOfRun judge) =>
         (history, stopped) => World.Current.WaitOutside(() => judge(history, stopped));
 
-    private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, SimulatedRun run, long began)
+    private static TestRecord Keep(TestRecord record, RunResult result, Storm storm, SimulatedRun run, long began, string? views)
     {
         var recording = run.Recording;
         recording.AddStatements(began, began + (long)storm.Time.TotalMicroseconds);
-        var story = new RecordedStory(recording.Events, result, began, storm.Time);
+        var story = new RecordedStory(recording.Events, result, began, storm.Time) { Views = views };
         if (run.World.Acts is { } acts)
         {
             story.Follow(acts, run.StormBegan);

@@ -3,12 +3,12 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>Draws selected acts: a lane for each actor on each node, one for a node's other code, and one for each journal.</summary>
+/// <summary>Draws selected acts: a lane for each actor on each node, one for a node's other code, and one for the journal.</summary>
 /// <param name="acts">What is drawn.</param>
 /// <param name="began">When the storm began, on the clock of <see cref="RunEvent.At"/>.</param>
 internal sealed class ActEvents(ActSelection acts, long began)
 {
-    public const string Code = "code";
+    private const string Code = "code", Journal = "store journal";
 
     /// <summary>Takes the place of an event apart. A service has a host alone.</summary>
     public static Address LaneOf(string where) => where.Split(' ', 2) switch
@@ -22,8 +22,6 @@ internal sealed class ActEvents(ActSelection acts, long began)
     /// <summary>An entity's own name says more than its class, and there is room for one.</summary>
     private static string PlaceOf(Act act) => $"{act.Node} {(act.Actor.Length == 0 ? Code : act.Actor.Split(' ', 2)[^1])}";
 
-    private static string JournalOf(Act persist) => $"journal {persist.Target.Split('.')[^1].Replace("journal", "store")}".TrimEnd();
-
     private IEnumerable<RunEvent> EventsOf(Act act)
     {
         var own = new RunEvent(began + acts.TimeOf(act), PlaceOf(act), TraceKind.Note, act.Text) { Source = act.Source };
@@ -33,7 +31,7 @@ internal sealed class ActEvents(ActSelection acts, long began)
                 break; // the history has it
             case { Kind: ActKind.Send or ActKind.Persist }:
                 var receipt = acts.Told.FirstOrDefault(one => one.Cause == act && one.Kind == ActKind.Receive);
-                var peer = act.Kind == ActKind.Persist ? JournalOf(act) : receipt is null ? null : PlaceOf(receipt);
+                var peer = act.Kind == ActKind.Persist ? Journal : receipt is null ? null : PlaceOf(receipt);
                 yield return own with { Kind = TraceKind.Send, Peer = peer, Identity = act };
                 if (act.Fate?.Invoke() is { } fate)
                 {
@@ -47,9 +45,9 @@ internal sealed class ActEvents(ActSelection acts, long began)
                 break;
             case { Kind: ActKind.Confirmation, Cause: { } persist }:
                 var word = act.IsStored ? "Stored" : "Failed";
-                yield return new(own.At, JournalOf(persist), TraceKind.Deliver, persist.Text) { Peer = own.Where, Identity = persist };
-                yield return new(own.At, JournalOf(persist), TraceKind.Send, word) { Peer = own.Where, Identity = act };
-                yield return own with { Kind = TraceKind.Deliver, What = word, Peer = JournalOf(persist), Identity = act };
+                yield return new(own.At, Journal, TraceKind.Deliver, persist.Text) { Peer = own.Where, Identity = persist };
+                yield return new(own.At, Journal, TraceKind.Send, word) { Peer = own.Where, Identity = act };
+                yield return own with { Kind = TraceKind.Deliver, What = word, Peer = Journal, Identity = act };
                 break;
             default:
                 yield return own;

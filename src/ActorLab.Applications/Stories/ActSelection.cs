@@ -4,7 +4,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>The acts of a traced run that bear on its failure: all that the culprits caused, and the lives of the actors they met.</summary>
+/// <summary>The acts that bear on a failure: all that the culprits caused, and the lives of the actors that they met.</summary>
 internal sealed class ActSelection
 {
     /// <summary>An actor that gets more messages than this from no operation has a timer, which would fill the story.</summary>

@@ -33,7 +33,9 @@ internal sealed class ActWords(ActSelection acts)
             var isOfTurn = act.Kind is ActKind.Send or ActKind.Persist or ActKind.Call && act.Cause == turn && act.Actor == turn?.Actor;
             turn = act.Kind is ActKind.Receive or ActKind.Confirmation ? act : isOfTurn ? turn : null;
             var subject = isOfTurn ? InTurn : $"{Indent}{(act.Actor.Length == 0 ? "code" : act.Actor)} on {act.Node} ";
-            var (source, mishap) = (SourceOf(act), MishapOf(act));
+            SourceLine[] sources = [.. new[] { SourceOf(act), act.CalledFrom }.OfType<SourceLine>()];
+            var source = sources.Length == 0 ? "" : $" ({string.Join<SourceLine>(", from ", sources)})";
+            var mishap = MishapOf(act);
             var shape = $"{subject}{act.Kind} {TypeOf(act.Text)} {source} {mishap}";
             if (rows is [.., var last] && last.Shape == shape && acts.TimeOf(act) - last.Row.At < SoonMicros)
             {
@@ -41,10 +43,10 @@ internal sealed class ActWords(ActSelection acts)
                 continue;
             }
 
-            var text = $"{subject}{PredicateOf(act)}{(source is null ? "" : $" ({source})")}{(mishap is null ? "" : $"; {mishap}")}";
+            var text = $"{subject}{PredicateOf(act)}{source}{(mishap is null ? "" : $"; {mishap}")}";
             var isMishap = mishap is not null || act.Text.StartsWith("throws ", StringComparison.Ordinal)
                 || act is { Kind: ActKind.Confirmation, IsStored: false };
-            rows.Add((new StoryRow(acts.TimeOf(act), text) { Source = source, IsMishap = isMishap }, shape, 0));
+            rows.Add((new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap }, shape, 0));
         }
 
         return rows.ConvertAll(one => one.Repeats == 0 ? one.Row : one.Row with { Text = $"{one.Row.Text}; {one.Repeats} more like it" });

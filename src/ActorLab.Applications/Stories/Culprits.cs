@@ -40,7 +40,7 @@ internal static class Culprits
     public static string EndOf(HistoryOperation operation) => operation switch
     {
         { Outcome: Outcome.Ok, Reply: null } => "acknowledged",
-        { Outcome: Outcome.Ok, Reply: ObjectReply.Value value } => $"answered {Canonical.Text(value)}",
+        { Outcome: Outcome.Ok, Reply: ObjectReply.Value value } => $"answered {value.Text ?? "nothing"}",
         { Outcome: Outcome.Ok, Reply: var reply } =>
             $"answered {SafeText.Shorten((reply as System.Text.Json.Nodes.JsonNode)?.ToJsonString() ?? $"{reply}", 120)}",
         { Outcome: Outcome.Failed } => "refused",

@@ -34,6 +34,9 @@ internal sealed class RecordedStory
     /// <summary>The last moment that it tells.</summary>
     public long Until { get; }
 
+    /// <summary>How the nodes saw each other at the end; null if that is not known. A failure of the cluster as a whole tells it.</summary>
+    public string? Views { get; init; }
+
     /// <summary>Null unless the run was traced.</summary>
     public ActSelection? Acts { get; private set; }
 
@@ -53,6 +56,11 @@ internal sealed class RecordedStory
         if (rows.FindLastIndex(row => row.At < noReturn) is >= 0 and var marked)
         {
             rows[marked] = rows[marked] with { IsMarked = true };
+        }
+
+        if (Views is not null && (_subject.Length > 0 || _result.Failure?.Name == AppJudges.WholeCluster))
+        {
+            rows.Add(new(_result.Ended, Views));
         }
 
         var first = rows.Count - MaxRows;
@@ -78,13 +86,16 @@ internal sealed class RecordedStory
             return picture;
         }
 
-        var (row, claim) = rows.Find(one => one.IsMarked) is { } marked ? (marked, "The moment of no return:")
-            : (rows.Find(one => one.IsMishap), "The first thing that goes wrong:");
+        var (row, mark) = rows.Find(one => one.IsMarked) is { } marked ? (marked, "the moment of no return")
+            : (rows.Find(one => one.IsMishap), "the first thing that goes wrong");
         var events = picture.Events.Select(one => one.Trace).Where(one => one.At <= (row?.At ?? Until) && one.Kind != TraceKind.Drop);
         var place = (int)(events.LastOrDefault()?.Index ?? 0);
         return picture with
         {
-            Violation = new(failure.Name, row is null ? failure.Sentence : claim, row?.Text.Trim() ?? "", place),
+            Violation = new(failure.Name, failure.Sentence, row is null ? "" : $"Marked is {mark}: {row.Text.Trim()}", place)
+            {
+                Mark = row is null ? null : mark,
+            },
             IsExcerpt = Acts is not null,
         };
     }
@@ -92,20 +103,23 @@ internal sealed class RecordedStory
     private static string TextOf(HistoryOperation operation) =>
         $"a client of {operation.Client.Node} asks {Culprits.CallOf(operation)}: {Culprits.EndOf(operation)}";
 
-    private bool IsTold(RunEvent one) => one.IsTold || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one)));
+    private bool IsTold(RunEvent one) => one.IsTold || IsSubject(one) || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one)));
 
     private bool IsServed(RunEvent one) => one.IsOfService && (one.Where == SqlStory.Lane || one.At - _began <= _time)
         && _result.History.Operations.Count(operation => operation.InvokedAt <= _time) <= Culprits.MaxOfStorm;
 
-    /// <summary>The start or end of the actor that a finding names. Without acts, also of one that is named like a culprit's key.</summary>
-    private bool IsAboutCulprit(RunEvent one) => one.Actor is { } actor && (_subject.Contains($"The {actor} was", StringComparison.Ordinal)
-        || (Acts is null && _culprits.Select(AppJudges.KeyOf).Any(key => actor.Split('/')[^1] is var name
-            && (key == name || key == $"{name}-0"))));
+    /// <summary>The start or the end of the actor that a finding names, even before the storm.</summary>
+    private bool IsSubject(RunEvent one) => one.Actor is { } actor && _subject.Contains($"The {actor} was", StringComparison.Ordinal);
+
+    /// <summary>Without acts, an actor is known only by being named like a culprit's key.</summary>
+    private bool IsAboutCulprit(RunEvent one) => Acts is null && one.Actor?.Split('/')[^1] is { } name
+        && _culprits.Select(AppJudges.KeyOf).Any(key => key == name || key == $"{name}-0");
 
     private IEnumerable<StoryRow> Warnings(IEnumerable<LogLine> logs)
     {
         var ids = Acts?.Told.Select(act => act.PersistenceId).OfType<string>().Select(id => $"[{id}]").ToHashSet() ?? [];
-        return logs.Where(line => line.At >= _began && line.Level is "warn" or "error" && ids.Any(line.Text.Contains)).Take(MaxWarnings)
-            .Select(line => new StoryRow(line.At - _began, $"  {line.Node} logs: {SafeText.Shorten(line.Text.Split('\n')[0], 300)}"));
+        return logs.Where(line => line.At >= _began && line.Level is "warn" or "error" && ids.Any(line.Text.Contains))
+            .Where(line => line.Text.Contains("persistenceId", StringComparison.OrdinalIgnoreCase)).Take(MaxWarnings)
+            .Select(line => new StoryRow(line.At - _began, $"  {line.Node} logs: {SafeText.Shorten(line.Text.ReplaceLineEndings(" "), 240)}"));
     }
 }

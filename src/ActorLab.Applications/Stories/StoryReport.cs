@@ -9,12 +9,12 @@ namespace ActorLab.Applications;
 /// <summary>What the report of an application opens with: the story, the source lines that it names, and where it was decided.</summary>
 internal static class StoryReport
 {
-    private const int Before = 5, After = 4, MaxSourceBytes = 2 << 20, MaxLetters = 200;
+    private const int Before = 6, After = 6, MaxSourceBytes = 2 << 20, MaxLetters = 200;
 
     public static ReportPart Of(IReadOnlyList<StoryRow> rows, NoReturn? noReturn)
     {
-        var files = rows.Where(row => row.Source is not null).OrderByDescending(row => row.IsMishap || row.IsMarked)
-            .GroupBy(row => row.Source!.File).Select(Excerpt).Where(part => part != Empty).ToList();
+        var files = rows.OrderByDescending(row => row.IsMishap || row.IsMarked).SelectMany(row => row.Sources)
+            .GroupBy(line => line.File, line => line.Line).Select(Excerpt).Where(part => part != Empty).ToList();
         return rows.Count == 0 ? Empty : Join(
             Section("What happened", Table(new Output.Table([Column.Right("time"), "event"], [.. rows.Select(CellsOf)]))),
             files.Count == 0 ? Empty : Section("The lines that it names", files),
@@ -34,9 +34,9 @@ internal static class StoryReport
         []));
 
     /// <summary>Empty if the file is not where it was compiled.</summary>
-    private static ReportPart Excerpt(IGrouping<string, StoryRow> file)
+    private static ReportPart Excerpt(IGrouping<string, int> file)
     {
-        var named = file.Select(row => row.Source!.Line).ToHashSet();
+        var named = file.ToHashSet();
         var source = Read(file.Key);
         var shown = named.SelectMany(line => Enumerable.Range(line - Before, Before + 1 + After))
             .Where(line => line >= 1 && line <= source.Length).Distinct().Order().ToList();
@@ -45,7 +45,8 @@ internal static class StoryReport
             place > 0 && shown[place - 1] < line - 1 ? "" : null,
             $"{(named.Contains(line) ? '>' : ' ')}{line,5}  {SafeText.Shorten(source[line - 1], MaxLetters)}",
         });
-        return shown.Count == 0 ? Empty : Log(Caller.FileName(file.Key), lines.OfType<string>(), isOpen: true);
+        return shown.Count == 0 ? Empty
+            : Join(new("<div class=\"whole\">"), Log(Caller.FileName(file.Key), lines.OfType<string>(), isOpen: true), new("</div>"));
     }
 
     private static string[] Read(string path)

@@ -7,8 +7,8 @@ namespace ActorLab.Applications;
 /// <param name="Text">A clause.</param>
 internal sealed record StoryRow(long At, string Text)
 {
-    /// <summary>Null if no code of the user's was running.</summary>
-    public SourceLine? Source { get; init; }
+    /// <summary>The lines of the user's code that it names.</summary>
+    public IReadOnlyList<SourceLine> Sources { get; init; } = [];
 
     /// <summary>Whether something went wrong here: a message or an event got stuck, or an actor threw.</summary>
     public bool IsMishap { get; init; }

@@ -49,6 +49,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     public ReportPage ToPage() => new(
         $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
         Mask is null ? Empty : Contents,
+        Join(Record.Application?.Warnings.Select(warning => Paragraph(Cell.Warn(warning))) ?? []),
         IsStoryFirst ? Join(Opening, Diagram) : Join(Summary, LastErrorOf(Record), Opening),
         Story.Count > 0 ? Section("The messages that led to it, and what the nodes logged", StoryOf(Story)) : Empty,
         Result.Failure is { } failure ? Around(failure) : Empty,
@@ -67,7 +68,6 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
             Section("What the resolver decided", application.Decisions.DefaultIfEmpty("Nothing.").Select(decision => Paragraph(decision))),
             Section(
                 "What the lab overrode",
-                Join([.. application.Warnings.Select(warning => Paragraph(Cell.Warn(warning)))]),
                 Table(new Output.Table(
                     ["setting", "value"], [.. application.Overrides.Select(pair => new Cell[] { pair.Key, pair.Value })])))),
         Section("The nodes' logs", LogsOfRun.GroupBy(line => line.Node).Select(LogOf)

@@ -74,6 +74,9 @@ public sealed record PictureViolation(string Property, string Claim, string Reas
 {
     /// <summary>The values that the claim spoke of.</summary>
     public Seq<PictureFact> Facts { get; init; }
+
+    /// <summary>What is special about its event, if that is not where the claim became false; otherwise null.</summary>
+    internal string? Mark { get; init; }
 }
 
 /// <summary>One value that a claim spoke of.</summary>

@@ -57,6 +57,12 @@ public static class LabCommandLine
                 return WorkerMain.Run();
             }
 
+            if (arguments is [] or ["--help" or "-h" or "-?"])
+            {
+                await System.Console.Out.WriteLineAsync(LabHelp.Text).ConfigureAwait(false);
+                return ExitCode.Success;
+            }
+
             parsed = Parse(arguments);
             if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
             {
@@ -103,15 +109,10 @@ public static class LabCommandLine
         }
     }
 
-    /// <summary>Building all algorithms takes a while. The list of commands names none, and <c>up</c> only in its help.</summary>
+    /// <summary>Building all algorithms takes a while. <c>up</c> names them only in its help.</summary>
     private static ParseResult Parse(IReadOnlyList<string> arguments)
     {
         var none = new AlgorithmSet(() => []);
-        if (arguments is [] or ["--help" or "-h"])
-        {
-            return Build("", none).Parse(["--help"]);
-        }
-
         var words = ProgramSwitches.Fold(arguments);
         return arguments[0] == "up" && Build("up", none).Parse(words) is { Action: not HelpAction, Errors: [] } up
             ? up
@@ -139,18 +140,7 @@ public static class LabCommandLine
     /// <summary>Builds only the command that was asked for, if there is one: the help texts of others load every algorithm.</summary>
     internal static RootCommand Build(string first, AlgorithmSet known)
     {
-        var root = new RootCommand(
-            "ActorLab: run classic distributed algorithms on a real cluster of processes on this machine, break them, and see whether their guarantees held.\n\n"
-            + "  lab up                      five nodes run Raft; a prompt opens\n"
-            + "  lab learn raft              a guided lesson; lab learn lists them\n"
-            + "  lab up --detach; pbm raft status; lab down\n"
-            + "  lab check single-decree-paxos --lossy\n"
-            + "  lab simulate raft --faults all --runs 100\n"
-            + "  lab test raft --time 20s    real processes under faults, judged\n"
-            + "  lab maelstrom test -w echo --bin ./node    your program, in any language\n\n"
-            + "Exit code: 0 done, 1 failed, 2 bad input. 1 also means a violation (check, simulate, test, replay), a failing history (judge) or a "
-            + "surviving mutant. 3 means undecided: a bound was hit (check), time or evidence was lacking (judge), the run was interrupted (simulate, "
-            + "mutants), the violation did not recur (replay --on-cluster), or the memory ran out. Each command's --help says more.");
+        var root = new RootCommand("ActorLab");
         foreach (var command in Commands.TryGetValue(first, out var only) ? [only] : Commands.Values.ToArray())
         {
             root.Subcommands.Add(command(known));

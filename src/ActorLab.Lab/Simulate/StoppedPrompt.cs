@@ -167,11 +167,11 @@ internal sealed class StoppedPrompt
                 throw new CommandFailed($"No actor {SafeText.Shorten(name, 100)} lives at this time. actor hierarchy lists those that do.");
             }
 
-            foreach (var (node, actor) in found.SelectMany(one => one.Answer, (one, actor) => (one.Node, actor)))
-            {
-                c.Line($"{actor.Type} {actor.Path} on {node}", Tone.Strong);
-                c.Table(["field", "value"], actor.Values.Select(field => new Cell[] { field.Key, field.Value }));
-            }
+            var rows = from one in found
+                       from actor in one.Answer
+                       from field in actor.Values
+                       select new Cell[] { one.Node, Cell.Strong(actor.Name), field.Key, field.Value };
+            c.Table(["node", "actor", "field", "value"], rows);
         },
     };
 }

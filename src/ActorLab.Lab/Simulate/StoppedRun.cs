@@ -46,7 +46,7 @@ internal sealed class StoppedRun(WorkerPool pool, SimulationJob job) : IAkkaSurv
 
     private static string RouteOf(string question) => $"akka/{question}{(question.Contains('?') ? "" : "?")}";
 
-    private static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, JsonCalls.Options)!;
+    private static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, NodeJson.Options)!;
 
     private async Task<string> AskOne(string? node, string route, CancellationToken stopped)
     {

@@ -52,6 +52,9 @@ internal sealed class Act(ActKind kind, string text)
     /// <summary>Null if no code of the user's was running.</summary>
     public SourceLine? Source { get; init; }
 
+    /// <summary>Of a call in a helper: the line in another file that has called the helper. Otherwise null.</summary>
+    public SourceLine? CalledFrom { get; init; }
+
     /// <summary>Null if it is not known.</summary>
     public Act? Cause { get; init; }
 

@@ -43,12 +43,11 @@ internal static partial class Caller
         return own is null ? null : LineOf(own);
     }
 
-    /// <returns>The innermost line of these assemblies, and its method; null if the stack has none.</returns>
-    public static (SourceLine Line, string Method)? Innermost(StackTrace stack, Func<Assembly, bool> isOwn) =>
-        stack.GetFrames().Where(one => one.GetFileLineNumber() > 0)
-            .FirstOrDefault(one => one.GetMethod()?.DeclaringType is { } type && isOwn(type.Assembly)) is { } frame
-            ? (new(frame.GetFileName()!, frame.GetFileLineNumber()), NameOf(frame.GetMethod()!))
-            : null;
+    /// <summary>The lines of these assemblies on a stack, the innermost first.</summary>
+    public static IEnumerable<SourceLine> LinesIn(StackTrace stack, Func<Assembly, bool> isOwn) =>
+        from frame in stack.GetFrames()
+        where frame.GetFileLineNumber() > 0 && frame.GetMethod()?.DeclaringType is { } type && isOwn(type.Assembly)
+        select new SourceLine(frame.GetFileName()!, frame.GetFileLineNumber());
 
     /// <summary>The last part of a path, whichever system compiled the file.</summary>
     public static string FileName(string path) => path[(path.LastIndexOfAny(['/', '\\']) + 1)..];

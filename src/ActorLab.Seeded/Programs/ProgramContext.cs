@@ -123,7 +123,8 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
     private string CopyOfUsers(string path) => AssemblyCopies.Of(path, _scratch, module =>
     {
-        var hasProbes = _probes?.AddToUsers(module) == true;
+        // The library may have been built together with the program.
+        var hasProbes = module.Assembly.Name.Name == _probes?.Library ? _probes.AddToLibrary(module) : _probes?.AddToUsers(module) == true;
         return PreemptionPoints.Add(module) || hasProbes;
     });
 

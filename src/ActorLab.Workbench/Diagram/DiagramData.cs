@@ -144,6 +144,11 @@ internal sealed class DiagramData
         json.WriteString("property", violation.Property);
         json.WriteString("claim", violation.Claim);
         json.WriteString("reason", violation.Reason);
+        if (violation.Mark is not null)
+        {
+            json.WriteString("mark", violation.Mark);
+        }
+
         json.WriteNumber("event", _drawing.ViolationAt);
         Rows(json, "facts", violation.Facts, fact =>
         {

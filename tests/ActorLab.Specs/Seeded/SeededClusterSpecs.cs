@@ -22,13 +22,21 @@ public sealed class SeededClusterSpecs : IDisposable
     {
         var output = await _here.Lab(
             1, "simulate", "--app", Apps.Example("shop.cs"), "--env", "MISTAKE=ReplyBeforePersist", "--faults", "crash.write=5s",
-            "--time", "10s", "--runs", "20", "--threads", "1", "--shrink-time", "3m", "--json", "--junit", "runs.xml");
+            "--time", "10s", "--runs", "20", "--threads", "1", "--shrink-time", "3m", "--env", "API_TOKEN=hush-hush",
+            "--json", "--junit", "runs.xml");
         Assert.Matches("(?s)Shrunk from .* to 1 fault and [12] operations?:.*asks add .*: acknowledged.*killed before a write", output);
         Assert.Single(XDocument.Load(Path.Combine(_here.Folder, "runs.xml")).Descendants("failure"));
 
         var file = (string)Workplace.RunsIn(output)[^1]["replay"]!;
-        Assert.Contains("What happened", await File.ReadAllTextAsync(Path.Combine(Path.GetDirectoryName(file)!, "report.html")));
-        Assert.DoesNotContain("not the steps", await _here.Lab(1, "replay", file), StringComparison.Ordinal);
+        var report = await File.ReadAllTextAsync(Path.Combine(Path.GetDirectoryName(file)!, "report.html"));
+        Assert.Matches(@"(?s)What happened.*answers Done \(Basket.cs:41\).*it was never stored.*recovers no events", report);
+        Assert.Matches(@"(?s)&gt; +41 +Sender.Tell\(new Done\(\)\);.*space-time diagram.*Promise", report);
+        Assert.DoesNotContain("hush-hush", report, StringComparison.Ordinal);
+
+        var prompt = await _here.Typing("story\nstep 1000\nactor fields Basket\nback\ncluster show\nstep sideways\n", 3,
+            "replay", file, "--until", "0s", "--prompt");
+        Assert.DoesNotContain("not those of the file", prompt, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)Basket.cs:41.*Basket \S+ +_items.*n3 .* Up ", prompt);
     }
 
     [Fact]

@@ -16,13 +16,23 @@ internal sealed class Workplace : IDisposable
     public Task<string> Lab(int exit, params string[] arguments) => Run(exit, OwnProgram.StartInfo(arguments));
 
     /// <inheritdoc cref="Lab"/>
-    public async Task<string> Run(int exit, ProcessStartInfo start)
+    public Task<string> Typing(string input, int exit, params string[] arguments) => Run(exit, OwnProgram.StartInfo(arguments), input);
+
+    /// <inheritdoc cref="Lab"/>
+    public async Task<string> Run(int exit, ProcessStartInfo start, string? input = null)
     {
+        start.RedirectStandardInput |= input is not null;
         start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.WorkingDirectory = Folder;
         using var lab = Process.Start(start)!;
         try
         {
+            if (input is not null)
+            {
+                await lab.StandardInput.WriteAsync(input);
+                lab.StandardInput.Close();
+            }
+
             var text = string.Join('\n', await Task.WhenAll(lab.StandardOutput.ReadToEndAsync(), lab.StandardError.ReadToEndAsync())
                 .WaitAsync(Limit));
             await lab.WaitForExitAsync();

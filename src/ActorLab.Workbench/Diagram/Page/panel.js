@@ -24,7 +24,7 @@ function showPanel() {
     make("h2", {}, placeName(i) ? placeName(i) + " " : "", make("span", { class: "kind" }, { deliver: "receipt", expire: "timer" }[kindOf(i)] ?? kindOf(i))),
     make("p", { class: "when" }, `${timeText(E.at[i])}, event ${i + 1} of ${N}${numberText(i)}`),
   ];
-  if (brokenAt === i) parts.push(make("span", { class: "badge bad" }, "✗ " + D.violation.property + " is false from here on"));
+  if (brokenAt === i) parts.push(make("span", { class: "badge bad" }, "✗ " + (D.violation.mark ?? D.violation.property + " is false from here on")));
   if (highlights.has(i)) { const [kind, said] = highlights.get(i); parts.push(make("span", { class: "badge " + momentInk[kind] }, MOMENT[kind] + text(said))); }
   parts.push(make("p", { class: "what mono" }, sentence(i)));
   if (notes.has(i)) parts.push(...section("it noted", make("ul", {}, ...notes.get(i).map(note => make("li", {}, text(note))))));

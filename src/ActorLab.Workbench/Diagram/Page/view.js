@@ -52,7 +52,7 @@ function place() {
   let at = 0, now = 0;
   for (let k = 0; k < vis.length; k++) {
     const i = vis[k];
-    if (!view.byTime) at = isSteps ? at + (k ? (E.at[i] === E.at[vis[k - 1]] ? 7 : 16) : 0) : k * (D.isExcerpt ? 28 : 10);
+    if (!view.byTime) at = isSteps ? at + (k ? (E.at[i] === E.at[vis[k - 1]] ? 7 : 16) : 0) : k * (!D.isExcerpt ? 10 : D.source === "simulator" ? 44 : 28);
     else if (k) {
       const wait = Math.max(0, E.at[i] - now), room = wait * scale;
       if (view.collapse && room > 60) { gaps.push([at, at + 60, wait]); at += 60; } else at += room;

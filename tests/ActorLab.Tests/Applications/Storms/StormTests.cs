@@ -110,6 +110,25 @@ public sealed class StormTests
         Assert.InRange(Assert.Single(FaultSpans.FaultsOf(smallest.Plan)).At.TotalSeconds, 2, 3);
     }
 
+    [Fact]
+    public async Task Idle_time_and_nodes_that_a_failure_does_not_need_are_taken_out()
+    {
+        var storm = Draw(1, "none");
+        var (first, last) = (storm.Operations[0], storm.Operations[^1]);
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        bool Fails(Storm trial) => trial.Nodes != 1 && trial.Operations.Count(one => one.Seed == first.Seed || one.Seed == last.Seed) == 2;
+        var shrinker = new StormShrinker(
+            storm, broken, trial => Task.FromResult(Fails(trial) ? broken : broken with { Verdict = RunVerdict.Holds }), _ => { })
+        {
+            Nodes = 3,
+            MinNodes = 1,
+        };
+        var smallest = await shrinker.Shrink(CancellationToken.None);
+        Assert.True(last.At - first.At > TimeSpan.FromSeconds(10));
+        Assert.InRange((smallest.Operations[1].At - smallest.Operations[0].At).TotalSeconds, 1, 2);
+        Assert.Equal(2, smallest.Nodes);
+    }
+
     [Theory]
     [InlineData("""{"seededRun": 2}""", "use a newer ActorLab")]
     [InlineData("""{"seededRun": 1, "app": {"apps": ["shop.cs"]}}""", "lacks its application or its storm")]

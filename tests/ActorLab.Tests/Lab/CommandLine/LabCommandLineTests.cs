@@ -28,6 +28,16 @@ public sealed class LabCommandLineTests
         Assert.Contains("--run=none", (options with { Run = [] }).ToArguments());
     }
 
+    [Fact]
+    public void The_help_fits_one_screen_and_names_every_command()
+    {
+        var lines = LabHelp.Text.Split('\n');
+        Assert.True(lines.Length < 24 && lines.All(line => line.Length <= 100));
+        Assert.All(
+            LabCommandLine.Build("", AlgorithmIndex.Known).Subcommands.Where(command => !command.Hidden),
+            command => Assert.Matches($" {command.Name}[, ]", LabHelp.Text));
+    }
+
     [Theory]
     [InlineData("frobnicate", "Unknown command \"frobnicate\". Known: up, join, down, status, pbm, learn, check, simulate, test, maelstrom, glomers, replay, replay-game, mutants, diagram, judge, grade, bench, experiment.")]
     [InlineData("up --nodse=3", "Unknown switch of lab up \"--nodse\". Did you mean --nodes?")]
