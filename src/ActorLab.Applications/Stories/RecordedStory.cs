@@ -120,6 +120,7 @@ internal sealed class RecordedStory
         var ids = Acts?.Told.Select(act => act.PersistenceId).OfType<string>().Select(id => $"[{id}]").ToHashSet() ?? [];
         return logs.Where(line => line.At >= _began && line.Level is "warn" or "error" && ids.Any(line.Text.Contains))
             .Where(line => line.Text.Contains("persistenceId", StringComparison.OrdinalIgnoreCase)).Take(MaxWarnings)
-            .Select(line => new StoryRow(line.At - _began, $"  {line.Node} logs: {SafeText.Shorten(line.Text.ReplaceLineEndings(" "), 240)}"));
+            .Select(line => line with { Text = SafeText.Shorten(line.Text.ReplaceLineEndings(" "), 240) })
+            .Select(line => new StoryRow(line.At - _began, $"  {line.Node} logs: {line.Text}"));
     }
 }

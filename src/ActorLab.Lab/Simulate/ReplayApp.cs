@@ -19,7 +19,8 @@ internal static class ReplayApp
     private static readonly Option<bool> Debug = Switches.Flag(
         "--debug", "Wait for a debugger before an application's run; with --until, break in your first handler from then on");
 
-    private static readonly Option<bool> Prompt = Switches.Flag("--prompt", "Open the prompt of --until also if the input is a pipe");
+    private static readonly Option<bool> Prompt = Switches.Flag(
+        "--prompt", "Open a prompt at the start of an application's run, or at --until; it also reads a pipe");
 
     private static readonly Option<bool> Yes = Switches.Flag("--yes", "Build and run the application that the file names without asking");
 
@@ -48,7 +49,7 @@ internal static class ReplayApp
         var isOnCluster = parsed.GetRequiredValue<bool>("--on-cluster");
         TimeSpan? until = parsed.IsGiven(Until)
             ? TestCommand.TimeOf(Until.Name, parsed.GetRequiredValue(Until))
-            : null;
+            : parsed.GetRequiredValue(Prompt) ? TimeSpan.Zero : null;
         if (DiagramOutputs.AnyWanted(parsed) || parsed.GetRequiredValue<bool>("--keep"))
         {
             throw new BadInput(
@@ -64,7 +65,7 @@ internal static class ReplayApp
         var canPrompt = until is not null && file.Storm is not null && !parsed.GetRequiredValue(Debug);
         if (parsed.GetRequiredValue(Prompt) && !canPrompt)
         {
-            throw new BadInput("--prompt needs --until and the run of a cluster, and takes no --debug.");
+            throw new BadInput("--prompt needs the run of a cluster, and takes no --debug.");
         }
 
         var prompts = canPrompt && (parsed.GetRequiredValue(Prompt) || (io.InIsTerminal && io.OutIsTerminal));
@@ -168,7 +169,9 @@ internal static class ReplayApp
         var search = new SeedSearch(pool, request, view, stopped);
         await search.Run(spread: null).ConfigureAwait(false);
         var failed = search.Records.Count(one => one.Verdict == RunVerdict.Broken);
-        view.Warn($"It fails under {failed} of {Counted.Of(search.Records.Count, "schedule")}.");
+        var undecided = search.Records.Count(one => one.Verdict == RunVerdict.Undecided);
+        view.Warn($"It fails under {failed} of {Counted.Of(search.Records.Count, "schedule")}."
+            + (undecided == 0 ? "" : $" It is undecided under {undecided}, for the reason above."));
         return search.Records.Select(one => one.Verdict).Worst().ToExitCode();
     }
 

@@ -62,16 +62,22 @@ internal sealed class StoppedPrompt
 
     private async Task Do(string line, IRenderer renderer, CancellationToken stopped)
     {
-        if (line == "help")
+        var first = line.Split(' ')[0];
+        string[] known = [.. Moves, .. _host.Palettes.Palettes.Skip(1).Select(palette => palette.Name), "help", "exit"];
+        if (first.Length > 0 && !known.Contains(first))
+        {
+            renderer.Show(new Output.Error(Suggest.Unknown("command", first, known)));
+        }
+        else if (first == "help")
         {
             var commands = from palette in _host.Palettes.Palettes
                            from command in palette.Commands
                            select new Cell[] { command.Example, command.Description };
-            renderer.Show(new Output.Table(["for example", ""], [.. commands]));
+            renderer.Show(new Output.Table(["for example", ""], [.. commands, ["exit", "Leaves. So does Ctrl-C."]]));
         }
         else if (line.Length > 0)
         {
-            var (_, outputs) = await _host.Run(Moves.Contains(line.Split(' ')[0]) ? $"run {line}" : line, stopped).ConfigureAwait(false);
+            var (_, outputs) = await _host.Run(Moves.Contains(first) ? $"run {line}" : line, stopped).ConfigureAwait(false);
             foreach (var output in outputs.Where(one => one is not Output.Exit))
             {
                 renderer.Show(output);
@@ -123,8 +129,9 @@ internal sealed class StoppedPrompt
             throw new CommandFailed("The story ends here.");
         }
 
+        var before = _run.At;
         _run.At = time;
-        foreach (var row in _story.Where(one => EndOf(one) == time))
+        foreach (var row in _story.Where(one => EndOf(one) == time || (EndOf(one) > before && EndOf(one) < time)))
         {
             c.Line(row.ToLine());
         }

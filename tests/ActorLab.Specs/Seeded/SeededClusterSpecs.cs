@@ -33,8 +33,7 @@ public sealed class SeededClusterSpecs : IDisposable
         Assert.Matches(@"(?s)&gt; +41 +Sender.Tell\(new Done\(\)\);.*space-time diagram.*Promise", report);
         Assert.DoesNotContain("hush-hush", report, StringComparison.Ordinal);
 
-        var prompt = await _here.Typing("story\nstep 1000\nactor fields Basket\nback\ncluster show\nstep sideways\n", 3,
-            "replay", file, "--until", "0s", "--prompt");
+        var prompt = await _here.Typing("step 1000\nactor fields Basket\nback\ncluster show\n", 3, "replay", file, "--prompt");
         Assert.DoesNotContain("not those of the file", prompt, StringComparison.Ordinal);
         Assert.Matches(@"(?s)Basket.cs:41.*Basket \S+ +_items.*n3 .* Up ", prompt);
     }

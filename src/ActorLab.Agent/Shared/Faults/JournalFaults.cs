@@ -43,7 +43,7 @@ internal sealed class JournalFaults
     {
         Interlocked.Increment(ref _writes);
         var fault = Fault;
-        if (fault?.Rejects == true)
+        if (fault?.Rejects == true && !ids.Any(IsOfSharding))
         {
             Interlocked.Increment(ref _rejected);
             IImmutableList<Exception> rejections = [.. ids.Select(_ => new IOException("The lab makes this journal reject."))];
@@ -92,6 +92,10 @@ internal sealed class JournalFaults
         Interlocked.Increment(ref _struck);
         return Task.FromException<T>(new IOException("The lab makes this journal fail."));
     }
+
+    /// <summary>A journal rejects what it cannot serialize. Akka relies on that never happening to sharding's own events.</summary>
+    private static bool IsOfSharding(string id) =>
+        id.StartsWith("/system/sharding/", StringComparison.Ordinal) || id.StartsWith("/sharding/", StringComparison.Ordinal);
 
     private static async Task<T> Late<T>(Task<T> call, TimeSpan latency)
     {
