@@ -25,11 +25,11 @@ internal static partial class ObjectText
         IFormattable plain when value.GetType().Assembly == typeof(object).Assembly => plain.ToString(null, CultureInfo.InvariantCulture),
         IActorRef actor => actor.Path.Name,
         Exception thrown => Exceptions.Describe(thrown),
+        _ when value.GetType().Name == "KeyValuePair`2" => string.Join(": ", FieldsOf(value).Select(one => Of(one.Value, depth))),
         _ when depth == 0 || value is Delegate or Task or MemberInfo => NameOf(value.GetType()),
         ICollection items when value is Array || IsOfDotNet(value.GetType()) => OfItems(items, depth),
         IEnumerable items when value.GetType().Namespace == "System.Collections.Generic" && !value.GetType().IsNested =>
             OfItems(items, depth),
-        _ when value.GetType().Name == "KeyValuePair`2" => string.Join(": ", FieldsOf(value).Select(one => Of(one.Value, depth))),
         _ => OfFields(value, depth),
     };
 

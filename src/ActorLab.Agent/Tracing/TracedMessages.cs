@@ -21,7 +21,10 @@ internal sealed class TracedMessages(ActLog log)
     public static bool IsPromise(IActorRef? actor) => actor?.Path.Parent?.Name == "temp";
 
     /// <summary>The user's message out of Akka's envelopes, or else Akka's own.</summary>
-    public static object Unwrap(object message) => UserMessages.Within(message) ?? message;
+    public static object Unwrap(object message) => UserMessages.Within(message)
+        ?? (message.GetType().Name.StartsWith("ScheduledTellMsg", StringComparison.Ordinal)
+            ? ObjectText.FieldsOf(message).First().Value!
+            : message);
 
     public void Asks(IActorRef promise, Act question) => Keep(_asked, (promise, question));
 

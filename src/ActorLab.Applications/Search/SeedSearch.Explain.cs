@@ -228,7 +228,7 @@ internal sealed partial class SeedSearch
     private async Task<SimulationOutcome> WithNoReturn(SimulationOutcome confirmed, SimulationJob job)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        over.CancelAfter(request.ShrinkTime / 4);
+        over.CancelAfter(request.ShrinkTime);
         view.Progress("looking for the moment of no return");
         var search = new NoReturnSearch(async (at, seed) =>
         {

@@ -18,7 +18,7 @@ internal static class StoryReport
         return rows.Count == 0 ? Empty : Join(
             Section("What happened", Table(new Output.Table([Column.Right("time"), "event"], [.. rows.Select(CellsOf)]))),
             files.Count == 0 ? Empty : Section("The lines that it names", files),
-            noReturn is null ? Empty : Section("The moment of no return", Paragraph(noReturn.Sentence), PlotOf(noReturn)));
+            noReturn is null ? Empty : Section("The moment of no return", Paragraph(noReturn.Sentence), PlotOf(noReturn, rows)));
     }
 
     private static Cell[] CellsOf(StoryRow row)
@@ -27,11 +27,15 @@ internal static class StoryReport
         return [row.Time, row.IsMarked ? Cell.Bad($"{text} (no return)") : row.IsMishap ? Cell.Warn(text) : text];
     }
 
-    private static ReportPart PlotOf(NoReturn noReturn) => noReturn.Forks.Count < 2 ? Empty : Plots(new Plot(
-        Axis.UpTo("the run is followed up to (s)", noReturn.Forks[^1].At / 1e6),
-        Axis.UpTo($"of {NoReturn.Seeds} other schedules", NoReturn.Seeds),
-        [new Series("still fail", Marker.Dot, [.. noReturn.Forks.Select(fork => (fork.At / 1e6, (double)fork.Failed))])],
-        []));
+    /// <summary>By lines and not by time, because the steps that matter are often microseconds apart.</summary>
+    private static ReportPart PlotOf(NoReturn noReturn, IReadOnlyList<StoryRow> rows)
+    {
+        List<(double, double)> points = [.. noReturn.Forks.Select(fork => (rows.Count(row => row.At < fork.At), fork.Failed))];
+        var plot = new Plot(
+            Axis.UpTo("lines of the story that are followed", rows.Count), Axis.UpTo($"of {NoReturn.Seeds} schedules", NoReturn.Seeds),
+            [new Series("still fail", Marker.Dot, points)], []);
+        return points.Count < 2 ? Empty : Plots(plot with { IsWide = true });
+    }
 
     /// <summary>Empty if the file is not where it was compiled.</summary>
     private static ReportPart Excerpt(IGrouping<string, int> file)

@@ -86,7 +86,7 @@ internal static partial class DotNetInternals
     [MemberOf(Unix, "System.Formats.Tar", IsUnixOnly = true)]
     public const string StatLinkOfTar = "LStat(String,FileStatus&) ";
 
-    [MemberOf(Unix, "System.Formats.Tar", IsUnixOnly = true)]
+    [MemberOf(Unix, "System.Formats.Tar", IsUnixOnly = true, Until = 10)]
     public const string LinkOfTar = "Link(String,String) ";
 
     [MemberOf("System.IO.FileSystemWatcher", "System.IO.FileSystem.Watcher")]

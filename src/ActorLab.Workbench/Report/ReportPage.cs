@@ -78,7 +78,7 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
     private string Masked(Match part) =>
         part.Value[0] == '<' ? part.Value : WebUtility.HtmlEncode(Mask!(WebUtility.HtmlDecode(part.Value)));
 
-    [GeneratedRegex("<iframe .*?</iframe>|(?<=>)[^<]+", RegexOptions.Singleline)]
+    [GeneratedRegex(@"<(iframe|script|style)\b.*?</\1>|(?<=>)[^<]+", RegexOptions.Singleline)]
     private static partial Regex TextOrFrame();
 
     private static string PolicyOf(IEnumerable<string> scripts, IEnumerable<string> styles) =>

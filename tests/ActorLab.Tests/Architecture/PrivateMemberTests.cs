@@ -17,7 +17,7 @@ public sealed partial class PrivateMemberTests
         "AkkaStatics",
 
         // The three static tables of Npgsql and EF Core, which differ by version and are all optional.
-        "NpgsqlPools",
+        "NpgsqlPools", "ObjectText",
 
         // Protected members, which are part of a public API.
         "StoreClasses", "FaultyJournals", "FieldsShape",

@@ -29,6 +29,13 @@ public sealed class SecretsTests
     public void Only_secrets_are_masked(string text, string masked) => Assert.Equal(masked, Given.Mask(text));
 
     [Fact]
+    public void A_script_stays_as_its_hash_allows_it()
+    {
+        const string script = "<script>run('a', () => 1 && 2)</script>";
+        Assert.Contains(script, new ReportPage("run", new ReportPart(script)) { Mask = Given.Mask }.ToHtml(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_page_masks_its_texts_and_keeps_them_text()
     {
         var page = new ReportPage("sk<live>&1", ReportPart.Log("log", ["<b>sk<live>&1</b>"])) { Command = "--env K=sk<live>&1" };
