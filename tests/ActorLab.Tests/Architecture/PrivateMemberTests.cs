@@ -17,13 +17,13 @@ public sealed partial class PrivateMemberTests
         "AkkaStatics",
 
         // The three static tables of Npgsql and EF Core, which differ by version and are all optional.
-        "NpgsqlPools", "ObjectText",
+        "NpgsqlPools",
 
         // Protected members, which are part of a public API.
         "StoreClasses", "FaultyJournals", "FieldsShape",
 
         // The user's types, and the lab's own.
-        "Descriptions", "TestMethodRunner", "ShapeRules", "FormText", "Mutant", "ProgramDefaults", "HookSwitch",
+        "Descriptions", "TestMethodRunner", "ShapeRules", "FormText", "Mutant", "ProgramDefaults", "HookSwitch", "ObjectText",
 
         // Goes through whatever the user's static fields hold, and names no member.
         "StaticFields",
