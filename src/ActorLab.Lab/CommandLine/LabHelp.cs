@@ -1,6 +1,6 @@
 namespace ActorLab.Lab;
 
-/// <summary>What <c>lab --help</c> prints. It fits one screen, so each command's own help has the details.</summary>
+/// <summary>What <c>lab --help</c> prints. It fits one screen, and scripts read the commands from it, a line each.</summary>
 internal static class LabHelp
 {
     public const string Text = """
@@ -14,16 +14,29 @@ internal static class LabHelp
           lab simulate --app src/MyShop --for 5m  storms from seeds; a failure ends at your line
           lab simulate --tests tests/MyShop.Tests which of your tests are flaky, and why
 
-        Commands, each with a --help of its own:
-          up, down, status, pbm, join             a lab on real processes, and its console
-          check, simulate, test                   every state; runs from seeds; processes under faults
-          replay, diagram, judge                  run a failure again; draw it; judge a recorded history
-          learn, grade, mutants, replay-game      lessons, exercises, and algorithms broken on purpose
-          maelstrom, glomers                      your program, in any language
-          bench, experiment                       measurements
+        Commands:
+          up                                      start nodes as processes, and open the console
+          join                                    add this machine to a lab on another one
+          down                                    stop a lab
+          status                                  show a running lab
+          pbm                                     the console of a running lab
+          learn                                   take a guided lesson
+          check                                   explore every reachable state
+          simulate                                run from seeds, in virtual time, under faults
+          test                                    run real processes under faults, and judge them
+          maelstrom                               test a program in any language
+          glomers                                 take the Gossip Glomers challenges
+          replay                                  run a failure again
+          replay-game                             play token games for snapshots
+          mutants                                 break algorithms on purpose
+          diagram                                 draw a run
+          judge                                   judge a recorded history
+          grade                                   grade an exercise
+          bench                                   measure the lab
+          experiment                              run a measurement that an algorithm brings
 
         Options:
-          -?, -h, --help                          this text
+          -?, -h, --help                          this text; after a command, its own help
           --version
 
         Exit code: 0 done or holds; 1 failed or broken; 2 bad input; 3 undecided.
