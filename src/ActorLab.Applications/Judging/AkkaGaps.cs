@@ -14,6 +14,9 @@ internal sealed class AkkaGaps(MemberViews views)
     /// <summary>The resolvers of two sides decide this close to each other, unless one is held up.</summary>
     private const long TogetherMicros = 3_000_000;
 
+    /// <summary>An agent repeats within this time that its connections are still crossed.</summary>
+    private const long CrossedMicros = 15_000_000;
+
     private const int MaxKept = 500;
 
     private readonly List<Decision> _decisions = [];
@@ -53,7 +56,8 @@ internal sealed class AkkaGaps(MemberViews views)
 
     /// <summary>The nodes that a gap has left running for good, each once. An operator would restart them.</summary>
     /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
-    public List<(string Host, string Cause)> TakeStuck(TimeSpan patience)
+    /// <param name="now">As in <see cref="AgentEvent.At"/>.</param>
+    public List<(string Host, string Cause)> TakeStuck(TimeSpan patience, long now)
     {
         var stuck = new List<(string, string)>();
         foreach (var view in views.All.Where(view => view is { EndedAt: null, EndingAt: null, OwnStatus: not ("Down" or "Removed") }))
@@ -61,7 +65,7 @@ internal sealed class AkkaGaps(MemberViews views)
             var late = _downings.Find(one => one.Member == view && IsLate(one) && view.Uptime - one.Uptime > 1.5 * patience);
             var cause = late is not null && IsShutOut(view) ? $"{CauseOf(late)} It went on outside the cluster."
                 : view.OwnStatus is "Joining" or "WeaklyUp" && view.Uptime - view.ChangedAt > 1.5 * patience ? WhyStillJoining(view)
-                : view.OwnStatus is null ? WhyNeverWelcomed(view)
+                : view.OwnStatus is null && view.Uptime > 1.5 * patience ? WhyNeverWelcomed(view, now)
                 : null;
             if (cause is not null && _restarted.Add(view))
             {
@@ -98,10 +102,12 @@ internal sealed class AkkaGaps(MemberViews views)
             : null;
     }
 
-    private string? WhyNeverWelcomed(MemberView joiner)
+    private string? WhyNeverWelcomed(MemberView joiner, long now)
     {
+        bool IsDeaf(MemberView one, MemberView to) => one.LastDeafTo.TryGetValue(to, out var at) && now - at < CrossedMicros;
+
         var members = views.All.Where(view => view is { EndedAt: null, OwnStatus: "Up" }).ToList();
-        return members.Count > 0 && members.TrueForAll(member => joiner.DeafTo.Contains(member) || member.DeafTo.Contains(joiner))
+        return members.Count > 0 && members.TrueForAll(member => IsDeaf(joiner, member) || IsDeaf(member, joiner))
             ? $"{joiner.Host} could not join, because its connections with {string.Join(" and ", members.Select(one => one.Host))} "
                 + "were crossed: one side wrote where the other had stopped reading."
             : null;
@@ -113,19 +119,26 @@ internal sealed class AkkaGaps(MemberViews views)
     /// </summary>
     private void NoteFalseHandOver(MemberView starter, long at)
     {
-        if (starter.LastReturn is not var (name, seenAt) || at - seenAt > TogetherMicros)
+        if (starter.LastReturn is not var (successor, seenAt) || at - seenAt > TogetherMicros)
         {
             return;
         }
 
-        foreach (var leaver in views.All.Where(view => starter.Members.GetValueOrDefault(view.Uid ?? "") is "Leaving" or "Exiting"))
+        foreach (var leaver in views.All.Where(leaver => WasNextInLine(successor, leaver, starter)))
         {
             _handOvers.Add((leaver.Uid!, at,
-                $"{name} had restarted, and told {starter.Host} that a hand-over was done, which {leaver.Host} had not made yet."));
+                $"{successor.Host} had restarted, and told {starter.Host} that a hand-over was done, "
+                + $"which {leaver.Host} had not made yet."));
         }
 
         _handOvers.RemoveRange(0, Math.Max(0, _handOvers.Count - MaxKept));
     }
+
+    /// <summary>Whether it stood between the two by age, and was still a member when the starter saw the leaver exit.</summary>
+    private static bool WasNextInLine(MemberView successor, MemberView leaver, MemberView starter) =>
+        starter.Members.GetValueOrDefault(leaver.Uid ?? "") == "Exiting"
+        && leaver.UpAt <= successor.UpAt && successor.UpAt <= starter.UpAt
+        && starter.StatusSince[leaver.Uid!] <= starter.StatusSince[successor.Uid!];
 
     private sealed record Downing(MemberView Member, Decision Decision, TimeSpan Uptime);
 }

@@ -16,13 +16,19 @@ internal sealed class MemberView(string host)
     /// <summary>The last status of each member that it has known, by uid.</summary>
     public Dictionary<string, string> Members { get; } = [];
 
+    /// <summary>When it saw each member get its last status, by uid.</summary>
+    public Dictionary<string, long> StatusSince { get; } = [];
+
+    /// <summary>When any node first saw it Up, which gives its age; null if none has.</summary>
+    public long? UpAt { get; set; }
+
     public string? OwnStatus => Members.GetValueOrDefault(Uid ?? "");
 
-    /// <summary>The processes whose connections with it have been crossed, so that it did not hear them.</summary>
-    public HashSet<MemberView> DeafTo { get; } = [];
+    /// <summary>When it last noticed that it does not hear a process, because their connections are crossed.</summary>
+    public Dictionary<MemberView, long> LastDeafTo { get; } = [];
 
     /// <summary>The last time that it saw a node join or come up whose earlier process it had removed; null if it has not.</summary>
-    public (string Host, long At)? LastReturn { get; set; }
+    public (MemberView Earlier, long At)? LastReturn { get; set; }
 
     /// <summary>How long it has run, without its pauses.</summary>
     public TimeSpan Uptime { get; set; }
@@ -79,7 +85,7 @@ internal sealed class MemberViews
                 Change(Of(host), told, name, status);
                 break;
             case AgentEventKind.Crossed when _all.FindLast(view => view.Host == told.Subject && view.EndedAt is null) is { } peer:
-                Of(host).DeafTo.Add(peer);
+                Of(host).LastDeafTo[peer] = told.At;
                 break;
             default:
                 break; // says nothing of members
@@ -113,13 +119,19 @@ internal sealed class MemberViews
             }
         }
 
-        if (status is "Joining" or "Up" && _all.Exists(earlier => earlier.Host == name && earlier.Uid != told.Subject
-            && view.Members.GetValueOrDefault(earlier.Uid ?? "") == "Removed"))
+        if (status is "Joining" or "Up" && _all.FindLast(earlier => earlier.Host == name && earlier.Uid != told.Subject
+            && view.Members.GetValueOrDefault(earlier.Uid ?? "") == "Removed") is { } replaced)
         {
-            view.LastReturn = (name, told.At);
+            view.LastReturn = (replaced, told.At);
+        }
+
+        if (status == "Up" && _all.Find(member => member.Uid == told.Subject) is { } up)
+        {
+            up.UpAt = Math.Min(up.UpAt ?? told.At, told.At);
         }
 
         view.Members[told.Subject] = status;
+        view.StatusSince[told.Subject] = told.At;
         view.ChangedAt = told.Subject == view.Uid ? view.Uptime : view.ChangedAt;
         States.Add(string.Join(", ", view.Members.Values.Where(one => one != "Removed").Order(StringComparer.Ordinal)));
     }

@@ -98,7 +98,7 @@ internal sealed class NodeJudges
     /// <inheritdoc cref="AkkaGaps.TakeStuck"/>
     public List<(string Host, string Cause)> TakeStuck(TimeSpan patience, long now) => Locked(() =>
     {
-        var stuck = _gaps.TakeStuck(patience);
+        var stuck = _gaps.TakeStuck(patience, now);
         _restarts.AddRange(stuck.Select(one => (now, one.Cause)));
         return stuck;
     });

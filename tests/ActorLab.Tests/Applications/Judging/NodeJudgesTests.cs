@@ -127,22 +127,47 @@ public sealed class NodeJudgesTests
         Assert.Equal(["n3"], Stuck);
     }
 
+    [Fact]
+    public void Crossed_connections_explain_nothing_in_a_young_node_or_once_they_have_passed()
+    {
+        _resolvers["n3"] = "usual";
+        Pass(10);
+        Tells("n3", AgentEventKind.Crossed, "n1");
+        Tells("n3", AgentEventKind.Crossed, "n2");
+        Assert.Empty(Stuck);
+        Pass(20);
+        Assert.Empty(Stuck);
+    }
+
+    /// <summary>By age, n2 has the singleton, then comes n3, which restarts, and then n4, which starts a second one.</summary>
     [Theory]
-    [InlineData("Exiting", 1, true)]
-    [InlineData("Exiting", 10, false)]
-    [InlineData("Removed", 1, false)]
-    public void Two_singletons_are_a_gap_only_if_one_is_leaving_and_a_restarted_node_has_just_come_up(string status, int ago, bool isGap)
+    [InlineData("as the gap has it", true)]
+    [InlineData("n3 came back long ago", false)]
+    [InlineData("n2 was removed", false)]
+    [InlineData("n3 was younger than n4", false)]
+    [InlineData("n3 was removed before n2 exited", false)]
+    public void Two_singletons_are_a_gap_only_if_the_successor_of_a_leaving_member_has_just_restarted(string story, bool isGap)
     {
         const string singleton = "singleton /user/orders";
-        _resolvers["n3"] = "usual";
-        Pass(1);
+        foreach (var host in story == "n3 was younger than n4" ? ["n4", "n3"] : new[] { "n3", "n4" })
+        {
+            _resolvers[host] = "usual";
+            Pass(1);
+            Sees(host, host, "Up");
+        }
+
         Tells("n2", AgentEventKind.Started, singleton);
-        Sees("n1", "n2", status);
-        Sees("n1", "n3", "Removed");
+        (string Member, string Status)[] changes = [("n2", story == "n2 was removed" ? "Removed" : "Exiting"), ("n3", "Removed")];
+        foreach (var (member, status) in story == "n3 was removed before n2 exited" ? changes.Reverse() : changes)
+        {
+            Sees("n4", member, status);
+            Pass(1);
+        }
+
         Ends("n3");
-        Tells("n1", AgentEventKind.Member, "another uid", "n3 Up");
-        Pass(ago);
-        Tells("n1", AgentEventKind.Started, singleton);
+        Tells("n4", AgentEventKind.Member, "another uid", "n3 Up");
+        Pass(story == "n3 came back long ago" ? 10 : 1);
+        Tells("n4", AgentEventKind.Started, singleton);
         Pass(3);
         Assert.Equal(isGap ? [] : [SingleInstanceJudge.Name], Broken);
         Assert.Equal(isGap ? 1 : 0, _judges.Gaps.Count);
