@@ -148,7 +148,7 @@ public sealed class LabTestResult
     {
         if (!condition)
         {
-            throw new SpecFailure($"{otherwise}\n{Output}");
+            throw new SpecFailure($"{otherwise}\n{Output}\nIts paths begin in {Environment.CurrentDirectory}.");
         }
     }
 }

@@ -35,20 +35,8 @@ internal static class AkkaStatics
         }
     }
 
-    private static IEnumerable<FieldInfo> FieldsOf(string assembly)
-    {
-        try
-        {
-            return Of(Assembly.Load(assembly).GetTypes());
-        }
-        catch (ReflectionTypeLoadException e)
-        {
-            return Of(e.Types.OfType<Type>());
-        }
-
-        static IEnumerable<FieldInfo> Of(IEnumerable<Type> types) =>
-            types.Where(type => !type.ContainsGenericParameters && !type.IsEnum).SelectMany(type => type.GetFields(Statics));
-    }
+    private static IEnumerable<FieldInfo> FieldsOf(string assembly) => StaticFields.TypesOf(Assembly.Load(assembly))
+        .Where(type => !type.ContainsGenericParameters && !type.IsEnum).SelectMany(type => type.GetFields(Statics));
 
     /// <returns>Null for a field that no run changes.</returns>
     private static Action? ResetOf(FieldInfo field)

@@ -37,6 +37,7 @@ internal static class SimulationEntry
         CurrentProcess.Killer = Kill;
         channel.Process.ReleaseAtEnd(ClosePools);
         NpgsqlPools.Forget(Context);
+        World.Current.Finished += ForgetQueries;
 
         // Any other program is refused in its next step.
         if (AkkaVersion.WhyNot(Uses) is null)
@@ -64,7 +65,6 @@ internal static class SimulationEntry
     public static Task Serve(AgentChannel channel, string description)
     {
         var host = channel.Process.Name;
-        Context.SetUp(channel.Process);
         return new ServiceServer(Descriptions.Load(description).Services.Single(one => one.Host == host), channel.Services[host]).Start();
     }
 
@@ -116,6 +116,10 @@ internal static class SimulationEntry
     /// <summary>The next process must not find a connection to SQLite in the pool.</summary>
     private static void ClosePools() => Context.Assemblies.FirstOrDefault(one => one.GetName().Name == "Microsoft.Data.Sqlite")
         ?.GetExportedTypes().Single(type => type.Name == "SqliteConnection").GetMethod("ClearAllPools")?.Invoke(null, null);
+
+    /// <summary>The static caches of linq2db would keep the mappings and queries of every earlier run.</summary>
+    private static void ForgetQueries() => Context.Assemblies.FirstOrDefault(one => one.GetName().Name == "linq2db")
+        ?.GetType("LinqToDB.Linq.Tools")?.GetMethod("ClearAllCaches", Type.EmptyTypes)?.Invoke(null, null);
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void StartAgent(AgentChannel channel, AgentConfig config)

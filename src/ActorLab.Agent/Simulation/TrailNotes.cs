@@ -72,6 +72,6 @@ internal static class TrailNotes
         ActorSelectionMessage selection => TextOf(selection.Message),
         string text => text.Length > MaxLetters ? $"\"{text[..MaxLetters]}...\"" : $"\"{text}\"",
         int or long or bool => Convert.ToString(message, CultureInfo.InvariantCulture)!,
-        _ => message.GetType().Name.Split('`')[0],
+        _ => ObjectText.NameOf(message.GetType()),
     };
 }

@@ -2,10 +2,12 @@ using System.Diagnostics;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using System.Security;
+using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
@@ -66,31 +68,62 @@ internal sealed record AppBuild(string Library, bool IsDescription)
 
         var source = extension == ".cs" ? Read(file) : "";
         var isDescription = source.Contains(nameof(ClusterApp), StringComparison.Ordinal) || (isTest && extension == ".cs");
+        var recipe = $"{isDescription} {AgentLibrary} {typeof(ClusterApp).Module.ModuleVersionId} {Environment.Version}";
+        var memory = new BuildMemory(file, recipe, Path.Combine(RuntimeCache.Usual, "builds"));
+        if (memory.Recall() is { } library)
+        {
+            progress($"{path} is unchanged since its last build");
+        }
+        else
+        {
+            (library, var assets) = await Compile(file, path, isDescription ? source : null, progress, stopped).ConfigureAwait(false);
+            memory.Remember(library, assets);
+        }
+
+        return new(require(library), isDescription || (!isTest && IsBuiltDescription(library)));
+    }
+
+    /// <param name="file">The full path of a project or a single file.</param>
+    /// <param name="shown">How the user has named it.</param>
+    /// <param name="description">The text of a single file that is a description; otherwise null.</param>
+    /// <param name="progress">Told that it goes on.</param>
+    /// <param name="stopped">Ends the build.</param>
+    /// <returns>The paths of its dll and of its <c>project.assets.json</c>.</returns>
+    private static async Task<(string Library, string Assets)> Compile(
+        string file, string shown, string? description, Action<string> progress, CancellationToken stopped)
+    {
         var extras = Directory.CreateTempSubdirectory("actorlab-build-");
         try
         {
             // From its own folder, so that its global.json and Directory.Build.props are found even if the path has a symbolic link.
             var name = Path.Combine(".", Path.GetFileName(file));
-            var build = Dotnet("build", name, "-t:Build", "-getProperty:TargetPath", "--disable-build-servers");
+            var build = Dotnet("build", name, "-t:Build", "-getProperty:TargetPath,ProjectAssetsFile", "--disable-build-servers");
             build.WorkingDirectory = Path.GetDirectoryName(file);
             build.Environment.TryAdd("DOTNET_TieredPGO", "0"); // profiling costs a short-lived compiler more than it gains
-            if (isDescription)
+            if (description is not null)
             {
-                var hasAgent = source.Contains("#:package ActorLab", StringComparison.Ordinal);
+                var hasAgent = description.Contains("#:package ActorLab", StringComparison.Ordinal);
                 build.Environment["CustomAfterMicrosoftCommonProps"] = WriteExtras(extras.FullName, hasAgent);
             }
 
-            var (exit, lines) = await Run(build, BuildLimit, took => progress($"building {path}{took}"), stopped).ConfigureAwait(false);
+            var (exit, lines) = await Run(build, BuildLimit, took => progress($"building {shown}{took}"), stopped).ConfigureAwait(false);
             return exit != 0
-                ? throw new BadInput($"{path} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(path)} shows all.")
-                : lines.LastOrDefault(line => line.EndsWith(".dll", StringComparison.Ordinal)) is { } library
-                    ? new(require(library), isDescription || (!isTest && IsBuiltDescription(library)))
-                : throw new BadInput($"{path} has several target frameworks: build it, and name the dll of one.");
+                ? throw new BadInput($"{shown} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(shown)} shows all.")
+                : PropertyIn(lines, "TargetPath") is var library && library.EndsWith(".dll", StringComparison.Ordinal)
+                    ? (library, PropertyIn(lines, "ProjectAssetsFile"))
+                : throw new BadInput($"{shown} has several target frameworks: build it, and name the dll of one.");
         }
         finally
         {
             extras.Delete(recursive: true);
         }
+    }
+
+    /// <summary>A build prints its properties as JSON, one on each line, among whatever else its targets print.</summary>
+    private static string PropertyIn(string[] lines, string name)
+    {
+        var line = lines.Select(one => one.Trim()).LastOrDefault(one => one.StartsWith($"\"{name}\":", StringComparison.Ordinal));
+        return line is null ? "" : $"{JsonNode.Parse($"{{{line.TrimEnd(',')}}}")![name]}";
     }
 
     /// <exception cref="BadInput">It is a library, or not .NET's.</exception>

@@ -193,7 +193,7 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
     {
         if (deploy.Step == DeployStep.Form)
         {
-            _hosts.Tell(deploy.Node, FaultWords.Of(deploy));
+            _hosts.Tell(FaultWords.Of(deploy));
             return _orchestrator.Form(deploy.Node, Seed, _patience, stopped);
         }
 
@@ -203,7 +203,7 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
         async Task After(Task earlier, CancellationToken over)
         {
             await earlier.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            _hosts.Tell(deploy.Node, FaultWords.Of(deploy));
+            _hosts.Tell(FaultWords.Of(deploy));
             var change = _orchestrator.Take(deploy, over);
             await (IsCalm ? Deployment.Watch(this, change, Recovery, over) : Task.CompletedTask).ConfigureAwait(false);
             if (await change.ConfigureAwait(false) && deploy.Step is DeployStep.Upgrade or DeployStep.RollBack)
@@ -222,7 +222,7 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
             foreach (var (name, _) in Reports.Judges.TakeStuck(_patience, TraceRing.Now))
             {
                 var host = new NodeId(name);
-                _hosts.Tell(host, $"{host} is stuck in a known gap of Akka");
+                _hosts.Tell($"{host} is stuck in a known gap of Akka");
                 await _hosts.Strike(new FaultAction.Crash(host), over).ConfigureAwait(false);
                 await (_orchestrator.Wanted.Contains(host) ? _hosts.Strike(new FaultAction.Restart(host), over) : Task.CompletedTask)
                     .ConfigureAwait(false);

@@ -9,7 +9,8 @@ internal sealed record KnownOverlap(long From, long To, string Cause, string? Sy
 
 /// <summary>
 /// Judges that no entity or singleton lives in two running processes at once. It goes only by what the agents report, on one machine's
-/// clock: an actor lives until it stops or its process's last sign of life, and a gap between two signs is a pause.
+/// clock: an actor lives until it stops or its process's last sign of life, and a gap between two signs is a pause. The caller keeps other
+/// threads out.
 /// </summary>
 internal sealed class SingleInstanceJudge
 {
@@ -23,7 +24,6 @@ internal sealed class SingleInstanceJudge
     /// <summary>A stay is forgotten this long after its end, when every report that it could overlap has arrived.</summary>
     private const long KeptMicros = 30_000_000;
 
-    private readonly Lock _gate = new();
     private readonly Dictionary<string, Life> _lives = [];
     private readonly Dictionary<string, List<Stay>> _stays = [];
     private readonly Dictionary<string, long> _downedAt = [];
@@ -42,64 +42,55 @@ internal sealed class SingleInstanceJudge
     /// <summary>Events of one node come in order; those of different nodes need not.</summary>
     public void Hear(string node, AgentEvent told)
     {
-        lock (_gate)
+        var life = _lives.GetValueOrDefault(node) ?? (_lives[node] = new Life(node) { SeenAt = told.At });
+        if (life.Uid is not null && told.At - life.SeenAt > PauseMicros)
         {
-            var life = _lives.GetValueOrDefault(node) ?? (_lives[node] = new Life(node) { SeenAt = told.At });
-            if (life.Uid is not null && told.At - life.SeenAt > PauseMicros)
-            {
-                life.Pauses.Add((life.SeenAt, told.At));
-            }
+            life.Pauses.Add((life.SeenAt, told.At));
+        }
 
-            life.SeenAt = Math.Max(life.SeenAt, told.At);
-            switch (told.Kind)
-            {
-                case AgentEventKind.Tick:
-                    life.Uid = told.Subject;
-                    break;
-                case AgentEventKind.Member when told.Text.EndsWith(" Down", StringComparison.Ordinal):
-                    _downedAt[told.Subject] = Math.Min(told.At, _downedAt.GetValueOrDefault(told.Subject, long.MaxValue));
-                    break;
-                case AgentEventKind.Started:
-                    (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At));
-                    _starts++;
-                    break;
-                case AgentEventKind.Stopped:
-                    // The oldest, because an actor's successor on the same node may be reported first.
-                    _stays.GetValueOrDefault(told.Subject)?.Find(stay => stay.Life == life && stay.StoppedAt is null)?.StoppedAt = told.At;
-                    break;
-                default:
-                    break; // only a sign of life
-            }
+        life.SeenAt = Math.Max(life.SeenAt, told.At);
+        switch (told.Kind)
+        {
+            case AgentEventKind.Tick:
+                life.Uid = told.Subject;
+                break;
+            case AgentEventKind.Member when told.Text.EndsWith(" Down", StringComparison.Ordinal):
+                _downedAt[told.Subject] = Math.Min(told.At, _downedAt.GetValueOrDefault(told.Subject, long.MaxValue));
+                break;
+            case AgentEventKind.Started:
+                (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At));
+                _starts++;
+                break;
+            case AgentEventKind.Stopped:
+                // The oldest, because an actor's successor on the same node may be reported first.
+                _stays.GetValueOrDefault(told.Subject)?.Find(stay => stay.Life == life && stay.StoppedAt is null)?.StoppedAt = told.At;
+                break;
+            default:
+                break; // only a sign of life
+        }
 
-            if (told.At - _settledAt > KeptMicros)
-            {
-                Settle(_settledAt = told.At);
-            }
+        if (told.At - _settledAt > KeptMicros)
+        {
+            Settle(_settledAt = told.At);
         }
     }
 
     /// <summary>The node's process has ended, and all its events were heard.</summary>
     public void Ended(string node)
     {
-        lock (_gate)
-        {
-            _lives.Remove(node, out var life);
-            life?.HasEnded = true;
-        }
+        _lives.Remove(node, out var life);
+        life?.HasEnded = true;
     }
 
     public RunFinding Judge()
     {
-        lock (_gate)
-        {
-            Settle(_settledAt);
-            var leftovers = _leftovers.Count == 0 ? "" : $" Not counted: {Counted.Of(_leftovers.Count, "leftover")} of a node that was "
-                + $"paused while the others marked it as down, such as {_leftovers.Min(StringComparer.Ordinal)}.";
-            return _overlap is var (at, sentence) ? new(Name, Basis.Actors, RunVerdict.Broken, sentence) { At = at }
-                : _starts == 0 ? new(Name, Basis.Actors, RunVerdict.NotReached, "No entity or singleton has started.")
-                : new(Name, Basis.Actors, RunVerdict.Holds, $"{Counted.Of(_starts, "start")} of entities and singletons, and none "
-                    + $"while another running node had the same one{(_hasExcused ? ", but for a known gap of Akka" : "")}.{leftovers}");
-        }
+        Settle(_settledAt);
+        var leftovers = _leftovers.Count == 0 ? "" : $" Not counted: {Counted.Of(_leftovers.Count, "leftover")} of a node that was "
+            + $"paused while the others marked it as down, such as {_leftovers.Min(StringComparer.Ordinal)}.";
+        return _overlap is var (at, sentence) ? new(Name, Basis.Actors, RunVerdict.Broken, sentence) { At = at }
+            : _starts == 0 ? new(Name, Basis.Actors, RunVerdict.NotReached, "No entity or singleton has started.")
+            : new(Name, Basis.Actors, RunVerdict.Holds, $"{Counted.Of(_starts, "start")} of entities and singletons, and none "
+                + $"while another running node had the same one{(_hasExcused ? ", but for a known gap of Akka" : "")}.{leftovers}");
     }
 
     private void Settle(long now)

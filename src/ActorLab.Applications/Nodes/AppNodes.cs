@@ -4,6 +4,7 @@ using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
@@ -116,14 +117,9 @@ internal sealed class AppNodes(Application application) : INodePrograms
     public void Dispose() => Output?.Dispose();
 
     /// <summary>An application that is written for another database lacks those of the lab.</summary>
-    private static string[] Drivers()
-    {
-        static string[] Listed(string name) => ((string?)AppContext.GetData(name) ?? "").Split(Path.PathSeparator);
-        string[] drivers = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
-        return
-        [
-            .. Listed("TRUSTED_PLATFORM_ASSEMBLIES").Where(path => drivers.Any(name => Path.GetFileName(path).StartsWith(name))),
-            .. Listed("NATIVE_DLL_SEARCH_DIRECTORIES"),
-        ];
-    }
+    private static string[] Drivers() =>
+    [
+        .. ProgramContext.Listed("TRUSTED_PLATFORM_ASSEMBLIES").Where(path => ProgramContext.Lent.Any(Path.GetFileName(path).StartsWith)),
+        .. ProgramContext.Listed("NATIVE_DLL_SEARCH_DIRECTORIES"),
+    ];
 }

@@ -28,7 +28,7 @@ internal interface IAppHosts : IRunNodes
     NodeAnswer AskNow(NodeId host, NodeRequest request);
 
     /// <summary>Adds a clause to the run's story, if it has one.</summary>
-    void Tell(NodeId host, string clause);
+    void Tell(string clause);
 }
 
 internal static class SilentNodes

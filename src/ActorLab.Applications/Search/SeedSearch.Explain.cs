@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -194,14 +195,20 @@ internal sealed partial class SeedSearch
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         over.CancelAfter(request.ShrinkTime);
         SimulationJob JobOf(Storm trial) => new(trial.Seed, OptionsOf(whole.Seed)) { Storm = trial.ToJson() };
-        var outcomes = new Dictionary<Storm, SimulationOutcome>(ReferenceEqualityComparer.Instance);
+        var outcomes = new ConcurrentDictionary<Storm, SimulationOutcome>(ReferenceEqualityComparer.Instance);
         var shrinker = new StormShrinker(
             storm, whole, async trial => (outcomes[trial] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,
             smaller => view.Progress($"shrinking: it fails with {smaller.Size()}"))
         {
             Nodes = pool.Application.Nodes.Count,
             MinNodes = pool.Application.FewestNodes(),
+            Threads = Math.Clamp(pool.Idle, 1, request.Threads),
         };
+        if (request.Threads > 1)
+        {
+            pool.PrepareFresh();
+        }
+
         var smallest = await shrinker.Shrink(over.Token).ConfigureAwait(false);
         var folder = Path.Combine(whole.Folder!, RunShrinker.ShortFolder);
         var file = TestWords.Shown(Path.Combine(folder, StormFile.Name));
@@ -214,7 +221,9 @@ internal sealed partial class SeedSearch
             return whole;
         }
 
-        var shrunk = Kept(await WithNoReturn(confirmed, job).ConfigureAwait(false));
+        // The story of a storm that is still large has no steps to mark.
+        var isSmall = smallest.Operations.Count <= Culprits.MaxOfStorm;
+        var shrunk = Kept(isSmall ? await WithNoReturn(confirmed, job).ConfigureAwait(false) : confirmed);
         view.ShowShrunk(storm, smallest, shrinker.IsMinimal, shrunk);
         return whole with
         {

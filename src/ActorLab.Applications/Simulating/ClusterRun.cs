@@ -28,10 +28,9 @@ internal static class ClusterRun
                 run.SetBreakpoint(cluster.Describe, cluster.Look);
             };
             await cluster.Start().ConfigureAwait(false);
-            var recovery = run.Job.StormOptions.Recovery;
-            recovery ??= cluster.Database is null ? null : AppRuns.RecoveryWithDatabase(patience, cluster.Nodes.Max(node => node.Breakers));
+            var breakers = cluster.Database is null ? TimeSpan.Zero : cluster.Nodes.Max(node => node.Breakers);
             cluster.HasSpares = storm.Deploys();
-            deployed = new DeployedNodes(nodes, patience, recovery ?? AppRuns.RecoveryFor(patience));
+            deployed = new DeployedNodes(nodes, patience, run.Job.StormOptions.Recovery ?? AppRuns.RecoveryFor(patience, breakers));
             var plan = AppRuns.Of(deployed, storm, run.Recording.Aims);
             Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
             result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);

@@ -64,7 +64,7 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
 
     public NodeAnswer AskNow(NodeId host, NodeRequest request) => _cluster[host].AskNow("POST", request.Path, request.Body);
 
-    public void Tell(NodeId host, string clause) => _cluster.Recording.Note("", TraceKind.Fault, clause);
+    public void Tell(string clause) => _cluster.Recording.Note("", TraceKind.Fault, clause);
 
     public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped) => _cluster[node].Ask(request, stopped);
 

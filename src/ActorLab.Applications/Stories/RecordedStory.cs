@@ -18,6 +18,7 @@ internal sealed class RecordedStory
     private readonly long _time;
     private readonly List<HistoryOperation> _culprits;
     private readonly string _subject;
+    private readonly string[] _namedNumbers;
 
     /// <param name="events">What the lab and the agents have seen.</param>
     /// <param name="result">The run.</param>
@@ -28,6 +29,7 @@ internal sealed class RecordedStory
         (_events, _result, _began, _time) = (events, result, began, (long)time.TotalMicroseconds);
         _culprits = Culprits.Of(result, time);
         _subject = result.Failure?.Name is SingleInstanceJudge.Name or AkkaGaps.Name ? result.Failure.Sentence : "";
+        _namedNumbers = [.. (result.Failure?.Sentence ?? "").Split(' ', '.', ',').Where(word => word.Length > 1 && word.All(char.IsDigit))];
         Until = result.Failure?.At + (_subject.Length > 0 ? AfterMicros : 0) ?? long.MaxValue;
     }
 
@@ -103,7 +105,12 @@ internal sealed class RecordedStory
     private static string TextOf(HistoryOperation operation) =>
         $"a client of {operation.Client.Node} asks {Culprits.CallOf(operation)}: {Culprits.EndOf(operation)}";
 
-    private bool IsTold(RunEvent one) => one.IsTold || IsSubject(one) || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one)));
+    private bool IsTold(RunEvent one) => one.IsTold || IsSubject(one)
+        || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one) || HasNamedValue(one)));
+
+    /// <summary>A statement with a number that the verdict names is told even in a large storm. Single digits are everywhere.</summary>
+    private bool HasNamedValue(RunEvent one) => one is { Where: SqlStory.Lane, IsOfService: true }
+        && _namedNumbers.Any(number => $"{one.What}".Split('(', ')', ',', ' ').Contains(number));
 
     private bool IsServed(RunEvent one) => one.IsOfService && (one.Where == SqlStory.Lane || one.At - _began <= _time)
         && _result.History.Operations.Count(operation => operation.InvokedAt <= _time) <= Culprits.MaxOfStorm;

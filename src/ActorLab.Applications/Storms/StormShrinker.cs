@@ -13,7 +13,7 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
     /// <summary>Any change gives another order of steps, which may miss the mistake by chance. So other seeds get a try.</summary>
     private const int SeedsPerTrial = 3;
 
-    private const int MaxAlone = 10;
+    private const int MaxAlone = 3;
 
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
@@ -26,13 +26,17 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
     /// <inheritdoc cref="Application.FewestNodes"/>
     public int MinNodes { get; init; }
 
+    /// <summary>How many seeds of one trial run at once. The result does not depend on it.</summary>
+    public int Threads { get; init; } = 1;
+
     /// <summary>Whether no single fault or operation could be taken out, in the time there was.</summary>
     public bool IsMinimal { get; private set; }
 
     /// <param name="over">No trial begins after it.</param>
     public async Task<Storm> Shrink(CancellationToken over)
     {
-        await TryEachFaultAlone(over).ConfigureAwait(false);
+        await CutOffEnd(over).ConfigureAwait(false);
+        await TryLastFaultsAlone(over).ConfigureAwait(false);
         foreach (var seeds in new[] { 1, SeedsPerTrial })
         {
             for (var before = default(Storm); !ReferenceEquals(before, _smallest) && !over.IsCancellationRequested;)
@@ -111,17 +115,39 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
         var end = TimeSpan.FromSeconds(Math.Ceiling(Math.Min(last.TotalSeconds, failedAt.TotalSeconds))) + Margin;
         if (end < _smallest.Time)
         {
-            await Fails(seeds, _smallest with
-            {
-                Time = end,
-                Plan = _smallest.Plan with { Schedule = [.. _smallest.Plan.Schedule.Where(fault => fault.At <= end)] },
-                Operations = [.. _smallest.Operations.Where(one => one.At <= end)],
-            }).ConfigureAwait(false);
+            await Fails(seeds, Until(_smallest, end)).ConfigureAwait(false);
         }
     }
 
-    /// <summary>Most failures need one fault, and what is asked meanwhile. Such trials are the shortest, so they come first.</summary>
-    private async Task TryEachFaultAlone(CancellationToken over)
+    /// <summary>
+    /// Finds by bisection how much of the storm it takes to do the damage. A run takes the same steps up to where it is cut off, so even a
+    /// rare race survives this. The last fault that is left is then the likely cause.
+    /// </summary>
+    private async Task CutOffEnd(CancellationToken over)
+    {
+        var whole = _smallest;
+        var failedAt = _record.FailedAtSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : whole.Time;
+        var moments = whole.Plan.Schedule.Select(fault => fault.At).Concat(whole.Operations.Select(one => one.At))
+            .Where(at => at <= failedAt).Select(at => TimeSpan.FromSeconds(Math.Ceiling(at.TotalSeconds))).Distinct().Order()
+            .Where(at => at + Margin < whole.Time).ToList();
+        for (var (holds, fails) = (-1, moments.Count); fails - holds > 1 && !over.IsCancellationRequested;)
+        {
+            var middle = (holds + fails) / 2;
+            (holds, fails) = await Fails(seeds: 1, Until(whole, moments[middle] + Margin)).ConfigureAwait(false)
+                ? (holds, middle)
+                : (middle, fails);
+        }
+    }
+
+    private static Storm Until(Storm whole, TimeSpan end) => whole with
+    {
+        Time = end,
+        Plan = whole.Plan with { Schedule = [.. whole.Plan.Schedule.Where(fault => fault.At <= end)] },
+        Operations = [.. whole.Operations.Where(one => one.At <= end)],
+    };
+
+    /// <summary>Most failures need one fault, and what is asked meanwhile. Such trials are the shortest.</summary>
+    private async Task TryLastFaultsAlone(CancellationToken over)
     {
         var whole = _smallest;
         foreach (var fault in FaultSpans.FaultsOf(whole.Plan).Where(fault => fault.At > TimeSpan.Zero).Reverse().Take(MaxAlone))
@@ -152,12 +178,14 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
 
     private async Task<bool> Fails(int seeds, Storm trial)
     {
-        foreach (var again in Enumerable.Range(0, seeds).Select(more => trial with { Seed = trial.Seed + more }))
+        foreach (var some in Enumerable.Range(0, seeds).Select(more => trial with { Seed = trial.Seed + more }).Chunk(Threads))
         {
-            if (await run(again).ConfigureAwait(false) is { Verdict: RunVerdict.Broken } record && record.Failure == _record.Failure)
+            var records = await Task.WhenAll(some.Select(run)).ConfigureAwait(false);
+            var first = Array.FindIndex(records, record => record.Verdict == RunVerdict.Broken && record.Failure == _record.Failure);
+            if (first >= 0)
             {
-                (_smallest, _record) = (again, record);
-                progress(again);
+                (_smallest, _record) = (some[first], records[first]);
+                progress(_smallest);
                 return true;
             }
         }

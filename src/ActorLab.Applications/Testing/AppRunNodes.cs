@@ -33,7 +33,7 @@ internal sealed class AppRunNodes(LabParts lab, AppNodes app) : ProcessRunNodes(
 
     public NodeAnswer AskNow(NodeId host, NodeRequest request) => this.TryAsk(host, request, CancellationToken.None).Result;
 
-    public void Tell(NodeId host, string clause) => Lab.Log.Information("{Clause}", clause);
+    public void Tell(string clause) => Lab.Log.Information("{Clause}", clause);
 
     public override Task<Seq<RunFinding>> Judge(CancellationToken stopped) =>
         Task.FromResult(Seq.Of(Mishaps.MaxBy(one => one.Verdict) ?? AppJudges.KeptRunning));

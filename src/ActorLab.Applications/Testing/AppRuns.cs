@@ -73,14 +73,11 @@ internal static class AppRuns
         };
     }
 
-    /// <summary>A fault of the database opens the circuit breakers of all stores, so a correct program needs that much longer.</summary>
-    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
-    /// <param name="breakers">See <see cref="Agent.CircuitBreakers.LongestPause"/>.</param>
-    public static TimeSpan RecoveryWithDatabase(TimeSpan patience, TimeSpan breakers) => RecoveryFor(patience) + breakers;
-
     /// <summary>The resolver decides, the others wait as long again, and then the shards move.</summary>
-    public static TimeSpan RecoveryFor(TimeSpan patience) =>
-        TimeSpan.FromSeconds(Math.Ceiling(Math.Max(LeastRecovery.TotalSeconds, 4 * patience.TotalSeconds)));
+    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
+    /// <param name="breakers">How long a fault of the database, if there is one, keeps the circuit breakers of the stores open.</param>
+    public static TimeSpan RecoveryFor(TimeSpan patience, TimeSpan breakers = default) =>
+        TimeSpan.FromSeconds(Math.Ceiling(Math.Max(LeastRecovery.TotalSeconds, 4 * patience.TotalSeconds))) + breakers;
 
     private static Run Of(DeployedNodes nodes, AppWorkload workload, Storm storm, Pace pace, Action<string> aiming)
     {

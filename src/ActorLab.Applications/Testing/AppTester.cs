@@ -93,23 +93,20 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
     {
         lab.Supervisor.RestartFailed = true; // as an orchestrator would, after the resolver has ended a node
         var patience = await lab.Nodes.Read<TimeSpan>(lab.Survey.Asked(null), "patience", stopped).ConfigureAwait(false);
-        var recovery = request.Recovery;
+        var breakers = TimeSpan.Zero;
         if (app.Database is { } database)
         {
-            var breakers = TimeSpan.Zero;
             foreach (var node in lab.Supervisor.Names.Except(lab.Options.Without))
             {
                 database.Bridge.Faults.NoteServing(node);
                 var pause = await lab.Nodes.Read<TimeSpan>(node, "breakers", stopped).ConfigureAwait(false);
                 breakers = pause > breakers ? pause : breakers;
             }
-
-            recovery ??= AppRuns.RecoveryWithDatabase(patience, breakers);
         }
 
         var minSize = await lab.Nodes.Read<int>(lab.Survey.Asked(null), "min-size", stopped).ConfigureAwait(false);
         using var hosts = new AppRunNodes(lab, app) { MinSize = minSize };
-        await using var nodes = new DeployedNodes(hosts, patience, recovery ?? AppRuns.RecoveryFor(patience));
+        await using var nodes = new DeployedNodes(hosts, patience, request.Recovery ?? AppRuns.RecoveryFor(patience, breakers));
         var run = Storm is { } storm
             ? AppRuns.Of(nodes, storm, _ => { })
             : AppRuns.Of(nodes, PlanFor(request, nodes.Ids, patience), request);

@@ -11,7 +11,8 @@ namespace ActorLab.Applications;
 /// <param name="Application">What it runs.</param>
 /// <param name="Scratch">A folder for its files, which the lab removes.</param>
 /// <param name="Postgres">See <see cref="PostgresTemplate.Data"/>; null without <c>--store postgres</c>.</param>
-internal sealed record WorkerSetup(Application Application, string Scratch, string? Postgres);
+/// <param name="Images">See <see cref="MachineCode.Images"/>.</param>
+internal sealed record WorkerSetup(Application Application, string Scratch, string? Postgres, Dictionary<string, string> Images);
 
 /// <summary>The entry point of a worker process. It reads a job from each line of its input, and answers with a line.</summary>
 internal static class WorkerMain
@@ -37,6 +38,7 @@ internal static class WorkerMain
             World.Remark = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
             World.LastWords = sentence => output.WriteLine($"\n{LastWords}{sentence.ReplaceLineEndings(" ")}");
             var setup = AgentJson.Read<WorkerSetup>(lines.Take());
+            MachineCode.Images = setup.Images;
             SimulatedSqlite.Install();
             runs = new JobRunner(setup);
             runs.WarmUp();

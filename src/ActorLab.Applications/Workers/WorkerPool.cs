@@ -23,6 +23,7 @@ internal sealed class WorkerPool : IDisposable
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("actorlab-seeded-");
     private readonly string _dotnet;
     private readonly Action<string> _remark;
+    private WorkerProcess? _prepared;
     private int _seeds;
     private int _repeated;
     private int _restarting;
@@ -38,6 +39,9 @@ internal sealed class WorkerPool : IDisposable
     /// <summary>How many seeds ran twice here, to the same hash.</summary>
     public int Repeated => _repeated;
 
+    /// <summary>How many workers have loaded the application, and have nothing to do.</summary>
+    public int Idle => _idle.Count;
+
     /// <summary>The user's static fields that runs were seen to change.</summary>
     public IEnumerable<string> ChangedFields => _changedFields.Keys.Order(StringComparer.Ordinal);
 
@@ -45,6 +49,8 @@ internal sealed class WorkerPool : IDisposable
     public string Build => field ??= AppFingerprint.Of(Application);
 
     private PostgresTemplate? Postgres { get; init; }
+
+    private Dictionary<string, string> Images { get; init; } = [];
 
     /// <summary>Builds the application, and meanwhile makes the private runtime if there is none.</summary>
     /// <exception cref="BadInput">The application does not build.</exception>
@@ -57,7 +63,7 @@ internal sealed class WorkerPool : IDisposable
         }
 
         var dotnet = Task.Run(
-            () => PrivateRuntime.Require(RuntimeCache.Usual, folder => remark($"making a private copy of .NET, once, in {folder}")),
+            () => Precompiler.RequireRuntime(folder => remark($"making a private copy of .NET, once, in {folder}"), stopped),
             CancellationToken.None);
         try
         {
@@ -70,10 +76,14 @@ internal sealed class WorkerPool : IDisposable
             }
 
             var runtime = await dotnet.ConfigureAwait(false);
+            var programs = application.Nodes.Concat(application.Older?.Nodes ?? []).Select(program => program.Path);
+            var images = Precompiler.Usual is { } precompiler
+                ? await precompiler.OfPackages(programs, remark, stopped).ConfigureAwait(false)
+                : [];
             var postgres = request.UsesPostgres
                 ? await PostgresTemplate.Create(request.SqlFile, isSimulated: true, stopped).ConfigureAwait(false)
                 : null;
-            return new WorkerPool(application, runtime, remark) { Postgres = postgres };
+            return new WorkerPool(application, runtime, remark) { Postgres = postgres, Images = images };
         }
         finally
         {
@@ -88,8 +98,15 @@ internal sealed class WorkerPool : IDisposable
 
     /// <summary>Runs a job in a worker that has made no other run.</summary>
     /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
-    public Task<SimulationOutcome> DoFresh(SimulationJob job, CancellationToken stopped, bool mayTrace = true) =>
-        Do(Fresh(job.WaitsForDebugger, isTraced: mayTrace && Application.Request.Test is null), job, stopped);
+    public Task<SimulationOutcome> DoFresh(SimulationJob job, CancellationToken stopped, bool mayTrace = true)
+    {
+        var isTraced = mayTrace && Application.Request.Test is null;
+        var prepared = isTraced && !job.WaitsForDebugger ? Interlocked.Exchange(ref _prepared, null) : null;
+        return Do(prepared ?? Fresh(job.WaitsForDebugger, isTraced), job, stopped);
+    }
+
+    /// <summary>Starts the traced worker for a later <see cref="DoFresh"/>, so that it loads the application meanwhile.</summary>
+    public void PrepareFresh() => _prepared ??= Fresh(isTraced: true);
 
     /// <summary>Runs a job in a worker whose stories name lines of code, and which may have made other runs.</summary>
     /// <inheritdoc cref="WorkerProcess.Do" path="/exception"/>
@@ -154,12 +171,13 @@ internal sealed class WorkerPool : IDisposable
     {
         var older = Application.Older is null ? null : Application.Older with { IsTraced = isTraced };
         var application = Application with { IsTraced = isTraced, Older = older };
-        return new(_dotnet, new WorkerSetup(application, _scratch.FullName, Postgres?.Data), RemarkOnce, isDebugged);
+        return new(_dotnet, new WorkerSetup(application, _scratch.FullName, Postgres?.Data, Images), RemarkOnce, isDebugged);
     }
 
     public void Dispose()
     {
         _isDisposed = true;
+        _prepared?.Dispose();
         while (TakeWarmest() is { } worker)
         {
             worker.Dispose();

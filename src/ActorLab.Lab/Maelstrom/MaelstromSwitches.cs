@@ -172,7 +172,7 @@ internal static partial class MaelstromSwitches
         cluster.Logged = parsed.GetRequiredValue(LogErrors) ? (node, line) => view.Tell($"{node}: {line}", Tone.Dim) : null;
         if (sent || received)
         {
-            cluster.Router.Seen += (kind, message, _) =>
+            cluster.Router.Seen += (kind, message) =>
             {
                 if (kind == TraceKind.Send ? sent : kind == TraceKind.Deliver && received)
                 {

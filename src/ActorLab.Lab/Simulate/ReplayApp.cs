@@ -53,7 +53,8 @@ internal static class ReplayApp
         if (DiagramOutputs.AnyWanted(parsed) || parsed.GetRequiredValue<bool>("--keep"))
         {
             throw new BadInput(
-                "An application's replay takes only --until, --debug, --schedules and --on-cluster: its report has the diagram.");
+                "An application's replay takes only --until, --prompt, --debug, --schedules, --yes and --on-cluster: "
+                + "its report has the diagram.");
         }
 
         if (isOnCluster && (until is not null || parsed.GetRequiredValue(Debug) || file.Storm is null))

@@ -173,7 +173,7 @@ internal sealed class HeldMessages
     }
 
     /// <summary>Clients are never held, but what they ask and are told is part of the story.</summary>
-    private void See(TraceKind kind, Message message, string why)
+    private void See(TraceKind kind, Message message)
     {
         if (!_isHeld)
         {

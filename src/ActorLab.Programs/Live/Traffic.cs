@@ -61,7 +61,7 @@ internal sealed class Traffic
         }
     }
 
-    private void See(TraceKind kind, Message message, string why)
+    private void See(TraceKind kind, Message message)
     {
         var sender = _tallies.GetValueOrDefault(message.From.Name);
         (kind == TraceKind.Deliver ? _tallies.GetValueOrDefault(message.To.Name) : sender)?.Count(kind);

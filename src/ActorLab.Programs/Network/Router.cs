@@ -30,8 +30,8 @@ internal sealed class Router(Latency latency, long seed)
     private NetCounts _counts;
     private long _ids;
 
-    /// <summary>Told of each message when it is sent, delivered, repeated or dropped, and why it is dropped. It must be quick.</summary>
-    public event Action<TraceKind, Message, string>? Seen;
+    /// <summary>Told of each message when it is sent, delivered, repeated or dropped. It must be quick.</summary>
+    public event Action<TraceKind, Message>? Seen;
 
     /// <summary>Told of a message that was dropped because too many were waiting for its receiver.</summary>
     public event Action<Message>? Overflowed;
@@ -177,7 +177,7 @@ internal sealed class Router(Latency latency, long seed)
     /// <summary>Delivers a message that was held, before all that came after it. Twice delivers it twice.</summary>
     public void Release(Message message) => Put(new Parcel(message, Due: 0, WasHeld: true));
 
-    public void Drop(Message message, string why) => Tell(TraceKind.Drop, message, Encoding.UTF8.GetBytes(why), why);
+    public void Drop(Message message, string why) => Tell(TraceKind.Drop, message, Encoding.UTF8.GetBytes(why));
 
     /// <summary>Hands a receiver its messages on this thread, until <see cref="Close"/>.</summary>
     /// <param name="inbox">From <see cref="Open"/>.</param>
@@ -268,10 +268,10 @@ internal sealed class Router(Latency latency, long seed)
         Tell(TraceKind.Deliver, message, []);
     }
 
-    private void Tell(TraceKind kind, Message message, ReadOnlySpan<byte> text, string why = "")
+    private void Tell(TraceKind kind, Message message, ReadOnlySpan<byte> text)
     {
         Journal.Add(kind, message.From, message.To, message.Id, text, kind == TraceKind.Send ? message.Type : null);
-        Seen?.Invoke(kind, message, why);
+        Seen?.Invoke(kind, message);
     }
 
     private Route RouteOf(Party from, Party to)

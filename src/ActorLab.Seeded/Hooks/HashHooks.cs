@@ -51,5 +51,5 @@ internal static unsafe class HashHooks
         return Dice.Scramble(Dice.Scramble(world.DiceFor(5).Next() + name + (ulong)world.Log.Count) + count);
     }
 
-    private static ulong NumberOf(Type type) => Dice.Scramble($"{type}".Aggregate(0UL, (hash, letter) => (hash * 257) + letter));
+    private static ulong NumberOf(Type type) => Dice.Scramble(Dice.Fold($"{type}"));
 }

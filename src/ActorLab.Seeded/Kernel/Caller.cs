@@ -52,7 +52,9 @@ internal static partial class Caller
     /// <summary>The last part of a path, whichever system compiled the file.</summary>
     public static string FileName(string path) => path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
 
-    public static bool IsStaticConstructor() => new StackTrace().GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor");
+    public static bool IsStaticConstructor() => HasStaticConstructor(new StackTrace());
+
+    public static bool HasStaticConstructor(StackTrace stack) => stack.GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor");
 
     private static string? LineOf(StackFrame frame) =>
         frame.GetFileName() is { } file ? $"{FileName(file)}, line {frame.GetFileLineNumber()}" : null;

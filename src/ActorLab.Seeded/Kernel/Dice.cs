@@ -15,6 +15,9 @@ internal struct Dice(ulong seed)
         return value ^ (value >> 31);
     }
 
+    /// <summary>A number for a name. It is the same in every process, unlike a string's hash code.</summary>
+    public static ulong Fold(string name) => name.Aggregate(0UL, (hash, letter) => (hash * 257) + letter);
+
     public ulong Next() => Scramble((_state += 0x9E3779B97F4A7C15) + Salt);
 
     /// <summary>From 0, and below the limit.</summary>

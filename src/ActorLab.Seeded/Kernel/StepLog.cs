@@ -64,7 +64,7 @@ internal sealed partial class StepLog
         ref var name = ref CollectionsMarshal.GetValueRefOrAddDefault(NameHashes, message, out var isKnown);
         if (!isKnown)
         {
-            name = message.Name.Aggregate(0UL, (hash, letter) => (hash * 257) + letter);
+            name = Dice.Fold(message.Name);
         }
 
         Mix(name ^ (ulong)id);

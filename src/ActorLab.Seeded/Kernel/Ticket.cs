@@ -15,7 +15,7 @@ internal sealed class Lane(string name, string title)
     /// <summary>Of a mailbox: how many messages are in it.</summary>
     public Func<int>? Waiting { get; set; }
 
-    public ulong Hash { get; } = name.Aggregate(0UL, (hash, letter) => (hash * 257) + letter);
+    public ulong Hash { get; } = Dice.Fold(name);
 
     private Lane? Trunk { get; init; }
 

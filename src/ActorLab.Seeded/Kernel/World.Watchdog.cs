@@ -81,7 +81,7 @@ internal sealed partial class World
     /// <summary>.NET makes a second thread wait for a type's constructor in native code, where the simulation cannot see it.</summary>
     private string? BlockedConstructor() => _strands.ToList().Where(strand => strand != _strand && strand.Owner is not null)
         .Select(strand => strand.Ask(() => new StackTrace(fNeedFileInfo: true)))
-        .Where(stack => stack.GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor"))
+        .Where(Caller.HasStaticConstructor)
         .Select(Caller.In).FirstOrDefault();
 
     /// <summary>.NET gives no stack of another thread. So the thread is aborted, and stopped for good where it throws.</summary>

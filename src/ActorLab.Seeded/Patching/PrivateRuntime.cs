@@ -9,25 +9,30 @@ namespace ActorLab.Seeded;
 internal static class PrivateRuntime
 {
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
-    private const int Revision = 2;
+    private const int Revision = 3;
 
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
+    private static readonly string Core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
+
+    /// <summary>The folders of the shared frameworks that this process runs on.</summary>
+    public static IEnumerable<string> InstalledFrameworks() =>
+        $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';').Select(file => Path.GetDirectoryName(file) ?? "")
+            .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == Path.GetFullPath("../..", Core));
 
     /// <summary>
     /// Makes the copy if it is missing or damaged. It gets its name only when it is whole, so several processes may do this at once.
     /// </summary>
     /// <param name="cache">Where copies are kept.</param>
     /// <param name="making">Called before a copy is made, with its folder.</param>
+    /// <param name="precompile">Takes the path of the patched core library, and gives it its machine code back; null to go without.</param>
     /// <param name="more">Hooks beside the usual ones.</param>
     /// <returns>The copy's <c>dotnet</c>.</returns>
     /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
-    public static string Require(string cache, Action<string> making, params IEnumerable<HookSite> more)
+    public static string Require(string cache, Action<string> making, Action<string>? precompile = null, params IEnumerable<HookSite> more)
     {
-        var core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
         var hooks = Hooks.For(Environment.Version, isUnix: !OperatingSystem.IsWindows()).Select(hook => hook.Site).Concat(more).ToList();
-        var frameworks = $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';').Select(file => Path.GetDirectoryName(file) ?? "")
-            .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == Path.GetFullPath("../..", core)).ToList();
-        var identity = $"{Revision} {typeof(object).Module.ModuleVersionId} {string.Join(' ', frameworks)} {string.Join(' ', hooks)}";
+        var frameworks = string.Join(' ', InstalledFrameworks());
+        var identity = $"{Revision} {precompile is null} {typeof(object).Module.ModuleVersionId} {frameworks} {string.Join(' ', hooks)}";
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..12];
         var folder = Path.GetFullPath(Path.Combine(cache, $"{Prefix}{Environment.Version}-{hash}"));
         try
@@ -41,7 +46,7 @@ internal static class PrivateRuntime
             if (!Directory.Exists(folder))
             {
                 making(folder);
-                Make(folder, core, frameworks, hooks);
+                Make(folder, hooks, precompile);
             }
 
             UseOnly(folder);
@@ -72,13 +77,13 @@ internal static class PrivateRuntime
         }
     }
 
-    private static void Make(string folder, string core, List<string> frameworks, List<HookSite> hooks)
+    private static void Make(string folder, List<HookSite> hooks, Action<string>? precompile)
     {
-        var root = Path.GetFullPath("../../..", core);
+        var root = Path.GetFullPath("../../..", Core);
         var draft = DraftOf(folder);
         try
         {
-            var files = frameworks.Append(Path.Combine(root, "host"))
+            var files = InstalledFrameworks().Append(Path.Combine(root, "host"))
                 .SelectMany(one => Directory.EnumerateFiles(one, "*", SearchOption.AllDirectories));
             foreach (var file in files.Append(Path.Combine(root, Program)))
             {
@@ -88,7 +93,9 @@ internal static class PrivateRuntime
                 new FileInfo(copy).IsReadOnly = false;
             }
 
-            Patcher.Patch(core, Path.Combine(draft, Path.GetRelativePath(root, core)), hooks);
+            var patched = Path.Combine(draft, Path.GetRelativePath(root, Core));
+            Patcher.Patch(Core, patched, hooks);
+            precompile?.Invoke(Path.Combine(patched, $"{RuntimeMember.CoreLibrary}.dll"));
             File.WriteAllLines(Path.Combine(draft, Contents), ContentsOf(draft).ToList());
             var made = new DirectoryInfo(draft);
             foreach (var entry in made.GetFileSystemInfos("*", SearchOption.AllDirectories).Append(made))

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Reflection.PortableExecutable;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 
@@ -16,8 +15,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
 
     private static readonly string Frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
-    private static readonly string[] Lent = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
-    private static readonly HashSet<string> LoadedPaths = [];
 
     private readonly AssemblyDependencyResolver _resolver;
     private readonly ProgramFiles _files;
@@ -41,6 +38,9 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         _probes = probes;
         Program = LoadFromAssemblyPath(CopyOfUsers(library));
     }
+
+    /// <summary>How the names of the database drivers begin that the lab lends to a program that lacks them.</summary>
+    public static string[] Lent { get; } = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
 
     /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
     public static string? SqliteLibrary { get; } = Listed("NATIVE_DLL_SEARCH_DIRECTORIES").Where(Directory.Exists)
@@ -107,7 +107,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         {
             return LoadFromAssemblyPath(_files.Projects.Contains(name) && path != labs ? CopyOfUsers(path)
                 : name == _probes?.Library ? AssemblyCopies.Of(path, _scratch, _probes.AddToLibrary)
-                : WithMachineCode(path, isLabs: path == labs));
+                : MachineCode.FileFor(path, _scratch, isLabs: path == labs));
         }
 
         // Returning null would make .NET load the lab's copy.
@@ -137,20 +137,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         var name => _extraFolder is null ? null : Path.Combine(_extraFolder, $"{name}.dll"),
     };
 
-    /// <summary>Precompiled code serves only the first context that loads a file, so the others get copies.</summary>
-    private string WithMachineCode(string path, bool isLabs)
-    {
-        using var file = new PEReader(File.OpenRead(path));
-        if ((LoadedPaths.Add(path) && !isLabs) || file.PEHeaders.CorHeader?.ManagedNativeHeaderDirectory.Size is null or 0)
-        {
-            return path;
-        }
-
-        var copy = Path.Combine(Directory.CreateDirectory(_scratch).FullName, Path.GetFileName(path));
-        File.Copy(path, copy, overwrite: true);
-        return copy;
-    }
-
-    private static string[] Listed(string name) =>
+    /// <summary>The paths in one of the lists that .NET has made for this process.</summary>
+    public static string[] Listed(string name) =>
         $"{AppContext.GetData(name)}".Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
 }

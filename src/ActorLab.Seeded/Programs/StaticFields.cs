@@ -46,7 +46,8 @@ internal sealed class StaticFields
 
     private static bool IsPlainValue(Type type) => type.IsPrimitive || type.IsEnum || type == typeof(string) || type == typeof(TimeSpan);
 
-    private static IEnumerable<Type> TypesOf(Assembly assembly)
+    /// <summary>Those that can be loaded.</summary>
+    public static IEnumerable<Type> TypesOf(Assembly assembly)
     {
         try
         {

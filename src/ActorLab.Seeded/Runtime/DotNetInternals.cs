@@ -89,7 +89,7 @@ internal static partial class DotNetInternals
     [MemberOf("System.HashCode")]
     public const string HashCodeSeed = "GenerateGlobalSeed()";
 
-    // Set by the agent of a real process.
+    // Set by the agent.
 
     [MemberOf($"{Kestrel}.KestrelServerOptions", Kestrel)]
     public const string KestrelCertificate = "DevelopmentCertificate";

@@ -58,7 +58,7 @@ public sealed class OrchestratorTests(PatchedRuntime runtime)
 
         public NodeAnswer AskNow(NodeId host, NodeRequest request) => throw new NotSupportedException();
 
-        public void Tell(NodeId host, string clause) => throw new NotSupportedException();
+        public void Tell(string clause) => throw new NotSupportedException();
 
         public Task Begin(CancellationToken stopped) => throw new NotSupportedException();
 

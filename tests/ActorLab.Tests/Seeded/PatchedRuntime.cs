@@ -15,7 +15,7 @@ public sealed class PatchedRuntime : IDisposable
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
     private readonly Process _child = Process.Start(
-        new ProcessStartInfo(PrivateRuntime.Require(RuntimeCache.Usual, _ => { }), [typeof(PatchedRuntime).Assembly.Location])
+        new ProcessStartInfo(Precompiler.RequireRuntime(_ => { }, default), [typeof(PatchedRuntime).Assembly.Location])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

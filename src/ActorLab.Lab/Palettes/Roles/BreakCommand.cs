@@ -33,7 +33,7 @@ internal sealed class BreakCommand(
             await SetRules(scenario.Name, recipe.Rules, stopped).ConfigureAwait(false);
             await scenarios.Start(scenario.Name, new Dictionary<string, int>(), fresh: true, c, stopped).ConfigureAwait(false);
             c.Progress("waiting for a property to break");
-            var broken = await Provoke(scenario, board.PlanOf(scenario.Name), stopped).ConfigureAwait(false);
+            var broken = await Provoke(board.PlanOf(scenario.Name), stopped).ConfigureAwait(false);
             c.Line(Cell.Bad($"{broken.Name} is broken. "), broken.Sentence);
         }
         finally
@@ -42,7 +42,7 @@ internal sealed class BreakCommand(
         }
     }
 
-    private async Task<LiveVerdict> Provoke(LabScenario scenario, ScenarioPlan plan, CancellationToken stopped)
+    private async Task<LiveVerdict> Provoke(ScenarioPlan plan, CancellationToken stopped)
     {
         try
         {

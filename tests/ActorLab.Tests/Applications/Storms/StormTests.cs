@@ -103,11 +103,30 @@ public sealed class StormTests
         var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
         var shrinker = new StormShrinker(storm, broken, trial =>
         {
-            Assert.True(trial.Time < storm.Time / 2);
+            Assert.True(trial.Time < storm.Time * 0.75);
             return Task.FromResult(trial.CountFaults() > 0 ? broken : broken with { Verdict = RunVerdict.Holds });
         }, _ => { });
         var smallest = await shrinker.Shrink(CancellationToken.None);
         Assert.InRange(Assert.Single(FaultSpans.FaultsOf(smallest.Plan)).At.TotalSeconds, 2, 3);
+    }
+
+    [Fact]
+    public async Task A_failure_that_any_earlier_change_averts_is_cut_off_after_its_cause()
+    {
+        var storm = Draw(1, "crash=10s");
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var cause = storm.Operations[storm.Operations.Count / 3].At;
+        object[] Before(Storm one) =>
+            [one.Seed, .. one.Plan.Schedule.Where(fault => fault.At <= cause), .. one.Operations.Where(asked => asked.At <= cause)];
+        var trials = 0;
+        using var over = new CancellationTokenSource();
+        var shrinker = new StormShrinker(storm, broken, async trial =>
+        {
+            await (++trials == 7 ? over.CancelAsync() : Task.CompletedTask);
+            return Before(trial).SequenceEqual(Before(storm)) ? broken : broken with { Verdict = RunVerdict.Holds };
+        }, _ => { });
+        var smallest = await shrinker.Shrink(over.Token);
+        Assert.InRange(smallest.Time, cause, cause + TimeSpan.FromSeconds(3));
     }
 
     [Fact]

@@ -1,0 +1,53 @@
+using System.Reflection.PortableExecutable;
+
+namespace ActorLab.Seeded;
+
+/// <summary>Picks the file from which a copy of a program loads a package, so that it gets precompiled code if there is any.</summary>
+internal static class MachineCode
+{
+    private static readonly HashSet<string> Loaded = [];
+
+    /// <summary>A precompiled image for each of some packages' paths.</summary>
+    public static IReadOnlyDictionary<string, string> Images { get; set; } = new Dictionary<string, string>();
+
+    /// <summary>Whether the file is a whole assembly with precompiled code.</summary>
+    public static bool IsIn(string library)
+    {
+        try
+        {
+            using var file = new PEReader(File.OpenRead(library));
+            var length = new FileInfo(library).Length;
+            return file.PEHeaders.CorHeader?.ManagedNativeHeaderDirectory.Size > 0
+                && file.PEHeaders.SectionHeaders.All(section => section.PointerToRawData + section.SizeOfRawData <= length);
+        }
+        catch (Exception e) when (e is BadImageFormatException or IOException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Precompiled code serves only the first context that loads a file, so the others get copies.</summary>
+    /// <param name="package">The original.</param>
+    /// <param name="scratch">A folder that only the calling context has.</param>
+    /// <param name="isLabs">Whether the lab itself may have loaded it.</param>
+    public static string FileFor(string package, string scratch, bool isLabs)
+    {
+        var image = Images.GetValueOrDefault(package, package);
+        if (!IsIn(image))
+        {
+            return package;
+        }
+
+        var path = Loaded.Add(image) && !isLabs ? image : Path.Combine(scratch, Path.GetFileName(package));
+
+        // .NET asks again for an assembly that is wanted in another version, and writing over the loaded file would crash the process.
+        if (!File.Exists(path))
+        {
+            Directory.CreateDirectory(scratch);
+            File.Copy(image, path);
+        }
+
+        ProcessHooks.Originals[path] = package;
+        return path;
+    }
+}
