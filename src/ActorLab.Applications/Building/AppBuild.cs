@@ -76,7 +76,9 @@ internal sealed record AppBuild(string Library, bool IsDescription)
         }
         else
         {
-            (library, var assets) = await Compile(file, path, isDescription ? source : null, progress, stopped).ConfigureAwait(false);
+            var description = isDescription ? source : null;
+            (library, var assets) = await Compile(file, path, description, memory.HasBackdatedSource(), progress, stopped)
+                .ConfigureAwait(false);
             memory.Remember(library, assets);
         }
 
@@ -86,11 +88,12 @@ internal sealed record AppBuild(string Library, bool IsDescription)
     /// <param name="file">The full path of a project or a single file.</param>
     /// <param name="shown">How the user has named it.</param>
     /// <param name="description">The text of a single file that is a description; otherwise null.</param>
+    /// <param name="compilesAll">Whether projects that seem to be up to date are compiled too.</param>
     /// <param name="progress">Told that it goes on.</param>
     /// <param name="stopped">Ends the build.</param>
     /// <returns>The paths of its dll and of its <c>project.assets.json</c>.</returns>
     private static async Task<(string Library, string Assets)> Compile(
-        string file, string shown, string? description, Action<string> progress, CancellationToken stopped)
+        string file, string shown, string? description, bool compilesAll, Action<string> progress, CancellationToken stopped)
     {
         var extras = Directory.CreateTempSubdirectory("actorlab-build-");
         try
@@ -100,6 +103,11 @@ internal sealed record AppBuild(string Library, bool IsDescription)
             var build = Dotnet("build", name, "-t:Build", "-getProperty:TargetPath,ProjectAssetsFile", "--disable-build-servers");
             build.WorkingDirectory = Path.GetDirectoryName(file);
             build.Environment.TryAdd("DOTNET_TieredPGO", "0"); // profiling costs a short-lived compiler more than it gains
+            if (compilesAll)
+            {
+                build.Environment["NonExistentFile"] = "never/made"; // MSBuild counts it among the compiler's outputs
+            }
+
             if (description is not null)
             {
                 var hasAgent = description.Contains("#:package ActorLab", StringComparison.Ordinal);

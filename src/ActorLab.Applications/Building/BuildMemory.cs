@@ -34,18 +34,12 @@ internal sealed partial class BuildMemory(string source, string recipe, string c
     private readonly DateTime _began = DateTime.UtcNow;
 
     /// <returns>The dll of the last build; null if there must be a new one.</returns>
-    public string? Recall()
-    {
-        try
-        {
-            var last = AgentJson.Read<Remembered>(File.ReadAllText(_path));
-            return StampOf([.. Inputs(last.Root), .. Outputs(last.Library)]) == last.Stamp ? last.Library : null;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException or ArgumentException)
-        {
-            return null;
-        }
-    }
+    public string? Recall() =>
+        AskLast(last => StampOf([.. Inputs(last.Root), .. Outputs(last.Library)]) == last.Stamp ? last.Library : null);
+
+    /// <summary>Whether a source has changed, but is no newer than the last build, as a restored backup is. MSBuild misses that.</summary>
+    public bool HasBackdatedSource() => AskLast(last => last.Sources.Any(
+        source => new FileInfo(source.Key) is { Exists: true, LastWriteTimeUtc: var time } && time != source.Value && time <= last.Ended));
 
     /// <summary>Call it after a build that began after this object was made.</summary>
     /// <param name="library">What was built.</param>
@@ -54,16 +48,16 @@ internal sealed partial class BuildMemory(string source, string recipe, string c
     {
         try
         {
-            Directory.CreateDirectory(cache);
-            File.Delete(_path);
             var root = RootOf([source, .. ProjectsIn(assets)]);
             var inputs = Inputs(root);
             var outputs = Outputs(library).ToList();
             var wasEditedMeanwhile = inputs.Exists(file => file.LastWriteTimeUtc >= _began - Rounding);
-            if (!wasEditedMeanwhile && !inputs.Exists(file => ReachesOut(file, root)) && !outputs.Exists(ListsLooseLibrary))
-            {
-                File.WriteAllText(_path, AgentJson.Write(new Remembered(library, root, StampOf([.. inputs, .. outputs]))));
-            }
+            var isSure = !wasEditedMeanwhile && !inputs.Exists(file => ReachesOut(file, root)) && !outputs.Exists(ListsLooseLibrary);
+            var sources = inputs.Where(file => file.Extension is ".cs" or ".fs" or ".vb").DistinctBy(file => file.FullName)
+                .ToDictionary(file => file.FullName, file => file.LastWriteTimeUtc);
+            var remembered = new Remembered(library, root, isSure ? StampOf([.. inputs, .. outputs]) : null, sources, DateTime.UtcNow);
+            Directory.CreateDirectory(cache);
+            File.WriteAllText(_path, AgentJson.Write(remembered));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException or ArgumentException)
         {
@@ -161,6 +155,19 @@ internal sealed partial class BuildMemory(string source, string recipe, string c
     [GeneratedRegex(@"(\.\.[\\/])+")]
     private static partial Regex Upwards();
 
+    /// <returns>The default if nothing can be read of a last build.</returns>
+    private T? AskLast<T>(Func<Remembered, T> question)
+    {
+        try
+        {
+            return question(AgentJson.Read<Remembered>(File.ReadAllText(_path)));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException or ArgumentException)
+        {
+            return default;
+        }
+    }
+
     private string StampOf(List<FileInfo> files)
     {
         var variables = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Where(one => !ShellVariables.Contains(one.Key));
@@ -172,5 +179,6 @@ internal sealed partial class BuildMemory(string source, string recipe, string c
         ]);
     }
 
-    private sealed record Remembered(string Library, string Root, string Stamp);
+    /// <summary>Its stamp is null if that build must be repeated in any case.</summary>
+    private sealed record Remembered(string Library, string Root, string? Stamp, Dictionary<string, DateTime> Sources, DateTime Ended);
 }

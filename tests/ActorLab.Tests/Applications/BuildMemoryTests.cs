@@ -60,8 +60,19 @@ public sealed class BuildMemoryTests : IDisposable
         Assert.Null(Memory().Recall());
     }
 
+    [Theory]
+    [InlineData(-60, true)]
+    [InlineData(1, false)]
+    public void A_source_that_is_restored_with_its_old_date_is_noticed(int minutes, bool isBackdated)
+    {
+        Remember();
+        Assert.False(Memory().HasBackdatedSource());
+        File.SetLastWriteTimeUtc(PathOf("shop/core/Basket.cs"), DateTime.UtcNow.AddMinutes(minutes));
+        Assert.Equal(isBackdated, Memory().HasBackdatedSource());
+    }
+
     [Fact]
-    public void So_do_another_variable_and_another_lab()
+    public void Another_variable_or_another_lab_asks_for_a_build()
     {
         Remember();
         Assert.Null(Memory("another lab").Recall());
@@ -98,6 +109,7 @@ public sealed class BuildMemoryTests : IDisposable
     {
         Remember();
         File.WriteAllText(Assert.Single(Directory.GetFiles(PathOf("cache"))), text);
+        Assert.False(Memory().HasBackdatedSource());
         Assert.Null(Memory().Recall());
     }
 
