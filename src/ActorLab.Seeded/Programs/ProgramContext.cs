@@ -39,7 +39,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         Program = LoadFromAssemblyPath(CopyOfUsers(library));
     }
 
-    /// <summary>How the names of the database drivers begin that the lab lends to a program that lacks them.</summary>
+    /// <summary>The database drivers that the lab lends to a program that lacks them, as prefixes of assembly names.</summary>
     public static string[] Lent { get; } = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
 
     /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
