@@ -52,8 +52,12 @@ public sealed class AppTestSpecs
     }
 
     [Fact]
-    public async Task An_entity_on_two_nodes_is_seen() => Assert.Equal(
-        "One Instance", (await Test(Apps.Example("shop.cs"), "--faults", "none", "--env", "MISTAKE=HashCodeShard")).Failure);
+    public async Task A_singleton_on_two_nodes_is_seen()
+    {
+        string[] threeClusters = ["--seed-nodes", "as-configured", "--env", "MISTAKE=SelfAsFirstSeed"];
+        var run = await Test(Apps.Example("shop.cs"), [.. threeClusters, "--faults", "none", "--time", "5s", "--recovery", "5s"]);
+        Assert.Equal("One Instance", run.Failure);
+    }
 
     private static Task<LabTestResult> Test(string app, params string[] arguments) =>
         LabTest.Run(typeof(Lab.Lab), ["--app", app, .. arguments]);
