@@ -48,8 +48,9 @@ internal static class AppJudges
         return new([.. history.Operations.Where(one => keys.Contains(KeyOf(one) ?? ""))]);
     }
 
-    public static string? KeyOf(HistoryOperation operation) =>
-        operation.Command is ObjectCommand command ? command.Key : ((PlainCall)operation.Command).Key;
+    public static string? KeyOf(HistoryOperation operation) => KeyIn(operation.Command);
+
+    public static string? KeyIn(object command) => command is ObjectCommand ofObject ? ofObject.Key : ((PlainCall)command).Key;
 
     private static RunFinding Judge(
         AppWorkload all, WorkloadManifest workload, History history, Func<ModelQuery, ModelAnswer>? askModel, CancellationToken stopped)

@@ -32,12 +32,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
     /// </summary>
     public Seq<ScheduledOperation>? Script { get; init; }
 
-    public Seq<Call> First =>
-    [
-        .. from operation in Script ?? []
-           select Draw(Clients[operation.Client % Clients.Count], operation.Number, operation.Seed, onlyReads: false, operation.Writes)
-               with { After = operation.At },
-    ];
+    public Seq<Call> First => [.. (Script ?? []).Select(CallOf)];
 
     public TimeSpan Think => TimeSpan.FromMilliseconds(_drawn.Count == 0 ? 2_000 : 500);
 
@@ -77,6 +72,8 @@ internal sealed class AppWorkload(Application application) : IWorkload
         }
         while (workload.Silent.Count > 0 && !limit.IsCancellationRequested);
     }
+
+    public string? KeyOf(ScheduledOperation operation) => AppJudges.KeyIn(CallOf(operation).Command);
 
     public Call Next(Address client, long number, int seed, int users) =>
         Draw(client, number + (Script is null ? 0 : ScheduledOperation.MaxPerRun), seed, onlyReads: Script is not null);
@@ -170,6 +167,12 @@ internal sealed class AppWorkload(Application application) : IWorkload
         return new Call(
             client, new PlainCall("transfer", bank.Name, new JsonObject { ["from"] = from, ["to"] = to, ["amount"] = amount }),
             RequestFor(new OperationOrder(bank.Name, "transfer", $"{from}", amount, Limit) { To = $"{to}" }), _ => new(Outcome.Ok, null));
+    }
+
+    private Call CallOf(ScheduledOperation operation)
+    {
+        var client = Clients[operation.Client % Clients.Count];
+        return Draw(client, operation.Number, operation.Seed, onlyReads: false, operation.Writes) with { After = operation.At };
     }
 
     private Call Draw(Address client, long number, int seed, bool onlyReads, int? writes = null)

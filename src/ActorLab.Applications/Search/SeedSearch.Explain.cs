@@ -195,13 +195,14 @@ internal sealed partial class SeedSearch
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         over.CancelAfter(request.ShrinkTime);
         SimulationJob JobOf(Storm trial) => new(trial.Seed, OptionsOf(whole.Seed)) { Storm = trial.ToJson() };
-        var outcomes = new ConcurrentDictionary<Storm, SimulationOutcome>(ReferenceEqualityComparer.Instance);
+        var outcomes = new ConcurrentDictionary<string, SimulationOutcome>();
         var shrinker = new StormShrinker(
-            storm, whole, async trial => (outcomes[trial] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,
+            storm, whole, async trial => (outcomes[trial.ToJson()] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,
             smaller => view.Progress($"shrinking: it fails with {smaller.Size()}"))
         {
             Nodes = pool.Application.Nodes.Count,
             MinNodes = pool.Application.FewestNodes(),
+            KeyOf = new AppWorkload(pool.Application).KeyOf,
             Threads = Math.Clamp(pool.Idle, 1, request.Threads),
         };
         if (request.Threads > 1)
@@ -213,7 +214,7 @@ internal sealed partial class SeedSearch
         var folder = Path.Combine(whole.Folder!, RunShrinker.ShortFolder);
         var file = TestWords.Shown(Path.Combine(folder, StormFile.Name));
         var job = JobOf(smallest) with { Folder = folder, Command = $"lab replay {ShellWord.Of(file)}" };
-        if (!outcomes.TryGetValue(smallest, out var found)
+        if (!outcomes.TryGetValue(smallest.ToJson(), out var found)
             || await Confirm(found, job).ConfigureAwait(false)
                 is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } } confirmed)
         {

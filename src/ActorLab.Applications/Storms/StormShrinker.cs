@@ -8,7 +8,7 @@ namespace ActorLab.Applications;
 /// <param name="failed">Its record.</param>
 /// <param name="run">Simulates a storm.</param>
 /// <param name="progress">Told of each smaller one.</param>
-internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, Task<TestRecord>> run, Action<Storm> progress)
+internal sealed partial class StormShrinker(Storm storm, TestRecord failed, Func<Storm, Task<TestRecord>> run, Action<Storm> progress)
 {
     /// <summary>Any change gives another order of steps, which may miss the mistake by chance. So other seeds get a try.</summary>
     private const int SeedsPerTrial = 3;
@@ -26,7 +26,10 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
     /// <inheritdoc cref="Application.FewestNodes"/>
     public int MinNodes { get; init; }
 
-    /// <summary>How many seeds of one trial run at once. The result does not depend on it.</summary>
+    /// <summary>The key that an operation reads or writes, as a verdict would name it; null if it has none.</summary>
+    public Func<ScheduledOperation, string?> KeyOf { get; init; } = _ => null;
+
+    /// <summary>How many trials run at once. The result does not depend on it.</summary>
     public int Threads { get; init; } = 1;
 
     /// <summary>Whether no single fault or operation could be taken out, in the time there was.</summary>
@@ -36,6 +39,11 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
     public async Task<Storm> Shrink(CancellationToken over)
     {
         await CutOffEnd(over).ConfigureAwait(false);
+        if (_smallest.AddsFreshNode && !over.IsCancellationRequested)
+        {
+            await Fails(seeds: 1, _smallest with { AddsFreshNode = false }).ConfigureAwait(false);
+        }
+
         await TryLastFaultsAlone(over).ConfigureAwait(false);
         foreach (var seeds in new[] { 1, SeedsPerTrial })
         {
@@ -43,22 +51,60 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
             {
                 before = _smallest;
                 await Shorten(seeds).ConfigureAwait(false);
-                var plan = _smallest.Plan;
-                List<object> faults = [.. FaultSpans.FaultsOf(plan), .. _smallest.Aims];
-                await PlanShrinker.Fewest(faults, kept => Fails(seeds, _smallest with
-                {
-                    Plan = FaultSpans.Keeping(plan, [.. kept.OfType<ScriptedFault>()]),
-                    Aims = [.. kept.OfType<AimedFault>()],
-                }), over).ConfigureAwait(false);
-                await PlanShrinker.Fewest([.. _smallest.Operations], kept => Fails(seeds, _smallest with { Operations = [.. kept] }), over)
-                    .ConfigureAwait(false);
+                await DropFaults(seeds, over).ConfigureAwait(false);
+                await TryBlamedKeysAlone(over).ConfigureAwait(false);
+                await Drop(_smallest.Operations, kept => _smallest with { Operations = [.. kept] }, seeds, over).ConfigureAwait(false);
             }
+
+            IsMinimal = seeds == SeedsPerTrial && !over.IsCancellationRequested;
+
+            // The first time, this also makes the many trials of the second round cheaper.
+            await DropIdleTime(over).ConfigureAwait(false);
+            await DropNodes(over).ConfigureAwait(false);
         }
 
-        IsMinimal = !over.IsCancellationRequested;
-        await DropIdleTime(over).ConfigureAwait(false);
-        await DropNodes(over).ConfigureAwait(false);
         return _smallest;
+    }
+
+    private Task DropFaults(int seeds, CancellationToken over)
+    {
+        var plan = _smallest.Plan;
+        return Drop<object>([.. FaultSpans.FaultsOf(plan), .. _smallest.Aims], Keeping, seeds, over);
+
+        Storm Keeping(IEnumerable<object> kept) => _smallest with
+        {
+            Plan = FaultSpans.Keeping(plan, [.. kept.OfType<ScriptedFault>()]),
+            Aims = [.. kept.OfType<AimedFault>()],
+        };
+    }
+
+    /// <summary>Takes out all items that the failure does not need. Its cause is seldom long before it, so the earliest go first.</summary>
+    private async Task Drop<T>(IEnumerable<T> items, Func<IEnumerable<T>, Storm> keeping, int seeds, CancellationToken over)
+    {
+        var kept = items.ToList();
+        var attempts = DeltaDebugging.Attempts(() => Enumerable.Reverse(kept).ToArray(), atOnce: Threads);
+        foreach (var attempt in attempts.TakeWhile(_ => !over.IsCancellationRequested))
+        {
+            attempt.Removed = await FirstToFail(seeds, [.. attempt.Parts.Select(part => keeping(kept.Except(part)))]).ConfigureAwait(false);
+            if (attempt.Removed is { } index)
+            {
+                kept = [.. kept.Except(attempt.Parts[index])];
+            }
+        }
+    }
+
+    /// <summary>
+    /// A verdict about one key seldom needs the operations on other keys. The faults go first, because that is easier while many
+    /// operations can meet those that are left.
+    /// </summary>
+    private async Task TryBlamedKeysAlone(CancellationToken over)
+    {
+        var blamed = _smallest.Operations.Where(one => KeyOf(one) is { } key && _record.Sentence.Contains(key, StringComparison.Ordinal));
+        var trial = _smallest with { Operations = [.. blamed] };
+        if (!trial.Operations.IsEmpty && trial.Operations.Count < _smallest.Operations.Count && !over.IsCancellationRequested)
+        {
+            await Fails(SeedsPerTrial - 1, trial).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Closes each long gap between two things that the storm does, the last one first. A cut may need its length.</summary>
@@ -94,7 +140,8 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
     {
         var actions = FaultSpans.FaultsOf(_smallest.Plan).Select(fault => fault.Action).ToList();
         var isMild = _smallest.Aims.IsEmpty && !_smallest.Deploys() && actions.TrueForAll(LeavesMembers);
-        for (var count = Nodes - 1; count >= Math.Max(MinNodes, isMild ? 1 : 3) && !over.IsCancellationRequested; count--)
+        var fewest = Math.Max(MinNodes, isMild ? 1 : 3);
+        for (var count = (_smallest.Nodes ?? Nodes) - 1; count >= fewest && !over.IsCancellationRequested; count--)
         {
             var smaller = _smallest with { Nodes = count };
             var isNamed = smaller.ToJson().Contains($"\"n{count + 1}", StringComparison.Ordinal);
@@ -174,22 +221,5 @@ internal sealed class StormShrinker(Storm storm, TestRecord failed, Func<Storm, 
             Plan = whole.Plan with { Schedule = [.. schedule.Select(fault => fault with { At = fault.At - from })] },
             Operations = [.. near.Select(one => one with { At = one.At - from })],
         };
-    }
-
-    private async Task<bool> Fails(int seeds, Storm trial)
-    {
-        foreach (var some in Enumerable.Range(0, seeds).Select(more => trial with { Seed = trial.Seed + more }).Chunk(Threads))
-        {
-            var records = await Task.WhenAll(some.Select(run)).ConfigureAwait(false);
-            var first = Array.FindIndex(records, record => record.Verdict == RunVerdict.Broken && record.Failure == _record.Failure);
-            if (first >= 0)
-            {
-                (_smallest, _record) = (some[first], records[first]);
-                progress(_smallest);
-                return true;
-            }
-        }
-
-        return false;
     }
 }

@@ -23,6 +23,9 @@ internal sealed class Precompiler(string compiler, string cache)
     private static readonly TimeSpan SignOfLife = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan KeptUnused = TimeSpan.FromDays(30);
 
+    /// <summary>A compilation may have failed only because the disk was full, or the machine busy.</summary>
+    private static readonly TimeSpan RetriedAfter = TimeSpan.FromDays(7);
+
     /// <summary>Null unless NuGet's cache has the compiler for this .NET. A build of the lab puts it there.</summary>
     public static Precompiler? Usual { get; } =
         FindCompiler() is { } found ? new(found, Path.Combine(RuntimeCache.Usual, "machine-code")) : null;
@@ -88,7 +91,7 @@ internal sealed class Precompiler(string compiler, string cache)
         }
     }
 
-    /// <returns>Null if it cannot be compiled. An empty file remembers that.</returns>
+    /// <returns>Null if it cannot be compiled. An empty file remembers that for a while.</returns>
     private async Task<string?> ImageOf(string library, Action compiling, CancellationToken stopped)
     {
         try
@@ -97,7 +100,8 @@ internal sealed class Precompiler(string compiler, string cache)
             var folder = Path.Combine(cache, $"{Environment.Version.Major}-{RuntimeInformation.RuntimeIdentifier}-{hash[..32]}");
             var image = new FileInfo(Path.Combine(folder, Path.GetFileName(library)));
             Directory.CreateDirectory(folder).LastWriteTimeUtc = DateTime.UtcNow;
-            if (!image.Exists || (image.Length > 0 && !MachineCode.IsIn(image.FullName)))
+            var hasJustFailed = image is { Exists: true, Length: 0 } && DateTime.UtcNow - image.LastWriteTimeUtc < RetriedAfter;
+            if (!hasJustFailed && !MachineCode.IsIn(image.FullName))
             {
                 compiling();
                 await Compile(library, image.FullName, stopped).ConfigureAwait(false);

@@ -33,7 +33,7 @@ internal static class PlanShrinker
 
     /// <summary>Runs <see cref="DeltaDebugging"/> with one slow trial at a time.</summary>
     /// <returns>The last list that failed.</returns>
-    public static async Task<List<T>> Fewest<T>(List<T> items, Func<List<T>, Task<bool>> fails, CancellationToken stopped)
+    private static async Task<List<T>> Fewest<T>(List<T> items, Func<List<T>, Task<bool>> fails, CancellationToken stopped)
     {
         // The cause of a failure is seldom long before it, so the earliest items are the first to be left out.
         var attempts = DeltaDebugging.Attempts(() => Enumerable.Reverse(items).ToArray());

@@ -112,10 +112,8 @@ internal static class ProcessHooks
     public static Assembly[] Assemblies(object domain)
     {
         var all = HookSwitch.Outside(((AppDomain)domain).GetAssemblies);
-        var frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
-        return Own.Assemblies is not { } context ? all : Array.FindAll(
-            all,
-            one => AssemblyLoadContext.GetLoadContext(one) == context || one.Location.StartsWith(frameworks, StringComparison.Ordinal));
+        return Own.Assemblies is not { } context ? all
+            : Array.FindAll(all, one => AssemblyLoadContext.GetLoadContext(one) == context || SharedFrameworks.Contain(one.Location));
     }
 
     /// <summary>A program looks for its files beside its assemblies, so a copy has the location of its original.</summary>

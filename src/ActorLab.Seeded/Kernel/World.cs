@@ -1,21 +1,5 @@
 namespace ActorLab.Seeded;
 
-/// <summary>Work that waits for a time, and may be called off until then.</summary>
-internal abstract class Alarm : IThreadPoolWorkItem
-{
-    public abstract bool IsOff { get; }
-
-    public abstract void Execute();
-}
-
-/// <summary>
-/// Something that the machine does at a time, such as moving a packet. It runs no code of a program, so it is not a step.
-/// </summary>
-internal interface IKernelEvent
-{
-    void Happen();
-}
-
 /// <summary>
 /// One run. Its <see cref="Scheduler"/> picks the next step among all that are ready. When none is ready, time jumps to the next
 /// timer. A real process has one world at a time.
@@ -24,7 +8,6 @@ internal sealed partial class World
 {
     public static readonly DateTime Epoch = new(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
-    private const long MaxRestlessSteps = 1_000_000;
     private const long MaxClockReads = 1_000_000;
 
     /// <summary>A step that reads the clock more often than this is waiting for it.</summary>
@@ -242,97 +225,5 @@ internal sealed partial class World
             Trail?.Limits.Set(ticket!, Log.Count, delay);
             _timers.Enqueue(new(owner, work, Ticket: ticket, Cause: Cause), (_now + delay.Ticks, _order++));
         }
-    }
-
-    /// <returns>Null if the run is over.</returns>
-    private object? Next()
-    {
-        while (!_isOver)
-        {
-            Process = Driver;
-            _stepOwner = null;
-            WakePolled();
-            if (_ready.Count == 0 && !Rest())
-            {
-                End(new Escaped("Nothing is left to run, and nothing waits for a time: the test waits for something that never comes."));
-                break;
-            }
-
-            while (_timers.TryPeek(out var timer, out var when) && when.Due <= _now)
-            {
-                _timers.Dequeue();
-                if (timer.Work is IKernelEvent happening)
-                {
-                    Cause = timer.Cause;
-                    happening.Happen();
-                }
-                else if (timer.Work is not Alarm { IsOff: true })
-                {
-                    Trail?.Limits.RunsOut(timer.Ticket!);
-                    _ready.Add(timer);
-                }
-            }
-
-            if (_ready.Count > 0 && Pick() is { } work)
-            {
-                return work;
-            }
-        }
-
-        return null;
-    }
-
-    /// <summary>Moves time to the next timer.</summary>
-    /// <returns>False if there is none.</returns>
-    private bool Rest()
-    {
-        var hasTimer = _timers.TryPeek(out _, out var next);
-        _now = Math.Max(_now, next.Due);
-        _restedAt = Log.Count;
-        return hasTimer;
-    }
-
-    /// <returns>Null if the work that was picked does not run now.</returns>
-    private object? Pick()
-    {
-        if (Breakpoint is var (at, reached) && _now >= at.Ticks)
-        {
-            Breakpoint = null;
-            reached();
-            return null;
-        }
-
-        var chosen = Trail is null ? TakeAny() : TakeInOrder(Trail);
-        var (owner, work, _, ticket, cause) = chosen;
-        if (owner.Held is not null || owner.IsDead)
-        {
-            owner.Held?.Add(work);
-            return null;
-        }
-
-        if (owner != Driver && Scheduler.StallOf(chosen) is { Ticks: > 0 } stall)
-        {
-            Schedule(stall, new Stalled(this, chosen with { Ticket = Trail?.Stalls(ticket!, stall) }));
-            return null;
-        }
-
-        if (Log.Count - _restedAt > MaxRestlessSteps)
-        {
-            End(new Escaped($"The run has not come to rest for {MaxRestlessSteps:N0} steps, so its time stands almost still "
-                + $"({Log.Current}): let that loop wait for a timer."));
-            return null;
-        }
-
-        Process = owner;
-        Cause = owner == Driver ? null : cause;
-        owner.BeforeStep?.Invoke();
-        Trail?.Begins(ticket!);
-
-        // A trail does not keep how long each step took, so all take the same.
-        _now += Trail is null ? Scheduler.StepTicks : TimeSpan.TicksPerMicrosecond;
-        _stepOwner = owner;
-        Log.Begin(_now, owner, work is Waiter waiter ? waiter.Strand.Thread : work);
-        _inStep = (Trail?.Salt ?? Log.Count, 0, 0, 0);
-        return work;
     }
 }

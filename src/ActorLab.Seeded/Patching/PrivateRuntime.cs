@@ -17,7 +17,7 @@ internal static class PrivateRuntime
     /// <summary>The folders of the shared frameworks that this process runs on.</summary>
     public static IEnumerable<string> InstalledFrameworks() =>
         $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';').Select(file => Path.GetDirectoryName(file) ?? "")
-            .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == Path.GetFullPath("../..", Core));
+            .Where(one => Path.GetDirectoryName(Path.GetDirectoryName(one)) == SharedFrameworks.Folder);
 
     /// <summary>
     /// Makes the copy if it is missing or damaged. It gets its name only when it is whole, so several processes may do this at once.

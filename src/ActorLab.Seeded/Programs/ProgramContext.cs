@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 
 namespace ActorLab.Seeded;
@@ -13,8 +12,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
     private static readonly Dictionary<string, string> OfLab = Listed(KnownAssemblies)
         .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
-
-    private static readonly string Frameworks = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
 
     private readonly AssemblyDependencyResolver _resolver;
     private readonly ProgramFiles _files;
@@ -53,7 +50,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     {
         var own = Directory.GetFiles(_folder, "*.dll")
             .Select(file => _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(file) }));
-        var all = OfLab.Values.Where(path => path.StartsWith(Frameworks, StringComparison.Ordinal)).Concat(own.OfType<string>());
+        var all = OfLab.Values.Where(SharedFrameworks.Contain).Concat(own.OfType<string>());
         return string.Join(Path.PathSeparator, all.DistinctBy(Path.GetFileName).OrderBy(Path.GetFileName, StringComparer.Ordinal));
     });
 
@@ -97,7 +94,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
             return LoadFromAssemblyPath(labs!); // it keeps the prefixes of all listeners in a static table
         }
 
-        if (name == "ActorLab.Seeded" || labs?.StartsWith(Frameworks, StringComparison.Ordinal) == true)
+        if (name == "ActorLab.Seeded" || SharedFrameworks.Contain(labs))
         {
             return GetLoadContext(typeof(object).Assembly)!.LoadFromAssemblyName(new AssemblyName(name));
         }

@@ -33,12 +33,18 @@ public sealed class PrecompilerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_file_that_cannot_be_compiled_is_tried_once_and_left_alone()
+    public async Task A_file_that_cannot_be_compiled_is_left_alone_for_a_week()
     {
         await File.WriteAllTextAsync(_package, "not an assembly");
         Assert.Empty(await Images());
         Assert.Empty(await Images());
         Assert.Equal(1, _compilations);
+
+        var failure = _folder.GetDirectories("cache")[0].GetFiles("*.dll", SearchOption.AllDirectories).Single();
+        failure.LastWriteTimeUtc -= TimeSpan.FromDays(8);
+        Assert.Empty(await Images());
+        Assert.Empty(await Images());
+        Assert.Equal(2, _compilations);
     }
 
     [Fact]

@@ -29,7 +29,8 @@ internal sealed class AgentRoutes(NodeAgent node)
         return (method, path.Split('/')) switch
         {
             ("PUT", ["faults"]) => (200, new { Applied = node.Obey(AgentJson.Read<AgentFaults>(body)), Version = node.FaultsVersion }),
-            ("POST", ["operations"]) when !node.Config.HasCluster => await Run(body).ConfigureAwait(false),
+            ("POST", ["operations"]) when !node.Config.HasCluster || node.System is not null =>
+                await _operations.Run(AgentJson.Read<OperationOrder>(body)).ConfigureAwait(false),
             ("POST", ["model"]) => (200, _operations.Description.Step(AgentJson.Read<ModelQuery>(body))),
             ("GET", ["ready"]) => (200, node.IsReady),
             _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
@@ -52,7 +53,6 @@ internal sealed class AgentRoutes(NodeAgent node)
             ("GET", ["akka", var question]) => node.View.Answer(question, query) is { } answer
                 ? (200, answer)
                 : Refusal(404, "It has no such actor."),
-            ("POST", ["operations"]) => await Run(body).ConfigureAwait(false),
             ("POST", ["cluster", var verb]) => Change(verb, AgentJson.Read<Member>(body).Node, query("incarnation")),
             _ => Refusal(404, "An application's node has no such route."),
         };
@@ -64,8 +64,6 @@ internal sealed class AgentRoutes(NodeAgent node)
         ($"journal {Twins.PlaceOf(node.Config.Node)}", node.Journal.Struck), ("plugin RejectedWrites", node.Journal.Rejected),
         ("plugin SlowSnapshots", node.Snapshots.Struck), ("plugin SlowQueries", node.Queries.Struck),
     ];
-
-    private Task<(int, object?)> Run(string order) => _operations.Run(AgentJson.Read<OperationOrder>(order));
 
     private (int, object?) Change(string verb, string? other, string? incarnation)
     {

@@ -16,7 +16,7 @@ internal sealed record TxnShape
     public int Keys { get; init; } = 10;
 
     /// <summary>A key is replaced by a fresh one after this many writes, which keeps lists short.</summary>
-    public int WritesPerKey { get; init; } = 32;
+    public const int WritesPerKey = 32;
 
     /// <summary>What the database guarantees. It reads stale snapshots and ignores conflicts wherever that is allowed.</summary>
     public IsolationLevel Level { get; init; } = IsolationLevel.StrictSerializable;
@@ -90,13 +90,13 @@ internal sealed class TxnGenerator
     private TxnStep NextStep()
     {
         var slot = _random.Next(_shape.Keys);
-        var key = Text(slot + (_writes[slot] / _shape.WritesPerKey * _shape.Keys));
+        var key = Text(slot + (_writes[slot] / TxnShape.WritesPerKey * _shape.Keys));
         if (_random.Next(2) == 0)
         {
             return TxnStep.Read(key);
         }
 
-        var value = Text((_writes[slot]++ % _shape.WritesPerKey) + 1);
+        var value = Text((_writes[slot]++ % TxnShape.WritesPerKey) + 1);
         return _shape.UsesRegisters ? TxnStep.Write(key, value) : TxnStep.Append(key, value);
     }
 

@@ -148,6 +148,52 @@ public sealed class StormTests
         Assert.Equal(2, smallest.Nodes);
     }
 
+    [Fact]
+    public async Task No_storm_is_tried_twice_and_the_threads_do_not_change_the_result()
+    {
+        var storm = Draw(1, "crash=10s,partition=10s");
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var results = new HashSet<string>();
+        foreach (var threads in new[] { 1, 2, 5 })
+        {
+            var tried = new HashSet<string>();
+            var shrinker = new StormShrinker(storm, broken, trial =>
+            {
+                Assert.True(tried.Add(trial.ToJson()));
+                var fails = trial.CountFaults() >= 2 && trial.Operations.Count(one => one.Number % 3 == trial.Seed % 3) >= 3;
+                return Task.FromResult(fails ? broken : broken with { Verdict = RunVerdict.Holds });
+            }, _ => { })
+            {
+                Threads = threads,
+            };
+            var smallest = await shrinker.Shrink(CancellationToken.None);
+            Assert.Equal("2 faults and 3 operations", smallest.Size());
+            results.Add(smallest.ToJson());
+        }
+
+        Assert.Single(results);
+    }
+
+    [Fact]
+    public async Task The_operations_on_keys_that_the_verdict_does_not_name_go_in_one_trial()
+    {
+        var storm = Draw(1, "none");
+        var workload = new AppWorkload(Shop);
+        var last = storm.Operations[^1];
+        var key = workload.KeyOf(last);
+        var broken = TestRecord.NotMade("shop", 1, "", $"For key {key}, a write is lost.") with { Verdict = RunVerdict.Broken };
+        var smaller = new List<Storm>();
+        var shrinker = new StormShrinker(
+            storm, broken, trial => Task.FromResult(trial.Operations.Contains(last) ? broken : broken with { Verdict = RunVerdict.Holds }),
+            smaller.Add)
+        {
+            KeyOf = workload.KeyOf,
+        };
+        await shrinker.Shrink(CancellationToken.None);
+        var first = smaller.First(one => one.Operations.Count < storm.Operations.Count);
+        Assert.Equal(storm.Operations.Where(one => workload.KeyOf(one) == key), first.Operations);
+    }
+
     [Theory]
     [InlineData("""{"seededRun": 2}""", "use a newer ActorLab")]
     [InlineData("""{"seededRun": 1, "app": {"apps": ["shop.cs"]}}""", "lacks its application or its storm")]

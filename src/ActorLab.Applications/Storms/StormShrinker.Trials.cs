@@ -1,0 +1,40 @@
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <content>Runs smaller storms, and keeps the first that fails.</content>
+internal sealed partial class StormShrinker
+{
+    /// <summary>A storm always takes the same steps, so none is run twice. The key is its JSON.</summary>
+    private readonly Dictionary<string, Task<TestRecord>> _tried = [];
+
+    private async Task<bool> Fails(int seeds, Storm trial) => await FirstToFail(seeds, [trial]).ConfigureAwait(false) is not null;
+
+    /// <summary>Makes the first trial that fails, under any of its seeds, the smallest storm.</summary>
+    /// <returns>Its index; null if none fails.</returns>
+    private async Task<int?> FirstToFail(int seeds, List<Storm> trials)
+    {
+        var all = from trial in trials.Index()
+                  from more in Enumerable.Range(0, seeds)
+                  select (trial.Index, Storm: trial.Item with { Seed = trial.Item.Seed + more });
+        foreach (var some in all.Chunk(Threads))
+        {
+            var records = await Task.WhenAll(some.Select(one => RunOnce(one.Storm))).ConfigureAwait(false);
+            var first = Array.FindIndex(records, record => record.Verdict == RunVerdict.Broken && record.Failure == _record.Failure);
+            if (first >= 0)
+            {
+                (_smallest, _record) = (some[first].Storm, records[first]);
+                progress(_smallest);
+                return some[first].Index;
+            }
+        }
+
+        return null;
+    }
+
+    private Task<TestRecord> RunOnce(Storm trial)
+    {
+        var json = trial.ToJson();
+        return _tried.GetValueOrDefault(json) ?? (_tried[json] = run(trial));
+    }
+}

@@ -1,0 +1,11 @@
+using System.Runtime.InteropServices;
+
+namespace ActorLab.Seeded;
+
+/// <summary>The folder with .NET's own libraries, and with those of ASP.NET Core.</summary>
+internal static class SharedFrameworks
+{
+    public static string Folder { get; } = Path.GetFullPath("../..", RuntimeEnvironment.GetRuntimeDirectory());
+
+    public static bool Contain(string? path) => path?.StartsWith(Folder, StringComparison.Ordinal) == true;
+}
