@@ -17,9 +17,9 @@ internal sealed class Desk : IAsyncDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly TempFolder _folder = new();
+    private readonly TempFolder _drawer = new(); // what the reader does not see
     private readonly Process _shell;
     private readonly string _root;
-    private readonly string _drawer; // what the reader does not see
     private string _home;
     private int _commands;
 
@@ -28,7 +28,13 @@ internal sealed class Desk : IAsyncDisposable
     public Desk(string root, bool hasPrograms)
     {
         (_root, _home) = (root, _folder.Path);
-        _drawer = Directory.CreateDirectory(Path.Combine(_home, ".desk")).FullName;
+        if (!OperatingSystem.IsWindows())
+        {
+            // Under root, the lab's PostgreSQL runs as another user, who must reach its folder in there.
+            const UnixFileMode passable = UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+            File.SetUnixFileMode(_drawer.Path, File.GetUnixFileMode(_drawer.Path) | passable);
+        }
+
         foreach (var name in (string[])["docs", "hocon", "src", "tests"])
         {
             Directory.CreateSymbolicLink(Path.Combine(_home, name), Path.Combine(root, name));
@@ -43,7 +49,7 @@ internal sealed class Desk : IAsyncDisposable
         start.Environment["DOTNET_ROOT"] = OwnProgram.StartInfo().Environment["DOTNET_ROOT"];
         start.Environment.Remove("DOTNET_TC_CallCountingDelayMs"); // see clusters.runsettings
         start.Environment["XDG_RUNTIME_DIR"] = _home;
-        start.Environment["TMPDIR"] = _drawer;
+        start.Environment["TMPDIR"] = _drawer.Path;
         start.Environment["PATH"] = $"{(hasPrograms ? $"{AppContext.BaseDirectory}:" : "")}{Environment.GetEnvironmentVariable("PATH")}";
         _shell = Process.Start(start)!;
 
@@ -58,13 +64,14 @@ internal sealed class Desk : IAsyncDisposable
 
     private RunFile? Run => RunFile.Read(Path.Combine(_home, UpOptions.DefaultData)) is { Pid: > 0 } run && LabProcess.IsAlive(run.Pid) ? run : null;
 
-    /// <summary>Goes on in a clone of the repository, as it was committed last.</summary>
+    /// <summary>Goes on in a clone of the repository, as it was committed last, with its programs on the path.</summary>
     public async Task Clone()
     {
         _home = Path.Combine(_folder.Path, "clone");
         if (!Directory.Exists(_home))
         {
             await Type($"git clone -q '{_root}' '{_home}' && cd '{_home}'", CloneLimit);
+            await Type("PATH=$PWD/src/ActorLab.Lab/bin/Debug/net10.0:$PATH", CloneLimit);
         }
     }
 
@@ -131,6 +138,7 @@ internal sealed class Desk : IAsyncDisposable
 
         _shell.Dispose();
         _folder.Dispose();
+        _drawer.Dispose();
     }
 
     /// <returns>Whether no lab is left.</returns>
@@ -159,7 +167,7 @@ internal sealed class Desk : IAsyncDisposable
 
     private string Save(string command)
     {
-        var file = Path.Combine(_drawer, $"{++_commands}");
+        var file = Path.Combine(_drawer.Path, $"{++_commands}");
         File.WriteAllText(file, command + "\n");
         return file;
     }
