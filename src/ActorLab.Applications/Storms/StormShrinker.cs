@@ -78,20 +78,9 @@ internal sealed partial class StormShrinker(Storm storm, TestRecord failed, Func
         };
     }
 
-    /// <summary>Takes out all items that the failure does not need. Its cause is seldom long before it, so the earliest go first.</summary>
-    private async Task Drop<T>(IEnumerable<T> items, Func<IEnumerable<T>, Storm> keeping, int seeds, CancellationToken over)
-    {
-        var kept = items.ToList();
-        var attempts = DeltaDebugging.Attempts(() => Enumerable.Reverse(kept).ToArray(), atOnce: Threads);
-        foreach (var attempt in attempts.TakeWhile(_ => !over.IsCancellationRequested))
-        {
-            attempt.Removed = await FirstToFail(seeds, [.. attempt.Parts.Select(part => keeping(kept.Except(part)))]).ConfigureAwait(false);
-            if (attempt.Removed is { } index)
-            {
-                kept = [.. kept.Except(attempt.Parts[index])];
-            }
-        }
-    }
+    /// <summary>Takes out all items that the failure does not need.</summary>
+    private Task Drop<T>(IEnumerable<T> items, Func<IEnumerable<T>, Storm> keeping, int seeds, CancellationToken over) =>
+        PlanShrinker.Fewest<T>([.. items], trials => FirstToFail(seeds, [.. trials.Select(keeping)]), Threads, over);
 
     /// <summary>
     /// A verdict about one key seldom needs the operations on other keys. The faults go first, because that is easier while many

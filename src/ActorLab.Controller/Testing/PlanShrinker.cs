@@ -27,30 +27,42 @@ internal static class PlanShrinker
     {
         var end = failedAt is { } at && at + Margin < failed.Time ? at + Margin : failed.Time;
         var faults = FaultSpans.FaultsOf(failed.Plan).Where(fault => fault.At <= (failedAt ?? end)).ToList();
-        var fewest = await Fewest(faults, kept => fails(TrialOf(failed.Plan, kept, end)), stopped).ConfigureAwait(false);
-        return fewest.Count < faults.Count ? TrialOf(failed.Plan, fewest, end) : null;
-    }
-
-    /// <summary>Runs <see cref="DeltaDebugging"/> with one slow trial at a time.</summary>
-    /// <returns>The last list that failed.</returns>
-    private static async Task<List<T>> Fewest<T>(List<T> items, Func<List<T>, Task<bool>> fails, CancellationToken stopped)
-    {
-        // The cause of a failure is seldom long before it, so the earliest items are the first to be left out.
-        var attempts = DeltaDebugging.Attempts(() => Enumerable.Reverse(items).ToArray());
         var hasTriedNone = false;
-        foreach (var attempt in attempts.TakeWhile(_ => !stopped.IsCancellationRequested))
+        var fewest = await Fewest(faults, async trials => await Fails(trials[0]).ConfigureAwait(false) ? 0 : null, atOnce: 1, stopped)
+            .ConfigureAwait(false);
+        return fewest.Count < faults.Count ? TrialOf(failed.Plan, fewest, end) : null;
+
+        // A trial is slow, so the one without any fault is made only once.
+        async Task<bool> Fails(List<ScriptedFault> kept)
         {
-            var kept = items.Except(attempt.Parts[0]).ToList();
             if (kept.Count == 0 && hasTriedNone)
             {
-                continue;
+                return false;
             }
 
             hasTriedNone |= kept.Count == 0;
-            if (await fails(kept).ConfigureAwait(false))
+            return await fails(TrialOf(failed.Plan, kept, end)).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Runs <see cref="DeltaDebugging"/> with slow trials.</summary>
+    /// <param name="items">With these it fails.</param>
+    /// <param name="firstToFail">Tries shorter lists, and returns the index of the first that fails; null if none does.</param>
+    /// <param name="atOnce">How many lists it may get in one call.</param>
+    /// <param name="stopped">No attempt begins after it.</param>
+    /// <returns>The last list that failed.</returns>
+    public static async Task<List<T>> Fewest<T>(
+        List<T> items, Func<List<List<T>>, Task<int?>> firstToFail, int atOnce, CancellationToken stopped)
+    {
+        // The cause of a failure is seldom long before it, so the earliest items are the first to be left out.
+        var attempts = DeltaDebugging.Attempts(() => Enumerable.Reverse(items).ToArray(), atOnce);
+        foreach (var attempt in attempts.TakeWhile(_ => !stopped.IsCancellationRequested))
+        {
+            var trials = attempt.Parts.Select(part => items.Except(part).ToList()).ToList();
+            attempt.Removed = await firstToFail(trials).ConfigureAwait(false);
+            if (attempt.Removed is { } index)
             {
-                items = kept;
-                attempt.Removed = 0;
+                items = trials[index];
             }
         }
 
@@ -61,7 +73,9 @@ internal static class PlanShrinker
     private static Trial TrialOf(FaultPlan plan, List<ScriptedFault> kept, TimeSpan end)
     {
         var schedule = FaultSpans.Keeping(plan, kept).Schedule.Where(fault => fault.At <= end).ToList();
-        var idle = schedule.FirstOrDefault(fault => fault.At > TimeSpan.Zero) is { } first && first.At > Margin ? first.At - Margin : TimeSpan.Zero;
-        return new Trial(FaultPlan.None with { Schedule = [.. schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At - idle } : fault)] }, end - idle);
+        var first = schedule.FirstOrDefault(fault => fault.At > TimeSpan.Zero);
+        var idle = first is not null && first.At > Margin ? first.At - Margin : TimeSpan.Zero;
+        var earlier = schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At - idle } : fault);
+        return new Trial(FaultPlan.None with { Schedule = [.. earlier] }, end - idle);
     }
 }

@@ -8,6 +8,7 @@ namespace ActorLab.Specs.Applications;
 public sealed class AppTestSpecs
 {
     private static readonly string[] Briefly = ["--faults", "none", "--time", "3s", "--rate", "100", "--recovery", "5s"];
+    private static readonly string[] Calm = ["--faults", "none", "--time", "5s", "--recovery", "5s"];
 
     [Fact]
     public async Task Every_kind_of_workload_holds_where_it_is_right()
@@ -51,11 +52,31 @@ public sealed class AppTestSpecs
         Assert.Matches("^(Set basket|Counter total)$", wrong.Failure);
     }
 
+    /// <summary>
+    /// The processes' hash codes are random. Now and then they put no entity on two nodes, and only send messages in circles. That run
+    /// must be broken too, and new processes get another try.
+    /// </summary>
+    [Fact]
+    public async Task An_entity_on_two_nodes_is_seen()
+    {
+        const int maxTries = 4;
+        var tries = 0;
+        LabTestResult run;
+        do
+        {
+            run = await Test(Apps.Example("shop.cs"), [.. Calm, "--env", "MISTAKE=HashCodeShard"]);
+            run.RequireBroken();
+        }
+        while (run.Failure != "One Instance" && ++tries < maxTries);
+
+        Assert.Contains("One Instance: The entity baskets/", run.Output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_singleton_on_two_nodes_is_seen()
     {
         string[] threeClusters = ["--seed-nodes", "as-configured", "--env", "MISTAKE=SelfAsFirstSeed"];
-        var run = await Test(Apps.Example("shop.cs"), [.. threeClusters, "--faults", "none", "--time", "5s", "--recovery", "5s"]);
+        var run = await Test(Apps.Example("shop.cs"), [.. Calm, .. threeClusters]);
         Assert.Equal("One Instance", run.Failure);
     }
 

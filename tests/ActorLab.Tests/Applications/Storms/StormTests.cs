@@ -148,6 +148,18 @@ public sealed class StormTests
         Assert.Equal(2, smallest.Nodes);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_fresh_node_stays_only_if_the_failure_needs_it(bool isNeeded)
+    {
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var shrinker = new StormShrinker(
+            Draw(1, "none") with { AddsFreshNode = true }, broken,
+            trial => Task.FromResult(trial.AddsFreshNode || !isNeeded ? broken : broken with { Verdict = RunVerdict.Holds }), _ => { });
+        Assert.Equal(isNeeded, (await shrinker.Shrink(CancellationToken.None)).AddsFreshNode);
+    }
+
     [Fact]
     public async Task No_storm_is_tried_twice_and_the_threads_do_not_change_the_result()
     {
