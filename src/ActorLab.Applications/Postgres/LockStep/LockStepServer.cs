@@ -43,7 +43,7 @@ internal sealed class LockStepServer
     /// <summary>Makes a run with a server, which is gone afterwards.</summary>
     /// <param name="run">Returns its trouble, or null.</param>
     /// <param name="isSetUp">Whether later runs start from what this one has stored. All its backends must have ended.</param>
-    /// <returns>The run's trouble, or else the server's.</returns>
+    /// <returns>The run's trouble, unless the server has died: that is not the application's fault.</returns>
     public Exception? Serve(Func<Exception?> run, bool isSetUp)
     {
         try
@@ -51,7 +51,12 @@ internal sealed class LockStepServer
             PostgresFiles.Mirror(_template, _data);
             _server = PrivatePostgres.Start(_data, ServerPace.LockStep);
             ProcessorClaim.ShareWith(_server.Pid);
-            var trouble = run() ?? (_server.HasEnded ? new CannotSimulate(WhyEnded()) : null);
+            var trouble = run();
+            if (trouble is not CannotSimulate && _server.HasEnded)
+            {
+                return new CannotSimulate(WhyEnded());
+            }
+
             if (trouble is null && isSetUp)
             {
                 _server.ShutDown();

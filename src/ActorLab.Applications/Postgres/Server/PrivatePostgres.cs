@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Net.Sockets;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -44,7 +45,8 @@ internal sealed class PrivatePostgres : IDisposable
 
     public int Pid => _process.Id;
 
-    public bool HasEnded => _process.HasExited;
+    /// <summary>Backends notice the death of their server, and tell their clients, before its parent can.</summary>
+    public bool HasEnded => IsExiting() || _process.HasExited;
 
     /// <param name="data">A <see cref="PostgresTemplate.Data"/>, or a copy beside it.</param>
     /// <param name="pace">How it runs.</param>
@@ -112,6 +114,21 @@ internal sealed class PrivatePostgres : IDisposable
 
         ChildProcesses.End(_process);
         _process.Dispose();
+    }
+
+    /// <summary>Linux sets this flag of a process before it closes any of its files.</summary>
+    private bool IsExiting()
+    {
+        const uint exiting = 0x4;
+        try
+        {
+            var flags = File.ReadAllText($"/proc/{Pid}/stat").Split(") ")[^1].Split(' ')[6];
+            return (uint.Parse(flags, CultureInfo.InvariantCulture) & exiting) != 0;
+        }
+        catch (IOException)
+        {
+            return false; // it is gone already, or this is not Linux
+        }
     }
 
     private void AwaitReady()
