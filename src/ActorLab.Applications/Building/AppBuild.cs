@@ -14,6 +14,8 @@ namespace ActorLab.Applications;
 /// <param name="IsDescription">Whether it has a <see cref="ClusterApp"/> or a test, and no Main of its own.</param>
 internal sealed partial record AppBuild(string Library, bool IsDescription)
 {
+    private const string Needs = "--app needs a project, its folder, a built dll or a .cs file.";
+
     private const int MaxSourceBytes = 1 << 20;
     private const int MaxOutputLetters = 1 << 20;
 
@@ -46,8 +48,7 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
         string path, Action<string> progress, bool isTest, Func<string, string> require, CancellationToken stopped)
     {
         var file = Directory.Exists(path) ? ProjectIn(path) : File.Exists(path) ? Path.GetFullPath(path)
-            : throw new BadInput(
-                $"There is no {SafeText.Shorten(path, 200)}: --app needs a project, its folder, a built dll or a .cs file.");
+            : throw new BadInput(path.Length == 0 ? Needs : $"There is no {SafeText.Shorten(path, 200)}: {Needs}");
         var extension = Path.GetExtension(file).ToLowerInvariant();
         if (extension is not (".cs" or ".csproj" or ".fsproj" or ".vbproj"))
         {
@@ -58,10 +59,14 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
                     + "program cannot get the lab's agent: name its project.");
             }
 
-            return !IsProgram(dll) && new FileInfo(file).LinkTarget is { } target
-                ? throw new BadInput($"{SafeText.Shorten(path, 200)} is a link to {SafeText.Shorten(target, 200)}: "
-                    + "--app needs a project, its folder, a built dll or a .cs file.")
-                : new(require(dll), !isTest && IsBuiltDescription(dll));
+            if (!IsProgram(dll) && new FileInfo(file).LinkTarget is { } target)
+            {
+                throw new BadInput($"{SafeText.Shorten(path, 200)} is a link to {SafeText.Shorten(target, 200)}: {Needs}");
+            }
+
+            return isTest || File.Exists(dll)
+                ? new(require(dll), !isTest && IsBuiltDescription(dll))
+                : throw new BadInput($"{SafeText.Shorten(path, 200)} is not a .NET program: {Needs}");
         }
 
         var source = extension == ".cs" ? Read(file) : "";

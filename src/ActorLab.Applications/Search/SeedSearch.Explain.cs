@@ -115,6 +115,11 @@ internal sealed partial class SeedSearch
         else
         {
             TestFolder.WriteResult(worst);
+            if (worst.Verdict == RunVerdict.Broken)
+            {
+                view.Warn("Shrinking was cut short, so the story and the replay are those of the whole run.");
+            }
+
             view.ShowStory(worst);
         }
     }

@@ -75,8 +75,11 @@ public sealed class AppTestSpecs
     [Fact]
     public async Task A_singleton_on_two_nodes_is_seen()
     {
-        string[] threeClusters = ["--seed-nodes", "as-configured", "--env", "MISTAKE=SelfAsFirstSeed"];
+        // Each node knows only itself. With any other seed, it would join a node that happened to start earlier.
+        const string onlySelf = """akka.cluster.seed-nodes=["akka.tcp://shop@this.shop.invalid:4053"]""";
+        string[] threeClusters = ["--seed-nodes", "as-configured", "--settings", onlySelf];
         var run = await Test(Apps.Example("shop.cs"), [.. Calm, .. threeClusters]);
+        run.RequireBroken();
         Assert.Equal("One Instance", run.Failure);
     }
 

@@ -122,6 +122,8 @@ public sealed class AppUpSpecs
         var folder = LabProcess.NewFolder();
         await File.WriteAllTextAsync($"{folder}/broken.cs", "return Missing();");
         await Refused("does not build: .*error CS0103", "--app", $"{folder}/broken.cs");
+        await File.WriteAllTextAsync($"{folder}/start.sh", "");
+        await Refused("start.sh is not a .NET program: --app needs", "--app", $"{folder}/start.sh");
         File.CreateSymbolicLink($"{folder}/link", "gone");
         await Refused("link is a link to gone: --app needs", "--app", $"{folder}/link");
         File.CreateSymbolicLink($"{folder}/link.dll", "gone");
