@@ -86,8 +86,10 @@ public sealed class ReleasedLabSpecs
                 LabProcess.StartLimit, $"{command} says {patterns!.ToJsonString()}");
         }
 
-        Assert.Empty(await new ReleasedApi(lab).LostCommands(Read("7a98b9e", "surface.json")["pbm"]!.AsObject()));
-        Assert.Empty(await new ReleasedApi(lab).LostCommands(Read("c8ecc64b", "surface.json")["pbm"]!.AsObject()));
+        foreach (var release in new[] { "7a98b9e", "c8ecc64b", "81c5328f" })
+        {
+            Assert.Empty(await new ReleasedApi(lab).LostCommands(Read(release, "surface.json")["pbm"]!.AsObject()));
+        }
     }
 
     private static JsonNode Read(params string[] path) => JsonNode.Parse(File.ReadAllText(Path.Combine([Released, .. path])))!;

@@ -29,6 +29,7 @@ public sealed partial class ReleasedSurfaceTests
     [InlineData("surface")]
     [InlineData("7a98b9e")]
     [InlineData("c8ecc64b")]
+    [InlineData("81c5328f")]
     public async Task Every_command_has_its_options_and_defaults(string folder)
     {
         var lost = new List<string>();
