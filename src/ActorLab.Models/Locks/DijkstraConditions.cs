@@ -21,9 +21,9 @@ public enum Region
 
 /// <summary>
 /// Dijkstra's conditions for a lock ("Solution of a problem in concurrent programming control", 1965), plus Knuth's fourth (1966). They
-/// depend only on the processes' regions, so they are the same for every lock. <para>The last three together say that every process in the
-/// entry code eventually enters. They split that claim by the cause of a failure, so that a lock can violate one and satisfy the others: a
-/// process that stays outside forever (2), the contenders alone (3), or the other contenders always winning (4).</para>
+/// depend only on the processes' regions, so they are the same for every lock. <para>The second and the third say that somebody
+/// enters, and split that claim by the cause of a failure: a process that stays outside forever (2), or the contenders alone (3).
+/// The fourth says that everybody does, so a lock that violates either of those violates it too.</para>
 /// </summary>
 public static class DijkstraConditions
 {
@@ -71,8 +71,8 @@ public static class DijkstraConditions
         var nobodyStaysInside = processes.Select(p => Formula.AlwaysEventually(!Is(p, Region.Critical)))
             .Aggregate((one, other) => one & other);
         model.Temporal(
-            NoStarvation, "When nobody stays inside forever and processes keep getting in, everyone in the entry code does.",
-            (Formula.AlwaysEventually(somebodyInside) & nobodyStaysInside).Implies(processes
+            NoStarvation, "When nobody stays inside forever, everyone in the entry code gets in.",
+            nobodyStaysInside.Implies(processes
                 .Select(p => Is(p, Region.Entry).LeadsTo(Is(p, Region.Critical))).Aggregate((one, other) => one & other)));
         model.Sometimes(
             SomebodyInside, "A process is in the critical section.", s => processes.Any(p => at(s, p) == Region.Critical));

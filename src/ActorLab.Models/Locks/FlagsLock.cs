@@ -17,8 +17,8 @@ public static class FlagsLock
             [LockModel.Processes(5)],
             arguments => Of(arguments["processes"])),
         arguments => arguments["processes"] == 2
-            ? [DijkstraConditions.NoDeadlock]
-            : [DijkstraConditions.NoWaitForOutsiders, DijkstraConditions.NoDeadlock]);
+            ? [DijkstraConditions.NoDeadlock, DijkstraConditions.NoStarvation]
+            : [DijkstraConditions.NoWaitForOutsiders, DijkstraConditions.NoDeadlock, DijkstraConditions.NoStarvation]);
 
     // looksFirst is a mistake: the own flag goes up when the others were seen to be down.
     internal static Model Of(int processes, bool looksFirst = false)

@@ -15,7 +15,7 @@ public static class TurnLock
             "Dijkstra, Cooperating sequential processes (EWD 123), 1965, section 2.1",
             [LockModel.Processes(6)],
             arguments => Of(arguments["processes"])),
-        _ => [DijkstraConditions.NoWaitForOutsiders]);
+        _ => [DijkstraConditions.NoWaitForOutsiders, DijkstraConditions.NoStarvation]);
 
     // passesAtOnce is a mistake: the turn is passed on by the one who gets in, not by the one who leaves.
     internal static Model Of(int processes, bool passesAtOnce = false)

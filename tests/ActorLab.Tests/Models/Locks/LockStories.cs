@@ -33,10 +33,9 @@ internal static class LockStories
         {
             Assert.Equal(
                 condition == DijkstraConditions.NoWaitForOutsiders, processes.Any(process => IsAlways(process, "ncs")));
+            Assert.DoesNotContain(processes, process => cycle.Any(world => world[process] == "cs"));
         }
 
-        Assert.Equal(
-            condition == DijkstraConditions.NoStarvation, processes.Any(process => cycle.Any(world => world[process] == "cs")));
         Assert.All(processes, process => Assert.True(
             !cycle.All(world => world[process] == cycle[0][process]) || Waiting.Append("ncs").Contains(cycle[0][process]),
             $"The cycle is not fair to {process}, which stands at {cycle[0][process]}."));

@@ -12,10 +12,10 @@ public sealed class LockTests
     [Theory]
     [InlineData("lock-naive", 2, false, "14", 37)]
     [InlineData("lock-naive", 3, false, "14", 215)]
-    [InlineData("lock-turn", 2, false, "2", 16)]
-    [InlineData("lock-turn", 3, false, "2", 48)]
-    [InlineData("lock-flags", 2, false, "3", 21)]
-    [InlineData("lock-flags", 3, false, "23", 132)]
+    [InlineData("lock-turn", 2, false, "24", 16)]
+    [InlineData("lock-turn", 3, false, "24", 48)]
+    [InlineData("lock-flags", 2, false, "34", 21)]
+    [InlineData("lock-flags", 3, false, "234", 132)]
     [InlineData("lock-test-and-set", 2, false, "4", 26)]
     [InlineData("lock-test-and-set", 2, true, "4", 26)]
     [InlineData("lock-test-and-set", 3, true, "4", 107)]
@@ -74,8 +74,8 @@ public sealed class LockTests
     }
 
     [Fact]
-    public void Each_condition_is_broken_alone_by_some_lock() => Assert.Equal(
-        ["1", "2", "3", "4"],
+    public void Each_condition_is_broken_alone_by_some_lock_except_that_who_is_blocked_starves() => Assert.Equal(
+        ["1", "24", "34", "4"],
         new[] { SemaphorePV.Of(2, strong: true, permits: 2), TurnLock.Of(2), FlagsLock.Of(2), SemaphorePV.Of(2) }
             .Select(model => Broken(ModelChecker.Check(model, Whole))));
 
@@ -84,12 +84,12 @@ public sealed class LockTests
     {
         var result = ModelChecker.Check(SemaphorePV.Of(2, permits: 0), Whole);
         Assert.Equal(VerdictKind.NeverReached, result[DijkstraConditions.SomebodyInside].Kind);
-        Assert.Equal("23", Broken(result));
+        Assert.Equal("234", Broken(result));
     }
 
     /// <summary>
     /// The conditions split the common form, by what is to blame: "one in the entry code, then somebody inside" is the second
-    /// and the third, and "each in the entry code gets in" is all three. Where nobody gets in, "nobody stays outside for ever"
+    /// and the third, and "each in the entry code gets in" is the fourth. Where nobody gets in, "nobody stays outside for ever"
     /// may be said of each or of all at once.
     /// </summary>
     [Fact]
@@ -115,7 +115,7 @@ public sealed class LockTests
                 (DijkstraConditions.NoWaitForOutsiders, DijkstraConditions.NoDeadlock, DijkstraConditions.NoStarvation);
 
             Assert.Equal((model.Name, Holds(second, third)), (model.Name, Holds("somebody")));
-            Assert.Equal((model.Name, Holds(second, third, fourth)), (model.Name, Holds("everybody")));
+            Assert.Equal((model.Name, Holds(fourth)), (model.Name, Holds("everybody")));
             Assert.Equal((model.Name, Holds(third)), (model.Name, Holds("of each")));
         });
     }
