@@ -30,12 +30,15 @@ public static class PbmProgram
     public static async Task<int> Run(IReadOnlyList<string> args, PbmIo io, CancellationToken stopped)
     {
         PbmOptions options;
-        string tokenPath;
+        var tokenPath = "";
         try
         {
             options = PbmOptions.Parse(args);
-            // Help on the program itself asks no lab.
-            tokenPath = options is { Help: true, Command.Count: 0 } ? "" : options.TokenPath(io.Environment);
+            if (options is not { Help: true, Command.Count: 0 }) // help on the program itself asks no lab
+            {
+                options = options.OrLabIn(FolderLab.DefaultFolder);
+                tokenPath = options.TokenPath(io.Environment);
+            }
         }
         catch (BadInput e)
         {

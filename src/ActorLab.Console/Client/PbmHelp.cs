@@ -12,7 +12,8 @@ public static class PbmHelp
     public static IEnumerable<Output> OfProgram()
     {
         yield return Line("pbm [host:port] <palette> <command> [switches]");
-        yield return Line("Without a command: a prompt, or a script from standard input. Default address: ", Cell.Strong(PbmAddress.Default.ToString()));
+        yield return Line("Without a command: a prompt, or a script from standard input.");
+        yield return Line("Default address: that of the lab in ./.lab if it runs, else ", Cell.Strong(PbmAddress.Default.ToString()));
         yield return new Output.Table(["switch", "what it does"],
         [
             ["--json", "one JSON object a line, for programs"],

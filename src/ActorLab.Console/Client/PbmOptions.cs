@@ -21,6 +21,12 @@ public sealed record PbmOptions
     /// <summary>Palette, command and arguments, without the switches of <c>pbm</c> itself.</summary>
     public IReadOnlyList<string> Command { get; init; } = [];
 
+    /// <summary>Whether the command line has the <see cref="Address"/>.</summary>
+    internal bool IsAddressed { get; init; }
+
+    /// <summary>Where the lab keeps its token; null for the default place of its port.</summary>
+    internal string? OwnTokenFile { get; init; }
+
     /// <summary>Turns what is typed at the prompt, even an empty line, into the command that it is short for.</summary>
     internal Func<string, string>? Expand { get; init; }
 
@@ -39,7 +45,6 @@ public sealed record PbmOptions
     {
         var options = new PbmOptions();
         var command = new List<string>();
-        var addressed = false;
         for (var i = 0; i < args.Count; i++)
         {
             if (args[i] == "--")
@@ -47,10 +52,9 @@ public sealed record PbmOptions
                 command.AddRange(args.Skip(i));
                 break;
             }
-            if (!addressed && command.Count == 0 && PbmAddress.LooksLikeOne(args[i]))
+            if (!options.IsAddressed && command.Count == 0 && PbmAddress.LooksLikeOne(args[i]))
             {
-                addressed = true;
-                options = options with { Address = PbmAddress.Parse(args[i]) };
+                options = options with { Address = PbmAddress.Parse(args[i]), IsAddressed = true };
             }
             else if (args[i] == "--token-file")
             {
@@ -100,7 +104,11 @@ public sealed record PbmOptions
     /// <summary><c>--token-file</c>, else <c>ACTORLAB_TOKEN_FILE</c>, else where the lab on this port puts it.</summary>
     public string TokenPath(Func<string, string?> environment) =>
         TokenFile
-        ?? (environment("ACTORLAB_TOKEN_FILE") is { Length: > 0 } named ? named : LabToken.DefaultPath(Address.Port));
+        ?? (environment("ACTORLAB_TOKEN_FILE") is { Length: > 0 } named ? named : OwnTokenFile ?? LabToken.DefaultPath(Address.Port));
+
+    /// <summary>Without an address, it means the lab that runs in this data folder, if there is one.</summary>
+    internal PbmOptions OrLabIn(string folder) =>
+        !IsAddressed && FolderLab.In(folder) is { } lab ? this with { Address = lab.Address, OwnTokenFile = lab.TokenFile } : this;
 
     private static PbmOptions? WithFlag(PbmOptions options, string arg) => arg switch
     {

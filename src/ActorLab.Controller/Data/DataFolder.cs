@@ -15,7 +15,7 @@ public sealed partial class DataFolder : IDisposable
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
-    internal const string DefaultPath = ".lab";
+    internal const string DefaultPath = FolderLab.DefaultFolder;
 
     /// <summary>What to do about a folder that takes nothing.</summary>
     internal const string Remedy = "Check that its disk has room and that you may write there, or name another folder with --data.";
@@ -89,20 +89,9 @@ public sealed partial class DataFolder : IDisposable
     /// <summary>Whether a running lab holds the folder.</summary>
     public static bool IsHeld(string path)
     {
-        var file = Path.Combine(Path.GetFullPath(path), LabFiles.Lock);
         try
         {
-            // To read is enough to meet the lock, and a file system that is read-only is no other lab.
-            using var probe = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.None);
-            return false;
-        }
-        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
-        {
-            return false;
-        }
-        catch (IOException)
-        {
-            return true;
+            return FolderLab.IsHeld(Path.GetFullPath(path));
         }
         catch (UnauthorizedAccessException e)
         {

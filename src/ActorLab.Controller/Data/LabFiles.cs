@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// <summary>What labs write into their data folder, by name: <c>--fresh</c> deletes that and nothing else.</summary>
 internal static partial class LabFiles
 {
-    public const string Lock = "lab.lock";
+    public const string Lock = Console.FolderLab.LockFile;
     public const string Log = "lab.log";
     public const string Traces = "traces";
     public const string Output = "output";

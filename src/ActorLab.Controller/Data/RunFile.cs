@@ -44,7 +44,7 @@ public sealed record LabShape(int Nodes, string Store)
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunFile
 {
-    public const string Name = "lab.json";
+    public const string Name = FolderLab.RunFile;
     private const string Mark = "actorlab";
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
