@@ -35,6 +35,7 @@ public static class CampProperties
         {
             Property.Always { Name: "IC1" } ic1 => ic1 with { Covers = Covering("complete battle", battles => battles.Ic1) },
             Property.Always { Name: "IC2" } ic2 => ic2 with { Covers = Covering("loyal commander's battle", battles => battles.Ic2) },
+            Property.Always other => other with { Covers = Coverage.Answers },
             _ => property,
         })],
     };

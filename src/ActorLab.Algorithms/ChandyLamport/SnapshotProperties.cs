@@ -32,11 +32,11 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
             ? new Property.Always(
                 StableProperty,
                 "If a snapshot shows no work in any process or channel, no process has work now or later.",
-                world => Complete(world).All(one => one.Total <= Money && (one.Total > 0 || IsIdle(world))))
+                world => Complete(world).All(one => one.Total <= Money && (one.Total > 0 || IsIdle(world)))) { Covers = Snapshots }
             : new Property.Always(
                 RecordedTotal,
                 "In every complete snapshot, accounts and channels add up to the bank's total.",
-                world => Complete(world).All(one => one.Total == Money)),
+                world => Complete(world).All(one => one.Total == Money)) { Covers = Snapshots },
         new Property.Temporal(
             SnapshotsComplete, "Every snapshot eventually completes, unless a node stays down.",
             Formula.AlwaysEventually(new Formula.Now(
@@ -49,6 +49,9 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
             _ => Spends,
         }),
     ];
+
+    /// <summary>The processes keep only the latest ones.</summary>
+    private Coverage Snapshots => new("recent snapshot", world => Complete(world).Count());
 
     private Seq<Property> Witnesses =>
     [

@@ -15,7 +15,8 @@ public static class HybridAlgorithm
     };
 
     private static ClusterForm Form => new(HybridScenario.Name, HybridScenario.Family.Summary, request => HybridScenario.Of(
-        request.Nodes.ToSet(), request.Parameters.FindOr(HybridScenario.Offset.Name, HybridScenario.Offset.Default), offset => new HybridProcess(offset)))
+        request.Nodes.ToSet(), request.Parameters.FindOr(HybridScenario.Offset.Name, HybridScenario.Offset.Default), offset => new HybridProcess(offset))
+        .AboutAnswers())
     {
         FirstCommand = "hybrid event",
         Test = new TestForm { ClockError = TimeSpan.FromMilliseconds(100) },

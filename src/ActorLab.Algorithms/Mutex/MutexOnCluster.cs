@@ -13,7 +13,8 @@ internal static class MutexOnCluster
             $"{variant.Name} takes no parameters on a cluster: it runs on all nodes. check:{variant.Name} takes those of lab check {variant.Name}."));
 
     public static ClusterForm Of(MutexVariant variant, string authors, Func<ScenarioRequest, Scenario> build) => new(
-        variant.Name, $"A counter that nodes increment one at a time, by {authors}'s mutual exclusion.", build)
+        variant.Name, $"A counter that nodes increment one at a time, by {authors}'s mutual exclusion.",
+        request => build(request).AboutAnswers())
     {
         FirstCommand = $"{variant.Name} increment --clients 8 --times 100",
         Live = MutexLive.Form,

@@ -75,13 +75,13 @@ public static class TxProperties
         var (_, evidence) => evidence,
     };
 
-    private static Coverage? CoverageOf(string property) => property switch
+    private static Coverage CoverageOf(string property) => property switch
     {
         NoDirtyReads or SnapshotReads => CommitsFrom(TxLevel.ReadCommitted),
         FirstCommitterWins => CommitsFrom(TxLevel.SnapshotIsolation),
         ExternalConsistency => CommitsFrom(TxLevel.StrictSerializable),
         MoneyIsConserved => new("audit", world => world.Observed(Graph).Audits),
-        _ => null,
+        _ => Coverage.Answers,
     };
 
     private static Coverage CommitsFrom(TxLevel level) => new("such transaction", world => world.Observed(Graph).CommitsFrom(level));

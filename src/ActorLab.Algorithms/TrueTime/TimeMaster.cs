@@ -16,7 +16,11 @@ public abstract record TimeMessage
     public sealed record ReadClock(long Operation) : TimeMessage;
 }
 
-public sealed record MasterState : IInMemory;
+public sealed record MasterState : IInMemory
+{
+    /// <summary>The time that it last told a daemon; null before the first poll, and wherever nobody looks at it.</summary>
+    public ClockInterval? LastTold { get; init; }
+}
 
 /// <summary>Tells the time. Its node's clock and bound stand in for a GPS receiver or an atomic clock.</summary>
 /// <param name="wrongBy">Microseconds that it is ahead without knowing it.</param>
@@ -24,19 +28,23 @@ public sealed class TimeMaster(long wrongBy = 0) : IRole<MasterState, TimeMessag
 {
     public const string RoleName = "master";
 
+    /// <summary>Whether it keeps <see cref="MasterState.LastTold"/>, which would multiply the worlds of the checker.</summary>
+    internal bool Remembers { get; init; }
+
     public static Address At(NodeId node) => new(node, RoleName);
 
     public MasterState Boot(Turn<TimeMessage> turn) => new();
 
     public MasterState Receive(MasterState state, Address sender, TimeMessage message, Turn<TimeMessage> turn)
     {
-        if (message is TimeMessage.Poll(var sentAt))
+        if (message is not TimeMessage.Poll(var sentAt))
         {
-            var (earliest, latest) = Read(turn);
-            turn.Tell(sender, new TimeMessage.Reading(sentAt, earliest, latest));
+            return state;
         }
 
-        return state;
+        var time = Read(turn);
+        turn.Tell(sender, new TimeMessage.Reading(sentAt, time.Earliest, time.Latest));
+        return Remembers ? state with { LastTold = time } : state;
     }
 
     public MasterState Serve(MasterState state, Invoke invoke, Now command, Turn<TimeMessage> turn)

@@ -19,7 +19,8 @@ public static class TrueTimeAlgorithm
         IsDurable = false,
         Parameters = [TrueTimeScenario.Masters, TrueTimeScenario.PollEvery],
         Operations = [TrueTimeScenario.NowKind],
-        Inspectors = Map.Of<string, Inspector>((TimeDaemon.RoleName, state => Inspect((DaemonState)state)), (TimeMaster.RoleName, _ => [])),
+        Inspectors = Map.Of<string, Inspector>(
+            (TimeDaemon.RoleName, state => Inspect((DaemonState)state)), (TimeMaster.RoleName, state => Inspect((MasterState)state))),
         Reads = _ => true,
         Answer = reply => Answer((ClockInterval)reply),
         Live = new LiveForm
@@ -43,6 +44,8 @@ public static class TrueTimeAlgorithm
 
     private static OperationAnswer Answer(ClockInterval time) =>
         OperationAnswer.Ok(new JsonObject { ["reply"] = TextOf(time), ["earliest"] = time.Earliest, ["latest"] = time.Latest });
+
+    private static Seq<Fact> Inspect(MasterState state) => [new("last told", state.LastTold is { } time ? TextOf(time) : "nothing yet")];
 
     private static Seq<Fact> Inspect(DaemonState state) =>
     [

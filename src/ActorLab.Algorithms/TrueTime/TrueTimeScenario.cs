@@ -45,7 +45,8 @@ public static class TrueTimeScenario
 
     /// <summary>For a cluster: a daemon on each node.</summary>
     public static Scenario OnNodes(IEnumerable<NodeId> nodes, DaemonOptions options) =>
-        Of(options.Masters, wrong: 0, [.. nodes.Select(node => new Placement(TimeDaemon.At(node), RoleBinding.Of(new TimeDaemon(options))))]);
+        Of(options.Masters, wrong: 0, [.. nodes.Select(node => new Placement(TimeDaemon.At(node), RoleBinding.Of(new TimeDaemon(options))))],
+            isShown: true);
 
     internal static Scenario With(ScenarioArguments given, Func<DaemonOptions, TimeDaemon> daemon)
     {
@@ -65,10 +66,15 @@ public static class TrueTimeScenario
         };
     }
 
-    private static Scenario Of(Set<NodeId> masters, int wrong, Seq<Placement> others) => new()
+    private static Scenario Of(Set<NodeId> masters, int wrong, Seq<Placement> others, bool isShown = false) => new()
     {
         Name = Name,
-        Placements = [.. masters.Select((node, i) => new Placement(TimeMaster.At(node), RoleBinding.Of(new TimeMaster(i < wrong ? WrongBy : 0)))), .. others],
+        Placements =
+        [
+            .. masters.Select((node, i) =>
+                new Placement(TimeMaster.At(node), RoleBinding.Of(new TimeMaster(i < wrong ? WrongBy : 0) { Remembers = isShown }))),
+            .. others,
+        ],
         Operations = [NowKind],
         Observers = [Order],
         ValidEnd = world => !world.Running<DaemonState>().Any(), // a daemon polls for ever

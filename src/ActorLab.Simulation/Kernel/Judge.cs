@@ -42,7 +42,11 @@ internal sealed class Judge
     public bool IsOutside { get; private set; }
 
     public Seq<Verdict> Verdicts(Violation? violation, History history) =>
-        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation, history)) { Doubt = _doubts[i], IsVacuous = _isVacuous[i] }).ToSeq();
+        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation, history))
+        {
+            Doubt = _doubts[i],
+            IsVacuous = _isVacuous[i] || (violation is null && LacksEvents(property, history)),
+        }).ToSeq();
 
     /// <summary>Whether <see cref="Evaluate"/> may have anything to do after these changes.</summary>
     public bool Reads(ulong changed) => _assumption is not null || (_readByAny & changed) != 0;
@@ -139,11 +143,13 @@ internal sealed class Judge
         var property when _broken[index] || violation?.Property == property.Name => Finding.Violated,
         Property.Temporal or Property.OfHistory when !_held[index] => Finding.NotJudged,
         Property.Mean => Finding.NotJudged,
-        Property.Always { Covers: { } covers } when (covers.Count?.Invoke(_world) ?? history.Operations.Count(one => one.Outcome == Outcome.Ok)) == 0 =>
-            Finding.NotJudged,
+        var property when LacksEvents(property, history) => Finding.NotJudged,
         _ when IsOutside => Finding.NotJudged,
         _ => Finding.Held,
     };
+
+    private bool LacksEvents(Property property, History history) => property is Property.Always { Covers: { } covers }
+        && (covers.Count?.Invoke(_world) ?? history.Operations.Count(one => one.Outcome == Outcome.Ok)) == 0;
 
     private string? Broken(int index)
     {

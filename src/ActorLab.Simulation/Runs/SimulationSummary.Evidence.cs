@@ -9,10 +9,11 @@ public sealed partial class SimulationSummary
     private long Succeeded { get; set; }
 
     /// <summary>
-    /// The names of the history properties for which no run had a successful operation to judge. Empty if any run failed.
+    /// The names of the properties about operations or other events, for which no run had one to judge. Empty if any run failed.
     /// </summary>
     public IEnumerable<string> WithoutEvidence => Runs > 0 && Failed == 0
-        ? Properties.OfType<Property.OfHistory>().Select(property => property.Name)
+        ? Properties.Where(property => property is Property.OfHistory or Property.Always { Covers: not null })
+            .Select(property => property.Name)
             .Where(name => RunsThatHeld(name) == 0 && Doubts.All(doubt => doubt.Property != name))
         : [];
 

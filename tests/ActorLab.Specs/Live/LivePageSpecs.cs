@@ -47,7 +47,7 @@ public sealed class LivePageSpecs
         await page.Press("Kill the leader");
         await page.Shows(".node.down");
         await page.Shows("#headline", "leads, 4 of 5 up");
-        await page.Shows("#verdict.holds", "7 properties hold");
+        await page.Shows("#verdict.holds", "6 properties hold");
         var plan = FaultJson.Read(await File.ReadAllTextAsync(await page.Save("Save fault plan")));
         Assert.Equal(["Cut", "Cut", "Heal", "Crash"], plan.Schedule.Select(fault => fault.Action.GetType().Name).Where(name => name != "SetLinks"));
 
@@ -56,7 +56,7 @@ public sealed class LivePageSpecs
         Assert.Equal(0, (await lab.Pbm("raft delete colour --timeout 60s")).Exit);
         await RunScript(lab, script);
         Assert.Equal(Markup, (await lab.Pbm("raft get colour --timeout 60s")).Output.Trim());
-        await page.Shows("#verdict.holds", "7 properties hold");
+        await page.Shows("#verdict.holds", "6 properties hold");
         Assert.Empty(browser.Errors);
     }
 
@@ -73,7 +73,7 @@ public sealed class LivePageSpecs
 
         Assert.Equal(0, (await lab.Pbm($"raft put \"{Markup}\" {new string('x', 1 << 20)} --timeout 60s")).Exit);
         await page.Shows("#operations li", Markup);
-        await page.Shows("#verdict.holds", "7 properties hold");
+        await page.Shows("#verdict.holds", "6 properties hold");
         Assert.Equal(0, await page.Locator("main img").CountAsync());
 
         var second = await browser.Open(link);

@@ -24,6 +24,7 @@ public sealed class ClocksAndLogsSpecs
         await Says(lab, "partition isolate n2", "n2");
         await Says(lab, "truetime now --node n2 --timeout 60s", "±");
         await Says(lab, "commit-wait commit --node n2 --timeout 60s", "committed");
+        await Says(lab, "truetime status", "last told");
         await Says(lab, "live verdict commit-wait", "holds");
         await Says(lab, "node kill n2", "killed");
         await Says(lab, "commit-wait commit --node n1 --timeout 60s", "committed");

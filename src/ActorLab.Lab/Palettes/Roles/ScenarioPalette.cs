@@ -184,11 +184,15 @@ internal sealed class ScenarioPalette(NodeSurvey survey, NodeClient client, Scen
         {
             var at = Address.Parse(role.Address).Role;
             var facts = (await client.State(node, scenario, at, stopped).ConfigureAwait(false)).Facts;
-            return SafeText.Shorten(
-                facts.Count > 0
-                    ? string.Join(", ", facts.Where(fact => fact.Value is not null).Select(fact => $"{fact.Key} {fact.Value}"))
-                    : (await client.State(node, scenario, at, stopped, withText: true).ConfigureAwait(false)).Text ?? "",
-                200);
+            if (facts.Count > 0)
+            {
+                var known = facts.Where(fact => fact.Value is not null).Select(fact => $"{fact.Key} {fact.Value}");
+                return SafeText.Shorten(string.Join(", ", known), 200);
+            }
+
+            // The text of a state without fields is only the name of its type.
+            var text = (await client.State(node, scenario, at, stopped, withText: true).ConfigureAwait(false)).Text ?? "";
+            return text.All(char.IsLetterOrDigit) ? "keeps no state" : SafeText.Shorten(text, 200);
         }
         catch (NodeSilent)
         {

@@ -1,6 +1,7 @@
 using ActorLab.Algorithms.ByzantineGenerals;
 using ActorLab.Algorithms.Transactions;
 using ActorLab.Checking;
+using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
@@ -24,6 +25,29 @@ public sealed class EvidenceTests
         Assert.Equal(Finding.NotJudged, new SimulationRun(scenario, options).Result().FindingOf(name));
         Assert.Equal(Finding.Held, Simulator.Run(scenario, options).FindingOf(name));
         Assert.Matches(@"^Judged on \d+ answers?\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
+    }
+
+    /// <summary>These elect or mine unasked, so most of their invariants have something to judge from the start.</summary>
+    [Fact]
+    public void An_idle_cluster_shows_nothing_unless_its_roles_act_by_themselves()
+    {
+        var settings = new HoconSettings(LabHocon.Load(new Dictionary<string, string>()));
+        var unasked = from form in AlgorithmIndex.Forms
+                      where !form.Name.Contains(':', StringComparison.Ordinal)
+                      let scenario = form.Build(new ScenarioRequest([.. NodeId.Range(5)], Map<string, int>.Empty, settings))
+                      where scenario.Properties.Any(property => property is Property.Always { Covers: null })
+                      select form.Name;
+        Assert.Equal(["lying-raft", "paxos", "raft", "stake"], unasked.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void Recorded_Total_needs_a_snapshot()
+    {
+        var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family("snapshot"), new("", time: 4, quiet: 2));
+        Verdict Total(SimulationResult result) => result.Verdicts.Single(verdict => verdict.Property == "Recorded Total");
+
+        Assert.True(Total(new SimulationRun(scenario, options).Result()) is { Finding: Finding.NotJudged, IsVacuous: true });
+        Assert.Equal(Finding.Held, Total(Simulator.Run(scenario, options)).Finding);
     }
 
     [Fact]

@@ -1,0 +1,21 @@
+using ActorLab.Core;
+
+namespace ActorLab.Algorithms;
+
+/// <summary>Invariants are true of a cluster that nobody has asked anything, but that shows nothing.</summary>
+internal static class InvariantCoverage
+{
+    /// <summary>Says what invariants are about, unless they say so themselves: see <see cref="Property.Always.Covers"/>.</summary>
+    /// <param name="scenario">As it runs on a cluster.</param>
+    /// <param name="coverage">The events that they are about.</param>
+    /// <param name="names">Those invariants; none for all.</param>
+    public static Scenario About(this Scenario scenario, Coverage coverage, params Set<string> names) => scenario with
+    {
+        Properties = [.. scenario.Properties.Select(property =>
+            property is Property.Always { Covers: null } always && (names.IsEmpty || names.Contains(always.Name))
+                ? always with { Covers = coverage }
+                : property)],
+    };
+
+    public static Scenario AboutAnswers(this Scenario scenario) => scenario.About(Coverage.Answers);
+}
