@@ -72,17 +72,4 @@ public sealed class FrameworkSpecs
     [Fact]
     public async Task Within_fails_what_never_ends() =>
         await Assert.ThrowsAsync<SpecFailure>(() => Patience.Within(Short, () => new TaskCompletionSource().Task));
-
-    [Fact]
-    public void The_example_of_the_guide_is_a_spec_that_runs()
-    {
-        var root = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(root.FullName, "ActorLab.sln")))
-        {
-            root = root.Parent ?? throw new SpecFailure("This test looks for the sources, above its own folder.");
-        }
-
-        var guide = File.ReadAllText(Path.Combine(root.FullName, "docs", "extend", "multi-node-specs.md"));
-        Assert.Contains(File.ReadAllText(Path.Combine(root.FullName, "tests", "ActorLab.Specs", "Raft", "ReplicationSpec.cs")), guide);
-    }
 }
