@@ -34,6 +34,10 @@ internal static class AkkaInternals
     // To tell entities from other actors.
     public static readonly AkkaMember Shard = new(AkkaUse.Agent, Sharding, "Shard");
 
+    // To tell a known gap of Akka from a mistake of the program.
+    public static readonly AkkaMember SchedulerTicks = new(AkkaUse.Agent, "Akka", "Actor.HashedWheelTimerScheduler", "_tick", "Int64");
+    public static readonly AkkaMember LogLevel = new(AkkaUse.Agent, "Akka", "Actor.Settings", "<LogLevel>k__BackingField", "String");
+
     // To start every simulated run in the same state, and to show what its packets carry.
     public static readonly AkkaMember RandomSeed = new(AkkaUse.Simulation, "Akka", "Util.ThreadLocalRandom", "_seed", "Int32");
     public static readonly AkkaMember ChannelSeed =

@@ -20,10 +20,7 @@ internal enum AgentEventKind
     /// <summary>The subject is the level.</summary>
     Log,
 
-    /// <summary>
-    /// The process is running. The subject is its member's uid. The text sums its resolver's settings up, and is empty if they give a
-    /// downed node less time to stop than Akka does.
-    /// </summary>
+    /// <summary>The process is running. The subject is its member's uid.</summary>
     Tick,
 
     /// <summary>The cluster makes this node end: the subject is Akka's reason.</summary>
@@ -49,6 +46,21 @@ internal enum AgentEventKind
 
     /// <summary>A peer keeps writing to a connection that this node no longer reads. The subject is the peer.</summary>
     Crossed,
+
+    /// <summary>Follows the first tick. The text is a <see cref="ClusterSettingsReport"/>.</summary>
+    Settings,
+
+    /// <summary>A part of Akka stands still, though the process runs. The text says which. It is repeated at every tick.</summary>
+    HeldUp,
+
+    /// <summary>Akka's split-brain resolver has decided here, and is about to mark members as down.</summary>
+    Decided,
+
+    /// <summary>A peer has said that the hand-over of a singleton is done. The subject is the peer.</summary>
+    HandedOver,
+
+    /// <summary>The program has tried to reach a server outside the lab. The subject is its host, mostly with a port.</summary>
+    ReachedOut,
 }
 
 /// <summary>
@@ -65,6 +77,9 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
 
     /// <summary>The subject of a warning about an address outside the lab.</summary>
     public const string Outside = "outside";
+
+    /// <summary>How the subjects of <see cref="AgentEventKind.Started"/> begin.</summary>
+    public const string Entity = "entity ", Singleton = "singleton ";
 
     public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(400);
 

@@ -17,8 +17,8 @@ internal static class ActorTree
     public static string? UniqueName(IActorRef actor) =>
         actor is not IInternalActorRef { Parent: var parent } ? null : TypeOf(parent) switch
         {
-            SingletonManager when IsSingleton(actor) => $"singleton {parent.Path.ToStringWithoutAddress()}",
-            var type when type == Shard && IsEntity(actor) => $"entity {NameOf(parent.Parent)}/{NameOf(actor)}",
+            SingletonManager when IsSingleton(actor) => AgentEvent.Singleton + parent.Path.ToStringWithoutAddress(),
+            var type when type == Shard && IsEntity(actor) => $"{AgentEvent.Entity}{NameOf(parent.Parent)}/{NameOf(actor)}",
             _ => null,
         };
 
@@ -33,10 +33,18 @@ internal static class ActorTree
 
         return actor is null ? null : [.. Walk(actor, depth).Take(MaxListed).Select(one => new ActorLine(
             one.Path.ToStringWithoutAddress(), TypeOf(one)?.Split('.')[^1] ?? "",
-            ChildrenOf(one).Count(), CellOf(one)?.NumberOfMessages ?? 0))];
+            ChildrenOf(one).Count(), QueuedFor(one)))];
     }
 
     public static IEnumerable<IActorRef> All(ExtendedActorSystem system) => Walk(system.Provider.RootGuardian, int.MaxValue);
+
+    /// <summary>The child of <c>/system</c> with this name, and all actors below it.</summary>
+    public static IEnumerable<IActorRef> OfSystem(ExtendedActorSystem system, string name) =>
+        ChildrenOf(system.SystemGuardian).Where(child => child.Path.Name == name).SelectMany(child => Walk(child, int.MaxValue));
+
+    public static int QueuedFor(IActorRef actor) => CellOf(actor)?.NumberOfMessages ?? 0;
+
+    public static string? TypeOf(IActorRef actor) => CellOf(actor)?.Props.Type.FullName;
 
     /// <summary>What lives on this node. Entities are counted, and those of the region <paramref name="listed"/> are named.</summary>
     public static Placement PlacementOf(ExtendedActorSystem system, string? listed)
@@ -87,8 +95,6 @@ internal static class ActorTree
     private static string NameOf(IActorRef actor) => Uri.UnescapeDataString(actor.Path.Name);
 
     private static ICell? CellOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Underlying;
-
-    private static string? TypeOf(IActorRef actor) => CellOf(actor)?.Props.Type.FullName;
 
     private static IEnumerable<IActorRef> ChildrenOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Children ?? [];
 }

@@ -56,7 +56,7 @@ internal sealed class OutsideConnections : EventListener
             AgentEvent.Refuse($"{lack}, so the lab cannot refuse its connections: use a newer ActorLab.");
         }
 
-        watch.Tell($"{lack}, so the lab cannot warn of connections to the outside.");
+        watch.Tell(null, $"{lack}, so the lab cannot warn of connections to the outside.");
     }
 
     /// <param name="text">Such as <c>InterNetwork:16:{0,80,127,0,0,1,0,0,0,0,0,0,0,0}</c>. The first two bytes are left out.</param>
@@ -134,11 +134,11 @@ internal sealed class OutsideConnections : EventListener
         var shown = host is null ? $"{target}" : $"{host}:{((IPEndPoint)target).Port}";
         if (!_refuses)
         {
-            Tell($"The application connects to {shown}, which is outside the lab. --refuse-connections would prevent that.");
+            Tell(shown, $"The application connects to {shown}, which is outside the lab. --refuse-connections would prevent that.");
             return ActivitySamplingResult.None;
         }
 
-        Tell($"The lab refused the application's connection to {shown}.");
+        Tell(shown, $"The lab refused the application's connection to {shown}.");
         throw new SocketException((int)SocketError.ConnectionRefused, $"The lab refuses the connection to {shown}");
     }
 
@@ -151,7 +151,7 @@ internal sealed class OutsideConnections : EventListener
 
         if (lookup.GetTagItem("dns.answers") is not string[] addresses)
         {
-            Tell($"The application looks for the host {host}, which is outside the lab and was not found.");
+            Tell(host, $"The application looks for the host {host}, which is outside the lab and was not found.");
             return;
         }
 
@@ -161,11 +161,15 @@ internal sealed class OutsideConnections : EventListener
         }
     }
 
-    private void Tell(string sentence)
+    private void Tell(string? address, string sentence)
     {
         if (_told.Count < MaxKnown && _told.TryAdd(sentence, true))
         {
             AgentEvent.Tell(AgentEventKind.Warning, AgentEvent.Outside, sentence);
+            if (address is not null)
+            {
+                AgentEvent.Tell(AgentEventKind.ReachedOut, address);
+            }
         }
     }
 

@@ -59,7 +59,7 @@ internal sealed partial record AppBuild
 
     /// <summary>
     /// A single file gets what it would otherwise have to say itself: the agent's types, a Main that nobody calls, and a name that
-    /// differs from its program's.
+    /// differs from its program's. It is built for the agent's .NET, whatever its repository sets for all projects.
     /// </summary>
     private static string WriteExtras(string folder, bool hasAgent)
     {
@@ -76,6 +76,8 @@ internal sealed partial record AppBuild
               <PropertyGroup Condition="'$(FileBasedProgram)' == 'true'">
                 <AssemblyName>$(AssemblyName).Description</AssemblyName>
                 <PublishAot>false</PublishAot>
+                <TargetFramework>net{Environment.Version.Major}.0</TargetFramework>
+                <TargetFrameworks></TargetFrameworks>
               </PropertyGroup>
               <ItemGroup Condition="'$(FileBasedProgram)' == 'true'">
                 <Compile Include="{SecurityElement.Escape(main)}" />

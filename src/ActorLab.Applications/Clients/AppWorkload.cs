@@ -14,7 +14,7 @@ namespace ActorLab.Applications;
 /// </summary>
 internal sealed class AppWorkload(Application application) : IWorkload
 {
-    public const string Whole = "whole";
+    public const string Whole = "whole", Member = "member";
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4), WarmUpLimit = TimeSpan.FromSeconds(20);
 
@@ -179,7 +179,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
     {
         if (_drawn.Count == 0)
         {
-            return Plain(client, OperationRunner.Membership, "member", null);
+            return Plain(client, OperationRunner.Membership, Member, null);
         }
 
         var dice = new Random(seed);

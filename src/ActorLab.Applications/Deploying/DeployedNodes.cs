@@ -43,6 +43,9 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
 
     public AgentReports Reports => _hosts.Reports;
 
+    /// <inheritdoc cref="IAppHosts.ServersOutside"/>
+    public IEnumerable<string> ServersOutside => _hosts.ServersOutside;
+
     public Set<NodeId> Ids { get; }
 
     public TimeSpan Recovery { get; }

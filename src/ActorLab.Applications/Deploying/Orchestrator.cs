@@ -6,8 +6,8 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>
-/// Changes the nodes of an application as Kubernetes does with a surge of one: a new node must be up before an old one stops. It makes
-/// one change at a time, and any thread may ask which hosts there are.
+/// Changes the nodes of an application one at a time: a new node must be up before an old one stops, and the old one must have ended
+/// before the next begins. Kubernetes does not wait for that end. Any thread may ask which hosts there are.
 /// </summary>
 /// <param name="hosts">What it starts and stops.</param>
 /// <param name="joinLimit">How long it waits for a new node. After that, a rolling restart goes no further.</param>

@@ -2,57 +2,83 @@ using ActorLab.Agent;
 
 namespace ActorLab.Applications;
 
+/// <summary>A known gap of Akka that fits what was seen.</summary>
+/// <param name="Cause">What Akka did, as a sentence.</param>
+/// <param name="Objection">Why the program is at fault all the same, as a clause; null if it is not.</param>
+internal sealed record Suspicion(string Cause, string? Objection)
+{
+    /// <summary>The gap explains nothing after this time; null for no limit.</summary>
+    public long? Until { get; init; }
+
+    public string Refutation => $"That is not a gap of Akka: {Objection}.";
+}
+
+/// <summary>Akka's resolver has marked a running member as down.</summary>
+/// <param name="Member">That member.</param>
+/// <param name="By">Whose resolver.</param>
+/// <param name="At">When it decided.</param>
+/// <param name="Uptime">The member's at that time.</param>
+internal sealed record ResolverDowning(MemberView Member, MemberView By, long At, TimeSpan Uptime);
+
 /// <summary>
-/// Recognises, by their causes, what goes wrong in Akka's cluster with no mistake of the program: docs/extend/resolver-gaps.md. The same
-/// symptoms under auto-down, with a quorum that lets both sides stay, with unequal settings or with a slow shutdown have other causes,
-/// and stay failures. The caller keeps other threads out.
+/// Recognises, by their causes, what goes wrong in Akka's cluster with no mistake of the program: docs/extend/resolver-gaps.md. A symptom
+/// stays a failure unless its cause was seen and there is no <see cref="GapObjections">objection</see>. The caller keeps other threads out.
 /// </summary>
-internal sealed class AkkaGaps(MemberViews views)
+internal sealed class AkkaGaps(MemberViews views, GapObjections objections)
 {
     public const string Name = "No Known Gap of Akka";
 
     /// <summary>The resolvers of two sides decide this close to each other, unless one is held up.</summary>
     private const long TogetherMicros = 3_000_000;
 
+    /// <summary>What a message causes in its own node follows within this time.</summary>
+    private const long AtOnceMicros = 1_000_000;
+
     /// <summary>An agent repeats within this time that its connections are still crossed.</summary>
     private const long CrossedMicros = 15_000_000;
 
     private const int MaxKept = 500;
 
-    private readonly List<Decision> _decisions = [];
-    private readonly List<Downing> _downings = [];
+    private readonly List<ResolverDowning> _downings = [];
     private readonly List<(string Leaver, long At, string Cause)> _handOvers = [];
     private readonly HashSet<MemberView> _restarted = [];
 
-    public void Hear(Decision decision)
-    {
-        _decisions.Add(decision);
-        _decisions.RemoveRange(0, Math.Max(0, _decisions.Count - MaxKept));
-    }
-
     public void Hear(string host, AgentEvent told)
     {
-        if (told.Kind == AgentEventKind.Started && told.Subject.StartsWith("singleton", StringComparison.Ordinal))
+        if (told.Kind == AgentEventKind.Started && told.Subject.StartsWith(AgentEvent.Singleton, StringComparison.Ordinal))
         {
-            NoteFalseHandOver(views.All.Last(view => view.Host == host), told.At);
+            NoteFalseHandOver(views.All.LastOrDefault(view => view.Host == host), told.At);
         }
-        else if (told.Kind == AgentEventKind.Member && told.Text.Split(' ') is [var name, "Down"]
-            && _decisions.FindLast(one => one.By == host && one.Downed.Contains(name)) is { IsOfResolver: true } decision
-            && told.At - decision.At < TogetherMicros
-            && views.All.FirstOrDefault(view => view.Uid == told.Subject) is { EndedAt: null, Resolver: not "" } member
-            && views.All.Last(view => view.Host == host).Resolver == member.Resolver
-            && !_downings.Exists(one => one.Member == member))
+        else if (told.Kind == AgentEventKind.Member && told.Text.Split(' ') is [_, "Down"]
+            && views.All.Last(view => view.Host == host) is { DecidedAt: { } decidedAt } decider && told.At - decidedAt < TogetherMicros
+            && views.All.FirstOrDefault(view => view.Uid == told.Subject) is { EndedAt: null } member)
         {
-            _downings.Add(new(member, decision, member.Uptime));
+            _downings.Add(new(member, decider, decidedAt, member.Uptime));
             _downings.RemoveRange(0, Math.Max(0, _downings.Count - MaxKept));
         }
     }
 
-    /// <returns>The gap that made another node start this member's actors by then; null if there is none.</returns>
-    public string? WhyStillRunning(string? uid, long at) =>
-        _downings.Find(one => one.Member.Uid == uid && one.Decision.At <= at && IsLate(one)) is { } late
-            ? CauseOf(late)
-            : _handOvers.Find(one => one.Leaver == uid && one.At == at).Cause;
+    /// <returns>The gap that may have made another node run this member's actors between these times; null if there is none.</returns>
+    public Suspicion? WhyStillRunning(string? uid, long from, long to)
+    {
+        if (_downings.Find(one => one.Member.Uid == uid) is { } downing && downing.At <= from && IsLate(downing))
+        {
+            return Suspect(downing, to);
+        }
+
+        return _handOvers.Find(one => one.Leaver == uid && one.At == from).Cause is { } cause
+            ? new(cause, objections.ToAnyGap(from, from))
+            : null;
+    }
+
+    /// <summary>
+    /// Gossip brings a member back that was removed before all had heard of it. That is a gap if Akka's resolver downed it,
+    /// or if it had ended by then.
+    /// </summary>
+    public bool Explains(MemberReturn returned) =>
+        returned.IsOfJoiner && objections.ToAnyGap(returned.At, returned.At) is null
+        && (_downings.Exists(one => one.Member.Uid == returned.Uid)
+            || views.All.Any(view => view.Uid == returned.Uid && view.EndedAt <= view.DownedAt));
 
     /// <summary>The nodes that a gap has left running for good, each once. An operator would restart them.</summary>
     /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
@@ -60,43 +86,70 @@ internal sealed class AkkaGaps(MemberViews views)
     public List<(string Host, string Cause)> TakeStuck(TimeSpan patience, long now)
     {
         var stuck = new List<(string, string)>();
-        foreach (var view in views.All.Where(view => view is { EndedAt: null, EndingAt: null, OwnStatus: not ("Down" or "Removed") }))
+        foreach (var view in views.All.Where(view => view is { EndedAt: null, EndingAt: null, KnewDownAt: null }))
         {
-            var late = _downings.Find(one => one.Member == view && IsLate(one) && view.Uptime - one.Uptime > 1.5 * patience);
-            var cause = late is not null && IsShutOut(view) ? $"{CauseOf(late)} It went on outside the cluster."
-                : view.OwnStatus is "Joining" or "WeaklyUp" && view.Uptime - view.ChangedAt > 1.5 * patience ? WhyStillJoining(view)
-                : view.OwnStatus is null && view.Uptime > 1.5 * patience ? WhyNeverWelcomed(view, now)
-                : null;
-            if (cause is not null && _restarted.Add(view))
+            if (WhyStuck(view, 1.5 * patience, now) is { Objection: null } gap && _restarted.Add(view))
             {
-                stuck.Add((view.Host, cause));
+                stuck.Add((view.Host, gap.Cause));
             }
         }
 
         return stuck;
     }
 
-    private static string CauseOf(Downing late) =>
-        $"The resolver of {late.Decision.By} downed {late.Member.Host}, whose own resolver did not decide in time.";
-
-    /// <summary>The member did not begin to end. If both sides decided in time, and each to stay, the settings are at fault.</summary>
-    private bool IsLate(Downing downing)
+    private Suspicion? WhyStuck(MemberView view, TimeSpan limit, long now)
     {
-        var (member, decision, _) = downing;
-        return !((member.EndingAt ?? member.EndedAt) < decision.At + TogetherMicros)
-            && !_decisions.Exists(other => other.By != decision.By && decision.Downed.Contains(other.By)
-                && Math.Abs(other.At - decision.At) < TogetherMicros && other.Downed.Contains(decision.By)
-                && !other.Downed.Contains(other.By) && !decision.Downed.Contains(decision.By));
+        if (_downings.Find(one => one.Member == view) is { } downing && IsLate(downing) && view.Uptime - downing.Uptime > limit
+            && IsShutOut(view))
+        {
+            var late = Suspect(downing, now);
+            return late with { Cause = $"{late.Cause} It went on outside the cluster." };
+        }
+
+        var cause = view.OwnStatus switch
+        {
+            "Joining" or "WeaklyUp" when view.Uptime - view.ChangedAt > limit => WhyStillJoining(view),
+            null when view.Uptime > limit => WhyNeverWelcomed(view, now),
+            _ => null,
+        };
+        return cause is null ? null : new(cause, objections.ToStuckJoiner(view, now));
+    }
+
+    private Suspicion Suspect(ResolverDowning late, long to)
+    {
+        var (member, by, _, _) = late;
+        var objection = BothStay(late) ? $"the resolvers of {by.Host} and {member.Host} both decided to stay" : null;
+        return new(
+            $"The resolver of {by.Host} downed {member.Host}, whose own resolver did not decide in time.",
+            objection ?? objections.ToLateResolver(late, to))
+        {
+            Until = member.KnewDownAt + (long?)member.Settings?.StableAfter.TotalMicroseconds,
+        };
+    }
+
+    private static bool IsLate(ResolverDowning downing) =>
+        !((downing.Member.EndingAt ?? downing.Member.EndedAt) < downing.At + TogetherMicros);
+
+    /// <summary>Whether a node that this decision downed decided in time to down the decider, and neither downed itself.</summary>
+    private bool BothStay(ResolverDowning downing)
+    {
+        var together = _downings.FindAll(one => Math.Abs(one.At - downing.At) < TogetherMicros);
+        bool Stays(MemberView view) => !(view.KnewDownAt < downing.At + (2 * TogetherMicros));
+
+        return Stays(downing.By) && together.Exists(other => other.Member == downing.By && Stays(other.By)
+            && together.Exists(one => one.By == downing.By && one.Member == other.By));
     }
 
     /// <summary>Whether a running member has dropped it. One that was downed itself, and has then ended, does not count.</summary>
     private bool IsShutOut(MemberView member) => views.All.Any(other => other is { EndedAt: null, EndingAt: null, OwnStatus: "Up" }
         && !_restarted.Contains(other) && other.Members.GetValueOrDefault(member.Uid!) is null or "Down" or "Removed");
 
+    /// <summary>It waits for a member that is up and has never heard of it. A cluster that only lacks members has none.</summary>
     private string? WhyStillJoining(MemberView joiner)
     {
         var knew = views.All.Where(view => view != joiner && view.Members.ContainsKey(joiner.Uid!)).ToList();
-        return knew.Find(view => view.EndedAt is not null) is { } contact
+        var isIgnored = views.All.Any(view => view is { EndedAt: null, OwnStatus: "Up" } && joiner.Members.ContainsKey(view.Uid!));
+        return isIgnored && knew.Find(view => view.EndedAt is not null) is { } contact
             && knew.TrueForAll(view => view.EndedAt is not null || view.OwnStatus is "Joining" or "WeaklyUp")
             ? $"{joiner.Host} stayed Joining, because every member that knew of it, such as {contact.Host}, had ended."
             : null;
@@ -117,9 +170,11 @@ internal sealed class AkkaGaps(MemberViews views)
     /// The oldest member is leaving, and its successor has ended. The next in line asks that successor's address to hand over, and a
     /// new process there answers that it is done. Nobody asks the oldest.
     /// </summary>
-    private void NoteFalseHandOver(MemberView starter, long at)
+    private void NoteFalseHandOver(MemberView? starter, long at)
     {
-        if (starter.LastReturn is not var (successor, seenAt) || at - seenAt > TogetherMicros)
+        if (starter?.LastHandOver is not var (host, answeredAt) || at - answeredAt > AtOnceMicros
+            || views.All.LastOrDefault(view => view.Host == host && view.EndedAt < answeredAt
+                && starter.Members.GetValueOrDefault(view.Uid ?? "") == "Removed") is not { } successor)
         {
             return;
         }
@@ -127,8 +182,7 @@ internal sealed class AkkaGaps(MemberViews views)
         foreach (var leaver in views.All.Where(leaver => WasNextInLine(successor, leaver, starter)))
         {
             _handOvers.Add((leaver.Uid!, at,
-                $"{successor.Host} had restarted, and told {starter.Host} that a hand-over was done, "
-                + $"which {leaver.Host} had not made yet."));
+                $"{host} had restarted, and told {starter.Host} that a hand-over was done, which {leaver.Host} had not made yet."));
         }
 
         _handOvers.RemoveRange(0, Math.Max(0, _handOvers.Count - MaxKept));
@@ -139,6 +193,4 @@ internal sealed class AkkaGaps(MemberViews views)
         starter.Members.GetValueOrDefault(leaver.Uid ?? "") == "Exiting"
         && leaver.UpAt <= successor.UpAt && successor.UpAt <= starter.UpAt
         && starter.StatusSince[leaver.Uid!] <= starter.StatusSince[successor.Uid!];
-
-    private sealed record Downing(MemberView Member, Decision Decision, TimeSpan Uptime);
 }

@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Lab;
 
@@ -9,8 +10,6 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class GapExcuses
 {
-    private const string Mark = "A known gap of Akka: ";
-
     /// <param name="result">A run that has ended.</param>
     /// <param name="judges">Those of its history.</param>
     /// <param name="overlaps">When gaps left two instances.</param>
@@ -24,25 +23,30 @@ internal static class GapExcuses
             return result.Findings;
         }
 
+        var keys = result.History.Operations.Select(AppJudges.KeyOf).OfType<string>().ToHashSet();
         var doubted = new History([.. result.History.Operations.Select(Doubt)]);
         var again = judges.Select(judge => judge(doubted, stopped)).ToLookup(finding => finding.Name);
         return [.. result.Findings.Select(first => IsWrongAnswer(first) ? Excuse(first, again[first.Name].First()) : first)];
 
         HistoryOperation Doubt(HistoryOperation one) => one.Outcome == Outcome.Ok
-            && overlaps.Any(gap => result.Began + one.InvokedAt <= gap.To && result.Began + one.CompletedAt >= gap.From)
+            && overlaps.Any(gap => result.Began + one.InvokedAt <= gap.To && result.Began + one.CompletedAt >= gap.From
+                && Reaches(one, gap))
             ? one with { Outcome = Outcome.Unknown, Reply = null }
             : one;
 
-        RunFinding Excuse(RunFinding first, RunFinding second) => second.Verdict == RunVerdict.Broken
-            ? second
-            : (staysBroken ? first : second) with { Sentence = $"{Mark}{overlaps[0].Cause} {first.Sentence}" };
-    }
+        // An entity that has the name of one key is taken to serve only that key. Any other actor may serve all.
+        bool Reaches(HistoryOperation one, KnownOverlap gap) =>
+            gap.Actor.Split('/', 2) is not [var kind, var entity] || !kind.StartsWith(AgentEvent.Entity, StringComparison.Ordinal)
+            || !keys.Contains(entity) || AppJudges.KeyOf(one) is not { } key || key == entity;
 
-    /// <summary>The wrong answers that <see cref="Apply"/> has explained, a sentence each.</summary>
-    public static IEnumerable<string> In(RunResult result) =>
-        from finding in result.Findings
-        where finding.Sentence.StartsWith(Mark, StringComparison.Ordinal)
-        select finding.Sentence[Mark.Length..];
+        RunFinding Excuse(RunFinding first, RunFinding second)
+        {
+            var gap = $"{overlaps[0].Cause} {first.Sentence}";
+            return second.Verdict == RunVerdict.Broken
+                ? second
+                : (staysBroken ? first : second) with { Sentence = $"A known gap of Akka: {gap}", KnownGap = gap };
+        }
+    }
 
     private static bool IsWrongAnswer(RunFinding finding) => finding is { Verdict: RunVerdict.Broken, Evidence: not null };
 }

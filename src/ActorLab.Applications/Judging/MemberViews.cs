@@ -10,8 +10,29 @@ internal sealed class MemberView(string host)
     /// <summary>Null before its first tick.</summary>
     public string? Uid { get; set; }
 
-    /// <summary>The settings of its resolver, in short.</summary>
-    public string Resolver { get; set; } = "";
+    /// <summary>Null before its first tick.</summary>
+    public ClusterSettingsReport? Settings { get; set; }
+
+    /// <summary>The times in which a part of Akka stood still here, oldest first.</summary>
+    public List<(long From, long To, string What)> HoldUps { get; } = [];
+
+    /// <summary>When Akka's resolver last decided here; null if it has not.</summary>
+    public long? DecidedAt { get; set; }
+
+    /// <summary>Who last told it that the hand-over of a singleton was done; null if nobody has.</summary>
+    public (string Host, long At)? LastHandOver { get; set; }
+
+    /// <summary>When it first saw itself as down or removed; null if it has not.</summary>
+    public long? KnewDownAt { get; set; }
+
+    /// <summary>The time of its last tick.</summary>
+    public long SeenAt { get; set; }
+
+    /// <summary>When its last pause ended; null if it has had none.</summary>
+    public long? WokeAt { get; set; }
+
+    /// <summary>The members that it has seen as up, by uid.</summary>
+    public HashSet<string> SeenUp { get; } = [];
 
     /// <summary>The last status of each member that it has known, by uid.</summary>
     public Dictionary<string, string> Members { get; } = [];
@@ -22,13 +43,13 @@ internal sealed class MemberView(string host)
     /// <summary>When any node first saw it Up, which gives its age; null if none has.</summary>
     public long? UpAt { get; set; }
 
+    /// <summary>When another node first saw it down or removed; null if none has.</summary>
+    public long? DownedAt { get; set; }
+
     public string? OwnStatus => Members.GetValueOrDefault(Uid ?? "");
 
     /// <summary>When it last noticed that it does not hear a process, because their connections are crossed.</summary>
     public Dictionary<MemberView, long> LastDeafTo { get; } = [];
-
-    /// <summary>The last time that it saw a node join or come up whose earlier process it had removed; null if it has not.</summary>
-    public (MemberView Earlier, long At)? LastReturn { get; set; }
 
     /// <summary>How long it has run, without its pauses.</summary>
     public TimeSpan Uptime { get; set; }
@@ -43,9 +64,19 @@ internal sealed class MemberView(string host)
     public long? EndedAt { get; set; }
 }
 
+/// <summary>A node saw a member again that it had removed.</summary>
+/// <param name="At">When.</param>
+/// <param name="Uid">The member's.</param>
+/// <param name="IsOfJoiner">Whether the node had never seen it up, and sees it joining again.</param>
+/// <param name="Sentence">For people.</param>
+internal sealed record MemberReturn(long At, string Uid, bool IsOfJoiner, string Sentence);
+
 /// <summary>How every process has seen the cluster. The caller keeps other threads out.</summary>
 internal sealed class MemberViews
 {
+    /// <summary>A longer time between two ticks is a pause.</summary>
+    public const long PauseMicros = 1_500_000;
+
     private const int MaxKept = 500;
 
     private readonly List<MemberView> _all = [];
@@ -55,11 +86,8 @@ internal sealed class MemberViews
     /// <summary>Each combination of statuses that some node has seen, such as <c>Joining, Up, Up</c>.</summary>
     public HashSet<string> States { get; } = [];
 
-    /// <summary>The first time that a node saw a member again after its removal; null if none has.</summary>
-    public (long At, string Sentence)? Return { get; private set; }
-
-    /// <summary>The same for a member that was removed before all had heard of it. That is a known gap of Akka's gossip.</summary>
-    public (long At, string Sentence)? ReturnOfJoiner { get; private set; }
+    /// <summary>Each time that a node saw a member again after its removal, oldest first.</summary>
+    public List<MemberReturn> Returns { get; } = [];
 
     /// <summary>When the last member of a cluster last ended; null if none has.</summary>
     public long? EmptiedAt { get; private set; }
@@ -69,14 +97,19 @@ internal sealed class MemberViews
         switch (told.Kind)
         {
             case AgentEventKind.Tick:
-                if (Of(host).Uid is { } uid && uid != told.Subject)
-                {
-                    Ended(host, told.At); // the program has created its actor system anew
-                }
-
-                Of(host).Uid = told.Subject;
-                Of(host).Resolver = told.Text;
-                Of(host).Uptime += AgentEvent.TickEvery;
+                Tick(host, told);
+                break;
+            case AgentEventKind.Settings:
+                Of(host).Settings = AgentJson.Read<ClusterSettingsReport>(told.Text);
+                break;
+            case AgentEventKind.HeldUp:
+                HoldUp(Of(host), told);
+                break;
+            case AgentEventKind.Decided:
+                Of(host).DecidedAt = told.At;
+                break;
+            case AgentEventKind.HandedOver:
+                Of(host).LastHandOver = (told.Subject, told.At);
                 break;
             case AgentEventKind.Ending:
                 Of(host).EndingAt ??= told.At;
@@ -102,32 +135,60 @@ internal sealed class MemberViews
         }
     }
 
+    private static void HoldUp(MemberView view, AgentEvent told)
+    {
+        if (view.HoldUps is [.., var last] && (told.At - last.To < PauseMicros || view.HoldUps.Count == MaxKept))
+        {
+            view.HoldUps[^1] = last with { To = told.At };
+        }
+        else
+        {
+            view.HoldUps.Add((told.At, told.At, told.Text));
+        }
+    }
+
+    private void Tick(string host, AgentEvent told)
+    {
+        if (Of(host).Uid is { } uid && uid != told.Subject)
+        {
+            Ended(host, told.At); // the program has created its actor system anew
+        }
+
+        var view = Of(host);
+        if (view.Uid is not null && told.At - view.SeenAt > PauseMicros)
+        {
+            view.WokeAt = told.At;
+        }
+
+        view.Uid = told.Subject;
+        view.SeenAt = told.At;
+        view.Uptime += AgentEvent.TickEvery;
+    }
+
     private void Change(MemberView view, AgentEvent told, string name, string status)
     {
         // A node that shuts down reports all members as removed.
         if (view.Members.GetValueOrDefault(told.Subject) == "Removed" && status is not ("Removed" or "Down" or "Exiting")
-            && view.EndingAt is null)
+            && view.EndingAt is null && Returns.Count < MaxKept)
         {
-            var seen = (told.At, $"{view.Host} had removed {name}, and then saw that same member again as {status}.");
-            if (status is "Joining" or "WeaklyUp" && told.Subject != view.Uid)
-            {
-                ReturnOfJoiner ??= seen;
-            }
-            else
-            {
-                Return ??= seen;
-            }
+            var isOfJoiner = status is "Joining" or "WeaklyUp" && told.Subject != view.Uid && !view.SeenUp.Contains(told.Subject);
+            Returns.Add(new(
+                told.At, told.Subject, isOfJoiner, $"{view.Host} had removed {name}, and then saw that same member again as {status}."));
         }
 
-        if (status is "Joining" or "Up" && _all.FindLast(earlier => earlier.Host == name && earlier.Uid != told.Subject
-            && view.Members.GetValueOrDefault(earlier.Uid ?? "") == "Removed") is { } replaced)
+        var member = _all.Find(one => one.Uid == told.Subject);
+        if (status == "Up")
         {
-            view.LastReturn = (replaced, told.At);
+            view.SeenUp.Add(told.Subject);
+            member?.UpAt = Math.Min(member.UpAt ?? told.At, told.At);
         }
-
-        if (status == "Up" && _all.Find(member => member.Uid == told.Subject) is { } up)
+        else if (status is "Down" or "Removed" && member == view)
         {
-            up.UpAt = Math.Min(up.UpAt ?? told.At, told.At);
+            view.KnewDownAt ??= told.At;
+        }
+        else if (status is "Down" or "Removed" && view.EndingAt is null)
+        {
+            member?.DownedAt ??= told.At;
         }
 
         view.Members[told.Subject] = status;

@@ -29,13 +29,12 @@ internal sealed class NodeJudges
     private readonly SingleInstanceJudge _instances;
     private readonly Dictionary<string, RunFinding> _broken = [];
     private readonly SortedDictionary<string, bool> _claims = new(StringComparer.Ordinal);
-    private readonly OrderedDictionary<(long From, string Cause), KnownOverlap> _overlaps = [];
     private readonly List<(long At, string Sentence)> _restarts = [];
 
     public NodeJudges()
     {
-        _gaps = new(_views);
-        _instances = new() { KnownCause = _gaps.WhyStillRunning, Excused = overlap => _overlaps[(overlap.From, overlap.Cause)] = overlap };
+        _gaps = new(_views, new GapObjections(_views, () => IsDisturbed));
+        _instances = new() { SuspectGap = _gaps.WhyStillRunning };
     }
 
     /// <summary>Whether a fault has struck. An actor may then have good reason to fail for a while.</summary>
@@ -47,20 +46,12 @@ internal sealed class NodeJudges
     /// <inheritdoc cref="MemberViews.EmptiedAt"/>
     public long? EmptiedAt => Locked(() => _views.EmptiedAt);
 
-    public IReadOnlyList<KnownOverlap> Overlaps => Locked(() => _overlaps.Values.ToList());
+    public IReadOnlyList<KnownOverlap> Overlaps => Locked(() => _instances.Excused.ToList());
 
     /// <summary>What Akka's known gaps have done so far.</summary>
-    public IReadOnlyList<(long At, string Sentence)> Gaps => Locked(() => _overlaps.Values.Where(one => one.Symptom is not null)
+    public IReadOnlyList<(long At, string Sentence)> Gaps => Locked(() => _instances.Excused.Where(one => one.Symptom is not null)
         .DistinctBy(one => one.Cause).Select(one => (one.From, $"{one.Cause} {one.Symptom}")).Concat(_restarts)
-        .Concat(_views.ReturnOfJoiner is { } returned ? [returned] : []).ToList());
-
-    public void Hear(Decision decision)
-    {
-        lock (_gate)
-        {
-            _gaps.Hear(decision);
-        }
-    }
+        .Concat(_views.Returns.Where(_gaps.Explains).Take(1).Select(one => (one.At, one.Sentence))).ToList());
 
     public void Hear(string host, AgentEvent told)
     {
@@ -113,9 +104,9 @@ internal sealed class NodeJudges
             Break(DownEnds, now, $"{down.Host} has been {down.OwnStatus} for {EndsWithin.TotalSeconds} s, and does not shut down.");
         }
 
-        if (_views.Return is var (at, sentence))
+        if (_views.Returns.Find(one => !_gaps.Explains(one)) is { } returned)
         {
-            Break(RemovedStay, at, sentence);
+            Break(RemovedStay, returned.At, returned.Sentence);
         }
 
         // To have seen nothing wrong is no evidence, so these hold only as facts about the nodes.

@@ -7,13 +7,12 @@ namespace ActorLab.Applications;
 /// <param name="By">The node that decided.</param>
 /// <param name="Downed">The nodes that it ends.</param>
 /// <param name="Sentence">Who decided what, and why, without a full stop.</param>
-internal sealed record Decision(long At, string By, IReadOnlyList<string> Downed, string Sentence)
-{
-    /// <summary>False for auto-down.</summary>
-    public bool IsOfResolver { get; init; }
-}
+internal sealed record Decision(long At, string By, IReadOnlyList<string> Downed, string Sentence);
 
-/// <summary>Akka's downing providers publish no event for their decisions, so they are read from its log.</summary>
+/// <summary>
+/// Akka's downing providers publish no event for their decisions, so they are read from its log.
+/// Stories tell these decisions, but no verdict rests on them.
+/// </summary>
 internal static partial class ResolverWords
 {
     /// <param name="node">Whose log.</param>
@@ -37,10 +36,7 @@ internal static partial class ResolverWords
             "DownReachable" => $"{node} cannot reach {count}; its own side gives way, so it downs {names}",
             "DownAll" => $"{node} finds no side safe to keep, so it downs all: {names}",
             _ => $"{node} finds members that some can reach and others cannot, so it downs {names}",
-        })
-        {
-            IsOfResolver = parts["decision"].Success,
-        };
+        });
     }
 
     [GeneratedRegex(@"SBR took decision (?:[\w.]+\.)?(?<decision>\w+) and is downing \[(?<downed>[^\]]*)\][^\[]*"

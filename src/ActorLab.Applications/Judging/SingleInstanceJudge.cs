@@ -5,7 +5,7 @@ using ActorLab.Lab;
 namespace ActorLab.Applications;
 
 /// <summary>A time in which a gap of Akka's left two instances of an actor. Its symptom is null if that alone breaks no promise.</summary>
-internal sealed record KnownOverlap(long From, long To, string Cause, string? Symptom);
+internal sealed record KnownOverlap(string Actor, long From, long To, string Cause, string? Symptom);
 
 /// <summary>
 /// Judges that no entity or singleton lives in two running processes at once. It goes only by what the agents report, on one machine's
@@ -19,7 +19,6 @@ internal sealed class SingleInstanceJudge
 
     /// <summary>Akka reports an actor's end after it has told its watchers, who may start the next one first.</summary>
     private const long ToleranceMicros = 500_000;
-    private const long PauseMicros = 1_500_000;
 
     /// <summary>A stay is forgotten this long after its end, when every report that it could overlap has arrived.</summary>
     private const long KeptMicros = 30_000_000;
@@ -28,22 +27,22 @@ internal sealed class SingleInstanceJudge
     private readonly Dictionary<string, List<Stay>> _stays = [];
     private readonly Dictionary<string, long> _downedAt = [];
     private readonly HashSet<string> _leftovers = [];
+    private readonly OrderedDictionary<(string Actor, long From), KnownOverlap> _excused = [];
     private (long At, string Sentence)? _overlap;
-    private bool _hasExcused;
     private long _starts;
     private long _settledAt;
 
     /// <summary>See <see cref="AkkaGaps.WhyStillRunning"/>.</summary>
-    public Func<string?, long, string?> KnownCause { get; init; } = (_, _) => null;
+    public Func<string?, long, long, Suspicion?> SuspectGap { get; init; } = (_, _, _) => null;
 
-    /// <summary>Told of each overlap that has a <see cref="KnownCause"/>, again and again while it lasts.</summary>
-    public Action<KnownOverlap> Excused { get; init; } = _ => { };
+    /// <summary>The overlaps that known gaps explain, as of the last <see cref="Judge"/>.</summary>
+    public IEnumerable<KnownOverlap> Excused => _excused.Values;
 
     /// <summary>Events of one node come in order; those of different nodes need not.</summary>
     public void Hear(string node, AgentEvent told)
     {
         var life = _lives.GetValueOrDefault(node) ?? (_lives[node] = new Life(node) { SeenAt = told.At });
-        if (life.Uid is not null && told.At - life.SeenAt > PauseMicros)
+        if (life.Uid is not null && told.At - life.SeenAt > MemberViews.PauseMicros)
         {
             life.Pauses.Add((life.SeenAt, told.At));
         }
@@ -87,10 +86,11 @@ internal sealed class SingleInstanceJudge
         Settle(_settledAt);
         var leftovers = _leftovers.Count == 0 ? "" : $" Not counted: {Counted.Of(_leftovers.Count, "leftover")} of a node that was "
             + $"paused while the others marked it as down, such as {_leftovers.Min(StringComparer.Ordinal)}.";
+        var gaps = Excused.Any(one => one.Symptom is not null) ? ", but for a known gap of Akka" : "";
         return _overlap is var (at, sentence) ? new(Name, Basis.Actors, RunVerdict.Broken, sentence) { At = at }
             : _starts == 0 ? new(Name, Basis.Actors, RunVerdict.NotReached, "No entity or singleton has started.")
             : new(Name, Basis.Actors, RunVerdict.Holds, $"{Counted.Of(_starts, "start")} of entities and singletons, and none "
-                + $"while another running node had the same one{(_hasExcused ? ", but for a known gap of Akka" : "")}.{leftovers}");
+                + $"while another running node had the same one{gaps}.{leftovers}");
     }
 
     private void Settle(long now)
@@ -133,15 +133,27 @@ internal sealed class SingleInstanceJudge
             _leftovers.Add(name);
         }
 
-        if ((KnownCause(first.Life.Uid, from) ?? KnownCause(second.Life.Uid, from)) is { } cause)
+        var suspicions = new[] { Suspect(first.Life, from, to), Suspect(second.Life, from, to) }.OfType<Suspicion>().ToList();
+        if (suspicions.Find(one => one.Objection is null) is { } gap)
         {
-            _hasExcused |= counts;
-            Excused(new(from, to, cause, counts ? sentence : null));
+            _excused[(name, from)] = new(name, from, to, gap.Cause, counts ? sentence : null);
+            return;
         }
-        else if (counts && !(_overlap?.At < from))
+
+        _excused.Remove((name, from));
+        if (counts && !(_overlap?.At < from))
         {
-            _overlap = (from, sentence);
+            _overlap = (from, suspicions is [var refuted, ..] ? $"{sentence} {refuted.Refutation}" : sentence);
         }
+    }
+
+    /// <summary>A gap explains why a node learnt late that it is down, but not why it then took too long to stop.</summary>
+    private Suspicion? Suspect(Life life, long from, long to)
+    {
+        var suspicion = SuspectGap(life.Uid, from, to);
+        return suspicion is { Objection: null, Until: { } until } && to - until - life.PausedBetween(until, to) > ToleranceMicros
+            ? suspicion with { Objection = $"{life.Node} saw itself as down, and then took longer than stable-after to stop it" }
+            : suspicion;
     }
 
     /// <summary>No resolver can make such a node end in time: it goes on for a moment as if nothing had happened.</summary>

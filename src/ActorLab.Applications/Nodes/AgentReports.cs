@@ -54,6 +54,9 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
     /// <summary>Those of the warnings that name an address outside the lab.</summary>
     public IReadOnlyList<string> Outside { get; private set; } = [];
 
+    /// <inheritdoc cref="AgentEventKind.ReachedOut"/>
+    public Set<string> ReachedOut { get; private set; } = [];
+
     /// <summary>The first error that is not remoting's, whose attempts fail until a peer listens; null if there has been none.</summary>
     public (long At, string Sentence)? FirstError { get; private set; }
 
@@ -114,6 +117,9 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                     }
 
                     break;
+                case AgentEventKind.ReachedOut when ReachedOut.Count < MaxKept:
+                    ReachedOut = ReachedOut.Add(told.Subject);
+                    break;
                 case AgentEventKind.Refusal:
                     Refusal ??= $"The lab had to end {node}. {told.Text}";
                     break;
@@ -123,7 +129,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                 case AgentEventKind.Stored:
                     _stored.TryAdd(new(told.Subject, told.Text), Twins.PlaceOf(node));
                     break;
-                case AgentEventKind.Started when told.Subject.StartsWith("singleton", StringComparison.Ordinal):
+                case AgentEventKind.Started when told.Subject.StartsWith(AgentEvent.Singleton, StringComparison.Ordinal):
                     Happened?.Invoke(Moment.SingletonStart, node);
                     break;
                 case AgentEventKind.Log:
@@ -154,7 +160,6 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
         if (ResolverWords.Read(node, told.At, told.Text, nameOf) is { Downed.Count: > 0 } decision)
         {
-            Judges.Hear(decision);
             _decisions.Enqueue(decision);
             _ = _decisions.Count > MaxKept && _decisions.TryDequeue(out _);
             Noted?.Invoke($"{decision.Sentence}.");

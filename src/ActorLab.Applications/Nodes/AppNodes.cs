@@ -100,7 +100,11 @@ internal sealed class AppNodes(Application application) : INodePrograms
         string Addressed(string text) => text.Replace(PostgresAddress.Placeholder, postgres, StringComparison.Ordinal);
     }
 
-    public object FaultsFor(string node, FaultPlan plan) => AppFaults.For(node, _supervisor.Names, plan);
+    public object FaultsFor(string node, FaultPlan plan)
+    {
+        Reports.Judges.IsDisturbed |= plan != FaultPlan.None with { Version = plan.Version };
+        return AppFaults.For(node, _supervisor.Names, plan);
+    }
 
     public string? Hear(string node, string line) => Output.Hear(node, line);
 

@@ -16,6 +16,9 @@ internal interface IAppHosts : IRunNodes
     /// <summary>See <see cref="Agent.NodeAgent.MinSize"/>.</summary>
     int MinSize { get; }
 
+    /// <summary>The servers outside the lab that the application has tried to reach so far.</summary>
+    IEnumerable<string> ServersOutside { get; }
+
     /// <summary>Starts a host that is spare or retired.</summary>
     /// <param name="host">Its name.</param>
     /// <param name="isOlder">Whether it runs <see cref="Application.Older"/> from now on.</param>

@@ -12,6 +12,11 @@ internal sealed class NoReturnSearch(Func<long, long, Task<bool>> fails)
     /// <returns>Null if the time has run out.</returns>
     public async Task<NoReturn?> Among(IReadOnlyList<long> steps, int threads, CancellationToken over)
     {
+        if (over.IsCancellationRequested)
+        {
+            return null;
+        }
+
         // A step has begun within its microsecond, so the fork comes in the next one.
         List<long> times = [0, .. steps.Where(at => at > 0).Distinct().Select(at => at + 1)];
         var (open, doomed) = (0, await IsDoomed(0, threads).ConfigureAwait(false) ? 0 : times.Count);

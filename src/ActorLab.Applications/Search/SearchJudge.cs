@@ -19,7 +19,8 @@ internal static class SearchJudge
         var hadFaults = records.Any(record => record.WasStruck());
         var calm = records.Sum(record => (long)record.Operations.Calm);
         var unanswered = records.Sum(record => (long)record.Operations.CalmUnanswered);
-        var finding = needsFault && !hadFaults ? Silence.NoFault : Silence.JudgeAnswers(calm, unanswered, hadFaults);
+        var hadEffect = records.Any(record => record.Faults.Any(fault => fault.DidBite));
+        var finding = needsFault && !hadEffect ? Silence.NoFault : Silence.JudgeAnswers(calm, unanswered, hadFaults);
         var scope = records.Count > 1 ? $", over {records.Count:N0} seeds" : "";
         return finding is not null ? $"{finding.Name}{scope}: {finding.Sentence}"
             : needsClaims ? UnreachedClaims.In(records.SelectMany(record => record.Judges))

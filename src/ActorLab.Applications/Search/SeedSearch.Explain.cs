@@ -1,9 +1,8 @@
-using System.Collections.Concurrent;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
-/// <content>What follows the search: confirming a failure, shrinking it, and keeping its report.</content>
+/// <content>What follows the search: confirming a failure, and keeping its report.</content>
 internal sealed partial class SeedSearch
 {
     /// <summary>Confirms, shrinks and reports the worst run. A search of one seed gets a report even if it holds.</summary>
@@ -114,12 +113,8 @@ internal sealed partial class SeedSearch
         }
         else
         {
+            worst = _records[worst.Seed] = _keepShortest?.Invoke() ?? worst;
             TestFolder.WriteResult(worst);
-            if (worst.Verdict == RunVerdict.Broken)
-            {
-                view.Warn("Shrinking was cut short, so the story and the replay are those of the whole run.");
-            }
-
             view.ShowStory(worst);
         }
     }
@@ -194,66 +189,4 @@ internal sealed partial class SeedSearch
     {
         Replay = StormFile.Save(outcome.Record, request.App, request.Nodes, outcome.Storm, request.StormOptions),
     };
-
-    private async Task<TestRecord> Shrink(TestRecord whole, Storm storm)
-    {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        over.CancelAfter(request.ShrinkTime);
-        SimulationJob JobOf(Storm trial) => new(trial.Seed, OptionsOf(whole.Seed)) { Storm = trial.ToJson() };
-        var outcomes = new ConcurrentDictionary<string, SimulationOutcome>();
-        var shrinker = new StormShrinker(
-            storm, whole, async trial => (outcomes[trial.ToJson()] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,
-            smaller => view.Progress($"shrinking: it fails with {smaller.Size()}"))
-        {
-            Nodes = pool.Application.Nodes.Count,
-            MinNodes = pool.Application.FewestNodes(),
-            KeyOf = new AppWorkload(pool.Application).KeyOf,
-            Threads = Math.Clamp(pool.Idle, 1, request.Threads),
-        };
-        if (request.Threads > 1)
-        {
-            pool.PrepareFresh();
-        }
-
-        var smallest = await shrinker.Shrink(over.Token).ConfigureAwait(false);
-        var folder = Path.Combine(whole.Folder!, RunShrinker.ShortFolder);
-        var file = TestWords.Shown(Path.Combine(folder, StormFile.Name));
-        var job = JobOf(smallest) with { Folder = folder, Command = $"lab replay {ShellWord.Of(file)}" };
-        if (!outcomes.TryGetValue(smallest.ToJson(), out var found)
-            || await Confirm(found, job).ConfigureAwait(false)
-                is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } } confirmed)
-        {
-            view.ShowStory(whole);
-            return whole;
-        }
-
-        // The story of a storm that is still large has no steps to mark.
-        var isSmall = smallest.Operations.Count <= Culprits.MaxOfStorm;
-        var shrunk = Kept(isSmall ? await WithNoReturn(confirmed, job).ConfigureAwait(false) : confirmed);
-        view.ShowShrunk(storm, smallest, shrinker.IsMinimal, shrunk);
-        return whole with
-        {
-            Shorter = new(smallest.CountFaults(), folder),
-            Replay = shrunk.Replay,
-            Simulation = whole.Simulation! with { Story = shrunk.Simulation!.Story },
-        };
-    }
-
-    /// <summary>Looks for the step that decides a confirmed failure, and writes its report again with that.</summary>
-    private async Task<SimulationOutcome> WithNoReturn(SimulationOutcome confirmed, SimulationJob job)
-    {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        over.CancelAfter(request.ShrinkTime);
-        view.Progress("looking for the moment of no return");
-        var search = new NoReturnSearch(async (at, seed) =>
-        {
-            var fork = job with { Folder = null, Until = TimeSpan.FromMicroseconds(at), ForkSeed = seed };
-            return (await pool.Do(fork, stopped).ConfigureAwait(false)).Record.Failure == confirmed.Record.Failure;
-        });
-        var noReturn = await search.Among([.. confirmed.Rows.Select(row => row.At)], request.Threads, over.Token).ConfigureAwait(false);
-        var again = noReturn is null ? null : await pool.DoTraced(job with { Folder = null }, stopped).ConfigureAwait(false);
-        return again?.Record.TraceHash == confirmed.Record.TraceHash
-            ? await pool.DoTraced(job with { NoReturn = noReturn }, stopped).ConfigureAwait(false)
-            : confirmed;
-    }
 }

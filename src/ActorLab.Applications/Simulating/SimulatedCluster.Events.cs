@@ -93,7 +93,8 @@ internal sealed partial class SimulatedCluster
         {
             Mishap ??= node.Cause is not null || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true ? null
                 : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
-            _world.After(RestartAfter, _world.Driver, () =>
+            var (startedAt, backoff) = _restarts[node.Name];
+            _world.After(backoff.Ended(_world.Now, node.Cause is null ? _world.Now - startedAt : TimeSpan.MaxValue), _world.Driver, () =>
             {
                 if (_nodes[node.Name] == node && !node.IsRetired)
                 {

@@ -11,7 +11,7 @@ internal sealed partial class SimulatedCluster
 {
     private const int FirstPort = 2551;
 
-    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90), RestartAfter = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);
 
     /// <summary>Few programs can migrate an empty database on several nodes at once, so each may start this long alone.</summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(8);
@@ -21,6 +21,7 @@ internal sealed partial class SimulatedCluster
 
     private readonly World _world = World.Current;
     private readonly OrderedDictionary<string, SimulatedNode> _nodes = [];
+    private readonly Dictionary<string, (TimeSpan StartedAt, RestartBackoff Backoff)> _restarts = [];
     private readonly Dictionary<string, int> _ports;
     private readonly Dictionary<string, string> _subnets;
     private readonly SimulatedHosts _hosts;
@@ -142,6 +143,7 @@ internal sealed partial class SimulatedCluster
             OnEvent = (kind, subject, text) => Hear(process, new AgentEvent(TraceRing.Now, (AgentEventKind)kind, subject, text)),
         };
         var node = _nodes[name] = new SimulatedNode(channel, incarnation, Application.HasCluster) { Build = build };
+        _restarts[name] = (_world.Now, last is { IsOrdered: false, Cause: null } ? _restarts[name].Backoff : new());
         Discovery.Set(name, isListed: true);
         process.Environment.Arguments = [.. program.Arguments, .. Application.Request.Arguments];
         process.Print = line => Recording.Print(process, node.LastLine = line);
@@ -158,6 +160,16 @@ internal sealed partial class SimulatedCluster
         }
 
         _hosts.Start(channel, build, program, loaded => loaded.Start(channel));
+    }
+
+    /// <summary>Starts the nodes that are down, except those that are retired or keep ending by themselves.</summary>
+    public void StartAll()
+    {
+        var wanted = Nodes.Where(node => !node.IsRetired && !_restarts[node.Name].Backoff.HoldsBack(_world.Now));
+        foreach (var id in wanted.Select(node => new NodeId(node.Name)).ToSet())
+        {
+            Start(id);
+        }
     }
 
     /// <summary>Forgets each retired host whose twin has taken its place.</summary>

@@ -38,6 +38,8 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
 
     public int MinSize => _cluster.MinSize;
 
+    public IEnumerable<string> ServersOutside => _cluster.Network.Missing.Select(one => one.Address);
+
     private DatabaseFaults? DatabaseFaults => _cluster.Database?.Bridge.Faults;
 
     public Task Begin(CancellationToken stopped)
@@ -129,11 +131,7 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
                 _ = Restart(node);
                 break;
             case FaultAction.RestartAll:
-                foreach (var id in Ids.Where(id => !_cluster[id].IsRetired))
-                {
-                    _cluster.Start(id);
-                }
-
+                _cluster.StartAll();
                 break;
             case FaultAction.Pause pause when _cluster[pause.Node].IsRunning:
                 _cluster[pause.Node].Process.Pause();

@@ -7,6 +7,7 @@ internal sealed partial class StormShrinker
 {
     /// <summary>A storm always takes the same steps, so none is run twice. The key is its JSON.</summary>
     private readonly Dictionary<string, Task<TestRecord>> _tried = [];
+    private CancellationToken _over;
 
     private async Task<bool> Fails(int seeds, Storm trial) => await FirstToFail(seeds, [trial]).ConfigureAwait(false) is not null;
 
@@ -17,7 +18,7 @@ internal sealed partial class StormShrinker
         var all = from trial in trials.Index()
                   from more in Enumerable.Range(0, seeds)
                   select (trial.Index, Storm: trial.Item with { Seed = trial.Item.Seed + more });
-        foreach (var some in all.Chunk(Threads))
+        foreach (var some in all.Chunk(Threads).TakeWhile(_ => !_over.IsCancellationRequested))
         {
             var records = await Task.WhenAll(some.Select(one => RunOnce(one.Storm))).ConfigureAwait(false);
             var first = Array.FindIndex(records, record => record.Verdict == RunVerdict.Broken && record.Failure == _record.Failure);

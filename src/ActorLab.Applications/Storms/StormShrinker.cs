@@ -35,9 +35,13 @@ internal sealed partial class StormShrinker(Storm storm, TestRecord failed, Func
     /// <summary>Whether no single fault or operation could be taken out, in the time there was.</summary>
     public bool IsMinimal { get; private set; }
 
+    /// <summary>The shortest storm that has failed so far.</summary>
+    public Storm Smallest => _smallest;
+
     /// <param name="over">No trial begins after it.</param>
     public async Task<Storm> Shrink(CancellationToken over)
     {
+        _over = over;
         await CutOffEnd(over).ConfigureAwait(false);
         if (_smallest.AddsFreshNode && !over.IsCancellationRequested)
         {

@@ -15,6 +15,8 @@ internal sealed class AppRunNodes(LabParts lab, AppNodes app) : ProcessRunNodes(
 
     public required int MinSize { get; init; }
 
+    public IEnumerable<string> ServersOutside => Reports.ReachedOut;
+
     private DatabaseFaults? DatabaseFaults => app.Database?.Bridge.Faults;
 
     public override Task Begin(CancellationToken stopped) => Task.CompletedTask;
@@ -42,7 +44,7 @@ internal sealed class AppRunNodes(LabParts lab, AppNodes app) : ProcessRunNodes(
     {
         if (action is FaultAction.RestartAll)
         {
-            var wanted = Ids.Where(host => !_idle.Contains(host.Name));
+            var wanted = Ids.Where(host => !_idle.Contains(host.Name) && !IsHeldBack(host));
             return Task.WhenAll(wanted.Select(host => Strike(new FaultAction.Restart(host), stopped)));
         }
 

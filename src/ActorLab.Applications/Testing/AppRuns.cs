@@ -42,12 +42,12 @@ internal static class AppRuns
         return Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count) { After = storm.Time }, aiming);
     }
 
-    /// <summary>Takes what a known gap explains out of the verdict, and names the builds in the failure of an upgrade.</summary>
+    /// <summary>Takes what a known gap or a missing server explains out of the verdict, and names the builds in a failed upgrade.</summary>
     public static RunResult Explained(DeployedNodes nodes, RunResult result, Seq<JudgeOfRun> judges, CancellationToken stopped)
     {
         var request = nodes.Application.Request;
         var findings = GapExcuses.Apply(result, judges, nodes.Reports.Judges.Overlaps, request.FailsOnAkkaGaps, stopped);
-        return result with { Findings = [.. findings.Select(WithBuilds)] };
+        return MissingServers.Apply(result with { Findings = [.. findings.Select(WithBuilds)] }, nodes.ServersOutside);
 
         RunFinding WithBuilds(RunFinding finding) => finding.Verdict == RunVerdict.Broken && request.UpgradeFrom is { } older
             ? finding with { Sentence = $"From {older} to {request.Apps[0]}. {finding.Sentence}" }
@@ -67,7 +67,10 @@ internal static class AppRuns
                 reports.Overrides.ToDictionary(), [.. reports.Warnings, .. Doubts(application, reports, result)],
                 [.. reports.Decisions.Select(one => $"{(one.At - result.Began) / 1e6:0.0} s: {one.Sentence}.")])
             {
-                AkkaGaps = [.. GapExcuses.In(result), .. reports.Judges.Gaps.Select(gap => gap.Sentence)],
+                AkkaGaps =
+                [
+                    .. result.Findings.Select(one => one.KnownGap).OfType<string>(), .. reports.Judges.Gaps.Select(gap => gap.Sentence),
+                ],
                 Deployment = nodes.Deployment.Figures,
             },
         };

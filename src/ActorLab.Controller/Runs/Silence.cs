@@ -4,7 +4,7 @@ namespace ActorLab.Lab;
 
 /// <summary>
 /// Judges what did not happen in a run, for every kind of node. The other judges find nothing wrong with an operation that had no answer,
-/// or with a fault that never struck.
+/// or with a fault that did nothing.
 /// </summary>
 internal static class Silence
 {
@@ -16,7 +16,7 @@ internal static class Silence
 
     public static readonly RunFinding NoFault = new(
         FaultsStrike, Basis.Nodes, RunVerdict.Undecided,
-        "No fault struck, so none was tested: choose a longer time, more nodes or other faults.");
+        "No fault struck, or none had an effect, so none was tested: choose a longer time, more nodes or other faults.");
 
     /// <summary>A refusal is an answer, and an operation that the end of the run cut off may still have got one.</summary>
     public static bool IsUnanswered(HistoryOperation operation) =>
@@ -35,7 +35,7 @@ internal static class Silence
             yield return finding with { Sentence = $"{finding.Sentence} {unanswered[^1].Reason}".TrimEnd() };
         }
 
-        if (needsFault && !result.Faults.Any(fault => fault.DidStrike))
+        if (needsFault && !result.Faults.Any(fault => fault.DidBite))
         {
             yield return NoFault;
         }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
@@ -14,6 +15,8 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
 
     private readonly FaultStriker _striker;
     private readonly Dictionary<string, (int Starts, Dictionary<(string Rule, string Link), long> Hits)> _seen = [];
+    private readonly ConcurrentDictionary<string, RestartBackoff> _backoffs = [];
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
     private Map<string, long> _hits = [];
 
     protected ProcessRunNodes(LabParts lab)
@@ -36,7 +39,10 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
 
     public abstract Task<Seq<RunFinding>> Judge(CancellationToken stopped);
 
-    public virtual Task Strike(FaultAction action, CancellationToken stopped) => _striker.Strike(action, stopped);
+    public virtual Task Strike(FaultAction action, CancellationToken stopped) =>
+        action is FaultAction.RestartAll && Ids.Any(IsHeldBack)
+            ? Task.WhenAll(Ids.Where(node => !IsHeldBack(node)).Select(node => _striker.Strike(new FaultAction.Restart(node), stopped)))
+            : _striker.Strike(action, stopped);
 
     public virtual Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped) => _striker.TakeBack(stopped);
 
@@ -74,6 +80,9 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
         stopped.ThrowIfCancellationRequested();
         return facts with { Hits = _hits.Aggregate(facts.Hits, (all, pair) => all.Set(pair.Key, pair.Value)) };
     }
+
+    /// <inheritdoc cref="RestartBackoff.HoldsBack"/>
+    protected bool IsHeldBack(NodeId node) => _backoffs.GetValueOrDefault(node.Name)?.HoldsBack(_clock.Elapsed) == true;
 
     protected abstract bool IsReady(NodeStatus status);
 
@@ -118,7 +127,14 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
     /// <summary>A node that the split-brain resolver ends has done as it should, and so has one that was told to crash.</summary>
     private void Note(UnexpectedEnd end)
     {
-        if (end.Because is null && Lab.Supervisor.Lives.OrderedCrash(end.Node) is null && !IsExcused(end))
+        if (end.Because is not null || Lab.Supervisor.Lives.OrderedCrash(end.Node) is not null)
+        {
+            return;
+        }
+
+        var uptime = DateTimeOffset.Now - Lab.Supervisor[end.Node].Started ?? TimeSpan.Zero;
+        _backoffs.GetOrAdd(end.Node, _ => new()).Ended(_clock.Elapsed, uptime);
+        if (!IsExcused(end))
         {
             var node = end.Node;
             var code = end.ExitCode;

@@ -57,7 +57,8 @@ internal sealed class TestSeries(ITester tester, ITestView view, string root, Ca
         for (var run = 0; run < runs && Trouble is null && !(StopsAtFailure && Exit == ExitCode.Failed); run++)
         {
             stopped.ThrowIfCancellationRequested();
-            var request = first with { Seed = first.Seed + run, MayLackFaults = run < runs - 1 || Records.Exists(one => one.WasStruck()) };
+            var hadEffect = Records.Exists(one => one.Faults.Any(fault => fault.DidBite));
+            var request = first with { Seed = first.Seed + run, MayLackFaults = run < runs - 1 || hadEffect };
             var folder = TestFolder.For(root, request.Name, request.Seed);
             _pending = (request, folder);
             var record = await tester.Test(request, folder, view.Progress, stopped).ConfigureAwait(false);

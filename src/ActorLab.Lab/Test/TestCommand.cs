@@ -178,7 +178,8 @@ internal static class TestCommand
         };
     }
 
-    internal static TimeSpan ShrinkTimeOf(string text) => text is "0" or "0s" ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, text);
+    internal static TimeSpan ShrinkTimeOf(string text) =>
+        text == "0" || (Durations.TryParse(text, out var time) && time == TimeSpan.Zero) ? TimeSpan.Zero : TimeOf(ShrinkTime.Name, text);
 
     internal static TimeSpan TimeOf(string name, string text) => Durations.TryParse(text, out var time) && time > TimeSpan.Zero && time <= LongestTime
         ? time

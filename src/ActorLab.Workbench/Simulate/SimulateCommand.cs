@@ -25,7 +25,7 @@ internal static class SimulateCommand
     private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON: cuts, message faults and a schedule", "FILE", "none");
     private static readonly Option<int?> Runs = Switches.NumberIfGiven("--runs", "How many runs, in parallel, starting from this seed", 1, 10_000_000);
     private static readonly Option<int> Threads = Switches.Number("--threads", "How many threads to use", Math.Min(Environment.ProcessorCount, 64), 1, 64);
-    private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "The time limit for shrinking a violation", "TIME", "60s");
+    private static readonly Option<string> ShrinkTime = Switches.Text("--shrink-time", "The time limit for shrinking a violation; 0 for not at all", "TIME", "60s");
     private static readonly Option<string> Out = Switches.Text("--out", "Where to save the run; a violation is always saved", "FILE", "NAME.run.json");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");
 
@@ -74,7 +74,7 @@ internal static class SimulateCommand
         using var signals = new StopSignals();
         var job = new SimulateJob(
             algorithms, request, scenario, options, view, file, parsed.GetRequiredValue(Threads),
-            TimeOf("--shrink-time", parsed.GetRequiredValue(ShrinkTime)), signals.Token);
+            TimeOrZero("--shrink-time", parsed.GetRequiredValue(ShrinkTime)), signals.Token);
         return parsed.GetValue(Runs) is { } runs ? job.RunMany(runs, share) : job.RunOne();
     }
 
@@ -85,7 +85,7 @@ internal static class SimulateCommand
         var seed = GivenSwitches.SeedOf(parsed.GetRequiredValue(Seed));
         var time = TimeOf("--time", parsed.GetRequiredValue(Time));
         var quiet = parsed.GetRequiredValue(Quiet) is not "usual" and var asked
-            ? QuietOf(asked)
+            ? TimeOrZero("--quiet", asked)
             : time / 2 < UsualQuiet ? time / 2 : UsualQuiet;
         if (quiet > time)
         {
@@ -104,10 +104,10 @@ internal static class SimulateCommand
             ? time
             : throw new BadInput($"{name} needs a time above 0 and up to 30 days, such as 150ms, 2s, 10m or 1h, not \"{SafeText.Shorten(text, 60)}\".");
 
-    private static TimeSpan QuietOf(string text) =>
+    private static TimeSpan TimeOrZero(string name, string text) =>
         text == "0" ? TimeSpan.Zero
         : Durations.TryParse(text, out var time) && time >= TimeSpan.Zero && time <= LongestTime ? time
-        : throw new BadInput($"--quiet needs a time of 0 or more, up to 30 days, such as 0, 150ms, 2s or 10m, not \"{SafeText.Shorten(text, 60)}\".");
+        : throw new BadInput($"{name} needs a time of 0 or more, up to 30 days, such as 0, 150ms, 2s or 10m, not \"{SafeText.Shorten(text, 60)}\".");
 
     internal static FaultPlan PlanIn(string path)
     {

@@ -11,6 +11,12 @@ internal static class AkkaPackets
     /// <summary>No packet that only acknowledges is longer than this, unless many system messages were lost.</summary>
     private const int AcknowledgementBytes = 64;
 
+    /// <summary>A hand-over has no contents, so its packet has little more than two actor paths.</summary>
+    private const int HandOverBytes = 1_000;
+
+    /// <summary>A payload with the serializer of singletons, 14, and its manifest for <c>HandOverDone</c>, "C".</summary>
+    private static ReadOnlySpan<byte> HandOverDone => [0x10, 14, 0x1A, 1, (byte)'C'];
+
     /// <summary>The port in a handshake, which is instruction.handshakeInfo.origin.port; null for any other packet.</summary>
     public static int? OriginPort(ByteString packet)
     {
@@ -29,6 +35,8 @@ internal static class AkkaPackets
 
     /// <summary>Whether it holds a message for an actor.</summary>
     public static bool IsMessage(ByteString packet) => packet.Length > AcknowledgementBytes && IsPayload(packet);
+
+    public static bool IsHandOverDone(ByteString packet) => packet.Length < HandOverBytes && packet.Span.IndexOf(HandOverDone) >= 0;
 
     private static bool IsPayload(ByteString packet) => WireFormat.GetTagFieldNumber(packet[0]) == 1;
 

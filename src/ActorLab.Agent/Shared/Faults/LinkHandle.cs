@@ -46,6 +46,10 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
 
             _links.Received?.Invoke(peer.Name, packet.Payload.Memory);
             peer.Crossing.Hear(packet.Payload, _isOutbound);
+            if (AkkaPackets.IsHandOverDone(packet.Payload))
+            {
+                AgentEvent.Tell(AgentEventKind.HandedOver, peer.Name);
+            }
         }
 
         _above!.Notify(ev);

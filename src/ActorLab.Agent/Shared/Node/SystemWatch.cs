@@ -42,10 +42,22 @@ internal sealed class SystemWatch(NodeAgent node)
     /// <summary>It has a thread of its own, so a gap between two ticks means that the whole process stood still.</summary>
     private void KeepTicking(ExtendedActorSystem system)
     {
-        var resolver = ResolverOf(system);
-        while (node.System == system && !system.WhenTerminated.IsCompleted)
+        var cluster = node.Cluster;
+        var hasAkkasResolver = cluster.Settings.DowningProviderType == typeof(Akka.Cluster.SBR.SplitBrainResolverProvider);
+        var settings = new ClusterSettingsCheck(system.Settings.Config, node.Config.FirstNodes().Length).Report(hasAkkasResolver);
+        var holdUps = new HoldUpWatch(system, hasAkkasResolver);
+        for (var isFirst = true; node.System == system && !system.WhenTerminated.IsCompleted; isFirst = false)
         {
-            AgentEvent.Tell(AgentEventKind.Tick, $"{node.Cluster.SelfUniqueAddress.Uid}", resolver);
+            AgentEvent.Tell(AgentEventKind.Tick, $"{cluster.SelfUniqueAddress.Uid}");
+            if (isFirst)
+            {
+                AgentEvent.Tell(AgentEventKind.Settings, "", AgentJson.Write(settings));
+            }
+            else if (!cluster.IsTerminated && holdUps.Look() is { } trouble)
+            {
+                AgentEvent.Tell(AgentEventKind.HeldUp, "", trouble);
+            }
+
             Thread.Sleep(AgentEvent.TickEvery);
         }
 
@@ -55,18 +67,6 @@ internal sealed class SystemWatch(NodeAgent node)
             AgentEvent.Tell(AgentEventKind.Warning, "", $"The actor system of {node.Config.Node} has ended, but its process goes on, "
                 + "so it will never rejoin unless something restarts it.");
         }
-    }
-
-    private string ResolverOf(ExtendedActorSystem system)
-    {
-        var settings = system.Settings.Config.GetConfig("akka.cluster.split-brain-resolver");
-        var margin = system.Settings.Config.GetString("akka.cluster.down-removal-margin", "off").ToLowerInvariant()
-            is "off" or "false" or "no" or ""
-            ? TimeSpan.Zero
-            : system.Settings.Config.GetTimeSpan("akka.cluster.down-removal-margin");
-        return margin > TimeSpan.Zero && margin < settings.GetTimeSpan("stable-after")
-            ? ""
-            : $"{node.Cluster.Settings.DowningProviderType?.Name} {settings.GetString("active-strategy")} {node.Patience()}";
     }
 
     private void Hear(object message, FailureWatch failures)
@@ -86,6 +86,11 @@ internal sealed class SystemWatch(NodeAgent node)
                 AgentEvent.Tell(AgentEventKind.Member, $"{member.UniqueAddress.Uid}", $"{node.NameOf(member.Address)} {member.Status}");
                 break;
             case LogEvent line:
+                if (line is Warning && line.LogClass?.FullName == HoldUpWatch.Resolver)
+                {
+                    AgentEvent.Tell(AgentEventKind.Decided, ""); // all its warnings come with a decision
+                }
+
                 _log.Tell(line);
                 failures.Hear(line);
                 break;

@@ -33,10 +33,21 @@ internal static class AkkaSettings
         {
             AkkaInternals.HasCluster.Set(settings, true);
             AkkaInternals.Telemetry.Set(settings, true);
+            ShowWarnings(settings);
         }
     }
 
     /// <summary>Gives the setup to every actor system that is created without one.</summary>
     public static void AddToEmptySetup(Setup setup) =>
         AkkaInternals.Setups.Set(ActorSystemSetup.Empty, ImmutableDictionary<Type, Setup>.Empty.Add(setup.GetType(), setup));
+
+    /// <summary>A warning is the only sign that a resolver has decided.</summary>
+    private static void ShowWarnings(Settings settings)
+    {
+        if (settings.LogLevel.ToUpperInvariant() is "ERROR" or "OFF")
+        {
+            SettingOverrides.Say("akka.loglevel", "WARNING", settings.LogLevel);
+            AkkaInternals.LogLevel.Set(settings, "WARNING");
+        }
+    }
 }

@@ -14,8 +14,10 @@ public sealed class NodeJudgesTests
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private readonly NodeJudges _judges = new();
-    private readonly Dictionary<string, string> _resolvers = new() { ["n1"] = "usual", ["n2"] = "usual" };
+    private static readonly ClusterSettingsReport Usual = new("usual", TimeSpan.FromSeconds(6));
+
+    private readonly NodeJudges _judges = new() { IsDisturbed = true };
+    private readonly Dictionary<string, ClusterSettingsReport> _resolvers = new() { ["n1"] = Usual, ["n2"] = Usual };
     private long _now;
 
     public NodeJudgesTests()
@@ -50,12 +52,25 @@ public sealed class NodeJudgesTests
     [InlineData("slow shutdown")]
     [InlineData("other settings")]
     [InlineData("short margin")]
+    [InlineData("slow timers")]
+    [InlineData("a lease")]
+    [InlineData("no fault")]
+    [InlineData("it is held up")]
+    [InlineData("its peer was held up")]
     public void The_same_symptom_from_another_cause_is_a_failure(string cause)
     {
-        _resolvers["n2"] = cause == "other settings" ? "slower" : "usual";
-        if (cause == "short margin")
+        _resolvers["n2"] = cause switch
         {
-            _resolvers["n1"] = _resolvers["n2"] = "";
+            "other settings" => Usual with { Resolver = "slower" },
+            "short margin" => Usual with { DelaysStop = cause },
+            "slow timers" => Usual with { SlowsCluster = cause },
+            "a lease" => Usual with { UsesLease = true },
+            _ => Usual,
+        };
+        _judges.IsDisturbed = cause != "no fault";
+        if (cause == "its peer was held up")
+        {
+            HoldsUp("n1");
         }
 
         Pass(1);
@@ -68,6 +83,10 @@ public sealed class NodeJudgesTests
         {
             Tells("n2", AgentEventKind.Ending, "ClusterDowningReason");
         }
+        else if (cause == "it is held up")
+        {
+            HoldsUp("n2");
+        }
 
         Overlap();
         Assert.Equal([SingleInstanceJudge.Name], Broken);
@@ -75,10 +94,36 @@ public sealed class NodeJudgesTests
         Assert.Empty(_judges.Gaps);
     }
 
+    [Fact]
+    public void A_node_that_was_held_up_long_before_is_not_to_blame()
+    {
+        HoldsUp("n2");
+        Pass(60);
+        Downs("n1", "n2");
+        Overlap();
+        Assert.Empty(Broken);
+    }
+
     [Theory]
-    [InlineData(0, true)]
-    [InlineData(20, false)]
-    public void A_gap_explains_a_lost_write_only_if_it_was_made_meanwhile(long gapAt, bool isExplained)
+    [InlineData(2, true)]
+    [InlineData(15, false)]
+    public void A_late_resolver_does_not_explain_a_slow_stop_after_it(int stopsAfter, bool isGap)
+    {
+        Downs("n1", "n2");
+        Overlap();
+        Sees("n2", "n2", "Down");
+        Tells("n2", AgentEventKind.Ending, "ClusterDowningReason");
+        Pass(stopsAfter);
+        Ends("n2");
+        Assert.Equal(isGap ? [] : [SingleInstanceJudge.Name], Broken);
+    }
+
+    [Theory]
+    [InlineData(0, "singleton /user/orders", true)]
+    [InlineData(0, "entity baskets/lost", true)]
+    [InlineData(0, "entity baskets/other", false)]
+    [InlineData(20, "entity baskets/lost", false)]
+    public void A_gap_explains_a_lost_write_only_if_it_was_made_there_meanwhile(long gapAt, string actor, bool isExplained)
     {
         var client = Address.Parse("n1/client");
         var history = new History(
@@ -86,10 +131,11 @@ public sealed class NodeJudgesTests
             new(client, 1, new PlainCall("add", "lost", 1L), 1, 2, Outcome.Ok, null),
             new(client, 2, new PlainCall("add", "lost", 2L), 21, 22, Outcome.Ok, null),
             new(client, 3, new PlainCall("read", "lost") { IsFinal = true }, 50, 51, Outcome.Ok, JsonNode.Parse("[2]")),
+            new(client, 4, new PlainCall("read", "other") { IsFinal = true }, 52, 53, Outcome.Ok, JsonNode.Parse("[]")),
         ]);
         JudgeOfRun judge = (all, _) => RunFinding.Of("Set", Examined.By(PlainJudges.Named("set"), all, new PlainOptions()));
         var result = new RunResult(0, history, [], 40, null, [judge(history, default)]);
-        var findings = GapExcuses.Apply(result, [judge], [new(gapAt, gapAt + 10, "", null)], staysBroken: false, default);
+        var findings = GapExcuses.Apply(result, [judge], [new(actor, gapAt, gapAt + 10, "", null)], staysBroken: false, default);
         Assert.Equal(RunVerdict.Broken, result.Verdict);
         Assert.Equal(isExplained ? RunVerdict.Holds : RunVerdict.Broken, Assert.Single(findings).Verdict);
     }
@@ -103,23 +149,85 @@ public sealed class NodeJudgesTests
         Assert.Empty(Stuck);
     }
 
-    [Fact]
-    public void A_joining_node_is_in_a_gap_only_when_all_who_knew_it_have_ended()
+    [Theory]
+    [InlineData("as the gap has it", true)]
+    [InlineData("its contact lives", false)]
+    [InlineData("the cluster has too few members to start", false)]
+    [InlineData("its contact was held up", false)]
+    [InlineData("gossip is slow", false)]
+    public void A_joining_node_is_in_a_gap_only_when_all_who_knew_it_have_ended(string story, bool isGap)
     {
-        _resolvers["n3"] = "";
+        _resolvers["n3"] = story == "gossip is slow" ? Usual with { SlowsCluster = story } : Usual;
         Pass(1);
         Sees("n2", "n3", "Joining");
         Sees("n3", "n3", "Joining");
+        Sees("n3", "n1", "Up");
+        if (story == "the cluster has too few members to start")
+        {
+            Sees("n1", "n1", "Joining");
+        }
+        else if (story == "its contact was held up")
+        {
+            HoldsUp("n2");
+        }
+
+        if (story != "its contact lives")
+        {
+            Ends("n2");
+        }
+
         Pass(30);
+        Assert.Equal(isGap, Stuck.Contains("n3"));
+    }
+
+    [Theory]
+    [InlineData("it never tries again")]
+    [InlineData("a member is held up")]
+    public void Crossed_connections_do_not_explain_what_the_program_has_brought_about(string story)
+    {
+        _resolvers["n3"] = story == "it never tries again" ? Usual with { DelaysJoin = story } : Usual;
+        Pass(30);
+        Tells("n3", AgentEventKind.Crossed, "n1");
+        Tells("n3", AgentEventKind.Crossed, "n2");
+        if (story == "a member is held up")
+        {
+            HoldsUp("n1");
+        }
+
         Assert.Empty(Stuck);
-        Ends("n2");
-        Assert.Equal(["n3"], Stuck);
+    }
+
+    [Theory]
+    [InlineData("the resolver downed it", true)]
+    [InlineData("it had ended", true)]
+    [InlineData("the program downed it", false)]
+    [InlineData("it had been up", false)]
+    [InlineData("a member is held up", false)]
+    public void A_joiner_that_comes_back_is_a_gap_only_if_Akka_had_removed_it(string story, bool isGap)
+    {
+        _resolvers["n3"] = Usual;
+        Pass(1);
+        Sees("n1", "n3", story == "it had been up" ? "Up" : "Joining");
+        if (story == "it had ended")
+        {
+            Ends("n3");
+        }
+        else if (story == "a member is held up")
+        {
+            HoldsUp("n2");
+        }
+
+        Downs("n1", "n3", byResolver: story is not ("the program downed it" or "it had ended"));
+        Sees("n1", "n3", "Removed");
+        Sees("n1", "n3", "Joining");
+        Assert.Equal(isGap ? [] : [NodeJudges.RemovedStay], Broken);
+        Assert.Equal(isGap ? 1 : 0, _judges.Gaps.Count);
     }
 
     [Fact]
     public void A_node_that_cannot_join_is_in_a_gap_only_when_its_connections_with_all_members_are_crossed()
     {
-        _resolvers["n3"] = "usual";
+        _resolvers["n3"] = Usual;
         Pass(30);
         Tells("n3", AgentEventKind.Crossed, "n1");
         Assert.Empty(Stuck);
@@ -130,7 +238,7 @@ public sealed class NodeJudgesTests
     [Fact]
     public void Crossed_connections_explain_nothing_in_a_young_node_or_once_they_have_passed()
     {
-        _resolvers["n3"] = "usual";
+        _resolvers["n3"] = Usual;
         Pass(10);
         Tells("n3", AgentEventKind.Crossed, "n1");
         Tells("n3", AgentEventKind.Crossed, "n2");
@@ -142,7 +250,9 @@ public sealed class NodeJudgesTests
     /// <summary>By age, n2 has the singleton, then comes n3, which restarts, and then n4, which starts a second one.</summary>
     [Theory]
     [InlineData("as the gap has it", true)]
-    [InlineData("n3 came back long ago", false)]
+    [InlineData("n3 answered long ago", false)]
+    [InlineData("nobody answered", false)]
+    [InlineData("n2 is held up", false)]
     [InlineData("n2 was removed", false)]
     [InlineData("n3 was younger than n4", false)]
     [InlineData("n3 was removed before n2 exited", false)]
@@ -151,7 +261,7 @@ public sealed class NodeJudgesTests
         const string singleton = "singleton /user/orders";
         foreach (var host in story == "n3 was younger than n4" ? ["n4", "n3"] : new[] { "n3", "n4" })
         {
-            _resolvers[host] = "usual";
+            _resolvers[host] = Usual;
             Pass(1);
             Sees(host, host, "Up");
         }
@@ -165,8 +275,19 @@ public sealed class NodeJudgesTests
         }
 
         Ends("n3");
+        Pass(1);
         Tells("n4", AgentEventKind.Member, "another uid", "n3 Up");
-        Pass(story == "n3 came back long ago" ? 10 : 1);
+        if (story != "nobody answered")
+        {
+            Tells("n4", AgentEventKind.HandedOver, "n3");
+        }
+
+        if (story == "n2 is held up")
+        {
+            HoldsUp("n2");
+        }
+
+        Pass(story == "n3 answered long ago" ? 2 : 0);
         Tells("n4", AgentEventKind.Started, singleton);
         Pass(3);
         Assert.Equal(isGap ? [] : [SingleInstanceJudge.Name], Broken);
@@ -224,9 +345,15 @@ public sealed class NodeJudgesTests
 
     private void Downs(string by, string member, bool byResolver = true)
     {
-        _judges.Hear(new Decision(_now, by, [member], "") { IsOfResolver = byResolver });
+        if (byResolver)
+        {
+            Tells(by, AgentEventKind.Decided, "");
+        }
+
         Sees(by, member, "Down");
     }
+
+    private void HoldsUp(string host) => Tells(host, AgentEventKind.HeldUp, "", "Akka's scheduler was blocked");
 
     private void Ends(string host)
     {
@@ -245,7 +372,8 @@ public sealed class NodeJudgesTests
         {
             foreach (var (host, resolver) in _resolvers)
             {
-                Tells(host, AgentEventKind.Tick, host, resolver);
+                Tells(host, AgentEventKind.Tick, host);
+                Tells(host, AgentEventKind.Settings, "", AgentJson.Write(resolver));
             }
         }
     }

@@ -127,6 +127,7 @@ public sealed class StormTests
         }, _ => { });
         var smallest = await shrinker.Shrink(over.Token);
         Assert.InRange(smallest.Time, cause, cause + TimeSpan.FromSeconds(3));
+        Assert.Equal(7, trials); // none begins once the time is over
     }
 
     [Fact]

@@ -56,12 +56,13 @@ public sealed class RunnerTests
     }
 
     [Fact]
-    public async Task A_run_that_needs_a_fault_holds_only_if_one_strikes()
+    public async Task A_run_that_needs_a_fault_holds_only_if_one_has_an_effect()
     {
         var spared = await Do(new FakeNodes().Run() with { NeedsFault = true });
-        var cut = await Do(new FakeNodes { TalksOverCuts = false }.Run(CutOffN1) with { NeedsFault = true });
+        var idle = await Do(new FakeNodes { TalksOverCuts = false }.Run(CutOffN1) with { NeedsFault = true });
+        var cut = await Do(new FakeNodes { TalksOverCuts = true }.Run(CutOffN1) with { NeedsFault = true });
 
-        Assert.Equal((RunVerdict.Undecided, RunVerdict.Holds), (spared.Verdict, cut.Verdict));
+        Assert.Equal((RunVerdict.Undecided, RunVerdict.Undecided, RunVerdict.Holds), (spared.Verdict, idle.Verdict, cut.Verdict));
         Assert.StartsWith("Faults Strike: No fault struck", spared.Sentence);
     }
 

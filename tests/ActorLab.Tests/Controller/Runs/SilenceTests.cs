@@ -58,6 +58,14 @@ public sealed class SilenceTests
     }
 
     [Fact]
+    public void A_fault_that_did_nothing_is_not_enough_for_a_search()
+    {
+        var record = RecordOf("+++", 2);
+        var idle = record with { Faults = [.. record.Faults.Select(fault => fault with { DidBite = false })] };
+        Assert.StartsWith("Faults Strike", SearchJudge.Of([idle], needsFault: true));
+    }
+
+    [Fact]
     public void A_search_adds_up_the_missing_answers_of_its_seeds() => Assert.Contains(
         "12 of 18 operations had no answer", SearchJudge.Of([.. Enumerable.Repeat(RecordOf("+?+????+", 2), 3)], needsFault: true));
 

@@ -1,0 +1,55 @@
+using ActorLab.Agent;
+using ActorLab.Checking;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// A correct program cannot serve without its database or its cache. So a program that has tried in vain to reach a server is not blamed
+/// for crashing, nor for being silent unless it worked until a fault struck. Wrong answers stay its own.
+/// </summary>
+internal static class MissingServers
+{
+    /// <summary>Programs do without these: OpenTelemetry, Seq, Zipkin, Jaeger and Loki.</summary>
+    private static readonly string[] TelemetryPorts = [":4317", ":4318", ":5341", ":9411", ":14268", ":3100"];
+
+    private static readonly string[] OfAnswers =
+        [Recovery.Name, AppJudges.EveryKey, AppJudges.EnoughAnswers, AppJudges.WholeCluster, DeployedNodes.FreshJoins];
+
+    /// <summary>A client may give up on its server at any time, so these say nothing even after a fault.</summary>
+    private static readonly string[] OfCrashes = [AppJudges.KeepRunning, AgentJudges.RestartLoops];
+
+    /// <param name="result">A run that has ended.</param>
+    /// <param name="addresses">The servers outside the lab that the program has tried to reach; mostly with their ports.</param>
+    public static RunResult Apply(RunResult result, IEnumerable<string> addresses)
+    {
+        var needed = addresses.Where(address => !TelemetryPorts.Any(port => address.EndsWith(port, StringComparison.Ordinal))).ToList();
+        if (needed.Count == 0 || result.Verdict == RunVerdict.Holds)
+        {
+            return result;
+        }
+
+        var firstFault = result.Faults.Where(fault => fault.DidBite).Min(fault => (long?)fault.From);
+        var hasWorked = result.History.Operations.Any(one => one.Outcome == Outcome.Ok && !IsOfMembership(one));
+        var isUnavailable = result.History.Operations.Any(one => !IsOfMembership(one)) && !hasWorked;
+        var lacks = $"The application may only lack {string.Join(" and ", needed.Take(3))}, which is not part of the lab.";
+        var doubted = result with { Findings = [.. result.Findings.Select(Doubt)] };
+        return doubted.Verdict == RunVerdict.Undecided && result.CutShort is null && (result.Failure is not null || isUnavailable)
+            ? doubted with { CutShort = $"{lacks} {result.Sentence}" }
+            : doubted;
+
+        RunFinding Doubt(RunFinding finding)
+        {
+            var followsFault = firstFault is not null && !(finding.At < firstFault);
+            var isExplained = OfCrashes.Contains(finding.Name) || (OfAnswers.Contains(finding.Name) && (isUnavailable || !followsFault));
+            return finding.Verdict == RunVerdict.Broken && isExplained
+                ? finding with { Verdict = RunVerdict.Undecided, At = null }
+                : finding;
+        }
+    }
+
+    /// <summary>The lab's own question, which the agent answers without the program.</summary>
+    private static bool IsOfMembership(HistoryOperation operation) =>
+        operation.Command is PlainCall { F: AppWorkload.Whole or AppWorkload.Member };
+}

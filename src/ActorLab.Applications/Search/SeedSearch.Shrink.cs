@@ -1,0 +1,95 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <content>Makes a confirmed failure short, and finds its decisive step. Both together get the time of <c>--shrink-time</c>.</content>
+internal sealed partial class SeedSearch
+{
+    /// <summary>Saves how far the shrinking has come; null before it has begun.</summary>
+    private Func<TestRecord>? _keepShortest;
+
+    private async Task<TestRecord> Shrink(TestRecord whole, Storm storm)
+    {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        over.CancelAfter(request.ShrinkTime);
+        var began = Stopwatch.GetTimestamp();
+        SimulationJob JobOf(Storm trial) => new(trial.Seed, OptionsOf(whole.Seed)) { Storm = trial.ToJson() };
+        var outcomes = new ConcurrentDictionary<string, SimulationOutcome>();
+        var shrinker = new StormShrinker(
+            storm, whole, async trial => (outcomes[trial.ToJson()] = await pool.Do(JobOf(trial), stopped).ConfigureAwait(false)).Record,
+            smaller => view.Progress($"shrinking: it fails with {smaller.Size()}"))
+        {
+            Nodes = pool.Application.Nodes.Count,
+            MinNodes = pool.Application.FewestNodes(),
+            KeyOf = new AppWorkload(pool.Application).KeyOf,
+            Threads = Math.Clamp(pool.Idle, 1, request.Threads),
+        };
+        if (request.Threads > 1)
+        {
+            pool.PrepareFresh();
+        }
+
+        var folder = Path.Combine(whole.Folder!, RunShrinker.ShortFolder);
+        _keepShortest = () => KeepShortest(whole, storm, shrinker.Smallest, outcomes.GetValueOrDefault(shrinker.Smallest.ToJson()), folder);
+        var smallest = await shrinker.Shrink(over.Token).ConfigureAwait(false);
+        var left = request.ShrinkTime - Stopwatch.GetElapsedTime(began);
+        var file = TestWords.Shown(Path.Combine(folder, StormFile.Name));
+        var job = JobOf(smallest) with { Folder = folder, Command = $"lab replay {ShellWord.Of(file)}" };
+        if (!outcomes.TryGetValue(smallest.ToJson(), out var found)
+            || await Confirm(found, job).ConfigureAwait(false)
+                is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } } confirmed)
+        {
+            view.ShowStory(whole);
+            return whole;
+        }
+
+        // The story of a storm that is still large has no steps to mark.
+        var isSmall = smallest.Operations.Count <= Culprits.MaxOfStorm;
+        var marked = isSmall && left > TimeSpan.Zero ? await WithNoReturn(confirmed, job, left).ConfigureAwait(false) : confirmed;
+        var shrunk = Kept(marked);
+        view.ShowShrunk(storm, smallest, shrinker.IsMinimal, shrunk);
+        return whole with
+        {
+            Shorter = new(smallest.CountFaults(), folder),
+            Replay = shrunk.Replay,
+            Simulation = whole.Simulation! with { Story = shrunk.Simulation!.Story },
+        };
+    }
+
+    /// <summary>After an interruption, saves the shortest storm that has failed. It has no report yet, but its replay makes one.</summary>
+    private TestRecord KeepShortest(TestRecord whole, Storm storm, Storm smallest, SimulationOutcome? trial, string folder)
+    {
+        if (trial is null)
+        {
+            view.Warn("Shrinking was cut short, so the story and the replay are those of the whole run.");
+            return whole;
+        }
+
+        Directory.CreateDirectory(folder);
+        var record = trial.Record with { Folder = folder };
+        var replay = StormFile.Save(record, request.App, request.Nodes, smallest.ToJson(), request.StormOptions);
+        view.Warn($"Shrinking was cut short, on the way from {storm.Size()} to {smallest.Size()}. "
+            + "The story is that of the whole run, and the replay tells the shorter one.");
+        return whole with { Shorter = new(smallest.CountFaults(), folder), Replay = replay };
+    }
+
+    /// <summary>Looks for the step that decides a confirmed failure, and writes its report again with that.</summary>
+    private async Task<SimulationOutcome> WithNoReturn(SimulationOutcome confirmed, SimulationJob job, TimeSpan limit)
+    {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        over.CancelAfter(limit);
+        view.Progress("looking for the moment of no return");
+        var search = new NoReturnSearch(async (at, seed) =>
+        {
+            var fork = job with { Folder = null, Until = TimeSpan.FromMicroseconds(at), ForkSeed = seed };
+            return (await pool.Do(fork, stopped).ConfigureAwait(false)).Record.Failure == confirmed.Record.Failure;
+        });
+        var noReturn = await search.Among([.. confirmed.Rows.Select(row => row.At)], request.Threads, over.Token).ConfigureAwait(false);
+        var again = noReturn is null ? null : await pool.DoTraced(job with { Folder = null }, stopped).ConfigureAwait(false);
+        return again?.Record.TraceHash == confirmed.Record.TraceHash
+            ? await pool.DoTraced(job with { NoReturn = noReturn }, stopped).ConfigureAwait(false)
+            : confirmed;
+    }
+}
