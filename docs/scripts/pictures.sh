@@ -46,6 +46,14 @@ slow_motion() {
   rm -rf .lab
 }
 
+live() { # the picture of the README
+  lab up --port 0 --detach
+  printf '%s\n' 'raft transfer n5' 'live load raft 5' 'cluster tail --for 8s' 'partition split n1,n2|n3,n4,n5' 'cluster tail --for 4s' | lab pbm
+  shoot ../live 1280,720 "$(link)"
+  lab down
+  rm -rf .lab
+}
+
 application() {
   lab up --app "$docs/examples/shop.cs" --port 0 --detach
   lab pbm --data "$work/.lab" partition isolate n3
@@ -55,6 +63,6 @@ application() {
   rm -rf .lab
 }
 
-for picture in ${@:-report diagram slow_motion application}; do
+for picture in ${@:-report diagram slow_motion live application}; do
   "$picture"
 done
