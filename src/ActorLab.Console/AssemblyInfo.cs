@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 
+[assembly: InternalsVisibleTo("ActorLab.Tests")]
 [assembly: InternalsVisibleTo("ActorLab.Cluster")]
 [assembly: InternalsVisibleTo("ActorLab.Workbench")]
 [assembly: InternalsVisibleTo("ActorLab.Controller")]

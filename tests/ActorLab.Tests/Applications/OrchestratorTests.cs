@@ -50,6 +50,8 @@ public sealed class OrchestratorTests(PatchedRuntime runtime)
 
         public AgentReports Reports => throw new NotSupportedException();
 
+        public IEnumerable<string> ServersOutside => [];
+
         public Task Launch(NodeId host, bool isOlder) => Task.Run(() => world.Driver.Print!($"+{host}"));
 
         public Task Retire(NodeId host, TimeSpan grace) => Task.Run(() => world.Driver.Print!($"-{host}"));

@@ -44,10 +44,10 @@ public sealed class EvidenceTests
     public void Recorded_Total_needs_a_snapshot()
     {
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family("snapshot"), new("", time: 4, quiet: 2));
-        Verdict Total(SimulationResult result) => result.Verdicts.Single(verdict => verdict.Property == "Recorded Total");
+        var atStart = new SimulationRun(scenario, options).Result().Verdicts.Single(verdict => verdict.Property == "Recorded Total");
 
-        Assert.True(Total(new SimulationRun(scenario, options).Result()) is { Finding: Finding.NotJudged, IsVacuous: true });
-        Assert.Equal(Finding.Held, Total(Simulator.Run(scenario, options)).Finding);
+        Assert.True(atStart is { Finding: Finding.NotJudged, IsVacuous: true });
+        Assert.Equal(Finding.Held, Simulator.Run(scenario, options).FindingOf("Recorded Total"));
     }
 
     [Fact]

@@ -1,6 +1,6 @@
 using ActorLab.Lab;
 
-namespace ActorLab.Tests.Supervision;
+namespace ActorLab.Tests.Lab;
 
 public sealed class RestartBackoffTests
 {
