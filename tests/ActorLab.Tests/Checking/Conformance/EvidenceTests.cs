@@ -37,7 +37,7 @@ public sealed class EvidenceTests
                       let scenario = form.Build(new ScenarioRequest([.. NodeId.Range(5)], Map<string, int>.Empty, settings))
                       where scenario.Properties.Any(property => property is Property.Always { Covers: null })
                       select form.Name;
-        Assert.Equal(["lying-raft", "paxos", "raft", "stake"], unasked.Order(StringComparer.Ordinal));
+        Assert.Equal(["lying-raft", "paxos", "race", "raft", "stake"], unasked.Order(StringComparer.Ordinal));
     }
 
     [Fact]
