@@ -18,6 +18,14 @@ public static class Ordinary
         Assert.Equal(10, replies.Sum());
     }
 
+    /// <summary>The worker's own input has its jobs.</summary>
+    public static async Task Nobody_types()
+    {
+        using var input = new StreamReader(Console.OpenStandardInput());
+        await Assert.ThrowsAsync<TimeoutException>(() => Task.Run(input.ReadLine).WaitAsync(TimeSpan.FromSeconds(1)));
+        await Assert.ThrowsAsync<TimeoutException>(() => input.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(1)));
+    }
+
     public static async Task Everything()
     {
         using var system = ActorSystem.Create("plain");

@@ -32,6 +32,9 @@ public static class Endings
                 case "exits":
                     Environment.Exit(4);
                     break;
+                case "asserts":
+                    System.Diagnostics.Trace.Assert(folder.Length == 0);
+                    break;
                 case "throws":
                     new Thread(() => throw new InvalidOperationException()).Start();
                     stop.Wait();

@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.IO.Compression;
 using System.Reflection;
+using System.Text.RegularExpressions;
 using static Reality.Program;
 
 namespace Reality;
@@ -31,8 +33,45 @@ public static class Surroundings
         $"{System.Runtime.Loader.AssemblyLoadContext.Default.LoadFromAssemblyName(new("Reality")) == typeof(Surroundings).Assembly}";
 
     public static string The_list_of_assemblies_is_that_of_the_program() => string.Join(
-        ' ', $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}".Split(Path.PathSeparator).Select(Path.GetFileName)
+        ' ', FilesIn("TRUSTED_PLATFORM_ASSEMBLIES", Path.PathSeparator)
             .Intersect(["Reality.dll", "Akka.dll", "System.Linq.dll", "lab.dll"]).Order(StringComparer.Ordinal));
+
+    public static string The_lists_of_dependencies_are_those_of_the_program() =>
+        $"{string.Join(' ', FilesIn("APP_CONTEXT_DEPS_FILES", ';'))}, {string.Join(' ', FilesIn("FX_DEPS_FILE", ';'))}, "
+        + string.Join(' ', FilesIn("NATIVE_DLL_SEARCH_DIRECTORIES", Path.PathSeparator));
+
+    public static string No_assembly_of_the_lab_is_loaded() => string.Join(
+        ' ', AppDomain.CurrentDomain.GetAssemblies().Select(one => one.GetName().Name!)
+            .Where(name => name is "lab" or "Reality" or "Mono.Cecil" || name.StartsWith("ActorLab", StringComparison.Ordinal)));
+
+    public static string No_setting_of_the_lab_shows() => string.Join(
+        ' ', ((string[])
+        [
+            "System.IO.Compression.UseStrictValidation", "System.Globalization.Invariant", "System.Globalization.PredefinedCulturesOnly",
+            "System.Threading.ThreadPool.UnfairSemaphoreSpinLimit", "System.GC.LOHThreshold", "System.GC.Server", "System.GC.Concurrent",
+        ]).Select(name => $"{AppContext.GetData(name) ?? "none"}/{AppContext.TryGetSwitch(name, out _)}"));
+
+    public static string A_packed_file_that_is_cut_off_is_read()
+    {
+        using var packed = new MemoryStream();
+        using (var packer = new GZipStream(packed, CompressionLevel.NoCompression, leaveOpen: true))
+        {
+            packer.Write(new byte[100]);
+        }
+
+        return Try(() => new GZipStream(new MemoryStream(packed.ToArray()[..50]), CompressionMode.Decompress).CopyTo(Stream.Null));
+    }
+
+    public static string A_culture_need_not_be_predefined() => Try(() => new CultureInfo("xx-YY").Name);
+
+    public static string The_process_is_dotnet_with_the_program() =>
+        $"{Environment.ProcessPath} {string.Join(' ', Environment.GetCommandLineArgs())} {Path.GetFileName(Environment.CommandLine)} "
+        + $"{AppDomain.CurrentDomain.FriendlyName} {AppContext.TargetFrameworkName}";
+
+    /// <summary>The spec itself sets the count of processors for the real run, and the folder of .NET for the lab.</summary>
+    public static string No_variable_of_the_lab_shows() => string.Join(
+        ' ', Environment.GetEnvironmentVariables().Keys.Cast<string>().Except(["DOTNET_PROCESSOR_COUNT", "DOTNET_ROOT"])
+            .Where(name => Regex.IsMatch(name, "^(DOTNET_|ACTORLAB_|PG|io.netty)")).Order(StringComparer.Ordinal));
 
     public static string Files_are_written_moved_listed_and_deleted()
     {
@@ -75,4 +114,7 @@ public static class Surroundings
 
         return $"{second} {File.Exists(path)}";
     }
+
+    private static IEnumerable<string> FilesIn(string list, char separator) =>
+        $"{AppContext.GetData(list)}".Split(separator).Select(path => Path.GetFileName(Path.TrimEndingDirectorySeparator(path)));
 }

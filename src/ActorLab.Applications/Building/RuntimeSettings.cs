@@ -44,7 +44,7 @@ internal sealed record RuntimeSettings(string Json, int Major)
                 + "name a build that is neither trimmed nor self-contained.");
         }
 
-        foreach (var feature in Needed)
+        foreach (var feature in Needed.Where(name => properties[name] is not null))
         {
             properties[feature] = true;
         }

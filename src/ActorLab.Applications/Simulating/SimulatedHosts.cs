@@ -10,7 +10,7 @@ internal sealed class SimulatedHosts
 {
     private readonly Dictionary<string, VirtualDisk> _disks = [];
     private readonly Dictionary<(string Host, string Path), LoadedProgram> _copies = [];
-    private readonly string[] _realPaths;
+    private readonly SharedPath[] _shared;
     private int _processes;
 
     /// <param name="application">What runs.</param>
@@ -23,12 +23,9 @@ internal sealed class SimulatedHosts
         Application = application;
         Folder = folder;
         LoadsAfresh = loadsAfresh;
-
-        // A test may be told where to leave its results. The nodes of a cluster would write over each other there.
-        var named = application.Request.Test is null ? [] : application.Request.Environment.Values.Where(IsFileName);
-        _realPaths = [Directory.CreateDirectory(folder).FullName, .. named.Select(Path.TrimEndingDirectorySeparator)];
-        var writable = _realPaths.Select(path => Directory.Exists(path) ? path : Path.GetDirectoryName(path)!).Append(Scratch).ToList();
-        World = new World(seed, scheduling) { Confine = () => Confinement.Apply(writable) };
+        Directory.CreateDirectory(folder);
+        _shared = [new(folder, folder), .. NamedPaths.Of(application.Request, Scratch)];
+        World = new World(seed, scheduling) { Confine = Confinement.TrapSockets };
     }
 
     public Application Application { get; }
@@ -53,7 +50,7 @@ internal sealed class SimulatedHosts
     /// <param name="title">See <see cref="SimulatedProcess.Title"/>.</param>
     public SimulatedProcess NewProcess(string host, IEnumerable<KeyValuePair<string, string>> variables, string? title = null)
     {
-        _disks.TryAdd(host, new VirtualDisk(Path.Combine(Folder, $"{host}-{_processes++}.disk"), _realPaths));
+        _disks.TryAdd(host, new VirtualDisk(Path.Combine(Folder, $"{host}-{_processes++}.disk"), _shared));
         var process = new SimulatedProcess(World, host) { Title = title ?? host, Disk = _disks[host], IsLoadedAfresh = LoadsAfresh };
         process.Environment.Variables["ASPNETCORE_HTTP_PORTS"] = "8080"; // as in a container, so that other hosts reach it
         foreach (var (name, value) in variables)
@@ -97,6 +94,4 @@ internal sealed class SimulatedHosts
 
         return copy;
     }
-
-    private static bool IsFileName(string value) => Path.IsPathFullyQualified(value) && Directory.Exists(Path.GetDirectoryName(value));
 }

@@ -96,7 +96,10 @@ internal sealed record SimulationOutcome(string Json)
     public TestOutcome? Test { get; init; }
 
     [System.Text.Json.Serialization.JsonIgnore]
-    public TestRecord Record => field ??= RecordIn(Json);
+    public TestRecord Record { get => field ??= RecordIn(Json); private init; }
+
+    /// <summary>The same with another record.</summary>
+    public SimulationOutcome With(TestRecord record) => this with { Json = record.ToJson(), Record = record };
 
     public static TestRecord RecordIn(string json) =>
         JsonSerializer.Deserialize<TestRecord>(json, JsonCalls.Options) ?? throw new JsonException();

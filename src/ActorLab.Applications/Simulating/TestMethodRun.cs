@@ -34,6 +34,7 @@ internal static class TestMethodRun
     {
         var (world, application) = (hosts.World, hosts.Application);
         var process = hosts.NewProcess("test", application.Request.Environment, Judge);
+        process.RunsTest = true;
         process.Skew(skew, TimeSpan.Zero);
         var ended = new TaskCompletionSource<Exception?>();
         var channel = new AgentChannel(process)

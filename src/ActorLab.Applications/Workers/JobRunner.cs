@@ -72,7 +72,7 @@ internal sealed class JobRunner(WorkerSetup setup)
         var storm = _application.Request.Test is not null ? null
             : job.Storm is not null ? Storm.Read(job.Storm)
             : job.StormOptions.StormOf(job.Seed, _application with { MayHaveJournal = _hasJournal != false }, _patience);
-        using var processor = ProcessorClaim.Take(Path.Combine(RuntimeCache.Usual, "processors"));
+        using var processor = ProcessorClaim.Take(WorkerStart.ProcessorFolder);
         if (storm?.Deploys() == true && !_hasSpares && !job.LoadsAfresh && !_application.Request.LoadsAfresh)
         {
             // This loads each further copy of a program that a storm can need.

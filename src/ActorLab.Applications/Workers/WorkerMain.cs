@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using ActorLab.Agent;
 using ActorLab.Console;
+using ActorLab.Core;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -12,7 +13,14 @@ namespace ActorLab.Applications;
 /// <param name="Scratch">A folder for its files, which the lab removes.</param>
 /// <param name="Postgres">See <see cref="PostgresTemplate.Data"/>; null without <c>--store postgres</c>.</param>
 /// <param name="Images">See <see cref="MachineCode.Images"/>.</param>
-internal sealed record WorkerSetup(Application Application, string Scratch, string? Postgres, Dictionary<string, string> Images);
+internal sealed record WorkerSetup(Application Application, string Scratch, string? Postgres, Dictionary<string, string> Images)
+{
+    /// <inheritdoc cref="ProcessEnvironment.Replaced"/>
+    public Dictionary<string, string?> ReplacedVariables { get; init; } = [];
+
+    /// <inheritdoc cref="ProcessEnvironment.Dotnet"/>
+    public string? Dotnet { get; init; }
+}
 
 /// <summary>The entry point of a worker process. It reads a job from each line of its input, and answers with a line.</summary>
 internal static class WorkerMain
@@ -27,17 +35,21 @@ internal static class WorkerMain
 
     public static int Run()
     {
-        using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
+        // A finalizer or the warden may make a remark at any time.
+        using var output = TextWriter.Synchronized(new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true });
         JobRunner? runs = null;
-        using var lines = Input(quitting: () => runs?.LeaveLogs());
-        using var ctrlC = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true); // the lab gets it too
         try
         {
+            Confinement.ApplyToProcess(AgentJson.Read<List<string>>(Environment.GetEnvironmentVariable(WorkerStart.Writable)!));
+            var lines = Input(quitting: () => runs?.LeaveLogs());
+            using var ctrlC = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true); // the lab gets it too
             Hooks.Install();
-            AppContext.SetSwitch("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", true); // it compiles anew for each host
             World.Remark = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
             World.LastWords = sentence => output.WriteLine($"\n{LastWords}{sentence.ReplaceLineEndings(" ")}");
+            AppDomain.CurrentDomain.UnhandledException += (_, uncaught) => OwnUp((Exception)uncaught.ExceptionObject);
             var setup = AgentJson.Read<WorkerSetup>(lines.Take());
+            ProcessEnvironment.Replaced = setup.ReplacedVariables;
+            ProcessEnvironment.Dotnet = setup.Dotnet;
             MachineCode.Images = setup.Images;
             SimulatedSqlite.Install();
             runs = new JobRunner(setup);
@@ -60,6 +72,15 @@ internal static class WorkerMain
             output.WriteLine(
                 $"\n{Refusal}{(e is BadInput ? ExitCode.BadInput : ExitCode.Undecided)} {e.Message.ReplaceLineEndings(" ")}");
             return ExitCode.Failed;
+        }
+    }
+
+    /// <summary>A crash without last words is put down to the program, so the lab must say when it is its own.</summary>
+    private static void OwnUp(Exception uncaught)
+    {
+        if (!Caller.HasUsersCode(new StackTrace(uncaught)))
+        {
+            World.LastWords!($"The simulation itself failed: {SafeText.Shorten($"{uncaught}", 600)}");
         }
     }
 

@@ -20,7 +20,8 @@ internal sealed class WorkerPool : IDisposable
     private readonly ConcurrentDictionary<string, bool> _changedFields = [];
     private readonly List<WorkerProcess> _idle = [];
     private readonly ConcurrentDictionary<string, bool> _remarked = [];
-    private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("actorlab-seeded-");
+    private readonly ScratchFolder _scratch = new();
+    private readonly NamedPaths _named;
     private readonly string _dotnet;
     private readonly Action<string> _remark;
     private WorkerProcess? _prepared;
@@ -29,12 +30,15 @@ internal sealed class WorkerPool : IDisposable
     private int _restarting;
     private volatile bool _isDisposed;
 
-    private WorkerPool(Application application, string dotnet, Action<string> remark) =>
+    private WorkerPool(Application application, string dotnet, Action<string> remark)
+    {
         (Application, _dotnet, _remark) = (application, dotnet, remark);
+        _named = new NamedPaths(application.Request, _scratch.Path);
+    }
 
     public Application Application { get; }
 
-    public WorkerLogs Logs => new(_scratch.FullName);
+    public WorkerLogs Logs => new(_scratch.Path);
 
     /// <summary>How many seeds ran twice here, to the same hash.</summary>
     public int Repeated => _repeated;
@@ -171,7 +175,7 @@ internal sealed class WorkerPool : IDisposable
     {
         var older = Application.Older is null ? null : Application.Older with { IsTraced = isTraced };
         var application = Application with { IsTraced = isTraced, Older = older };
-        return new(_dotnet, new WorkerSetup(application, _scratch.FullName, Postgres?.Data, Images), RemarkOnce, isDebugged);
+        return new(_dotnet, new WorkerSetup(application, _scratch.Path, Postgres?.Data, Images), RemarkOnce, isDebugged);
     }
 
     public void Dispose()
@@ -184,7 +188,8 @@ internal sealed class WorkerPool : IDisposable
         }
 
         Postgres?.Dispose();
-        _scratch.Delete(recursive: true);
+        _named.WriteBack(_remark);
+        _scratch.Dispose();
     }
 
     /// <summary>Two equal runs do not show a static field that carries data over a kill, and so hides its loss.</summary>

@@ -17,24 +17,14 @@ internal sealed class WorkerProcess : IDisposable
     /// <summary>An outcome is one line, with all operations of its storm.</summary>
     private const int MaxLineBytes = 32 << 20;
 
-    private static readonly (string Name, string Value)[] Variables =
-    [
-        ("TZ", "UTC"), ("DOTNET_gcServer", "0"),
-
-        // The number is fixed, so that a seed is the same on every machine.
-        ("DOTNET_PROCESSOR_COUNT", "4"),
-
-        // DotNetty's static pool would keep the buffers of every killed process, and start a thread that only the first one has.
-        ("io.netty.allocator.type", "unpooled"),
-
-        // Npgsql would ask the real machine for a Kerberos ticket.
-        ("PGGSSENCMODE", "Disable"),
-    ];
+    /// <summary>SIGABRT and SIGSEGV; on Windows a stack overflow and an access violation.</summary>
+    private static readonly int[] CrashCodes = [134, 139, unchecked((int)0xC000_00FD), unchecked((int)0xC000_0005)];
 
     private readonly Process _process;
     private readonly Channel<string> _lines = Channel.CreateUnbounded<string>();
     private readonly Task<List<string>> _errors;
     private readonly Action<string> _remark;
+    private readonly string _scratch;
 
     /// <param name="dotnet">See <see cref="PrivateRuntime.Require"/>.</param>
     /// <param name="setup">What it runs.</param>
@@ -42,47 +32,15 @@ internal sealed class WorkerProcess : IDisposable
     /// <param name="isDebugged">Whether a debugger may attach.</param>
     public WorkerProcess(string dotnet, WorkerSetup setup, Action<string> remark, bool isDebugged)
     {
-        var start = new ProcessStartInfo(dotnet, [.. OwnProgram.HostArguments(), WorkerMain.Name])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            StandardInputEncoding = new System.Text.UTF8Encoding(),
-            StandardOutputEncoding = System.Text.Encoding.UTF8,
-        };
-        foreach (var (name, value) in Variables)
-        {
-            start.Environment[name] = value;
-        }
-
-        // .NET decides once for a real process whether it has the data of cultures.
-        var isInvariant =
-            setup.Application.Nodes.DistinctBy(program => program.Path).All(program => ProgramFiles.Of(program.Path).IsInvariant);
-        start.Environment["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = setup.Application.Request.Environment
-            .GetValueOrDefault("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", isInvariant ? "1" : "0");
-        start.Environment.TryAdd("DOTNET_EnableDiagnostics", isDebugged ? "1" : "0");
-        start.Environment.TryAdd("DOTNET_GCgen0size", "8000000"); // hexadecimal: most of a run's objects die before a collection
-
-        // Every node compiles its own copy of the program, so compiling is made cheaper, and optimising rarer: after 2,000 calls.
-        start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
-        start.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "7D0");
-        start.Environment.TryAdd("DOTNET_TieredPGO", "0");
-
-        // The optimising thread never ends. A new one would inherit the one processor of the run that started it.
-        start.Environment.TryAdd("DOTNET_TC_BackgroundWorkerTimeoutMs", "FFFFFFFF");
-        if (setup.Application.Request.IsTestProject)
-        {
-            start.Environment.TryAdd("DOTNET_GCHeapHardLimit", "80000000"); // 2 GB, so a test that fills memory costs only itself
-        }
-
-        start.Environment[PostgresAddress.Variable] = setup.Postgres is null ? null : PostgresAddress.Placeholder;
+        var start = WorkerStart.Of(dotnet, setup, isDebugged);
+        _scratch = setup.Scratch;
         IsTraced = setup.Application.IsTraced;
         _remark = remark;
         _process = ChildProcesses.Start(start);
         _errors = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
         _ = ChildOutput.Follow(_process.StandardOutput, Hear, MaxLineBytes)
             .ContinueWith(_ => _lines.Writer.Complete(), TaskScheduler.Default);
-        Send(setup);
+        Send(setup with { ReplacedVariables = WorkerStart.ReplacedBy(start), Dotnet = OwnProgram.DotnetHost() });
     }
 
     /// <inheritdoc cref="Application.IsTraced"/>
@@ -100,7 +58,7 @@ internal sealed class WorkerProcess : IDisposable
     {
         IsSpent = true;
         Jobs++;
-        Send(job);
+        Send(job.Folder is null ? job : job with { Folder = Path.Combine(_scratch, $"report-{Guid.NewGuid():N}") });
         string? lastWords = null;
         await foreach (var line in _lines.Reader.ReadAllAsync(stopped).ConfigureAwait(false))
         {
@@ -108,7 +66,7 @@ internal sealed class WorkerProcess : IDisposable
             {
                 var outcome = AgentJson.Read<SimulationOutcome>(json);
                 IsSpent = outcome.IsLast || outcome.HeapBytes > MaxHeapBytes;
-                return outcome;
+                return job.Folder is null ? outcome : ReportDraft.Deliver(outcome, job.Folder);
             }
 
             if (After(WorkerMain.Refusal, line) is { } refusal)
@@ -133,7 +91,10 @@ internal sealed class WorkerProcess : IDisposable
 
         var errors = (await _errors.ConfigureAwait(false)).Select(line => line.Trim()).ToArray();
         throw new CannotSimulate(lastWords ?? $"The simulation's process died in the run of seed {job.Seed}"
-            + (errors.Length == 0 ? "." : $": {SafeText.Shorten(string.Join(' ', errors.Take(4)), 600)}"));
+            + (errors.Length == 0 ? "." : $": {SafeText.Shorten(string.Join(' ', errors.Take(4)), 600)}"))
+        {
+            IsCrashOfProgram = lastWords is null && _process.WaitForExit(TimeSpan.FromSeconds(2)) && CrashCodes.Contains(_process.ExitCode),
+        };
     }
 
     public void Dispose()

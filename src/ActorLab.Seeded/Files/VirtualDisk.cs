@@ -1,14 +1,19 @@
 namespace ActorLab.Seeded;
 
+/// <summary>A path of which a host gets no copy of its own, with all that is below it.</summary>
+/// <param name="Path">As a program knows it.</param>
+/// <param name="Place">Where it is read and written.</param>
+internal sealed record SharedPath(string Path, string Place);
+
 /// <summary>
 /// The files of one host during one run. It starts with the real files, and whatever it changes is a copy in a folder of its own, under
 /// the same path. All paths here are full ones, and all calls are real.
 /// </summary>
 /// <param name="folder">For the copies.</param>
-/// <param name="realPaths">What is written in place, with all that is below it.</param>
-internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths)
+/// <param name="shared">What is not copied.</param>
+internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> shared)
 {
-    private const long MaxCopiedBytes = 256 << 20;
+    public const long MaxCopiedBytes = 256 << 20;
 
     private static readonly string[] Devices = ["/dev", "/proc", "/sys"];
 
@@ -16,16 +21,40 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths
     private readonly HashSet<string> _changed = [];
     private long _copiedBytes;
 
+    /// <summary>Whether a path is this file or folder, or lies below it.</summary>
+    public static bool IsWithin(string path, string root) =>
+        path.StartsWith(root, StringComparison.Ordinal) && (path.Length == root.Length || path[root.Length] == '/');
+
+    /// <summary>Whether it cannot be copied. <c>/dev/shm</c> is an ordinary folder.</summary>
+    public static bool IsDevice(string path) => Array.Exists(Devices, root => IsWithin(path, root)) && !IsWithin(path, "/dev/shm");
+
+    public static void CopyContents(FileInfo file, string to)
+    {
+        // Reading a pipe or a socket would wait or fail.
+        if (file.Length == 0)
+        {
+            File.WriteAllBytes(to, []);
+        }
+        else
+        {
+            file.CopyTo(to);
+        }
+    }
+
     /// <returns>Where the file or folder really is.</returns>
-    public string ForReading(string path) => IsChanged(Plain(path)) ? folder + path : path;
+    public string ForReading(string path) => SharedPlace(path) ?? (IsChanged(Plain(path)) ? folder + path : path);
 
     /// <returns>Where it really is from now on. What is there has been copied.</returns>
     /// <exception cref="IOException">There is too much to copy.</exception>
     public string ForWriting(string path)
     {
+        if (SharedPlace(path) is { } place)
+        {
+            return place;
+        }
+
         var plain = Plain(path);
-        if (!plain.StartsWith('/')
-            || Devices.Concat(realPaths).Any(real => plain == real || plain.StartsWith($"{real}/", StringComparison.Ordinal)))
+        if (!plain.StartsWith('/') || IsDevice(plain))
         {
             return path;
         }
@@ -48,7 +77,7 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths
     public string ForListing(string path)
     {
         var plain = Plain(path);
-        if (!IsChanged(plain) && Directory.Exists(folder + plain))
+        if (SharedPlace(path) is null && !IsChanged(plain) && Directory.Exists(folder + plain))
         {
             foreach (var entry in Directory.GetFileSystemEntries(plain))
             {
@@ -64,6 +93,9 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths
     public bool IsCopy(string realPath) => realPath.StartsWith($"{folder}/", StringComparison.Ordinal);
 
     private static string Plain(string path) => Path.TrimEndingDirectorySeparator(path);
+
+    private string? SharedPlace(string path) =>
+        shared.FirstOrDefault(one => IsWithin(path, one.Path)) is { } found ? found.Place + path[found.Path.Length..] : null;
 
     private bool IsChanged(string path)
     {
@@ -117,14 +149,6 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<string> realPaths
                 $"A simulated node may change at most {MaxCopiedBytes >> 20} MB of real files, and {file} is beyond that.");
         }
 
-        // Reading a pipe or a socket would wait or fail.
-        if (file.Length == 0)
-        {
-            File.WriteAllBytes(folder + file.FullName, []);
-        }
-        else
-        {
-            file.CopyTo(folder + file.FullName);
-        }
+        CopyContents(file, folder + file.FullName);
     }
 }

@@ -9,9 +9,25 @@ internal static class EnvironmentHooks
 {
     private const string Env = "System.Environment";
     private const string Cultures = "System.Globalization.CultureInfo";
+    private const string NoTlsResume = "System.Net.Security.DisableTlsResume";
+    private const string NoDynamicEngine = "Microsoft.Extensions.DependencyInjection.DisableDynamicEngine";
 
     /// <summary>The real process's default. A thread that has it has not set a culture of its own.</summary>
     private static readonly CultureInfo Unset = CultureInfo.ReadOnly((CultureInfo)CultureInfo.InvariantCulture.Clone());
+
+    /// <summary>A library that asks for one of these variables gets it, unless its process has another value. No list has them.</summary>
+    private static readonly Dictionary<string, string> ForLibraries = new()
+    {
+        // DotNetty's static pool would keep the buffers of every killed process, and start a thread that only the first one has.
+        ["io.netty.allocator.type"] = "unpooled",
+
+        // Npgsql would ask the real machine for a Kerberos ticket.
+        ["PGGSSENCMODE"] = "Disable",
+    };
+
+    /// <summary>All that a program sees of the real process's <see cref="AppContext"/>.</summary>
+    private static readonly string[] SharedData =
+        ["RUNTIME_IDENTIFIER", "FX_DEPS_FILE", "PROBING_DIRECTORIES", "HOST_RUNTIME_CONTRACT", NoTlsResume, NoDynamicEngine];
 
     private static ProcessEnvironment Own => World.Current.Process.Environment;
 
@@ -19,11 +35,13 @@ internal static class EnvironmentHooks
     {
         CultureInfo.DefaultThreadCurrentCulture = Unset;
         CultureInfo.DefaultThreadCurrentUICulture = Unset;
+        AppContext.SetSwitch(NoTlsResume, true); // a session would outlive its process
+        AppContext.SetSwitch(NoDynamicEngine, true); // it compiles anew for each host
     }
 
     [Hook(Env, "GetEnvironmentVariable(String)")]
     public static string? Variable(string name) =>
-        Own.Variables.TryGetValue(name, out var value) ? value : HookSwitch.Outside(() => Environment.GetEnvironmentVariable(name));
+        Own.Variables.TryGetValue(name, out var value) ? value : ForLibraries.GetValueOrDefault(name) ?? Inherited(name);
 
     [Hook(Env, "SetEnvironmentVariable(String,String)")]
     public static void SetVariable(string name, string? value) => Own.Variables[name] = value;
@@ -31,11 +49,10 @@ internal static class EnvironmentHooks
     [Hook(Env, "GetEnvironmentVariables()")]
     public static IDictionary Variables()
     {
-        var all = HookSwitch.Outside(Environment.GetEnvironmentVariables);
-        foreach (var (name, value) in Own.Variables)
+        var all = new Hashtable();
+        foreach (var name in HookSwitch.Outside(Environment.GetEnvironmentVariables).Keys.Cast<string>().Union(Own.Variables.Keys))
         {
-            all.Remove(name);
-            if (value is not null)
+            if ((Own.Variables.TryGetValue(name, out var own) ? own : Inherited(name)) is { } value)
             {
                 all[name] = value;
             }
@@ -47,12 +64,15 @@ internal static class EnvironmentHooks
     [Hook(Env, "GetCommandLineArgs()")]
     public static string[] CommandLine() => [Own.EntryAssembly?.Location ?? "", .. Own.Arguments];
 
+    [Hook(Env, "get_ProcessPath()")]
+    public static string? ProcessPath() => ProcessEnvironment.Dotnet ?? HookSwitch.Outside(() => Environment.ProcessPath);
+
     [Hook("System.Reflection.Assembly", "GetEntryAssembly()")]
     public static Assembly? EntryAssembly() => Own.EntryAssembly ?? HookSwitch.Outside(Assembly.GetEntryAssembly);
 
     [Hook("System.AppContext", "GetData(String)")]
     public static object? Data(string name) => Probes.IsOne(name) ? Probes.Hear(name, null)
-        : Own.AppData.TryGetValue(name, out var value) ? value : HookSwitch.Outside(() => AppContext.GetData(name));
+        : HasOwn(name) ? Own.AppData.GetValueOrDefault(name) : HookSwitch.Outside(() => AppContext.GetData(name));
 
     [Hook("System.AppContext", "SetData(String,Object)")]
     public static void SetData(string name, object? value)
@@ -74,8 +94,8 @@ internal static class EnvironmentHooks
     public static bool Switch(string name, out bool isOn)
     {
         using var outside = new HookSwitch.Off();
-        return Own.AppData.TryGetValue(name, out var value)
-            ? bool.TryParse(value as string, out isOn)
+        return HasOwn(name)
+            ? bool.TryParse(Own.AppData.GetValueOrDefault(name) as string, out isOn)
             : AppContext.TryGetSwitch(name, out isOn);
     }
 
@@ -115,6 +135,23 @@ internal static class EnvironmentHooks
     /// <inheritdoc cref="Now"/>
     [Hook("System.DateTimeOffset", "get_Now()")]
     public static DateTimeOffset NowWithOffset() => TimeZoneInfo.ConvertTime(DateTimeOffset.UtcNow, Own.TimeZone);
+
+    /// <summary>Whether the real process's data does not count. For the lab's own code it does.</summary>
+    private static bool HasOwn(string name) =>
+        Own.AppData.ContainsKey(name) || (Own.EntryAssembly is not null && !SharedData.Contains(name));
+
+    /// <summary>A variable as the user has set it for the lab.</summary>
+    private static string? Inherited(string name)
+    {
+        if (ProcessEnvironment.Replaced.TryGetValue(name, out var users))
+        {
+            return users;
+        }
+
+        return name.StartsWith(ProcessEnvironment.WorkerPrefix, StringComparison.Ordinal)
+            ? null
+            : HookSwitch.Outside(() => Environment.GetEnvironmentVariable(name));
+    }
 
     private static CultureInfo? OfThread(Func<CultureInfo> read) =>
         HookSwitch.Outside(read) is var set && !ReferenceEquals(set, Unset) ? set : null;

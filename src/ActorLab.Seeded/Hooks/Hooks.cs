@@ -53,7 +53,6 @@ internal static class Hooks
         EnvironmentHooks.Install();
         ThreadHooks.Install();
         HttpClient.DefaultProxy = new WebProxy(); // none, whatever the machine's variables say
-        AppContext.SetSwitch("System.Net.Security.DisableTlsResume", true); // a session would outlive its process
         var trial = new World(0);
         if (trial.Run(() => TryOut(trial)) is { } trouble)
         {

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 
@@ -33,6 +34,23 @@ internal static class ProcessHooks
         Own.Exit(SimulatedProcess.Aborted, cause ?? new InvalidOperationException(message));
         World.Current.Halt();
     }
+
+    /// <summary>A failed <c>Debug.Assert</c> or <c>Trace.Assert</c> ends a program. A test's runner makes it an exception.</summary>
+    [Hook(DotNetInternals.FailAssertion)]
+    public static void FailAssertion(string stack, string? message, string? detail, string source)
+    {
+        var failure = new DebugAssertException($"{source} {message} {detail}".TrimEnd());
+        if (Own.RunsTest)
+        {
+            throw failure;
+        }
+
+        FailFastFor(null, ExceptionDispatchInfo.SetCurrentStackTrace(failure));
+    }
+
+    /// <summary>.NET allows one such handler in a real process, and a worker has its own.</summary>
+    [Hook("System.Runtime.ExceptionServices.ExceptionHandling", "SetUnhandledExceptionHandler(Func`2)")]
+    public static void SetExceptionFilter(Func<Exception, bool> isHandled) => Own.IsHandled = isHandled;
 
     [Hook("System.Diagnostics.Process", "Kill()", assembly: "System.Diagnostics.Process")]
     public static void Kill(object process)
@@ -74,6 +92,9 @@ internal static class ProcessHooks
     {
     }
 
+    [Hook("System.Console", "OpenStandardInput()", assembly: "System.Console")]
+    public static Stream OpenInput() => new Terminal.SilentInput();
+
     [Hook(Signals, "Create(PosixSignal,Action`1)")]
     public static PosixSignalRegistration AddSignalHandler(PosixSignal signal, Action<PosixSignalContext> handler)
     {
@@ -112,8 +133,7 @@ internal static class ProcessHooks
     public static Assembly[] Assemblies(object domain)
     {
         var all = HookSwitch.Outside(((AppDomain)domain).GetAssemblies);
-        return Own.Assemblies is not { } context ? all
-            : Array.FindAll(all, one => AssemblyLoadContext.GetLoadContext(one) == context || SharedFrameworks.Contain(one.Location));
+        return Own.Assemblies is IUsersAssemblies context ? Array.FindAll(all, context.Shows) : all;
     }
 
     /// <summary>A program looks for its files beside its assemblies, so a copy has the location of its original.</summary>

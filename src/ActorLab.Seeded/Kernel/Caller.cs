@@ -9,6 +9,9 @@ namespace ActorLab.Seeded;
 internal interface IUsersAssemblies
 {
     bool IsUsers(Assembly assembly);
+
+    /// <summary>Whether a real process of the program could have loaded this assembly.</summary>
+    bool Shows(Assembly assembly);
 }
 
 /// <summary>Names the code that makes a call, for a sentence.</summary>
@@ -51,6 +54,9 @@ internal static partial class Caller
 
     /// <summary>The last part of a path, whichever system compiled the file.</summary>
     public static string FileName(string path) => path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
+
+    public static bool HasUsersCode(StackTrace stack) =>
+        stack.GetFrames().Any(frame => frame.GetMethod()?.DeclaringType is { } type && IsUsers(type));
 
     public static bool IsStaticConstructor() => HasStaticConstructor(new StackTrace());
 

@@ -6,6 +6,15 @@ namespace ActorLab.Seeded;
 /// <summary>What .NET keeps once for a real process, and the simulation once for each of its own. A null leaves the real value.</summary>
 internal sealed class ProcessEnvironment
 {
+    /// <summary>Begins the names of the variables by which the lab marks and instructs its children. No program sees them.</summary>
+    public const string WorkerPrefix = "ACTORLAB_CHILD_";
+
+    /// <summary>The variables that were set only for the real process, each with the user's own value, or null.</summary>
+    public static IReadOnlyDictionary<string, string?> Replaced { get; set; } = new Dictionary<string, string?>();
+
+    /// <summary>The installed <c>dotnet</c>, which a program takes for its own executable.</summary>
+    public static string? Dotnet { get; set; }
+
     /// <summary>Its environment variables, which override those of the real process. A null value unsets one.</summary>
     public Dictionary<string, string?> Variables { get; } = [];
 

@@ -6,6 +6,9 @@ namespace ActorLab.Seeded;
 /// <summary>Unwinds a thread after its run.</summary>
 internal sealed class ProcessEnded() : Exception("The simulated process has ended.");
 
+/// <summary>A failed <c>Debug.Assert</c> or <c>Trace.Assert</c>, under the name that <c>dotnet test</c> gives it.</summary>
+internal sealed class DebugAssertException(string message) : Exception(message);
+
 /// <summary>A simulated process. Work belongs to the process whose work queued it, and dies or pauses with it.</summary>
 internal sealed class SimulatedProcess
 {
@@ -81,6 +84,12 @@ internal sealed class SimulatedProcess
 
     /// <summary>Whether its assemblies were loaded for it alone, so that it runs their static constructors.</summary>
     public bool IsLoadedAfresh { get; set; }
+
+    /// <summary>Whether it runs a test, and not a program's <c>Main</c>.</summary>
+    public bool RunsTest { get; set; }
+
+    /// <summary>The program's handler that may let it go on after an exception that nothing catches.</summary>
+    public Func<Exception, bool>? IsHandled { get; set; }
 
     /// <summary>State of the lab's agent in this process.</summary>
     public object? LocalState { get; set; }
@@ -166,6 +175,11 @@ internal sealed class SimulatedProcess
     {
         try
         {
+            if (!IsDead && IsHandled?.Invoke(uncaught) == true)
+            {
+                return true;
+            }
+
             if (!IsDead)
             {
                 Unhandled?.Invoke(AppDomain.CurrentDomain, new UnhandledExceptionEventArgs(uncaught, isTerminating: true));

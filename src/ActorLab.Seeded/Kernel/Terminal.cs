@@ -13,6 +13,24 @@ internal static class Terminal
         Console.SetIn(new Keyboard());
     }
 
+    /// <summary>Standard input as a stream. The real one carries the jobs of the worker.</summary>
+    public sealed class SilentInput : MemoryStream
+    {
+        public override int Read(byte[] buffer, int offset, int count) => ReadByte();
+
+        public override int ReadByte()
+        {
+            World.Current.Halt();
+            return -1;
+        }
+
+        public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+            new TaskCompletionSource<int>().Task;
+
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+            new(new TaskCompletionSource<int>().Task);
+    }
+
     private sealed class Screen : TextWriter
     {
         private const int MaxLine = 4_000;

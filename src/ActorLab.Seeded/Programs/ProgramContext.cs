@@ -9,6 +9,7 @@ namespace ActorLab.Seeded;
 internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 {
     private const string KnownAssemblies = "TRUSTED_PLATFORM_ASSEMBLIES";
+    private const string NativeFolders = "NATIVE_DLL_SEARCH_DIRECTORIES", DependencyFiles = "APP_CONTEXT_DEPS_FILES";
 
     private static readonly Dictionary<string, string> OfLab = Listed(KnownAssemblies)
         .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
@@ -19,6 +20,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     private readonly string _scratch;
     private readonly string _folder;
     private readonly ProbePlan? _probes;
+    private readonly Dictionary<string, string> _hostData;
 
     /// <param name="library">The program's dll.</param>
     /// <param name="extraFolder">A folder with more assemblies, such as the description's.</param>
@@ -33,6 +35,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         _scratch = scratch;
         _folder = Path.GetDirectoryName(library)!;
         _probes = probes;
+        _hostData = HostData(library);
         Program = LoadFromAssemblyPath(CopyOfUsers(library));
     }
 
@@ -40,19 +43,10 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     public static string[] Lent { get; } = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
 
     /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
-    public static string? SqliteLibrary { get; } = Listed("NATIVE_DLL_SEARCH_DIRECTORIES").Where(Directory.Exists)
+    public static string? SqliteLibrary { get; } = Listed(NativeFolders).Where(Directory.Exists)
         .SelectMany(folder => Directory.EnumerateFiles(folder, "*e_sqlite3.*")).FirstOrDefault();
 
     public Assembly Program { get; }
-
-    /// <summary>Its assemblies and .NET's. Libraries look there for their modules, or for what to compile against.</summary>
-    private string AssemblyList => field ??= HookSwitch.Outside(() =>
-    {
-        var own = Directory.GetFiles(_folder, "*.dll")
-            .Select(file => _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(file) }));
-        var all = OfLab.Values.Where(SharedFrameworks.Contain).Concat(own.OfType<string>());
-        return string.Join(Path.PathSeparator, all.DistinctBy(Path.GetFileName).OrderBy(Path.GetFileName, StringComparer.Ordinal));
-    });
 
     /// <summary>Whether the program itself brings this assembly.</summary>
     public bool Has(string name)
@@ -63,15 +57,21 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
     public bool IsUsers(Assembly assembly) => assembly == Program || _files.Projects.Contains(assembly.GetName().Name!);
 
+    public bool Shows(Assembly assembly)
+    {
+        var name = assembly.GetName().Name!;
+        return GetLoadContext(assembly) == this
+            ? name != "ActorLab.Agent" || Has(name)
+            : IsOfOwnFramework(assembly.Location) || (SharedFrameworks.Contain(assembly.Location) && Has(name));
+    }
+
     /// <summary>Gives a process what <c>dotnet</c> would give this program, if it were started in its own folder.</summary>
     public void SetUp(SimulatedProcess process)
     {
         process.Assemblies = this;
         process.Environment.EntryAssembly = Program;
         process.Environment.Directory = _folder;
-        process.Environment.AppData["APP_CONTEXT_BASE_DIRECTORY"] = _folder + Path.DirectorySeparatorChar;
-        process.Environment.AppData[KnownAssemblies] = AssemblyList;
-        foreach (var (name, value) in _files.Switches)
+        foreach (var (name, value) in _hostData.Concat(_files.Switches))
         {
             process.Environment.AppData[name] = value;
         }
@@ -116,6 +116,25 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         using var outside = new HookSwitch.Off();
         var path = unmanagedDllName == "e_sqlite3" ? SqliteLibrary : _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
         return path is null ? 0 : LoadUnmanagedDllFromPath(path);
+    }
+
+    private bool IsOfOwnFramework(string path) =>
+        SharedFrameworks.Contain(path) && (_files.HasAspNet || !SharedFrameworks.IsOfAspNet(path));
+
+    /// <summary>What <c>dotnet</c> tells a program. Libraries look there for their modules, or for what to compile against.</summary>
+    private Dictionary<string, string> HostData(string library)
+    {
+        var own = Directory.GetFiles(_folder, "*.dll")
+            .Select(file => _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(file) }));
+        var assemblies = OfLab.Values.Where(IsOfOwnFramework).Concat(own.OfType<string>()).DistinctBy(Path.GetFileName);
+        var ofFrameworks = $"{AppContext.GetData(DependencyFiles)}".Split(';').Where(IsOfOwnFramework);
+        return new()
+        {
+            ["APP_CONTEXT_BASE_DIRECTORY"] = _folder + Path.DirectorySeparatorChar,
+            [KnownAssemblies] = string.Join(Path.PathSeparator, assemblies.OrderBy(Path.GetFileName, StringComparer.Ordinal)),
+            [DependencyFiles] = string.Join(';', ofFrameworks.Prepend(Path.ChangeExtension(library, ".deps.json"))),
+            [NativeFolders] = string.Concat(Listed(NativeFolders).Where(IsOfOwnFramework).Select(one => one + Path.PathSeparator)),
+        };
     }
 
     private string CopyOfUsers(string path) => AssemblyCopies.Of(path, _scratch, module =>

@@ -13,9 +13,14 @@ internal sealed record ProgramFiles(IReadOnlyDictionary<string, string> Switches
     /// <summary>Whether it runs without the data of cultures, by its own settings.</summary>
     public bool IsInvariant => Switches.GetValueOrDefault("System.Globalization.Invariant") == "true";
 
+    /// <summary>Whether it runs on ASP.NET Core, as the lab does.</summary>
+    public bool HasAspNet { get; private init; }
+
     public static ProgramFiles Of(string library)
     {
-        var properties = Read(library, ".runtimeconfig.json")?["runtimeOptions"]?["configProperties"]?.AsObject() ?? [];
+        var options = Read(library, ".runtimeconfig.json")?["runtimeOptions"];
+        var properties = options?["configProperties"]?.AsObject() ?? [];
+        var frameworks = (options?["frameworks"] ?? options?["includedFrameworks"])?.AsArray().ToList() ?? [options?["framework"]];
         var dependencies = Read(library, ".deps.json");
         var projects =
             from target in dependencies?["targets"]?.AsObject() ?? []
@@ -26,7 +31,10 @@ internal sealed record ProgramFiles(IReadOnlyDictionary<string, string> Switches
 
         // The lab's agent learns of a generic host through these features, which a trimmed project switches off.
         var switches = properties.Where(one => !one.Key.StartsWith("System.Diagnostics.", StringComparison.Ordinal));
-        return new(switches.ToDictionary(one => one.Key, one => $"{one.Value}"), projects.Where(IsNotOfLab).ToHashSet());
+        return new(switches.ToDictionary(one => one.Key, one => $"{one.Value}"), projects.Where(IsNotOfLab).ToHashSet())
+        {
+            HasAspNet = frameworks.Exists(one => (string?)one?["name"] == SharedFrameworks.AspNet),
+        };
     }
 
     private static bool IsNotOfLab(string assembly) => assembly != "lab" && !assembly.StartsWith("ActorLab.", StringComparison.Ordinal);

@@ -39,6 +39,9 @@ internal static partial class DotNetInternals
     [MemberOf("System.Threading.WaitHandle")]
     public const string WaitAny = "WaitMultiple(ReadOnlySpan`1,Boolean,Int32)";
 
+    [MemberOf("System.Diagnostics.DebugProvider")]
+    public const string FailAssertion = "FailCore(String,String,String,String)";
+
     [MemberOf("System.Reflection.RuntimeAssembly")]
     public const string AssemblyLocation = "get_Location()";
 

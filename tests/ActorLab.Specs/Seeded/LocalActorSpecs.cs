@@ -12,6 +12,7 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Everything")]
     [InlineData("Waits_end_on_time", "--stall=0")]
     [InlineData("Locks_keep_others_out")]
+    [InlineData("Nobody_types")]
     [InlineData("A_finalizer_with_a_monitor_changes_no_step", "--strategy=uniform")] // a switch of threads would be a step
     [InlineData("A_finalizer_with_a_lock_changes_no_step", "--strategy=uniform")]
     [InlineData("WithTestKit.Expects")]

@@ -20,6 +20,7 @@ public sealed class EndingTests(PatchedRuntime runtime) : IDisposable
     [Theory]
     [InlineData("returns", 0)]
     [InlineData("exits", 0)]
+    [InlineData("asserts", 0)]
     [InlineData("throws", 0)]
     [InlineData("waits", Kill)]
     [InlineData("waits", Terminate)]

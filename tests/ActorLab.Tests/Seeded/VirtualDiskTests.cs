@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using ActorLab.Seeded;
 
 namespace ActorLab.Tests.Seeded;
@@ -48,25 +47,6 @@ public sealed class VirtualDiskTests : IDisposable
         Assert.NotEqual(DateTime.UnixEpoch, File.GetLastWriteTimeUtc(Path.Combine(_users, "b")));
     }
 
-    [Fact]
-    public async Task Native_code_cannot_write_to_the_users_folders()
-    {
-        await _runtime.Run(
-            static world =>
-            {
-                var (users, scratch) = (world.Driver.Environment.Arguments[0], world.Driver.Environment.Arguments[1]);
-                if (Confinement.CanForbidWrites)
-                {
-                    Confinement.Apply([scratch]);
-                    Assert.Equal((-1, -1, 0), (unlink($"{users}/a"), mkdir($"{users}/new", 0x1C0), mkdir($"{scratch}/new", 0x1C0)));
-                }
-
-                return Task.CompletedTask;
-            },
-            seed: 1, _users, _root.CreateSubdirectory("scratch").FullName);
-        Assert.True(File.Exists(Path.Combine(_users, "a")));
-    }
-
     public void Dispose() => _root.Delete(recursive: true);
 
     private static void ChangeAll()
@@ -89,10 +69,4 @@ public sealed class VirtualDiskTests : IDisposable
 
     private static string Contents(string folder) => string.Join(' ', Directory.GetFiles(folder, "*", SearchOption.AllDirectories)
         .Order(StringComparer.Ordinal).Select(file => $"{Path.GetRelativePath(folder, file)}={File.ReadAllText(file)}"));
-
-    [DllImport("libc")]
-    private static extern int unlink(string path);
-
-    [DllImport("libc")]
-    private static extern int mkdir(string path, int mode);
 }

@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+using ActorLab.Console;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>A worker may not write to the user's folders. It writes a report to its scratch folder, and the lab moves it.</summary>
+internal static class ReportDraft
+{
+    /// <returns>The outcome with the report's new folder; with the reason in its place, if that cannot be written.</returns>
+    public static SimulationOutcome Deliver(SimulationOutcome outcome, string folder)
+    {
+        if (outcome.Record is not { Folder: { } draft } record)
+        {
+            return outcome;
+        }
+
+        record = record with { Folder = folder };
+        try
+        {
+            // The result comes last, so a folder that has one is whole.
+            var result = Path.Combine(draft, TestFolder.Result);
+            var written = JsonNode.Parse(File.ReadAllText(result))!;
+            written["folder"] = folder;
+            File.Delete(result);
+            FileTree.Copy(draft, folder);
+            WholeFile.Write(Path.Combine(folder, TestFolder.Result), "The result", written.ToJsonString(JsonCalls.Options));
+            Directory.Delete(draft, recursive: true);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or CommandFailed)
+        {
+            record = record with { Folder = null, NotKept = e is CommandFailed ? e.Message : $"The run could not be written: {e.Message}" };
+        }
+
+        return outcome.With(record);
+    }
+}

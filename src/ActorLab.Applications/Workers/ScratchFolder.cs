@@ -1,0 +1,21 @@
+using System.Diagnostics;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>The temporary folder of a pool's workers. On Unix it is removed even if the lab is killed.</summary>
+internal sealed class ScratchFolder : IDisposable
+{
+    private readonly Process? _sweeper;
+
+    public ScratchFolder() => _sweeper = OperatingSystem.IsWindows() ? null : ChildProcesses.RemoveAfterDeath(Path);
+
+    public string Path { get; } = Directory.CreateTempSubdirectory("actorlab-seeded-").FullName;
+
+    public void Dispose()
+    {
+        Directory.Delete(Path, recursive: true);
+        _sweeper?.Kill();
+        _sweeper?.Dispose();
+    }
+}
