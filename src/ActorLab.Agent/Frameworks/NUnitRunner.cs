@@ -31,8 +31,10 @@ internal static class NUnitRunner
 
         var report = XElement.Parse((string)Late.Call(controller, "RunTests", $"<filter><id>{test.Attribute("id")!.Value}</id></filter>")!);
 
-        // The case comes first, and then the fixtures around it, whose tear-down may fail.
-        foreach (var part in report.DescendantsAndSelf().Where(one => one.Name.LocalName is "test-case" or "test-suite").Reverse())
+        // The case comes first, and then the fixtures around it, whose tear-down may fail. A theory fails if all its cases are
+        // inconclusive, which says nothing when only one has run.
+        var parts = report.DescendantsAndSelf().Where(one => one.Name == "test-case" || (string?)one.Attribute("site") == "TearDown");
+        foreach (var part in parts.Reverse())
         {
             TestResults.Print((string?)part.Element("output"));
             Hear(part, results);
@@ -49,12 +51,13 @@ internal static class NUnitRunner
             var failure = part.Element("failure");
             results.Failed(null, (string?)failure?.Element("message"), (string?)failure?.Element("stack-trace"));
         }
-        else if (part.Name == "test-case" && result is "Passed" or "Warning")
+        else if (part.Name == "test-case" && result == "Passed")
         {
             results.Passed();
         }
         else if (part.Name == "test-case")
         {
+            // dotnet test counts an inconclusive test as skipped, and one with a warning too.
             results.Skipped((string?)part.Element("reason")?.Element("message"));
         }
     }

@@ -25,6 +25,8 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
             : new Watched(this, throughput: 1, deadline: null, ConfigureExecutor());
         World.Current.Process.IsInUsersCode =
             () => InternalCurrentActorCellKeeper.Current is { Props.Type: { } actor } && !Exceptions.IsOfAkka(actor);
+        World.Current.Limits?.SetsOwnTimer = method => method.DeclaringType == typeof(HashedWheelTimerScheduler)
+            && method.Name.StartsWith("InternalSchedule", StringComparison.Ordinal);
 
         // A local actor system has none of the lab's providers, so it is guarded here. Akka creates the default dispatcher before any
         // other, and before any actor.

@@ -26,8 +26,11 @@ internal sealed partial record TestOutcome
     /// <summary>For each <see cref="Opening"/>; empty unless the run was in first-come order.</summary>
     public IReadOnlyList<OpeningCount> Openings { get; init; } = [];
 
-    /// <summary>The shortest first; empty unless the run had no departure.</summary>
-    public IReadOnlyList<TimeLimit> Limits { get; init; } = [];
+    /// <summary>See <see cref="TimeLimits.OfUsers"/>; empty unless the run was the plain one.</summary>
+    public IReadOnlyList<StallTarget> UsersLimits { get; init; } = [];
+
+    /// <summary>See <see cref="TimeLimits.OfLibraries"/>; empty unless the run was the plain one.</summary>
+    public IReadOnlyList<StallTarget> LibraryLimits { get; init; } = [];
 
     /// <summary>Empty unless the job <see cref="SimulationJob.IsTold"/>.</summary>
     public IReadOnlyList<ToldDeparture> Told { get; init; } = [];
@@ -49,7 +52,8 @@ internal sealed partial record TestOutcome
             DepartureCount = trail.Departures.Count(),
             Departures = run.Job.ReportsDepartures ? [.. trail.Departures] : [],
             Openings = (run.World.Scheduler as FirstComeScheduler)?.Openings ?? [],
-            Limits = trail.Departures.Any() ? [] : [.. trail.Limits.Shortest],
+            UsersLimits = [.. run.World.Limits?.OfUsers ?? []],
+            LibraryLimits = [.. run.World.Limits?.OfLibraries ?? []],
             Told = trail.IsTold ? [.. trail.Told] : [],
             Deliveries = [.. trail.Deliveries.Where(one => one.IsUsers)],
         };

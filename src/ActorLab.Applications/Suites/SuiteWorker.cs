@@ -16,7 +16,7 @@ internal sealed class SuiteWorker(WorkerPool pool, CancellationToken stopped) : 
     /// <summary>Starts the process now, so that it warms up meanwhile.</summary>
     public WorkerProcess Start() => _process ??= pool.Fresh();
 
-    /// <summary>A run whose process dies is undecided.</summary>
+    /// <summary>A run whose process dies is undecided, unless the test has crashed it.</summary>
     public async Task<SimulationOutcome> Do(SimulationJob job)
     {
         if (_lastTest != job.Test)
@@ -40,7 +40,8 @@ internal sealed class SuiteWorker(WorkerPool pool, CancellationToken stopped) : 
         catch (CannotSimulate e)
         {
             Renew();
-            return new SimulationOutcome(TestRecord.NotMade(job.Test!, job.Seed, job.Command, e.Message).ToJson());
+            var record = TestRecord.NotMade(job.Test!, job.Seed, job.Command, e.Message);
+            return new SimulationOutcome((e.IsCrashOfProgram ? record with { Verdict = RunVerdict.Broken } : record).ToJson());
         }
     }
 

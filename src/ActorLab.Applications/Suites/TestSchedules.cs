@@ -17,6 +17,12 @@ internal sealed class TestSchedules(SuiteRequest request, string test)
     /// <summary>A second delay may undo the first, so each kind is tried alone this often first.</summary>
     private const int SingleRounds = 6;
 
+    /// <summary>For this many schedules, a stable test gets one more with a long stall at any step.</summary>
+    private const int RunsPerSample = 5;
+
+    /// <summary>More than a tick of Akka's scheduler, by which its timers are late.</summary>
+    private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(15);
+
     /// <summary>The kinds of delay, which the schedules take in turn.</summary>
     private static readonly (Opening At, bool IsStall)[] Kinds =
     [
@@ -67,18 +73,37 @@ internal sealed class TestSchedules(SuiteRequest request, string test)
         return With(seed, new FirstCome([], delays));
     }
 
-    /// <summary>The plain run with one stall. Every other probe comes just after a time limit is set, the shortest first.</summary>
-    public SimulationJob Probe(int number, TimeSpan stall)
+    /// <summary>Whether <see cref="Probes"/> for this many runs stall all the work that the user's sleeps and limits wait for.</summary>
+    public bool CoversLimits(int runs) => _plain.UsersLimits.Count <= runs;
+
+    /// <summary>The stalls that a test gets once it has passed its schedules. Each has the longest time that makes sense for it.</summary>
+    public IEnumerable<Delay> Probes(int runs)
     {
-        var limits = _plain.Limits;
-        if (number % 2 == 0 && number / 2 < limits.Count)
+        var targets = _plain.UsersLimits.Take(runs).ToList();
+
+        // Work that is only just too late may break a test that a longer stall does not, such as one that then expects no message.
+        var justLate = targets.Where(one => one.Left is not null)
+            .Select(one => new Delay(Opening.Pause, one.Step, one.Left!.Value + Margin));
+        return justLate
+            .Concat(targets.Select(one => new Delay(Opening.Pause, one.Step, TimeSpan.MaxValue)))
+            .Concat(Enumerable.Range(0, runs / RunsPerSample).Select(Sample));
+    }
+
+    /// <summary>The plain run with one stall.</summary>
+    public SimulationJob With(Delay probe) => With(request.Seed, new FirstCome([], [probe]));
+
+    /// <summary>Every other one comes just after a library has set a time limit, the shortest first.</summary>
+    private Delay Sample(int number)
+    {
+        var limits = _plain.LibraryLimits;
+        if (number % 2 == 1 && number / 2 < limits.Count)
         {
-            return With(request.Seed, new FirstCome([], [new(Opening.Pause, limits[number / 2].Step, stall)]));
+            return new(Opening.Pause, limits[number / 2].Step, TimeSpan.MaxValue);
         }
 
         Opening[] kinds = [.. Probed.Where(at => at == Opening.Step || _plain.Openings[(int)at].All > 0)];
-        var (round, turn) = Math.DivRem(number - Math.Min(limits.Count, (number + 1) / 2), kinds.Length);
-        return With(request.Seed, new FirstCome([], [Spread(kinds[turn], round, salt: Kinds.Length, stall)]));
+        var (round, turn) = Math.DivRem(number - Math.Min(limits.Count, number / 2), kinds.Length);
+        return Spread(kinds[turn], round, salt: Kinds.Length, TimeSpan.MaxValue);
     }
 
     private SimulationJob With(long seed, FirstCome? plan) =>

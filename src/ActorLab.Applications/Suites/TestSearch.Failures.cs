@@ -68,7 +68,7 @@ internal sealed partial class TestSearch
     {
         var seed = other.Job.Seed;
         bool EndsAlike(SimulationOutcome outcome) =>
-            outcome.Record.Verdict == other.Outcome.Record.Verdict && outcome.Test!.Failure == other.Outcome.Test!.Failure;
+            outcome.Record.Verdict == other.Outcome.Record.Verdict && outcome.Test?.Failure == other.Outcome.Test!.Failure;
         Task<SimulationOutcome> Try(Departure[] departures, bool isTold) =>
             Worker.Do(_schedules.With(seed, departures) with { IsTold = isTold });
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
@@ -15,8 +16,8 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
     /// <summary>A test that fails under this many schedules, and passes under none, always fails.</summary>
     private const int HopelessRuns = 20;
 
-    /// <summary>For this many schedules, a stable test gets one more with a longer stall.</summary>
-    private const int RunsPerProbe = 5;
+    /// <summary>A test with fewer schedules than this gets no probes.</summary>
+    private const int MinProbedRuns = 5;
 
     private static readonly TimeSpan[] LongStalls =
         [.. new[] { 8_000, 4_000, 2_000, 1_000, 500, 250, 100, 50 }.Select(millis => TimeSpan.FromMilliseconds(millis))];
@@ -59,36 +60,44 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
         }
 
         _runs.Add(plain);
-        if (plain.IsUndecided)
+        if (!plain.EndsSearch)
         {
-            return NotSimulated(plain);
+            _schedules.Follow(plain.Outcome.Test!);
+            await RunUpTo(plain.Fails ? HopelessRuns : _wanted).ConfigureAwait(false);
+            await RunUpTo(_runs.TrueForAll(run => run.Fails) ? 0 : _wanted).ConfigureAwait(false);
         }
 
-        _schedules.Follow(plain.Outcome.Test!);
-        await RunUpTo(plain.Fails ? HopelessRuns : _wanted).ConfigureAwait(false);
-        await RunUpTo(_runs.TrueForAll(run => run.Fails) ? 0 : _wanted).ConfigureAwait(false);
-        if (_runs.Exists(run => run.Fails) && _runs.Exists(run => run.Passes))
-        {
-            return await Flaky(plain).ConfigureAwait(false);
-        }
-
-        return _runs.Find(run => run.IsUndecided) is { } undecided
-            ? NotSimulated(undecided)
-            : await (plain.Passes ? Stable() : AlwaysFailing(plain)).ConfigureAwait(false);
+        return await (_runs.TrueForAll(run => run.Passes) ? Stable() : Failed(plain)).ConfigureAwait(false);
     }
 
-    /// <summary>It stops after a run without a verdict, which may have cost its process.</summary>
+    /// <summary>Judges a test that has not passed every run. A failure counts for more than a run without a verdict.</summary>
+    private async Task<TestVerdict?> Failed(Run plain)
+    {
+        if (_runs.Find(run => run.Crashes) is { } crashed)
+        {
+            return await Crashing(crashed).ConfigureAwait(false);
+        }
+
+        if (!_runs.Exists(run => run.Fails))
+        {
+            return NotSimulated(_runs.Find(run => run.IsUndecided)!);
+        }
+
+        return await (_runs.Exists(run => run.Passes) ? Flaky(plain) : AlwaysFailing(plain)).ConfigureAwait(false);
+    }
+
+    /// <summary>It stops after a run that may have cost its process.</summary>
     private async Task RunUpTo(int count)
     {
         var next = _runs.Count - 1;
-        var isOver = _runs.Exists(run => run.IsUndecided);
+        var isOver = _runs.Exists(run => run.EndsSearch);
         var shares = await Task.WhenAll(workers.Select(async worker =>
         {
             var share = new List<Run>();
             while (!Volatile.Read(ref isOver) && Interlocked.Increment(ref next) is var number && number < count)
             {
                 share.Add(await Do(worker, _schedules.Draw(number)).ConfigureAwait(false));
-                Interlocked.CompareExchange(ref isOver, share[^1].IsUndecided, false);
+                Interlocked.CompareExchange(ref isOver, share[^1].EndsSearch, false);
             }
 
             return share;
@@ -100,35 +109,48 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
     private async Task<TestVerdict?> Stable()
     {
         var stalls = new Queue<TimeSpan>(LongStalls.Where(stall => stall > request.MaxStall).Append(request.MaxStall));
-        var probes = _wanted / RunsPerProbe;
-        for (var probe = 0; probe < probes;)
+        var isProbed = _wanted >= MinProbedRuns;
+        foreach (var probe in _schedules.Probes(isProbed ? _wanted : 0))
         {
-            var run = await Do(Worker, _schedules.Probe(probe, stalls.Peek())).ConfigureAwait(false);
-            if (run.Passes)
-            {
-                probe++;
-            }
-            else if (stalls.Count > 1)
-            {
-                stalls.Dequeue();
-            }
-            else
+            if (await Probe(probe, stalls).ConfigureAwait(false) is { } run)
             {
                 _runs.Add(run);
-                return run.Fails ? await Flaky(_runs[0]).ConfigureAwait(false) : NotSimulated(run);
+                return await Failed(_runs[0]).ConfigureAwait(false);
             }
         }
 
-        return Verdict(TestStatus.Stable, $"It passed under {Counted.Of(_runs.Count, "schedule")}.") with
+        var isMeasured = isProbed && _schedules.CoversLimits(_wanted);
+        var untried = isProbed && !isMeasured ? " It has too many sleeps and time limits to stall the work of each: raise --runs." : "";
+        var skips = _runs.Count(run => run.IsSkipped);
+        var skipped = skips == 0 ? "" : $", and skipped itself under {skips:N0}";
+        return Verdict(TestStatus.Stable, $"It passed under {Counted.Of(_runs.Count - skips, "schedule")}{skipped}.{untried}") with
         {
-            SurvivesSeconds = probes == 0 ? null : stalls.Peek().TotalSeconds,
+            SurvivesSeconds = isMeasured ? stalls.Peek().TotalSeconds : null,
         };
     }
 
-    private TestVerdict NotSimulated(Run run) => Verdict(
-        TestStatus.NotSimulated,
-        (run == _runs[0] ? "" : $"Under seed {run.Job.Seed}: ")
-            + (run.Outcome.Test?.SkipReason is null ? run.Outcome.Record.Sentence : "It is skipped only under some schedules."));
+    /// <summary>Shortens a stall until the test passes it, and takes the times that it does not survive out of the queue.</summary>
+    /// <returns>The run, if the test does not even pass a stall that its schedules may have.</returns>
+    private async Task<Run?> Probe(Delay probe, Queue<TimeSpan> stalls)
+    {
+        while (true)
+        {
+            var stall = probe.Stall < stalls.Peek() ? probe.Stall : stalls.Peek();
+            var run = await Do(Worker, _schedules.With(probe with { Stall = stall })).ConfigureAwait(false);
+            if (run.Passes || stall <= request.MaxStall)
+            {
+                return run.Passes ? null : run;
+            }
+
+            while (stalls.Peek() >= stall)
+            {
+                stalls.Dequeue();
+            }
+        }
+    }
+
+    private TestVerdict NotSimulated(Run run) =>
+        Verdict(TestStatus.NotSimulated, (run == _runs[0] ? "" : $"Under seed {run.Job.Seed}: ") + run.Outcome.Record.Sentence);
 
     private TestVerdict Verdict(TestStatus status, string sentence) =>
         new(test.Name, test.Class, status, sentence) { Schedules = _runs.Count, Failures = _runs.Count(run => run.Fails) };
@@ -145,10 +167,17 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
 
     private sealed record Run(SimulationJob Job, SimulationOutcome Outcome)
     {
-        public bool Passes => Outcome.Record.Verdict == RunVerdict.Holds;
+        /// <summary>A test that skips itself under some schedules, by an assumption for example, is as green as one that passes.</summary>
+        public bool Passes => Outcome.Record.Verdict == RunVerdict.Holds || IsSkipped;
+
+        public bool IsSkipped => Outcome.Test?.SkipReason is not null;
 
         public bool Fails => Outcome.Record.Verdict == RunVerdict.Broken;
 
         public bool IsUndecided => !Passes && !Fails;
+
+        public bool Crashes => Fails && Outcome.Test is null;
+
+        public bool EndsSearch => IsUndecided || Crashes;
     }
 }

@@ -96,6 +96,8 @@ internal static unsafe class TimeHooks
     {
         public override bool IsOff => Version(timer) != version || DotNetInternals.IsCanceled(timer);
 
+        public override bool Repeats => period is not (0 or Never);
+
         public override void Execute()
         {
             if (IsOff)
@@ -103,7 +105,7 @@ internal static unsafe class TimeHooks
                 return;
             }
 
-            if (period is not (0 or Never))
+            if (Repeats)
             {
                 ChangeTimer(timer, period, period);
             }

@@ -5,5 +5,8 @@ internal abstract class Alarm : IThreadPoolWorkItem
 {
     public abstract bool IsOff { get; }
 
+    /// <summary>Whether it sets itself again.</summary>
+    public virtual bool Repeats => false;
+
     public abstract void Execute();
 }

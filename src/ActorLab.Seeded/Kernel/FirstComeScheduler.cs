@@ -68,7 +68,9 @@ internal sealed class FirstComeScheduler : Scheduler
         }
 
         var next = ready[Oldest(ready)].Ticket!;
-        if (next.Lane.IsOfActor || World.IsBusy || next.Name.Number == 0)
+        var isWork = next.Lane.IsOfActor || World.IsBusy || next.Name.Number == 0;
+        World.Limits?.Precede(isWork);
+        if (isWork)
         {
             DelayAt(Opening.Step, next.Name);
             if (ready.Count > 1)

@@ -30,8 +30,6 @@ internal sealed class Trail(bool isTold)
 
     public bool IsTold => isTold;
 
-    public TimeLimits Limits { get; } = new();
-
     /// <summary>The step that is under way.</summary>
     public Ticket Current { get; private set; } = new Lane("test", "the test").Issue();
 

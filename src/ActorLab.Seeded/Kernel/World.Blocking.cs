@@ -80,11 +80,7 @@ internal sealed partial class World
         }
 
         waiter.Ticket = Trail?.Resume(isSwitch: list is null && millis == 0);
-        if (list is not null)
-        {
-            Trail?.Limits.Set(waiter.Ticket!, Log.Count, TimeSpan.FromMilliseconds(millis));
-        }
-
+        Limits?.Set(TimeSpan.FromMilliseconds(millis), waiter.HasCome, waiter.Ticket!);
         if (!waiter.Owner.IsDead)
         {
             list?.Add(waiter);
@@ -136,6 +132,8 @@ internal sealed partial class World
 
         public Ticket? Ticket { get; set; }
 
+        public bool HasCome() => IsDone;
+
         public bool WaitsFor(object subject)
         {
             foreach (var one in subjects)
@@ -166,7 +164,7 @@ internal sealed partial class World
             {
                 world._waiters.Remove(this);
                 world._polled.Remove(this);
-                world.Trail?.Limits.RunsOut(Ticket!);
+                world.Limits?.RunsOut(Ticket!);
                 Wake();
             }
         }

@@ -29,7 +29,7 @@ internal sealed partial class World
                 }
                 else if (timer.Work is not Alarm { IsOff: true })
                 {
-                    Trail?.Limits.RunsOut(timer.Ticket!);
+                    Limits?.RunsOut(timer.Ticket!);
                     _ready.Add(timer);
                 }
             }

@@ -32,6 +32,7 @@ internal sealed partial class World
         _seed = (ulong)seed;
         Scheduler = Scheduler.For(this, seed, scheduling ?? Scheduling.Uniform);
         Trail = scheduling?.HasTrail == true ? new Trail(scheduling.IsTold) : null;
+        Limits = scheduling?.FirstCome is { Departures: [], Delays: [] } ? new TimeLimits(this) : null;
         Process = Driver = new SimulatedProcess(this, "lab");
         Driver.Ended += (_, uncaught) => End(uncaught);
     }
@@ -75,6 +76,9 @@ internal sealed partial class World
 
     /// <summary>Null unless its scheduling asks for one.</summary>
     public Trail? Trail { get; }
+
+    /// <summary>Null unless the run is in first-come order, with no departure.</summary>
+    public TimeLimits? Limits { get; }
 
     /// <summary>Null unless the run is traced.</summary>
     public ActLog? Acts { get; set; }
@@ -198,6 +202,10 @@ internal sealed partial class World
         {
             _now += TimeSpan.TicksPerMicrosecond;
         }
+        else
+        {
+            Limits?.ReadClock();
+        }
 
         return _now;
     }
@@ -222,7 +230,7 @@ internal sealed partial class World
         if (!Process.IsDead)
         {
             var ticket = Trail?.Issue(work);
-            Trail?.Limits.Set(ticket!, Log.Count, delay);
+            Limits?.Set(delay, work is Alarm { Repeats: false } alarm ? () => alarm.IsOff : null, ticket!);
             _timers.Enqueue(new(owner, work, Ticket: ticket, Cause: Cause), (_now + delay.Ticks, _order++));
         }
     }

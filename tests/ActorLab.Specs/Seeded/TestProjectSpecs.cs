@@ -31,6 +31,12 @@ public sealed class TestProjectSpecs : IDisposable
     }
 
     [Fact]
+    public async Task The_work_that_a_sleep_or_a_limit_waits_for_is_stalled() => Assert.Equal(
+        ["flaky slowness", "flaky slowness", "flaky slowness", "flaky slowness", "flaky slowness", "stable 8", "stable 0.5"],
+        (await Simulate(1, "Xunit2", "--filter=Kind=Sleeps", "--runs=20"))
+            .Select(test => $"{test["status"]} {test["cause"] ?? test["survivesSeconds"]}"));
+
+    [Fact]
     public async Task Xunit_2_runs_theories_fixtures_skips_time_limits_and_clusters() => Assert.Equal(
         ["stable", "stable", "stable", "skipped", "alwaysFailing", "stable"],
         (await Simulate(1, "Xunit2", "--filter=Kind=Features", "--runs=4")).Select(test => (string)test["status"]!));
@@ -48,7 +54,7 @@ public sealed class TestProjectSpecs : IDisposable
         watcher => Assert.Matches(@"^notSimulated A file watcher.*Troubles.cs, line \d+", watcher),
         date => Assert.Matches("^notSimulated .*today's date", date),
         udp => Assert.Matches(@"^notSimulated .*UDP socket.*Troubles.cs, line \d+", udp),
-        overflows => Assert.Matches("^notSimulated .*Stack overflow", overflows),
+        overflows => Assert.Matches("^alwaysFailing .*Stack overflow", overflows),
         tar => Assert.Matches("^stable", tar),
         spoils => Assert.Matches("^stable", spoils),
         spoiled => Assert.Matches("(?s)^stable .*leaves static state", spoiled),
@@ -57,13 +63,13 @@ public sealed class TestProjectSpecs : IDisposable
     [Fact]
     public async Task Xunit_3_runs_a_hosted_test_kit_and_a_web_application() => Assert.Equal(
         ["flaky", "stable", "skipped", "stable"],
-        (await Simulate(1, "Xunit3", "--runs=10")).Select(test => (string)test["status"]!));
+        (await Simulate(1, "Xunit3", "--filter=FullyQualifiedName!~Endings", "--runs=10")).Select(test => (string)test["status"]!));
 
     [Theory]
     [InlineData("NUnit")]
     [InlineData("MSTest")]
     public async Task Other_frameworks_run_their_rows_and_life_cycles(string project) => Assert.Equal(
-        ["alwaysFailing", "skipped", "flaky", "stable"],
+        ["alwaysFailing", "skipped", "flaky", "stable", "stable"],
         (await Simulate(1, project, "--filter=TestCategory=Order|Name~skipped|Fails", "--runs=20"))
             .Select(test => (string)test["status"]!));
 

@@ -27,6 +27,17 @@ public sealed class Tasks
     [TestMethod]
     public void Fails() => Assert.IsNotEmpty(_order);
 
+    [TestMethod]
+    [TestCategory("Order")]
+    public async Task Trusts_an_assumption()
+    {
+        await Task.WhenAll(Task.Run(() => _order.Add(1)), Task.Run(() => _order.Add(2)));
+        if (_order[0] != 1)
+        {
+            Assert.Inconclusive();
+        }
+    }
+
     private async Task Add(int number, int millis)
     {
         await Task.Delay(millis);

@@ -25,6 +25,14 @@ public sealed class Tasks
     [Test]
     public void Fails() => Assert.That(_order, Is.Not.Empty);
 
+    [Test]
+    [Category("Order")]
+    public async Task Trusts_an_assumption()
+    {
+        await Task.WhenAll(Task.Run(() => _order.Add(1)), Task.Run(() => _order.Add(2)));
+        Assume.That(_order, Is.Ordered);
+    }
+
     private async Task Add(int number, int millis)
     {
         await Task.Delay(millis);
