@@ -23,14 +23,24 @@ internal static class CapView
                 side.RecoverySeconds is { } seconds ? FormattableString.Invariant($"{seconds:0.0} s") : Cell.Bad("not seen"), VerdictOf(store.Verdict),
             })));
         output.Line("Counts are of updates during the cut. Recovery: from the heal until updates get fresh answers again.", Tone.Dim);
-        if (stores.SelectMany(store => store.Samples).Any(one => one.Ended < cut.From && one.Outcome != Outcome.Ok))
+        foreach (var warning in Warnings(stores, cut))
         {
-            output.Line("Some updates failed even before the cut, so not every failure in this table is due to it.", Tone.Warn);
+            output.Line(warning, Tone.Warn);
+        }
+    }
+
+    public static IEnumerable<string> Warnings(IReadOnlyList<CapFigures> stores, Band cut)
+    {
+        var samples = stores.SelectMany(store => store.Samples).ToList();
+        if (samples.Exists(one => one.Ended < cut.From && one.Outcome != Outcome.Ok))
+        {
+            yield return "Some updates failed even before the cut, so not every failure in these figures is due to it.";
         }
 
-        if (Percentiles.Of(stores.SelectMany(store => store.Samples).Where(one => one.At < cut.From).Select(one => one.Millis)).Median > BusyMillis)
+        if (Percentiles.Of(samples.Where(one => one.At < cut.From).Select(one => one.Millis)).Median > BusyMillis)
         {
-            output.Line($"Most updates took over {BusyMillis} ms even before the cut: this machine is busy. Try a lower --rate or fewer --nodes.", Tone.Warn);
+            yield return $"Most updates took over {BusyMillis} ms even before the cut: this machine is busy. "
+                + "Try a lower --rate or fewer --nodes.";
         }
     }
 

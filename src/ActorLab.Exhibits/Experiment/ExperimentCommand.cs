@@ -29,13 +29,19 @@ internal sealed class ExperimentOutput(Action<Output> write) : OutputWriter(writ
 /// <param name="Panels">What <c>--html</c> draws.</param>
 internal sealed record Findings(object Figures, IReadOnlyList<Panel> Panels)
 {
-    /// <summary>The plots, then what the terminal showed.</summary>
+    /// <summary>Sentences of the terminal that say how far the figures can be trusted.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The warnings, the plots, and then what else the terminal showed.</summary>
     public ReportPage PageOf(string question, IEnumerable<Output> said) => new(
         question,
         [
+            .. Warnings.Select(warning => ReportPart.Paragraph(Cell.Warn(warning))),
             .. Panels.Select(panel => ReportPart.Section(panel.Title, ReportPart.Paragraph(panel.Sentence), ReportPart.Plots(panel.Plots))),
-            .. said.Select(ReportPart.Of),
+            .. said.Where(output => !IsWarning(output)).Select(ReportPart.Of),
         ]);
+
+    private bool IsWarning(Output output) => output is Output.Line { Parts: [var only] } && Warnings.Contains(only.Text);
 }
 
 /// <summary>One subject of an experiment: its result in a sentence, and the plots that show it.</summary>

@@ -76,6 +76,16 @@ public sealed class ExperimentTests
     }
 
     [Fact]
+    public void A_warning_stands_once_on_the_page_before_all_plots()
+    {
+        var findings = new Findings("", [new Panel("first plot", "", [])]) { Warnings = ["machine is busy"] };
+        var page = findings.PageOf("", [new Output.Line(["a table"]), new Output.Line([Cell.Warn("machine is busy")])]).ToHtml();
+        Assert.Equal(
+            ["machine is busy", "first plot", "a table"],
+            System.Text.RegularExpressions.Regex.Matches(page, "machine is busy|first plot|a table").Select(match => match.Value));
+    }
+
+    [Fact]
     public void Published_stores_are_those_of_the_vectors() =>
         Assert.Equal(Quorum.VectorTests.Cases("pacelc").Select(one => new PublishedStore((string)one["store"]!, (string)one["class"]!)), PublishedStore.All);
 
