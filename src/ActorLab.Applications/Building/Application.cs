@@ -54,6 +54,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <exception cref="BadInput">It is not there, does not build, or the counts make no sense.</exception>
     public static async Task<Application> Of(AppRequest request, int? nodes, Action<string> progress, CancellationToken stopped)
     {
+        Lab.Secrets.Keep(GivenSecrets.Of(request));
         var (programs, described) = (new List<ProgramManifest>(), default((string Library, AppManifest Manifest)?));
         foreach (var (path, type, count, roles) in request.Apps.Select(Split))
         {
@@ -100,6 +101,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             HasDiscovery = !request.ForcesSeeds && programs.TrueForAll(one => Has(one, "Akka.Management")),
             Demands = described?.Manifest.Demands ?? new(),
         };
+        Lab.Secrets.Keep(GivenSecrets.Of(application));
         var names = NodeId.Range(application.Nodes.Count).Select(node => node.Name);
         if (application.Demands.Scenario.SelectMany(step => step.Nodes).Except(names).FirstOrDefault() is { } unknown)
         {

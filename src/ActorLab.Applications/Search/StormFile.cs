@@ -36,6 +36,10 @@ internal sealed record StormFile(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FirstCome? FirstCome { get; init; }
 
+    /// <summary>See <see cref="WithheldSecrets"/>; null if <see cref="App"/> is as it was given.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Guid? Withheld { get; init; }
+
     public static bool IsOne(string path)
     {
         try
@@ -61,12 +65,15 @@ internal sealed record StormFile(
         TestRecord record, AppRequest app, int? nodes, string? storm, StormOptions options, FirstCome? firstCome = null)
     {
         var path = Path.Combine(record.Folder!, Name);
+        var withheld = WithheldSecrets.OfUser.Keep(app);
+        app = GivenSecrets.Without(app);
         var file = new StormFile(
             CurrentFormat, app.WithPaths(one => Path.GetRelativePath(record.Folder!, one)), nodes, record.Seed,
             storm is null ? null : Storm.Read(storm), options.Recovery, record.TraceHash)
         {
             Strategy = Enum.TryParse<Strategy>(record.Simulation?.Strategy, ignoreCase: true, out var strategy) ? strategy : default,
             FirstCome = firstCome,
+            Withheld = withheld,
             MaxStall = options.MaxStall,
         };
         WholeFile.Write(path, "The run", JsonSerializer.Serialize(file, Options));

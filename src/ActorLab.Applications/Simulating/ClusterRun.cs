@@ -88,7 +88,6 @@ internal static class ClusterRun
         return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture)
         {
             Opening = StoryReport.Of(rows, noReturn),
-            Mask = new Secrets(run.Application.Request).Mask,
         });
     }
 }

@@ -134,7 +134,7 @@ internal static class TestMethodRun
 
     private static string SentenceOf(SimulatedRun run, Exception thrown)
     {
-        var message = SafeText.Shorten(thrown.Message.ReplaceLineEndings(" ").Trim(), 600);
+        var message = SafeText.Shorten(Secrets.Hide(thrown.Message).ReplaceLineEndings(" ").Trim(), 600);
         var kind = TestOutcome.KindOf(thrown);
         if (run.Application.Request.IsTestProject)
         {
@@ -158,10 +158,9 @@ internal static class TestMethodRun
         var story = recording.Events.Where(one => one.Kind == TraceKind.Send).TakeLast(MaxMessages)
             .Select(one => new StoryRow(one.At - began, $"{one.Where} sends {RunPicture.TextOf(one.What)} to {one.Peer}").ToLine());
         record = record with { Simulation = record.Simulation! with { Story = [.. story] } };
-        var secrets = new Secrets(run.Application.Request);
         var title = $"{record.Name}, seed {record.Seed}";
         var picture = RunPicture.Of(title, recording.Events, began, actor => new(new NodeId("local"), actor));
-        picture = TestPage.MaskedIn(picture, secrets.Mask) with { IsExcerpt = true };
+        picture = TestPage.Masked(picture) with { IsExcerpt = true };
         var page = new ReportPage(
             title,
             TestPage.Contents,
@@ -174,7 +173,6 @@ internal static class TestMethodRun
         {
             Banner = TestPage.BannerOf(record),
             Command = record.Command,
-            Mask = secrets.Mask,
         };
         try
         {

@@ -42,7 +42,7 @@ internal static class Culprits
         { Outcome: Outcome.Ok, Reply: null } => "acknowledged",
         { Outcome: Outcome.Ok, Reply: ObjectReply.Value value } => $"answered {value.Text ?? "nothing"}",
         { Outcome: Outcome.Ok, Reply: var reply } =>
-            $"answered {SafeText.Shorten((reply as System.Text.Json.Nodes.JsonNode)?.ToJsonString() ?? $"{reply}", 120)}",
+            $"answered {Secrets.Shorten((reply as System.Text.Json.Nodes.JsonNode)?.ToJsonString() ?? $"{reply}", 120)}",
         { Outcome: Outcome.Failed } => "refused",
         _ => "no answer",
     };

@@ -65,6 +65,7 @@ internal sealed class RecordedStory
             rows.Add(new(_result.Ended, Views));
         }
 
+        rows = rows.ConvertAll(row => row with { Text = Secrets.Hide(row.Text) });
         var first = rows.Count - MaxRows;
         return first <= 0 ? rows : [new(rows[first].At, $"({first} earlier lines are left out)"), .. rows[first..]];
     }
@@ -127,7 +128,7 @@ internal sealed class RecordedStory
         var ids = Acts?.Told.Select(act => act.PersistenceId).OfType<string>().Select(id => $"[{id}]").ToHashSet() ?? [];
         return logs.Where(line => line.At >= _began && line.Level is "warn" or "error" && ids.Any(line.Text.Contains))
             .Where(line => line.Text.Contains("persistenceId", StringComparison.OrdinalIgnoreCase)).Take(MaxWarnings)
-            .Select(line => line with { Text = SafeText.Shorten(line.Text.ReplaceLineEndings(" "), 240) })
+            .Select(line => line with { Text = Secrets.Shorten(line.Text.ReplaceLineEndings(" "), 240) })
             .Select(line => new StoryRow(line.At - _began, $"  {line.Node} logs: {line.Text}"));
     }
 }

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -27,10 +28,11 @@ internal static class RunPicture
 
             var where = one.Kind is TraceKind.Crash or TraceKind.Stop or TraceKind.Restart or TraceKind.Fault
                 ? new Address(one.Where.Length > 0 ? new NodeId(one.Where) : default, "")
-                : laneOf(one.Where);
+                : laneOf(Secrets.Hide(one.Where));
             events.Add(new PictureEvent(new TraceEvent(
                 index, one.At - began, one.Kind, where,
-                one.Peer is null ? null : laneOf(one.Peer), one.Kind == TraceKind.Send ? index + 1 : sent + 1, sent, TextOf(one.What), 0))
+                one.Peer is null ? null : laneOf(Secrets.Hide(one.Peer)),
+                one.Kind == TraceKind.Send ? index + 1 : sent + 1, sent, TextOf(one.What), 0))
             {
                 Cuts = one.Cuts,
             });
@@ -55,7 +57,7 @@ internal static class RunPicture
         try
         {
             var text = $"{message}";
-            return SafeText.Shorten(text == message.GetType().FullName ? message.GetType().Name : text, MaxLetters);
+            return Secrets.Shorten(text == message.GetType().FullName ? message.GetType().Name : text, MaxLetters);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

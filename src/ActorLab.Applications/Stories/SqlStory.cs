@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using ActorLab.Core;
+using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -16,6 +17,7 @@ internal sealed partial class SqlStory
     private const long AfterMicros = 10_000_000;
 
     private const int MaxLetters = 130, MaxColumns = 4;
+    private const string HiddenValue = $"'{Secrets.Masked}'";
 
     private readonly List<SqlTransaction> _told;
 
@@ -73,22 +75,29 @@ internal sealed partial class SqlStory
     /// <summary>On one line, with its parameters in their places, and without long lists of columns.</summary>
     private static string TextOf(SqlStatement statement)
     {
-        var line = Columns().Replace(Spaces().Replace(statement.Text.Replace("\"", ""), " ").Trim(), "…");
-        return SafeText.Shorten(Parameter().Replace(line, ValueOf), MaxLetters);
+        var text = IsAboutSecret(statement) ? Literal().Replace(statement.Text, HiddenValue) : Secrets.Hide(statement.Text);
+        var line = Columns().Replace(Spaces().Replace(text.Replace("\"", ""), " ").Trim(), "…");
+        return Secrets.Shorten(Parameter().Replace(line, ValueOf), MaxLetters);
 
         string ValueOf(Match parameter) => int.Parse(parameter.ValueSpan[1..], CultureInfo.InvariantCulture) is var number
-            && number <= statement.Parameters.Count ? $"{statement.Parameters[number - 1]}" : parameter.Value;
+            && number <= statement.Parameters.Count ? Shown(statement.Parameters[number - 1], statement) : parameter.Value;
     }
+
+    /// <summary>Which value belongs to which column takes a parser to tell, so all texts of such a statement are masked.</summary>
+    private static bool IsAboutSecret(SqlStatement statement) =>
+        SecretSpellings.Mentions(string.Join(' ', statement.ColumnNames.Prepend(statement.Text)));
+
+    private static string Shown(SqlValue value, SqlStatement statement) => value.IsText && IsAboutSecret(statement) ? HiddenValue : $"{value}";
 
     private static string ResultOf(SqlStatement statement)
     {
         long? count = long.TryParse(statement.Tag.Split(' ')[^1], out var rows) ? rows : null;
         return statement switch
         {
-            { Error: { } error } => $" -> error {SafeText.Shorten(error, MaxLetters)}",
+            { Error: { } error } => $" -> error {Secrets.Shorten(error, MaxLetters)}",
             { EndedAt: null } => " -> no answer",
-            { Rows: [{ Count: <= MaxColumns }, ..] } when count == statement.Rows.Count =>
-                $" -> {string.Join(", ", statement.Rows.Select(row => $"({string.Join(", ", row)})"))}",
+            { Rows: [{ Count: <= MaxColumns }, ..] } when count == statement.Rows.Count => " -> " + string.Join(
+                ", ", statement.Rows.Select(row => $"({string.Join(", ", row.Select(value => Shown(value, statement)))})")),
             _ => count is null ? "" : $" -> {Counted.Of(rows, "row")}",
         };
     }
@@ -101,6 +110,9 @@ internal sealed partial class SqlStory
 
     [GeneratedRegex(@"\$[1-9][0-9]{0,4}")]
     private static partial Regex Parameter();
+
+    [GeneratedRegex(@"'(\\'|''|[^'])*'?")]
+    private static partial Regex Literal();
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Spaces();

@@ -57,7 +57,7 @@ internal static class StoryReport
     {
         try
         {
-            return TextFile.Read(path, MaxSourceBytes).ReplaceLineEndings("\n").Split('\n');
+            return Secrets.Hide(TextFile.Read(path, MaxSourceBytes).ReplaceLineEndings("\n")).Split('\n');
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException or ArgumentException)
         {

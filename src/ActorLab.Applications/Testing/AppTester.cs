@@ -126,7 +126,6 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         return TestFolder.Keep(record, run.Faults, new TestPage(record, result, logs, null)
         {
             Opening = result.Failure is null ? ReportPart.Empty : StoryReport.Of(StoryOf(result, app.Reports, run.Time), null),
-            Mask = new Secrets(named).Mask,
         });
     }
 

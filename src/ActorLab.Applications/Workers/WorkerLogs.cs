@@ -56,7 +56,7 @@ internal sealed class WorkerLogs(string scratch)
         var kept = Directory.CreateDirectory(KeptLogs.FolderIn(record.Folder ?? folder)).FullName;
         foreach (var file in Directory.GetFiles(left))
         {
-            File.Copy(file, Path.Combine(kept, Path.GetFileName(file)), overwrite: true);
+            KeptLogs.Write(Path.Combine(kept, Path.GetFileName(file)), File.ReadLines(file));
         }
 
         return record.Folder is null

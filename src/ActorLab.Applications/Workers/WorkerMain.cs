@@ -50,6 +50,7 @@ internal static class WorkerMain
             var setup = AgentJson.Read<WorkerSetup>(lines.Take());
             ProcessEnvironment.Replaced = setup.ReplacedVariables;
             ProcessEnvironment.Dotnet = setup.Dotnet;
+            Lab.Secrets.Keep(GivenSecrets.Of(setup.Application));
             MachineCode.Images = setup.Images;
             SimulatedSqlite.Install();
             runs = new JobRunner(setup);

@@ -26,7 +26,7 @@ internal static class FailedStart
         {
             var lines = KeptLogs.Read(folder);
             record = record with { Began = DateTimeOffset.Now, Folder = folder, LastError = LoggedErrors.LastIn(lines) };
-            var logs = lines.GroupBy(line => line.Node, line => SafeText.Shorten(line.Text, MaxLetters))
+            var logs = lines.GroupBy(line => line.Node, line => Secrets.Shorten(line.Text, MaxLetters))
                 .Select(node => Log(node.Key, node.TakeLast(MaxLines))).DefaultIfEmpty(Paragraph(Cell.Dim("No node wrote a line.")));
             var page = new ReportPage($"{record.Name}, seed {record.Seed}", TestPage.LastErrorOf(record), Section("The nodes' logs", logs))
             {

@@ -46,7 +46,7 @@ internal static class JUnitFile
 
     /// <summary>XML has no way to write some characters.</summary>
     private static string Text(string text) =>
-        string.Concat(SafeText.Escape(text).EnumerateRunes()
+        string.Concat(SafeText.Escape(Secrets.Hide(text)).EnumerateRunes()
             .Select(rune => !rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value) ? rune.ToString() : "\uFFFD"));
 }
 

@@ -37,13 +37,13 @@ internal static class KeptLogs
             var kept = Directory.CreateDirectory(FolderIn(folder)).FullName;
             foreach (var node in lab.Supervisor.Names)
             {
-                await File.WriteAllLinesAsync(Path.Combine(kept, $"{node}.out"), EndOf(lab.Folder.NodeOutput(node))).ConfigureAwait(false);
+                Write(Path.Combine(kept, $"{node}.out"), EndOf(lab.Folder.NodeOutput(node)));
             }
 
             var logged = await lab.Logs.Read(0, CancellationToken.None).ConfigureAwait(false);
             foreach (var node in logged.Lines.GroupBy(line => line.Node))
             {
-                await File.WriteAllLinesAsync(Path.Combine(kept, $"{node.Key}.log"), node.Select(TextOf)).ConfigureAwait(false);
+                Write(Path.Combine(kept, $"{node.Key}.log"), node.Select(TextOf));
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -51,6 +51,10 @@ internal static class KeptLogs
             // Writing the report fails for the same reason, and says so.
         }
     }
+
+    /// <summary>The lines are masked together, because a key may have several.</summary>
+    public static void Write(string path, IEnumerable<string> lines) =>
+        File.WriteAllText(path, Secrets.Hide(string.Concat(lines.Select(line => line + Environment.NewLine))));
 
     /// <summary>The end of each kept file, as lines without a time or a level.</summary>
     public static List<LogLine> Read(string folder) => !Directory.Exists(FolderIn(folder)) ? [] :

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
-using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -21,7 +20,7 @@ internal static partial class LoggedErrors
         }
 
         var text = last.Text.Split('\n').Where(line => !StackFrame().IsMatch(line)).Select(line => line.Trim());
-        return $"{last.Node}: {SafeText.Shorten(string.Join(' ', text), MaxLetters)}";
+        return $"{last.Node}: {Secrets.Shorten(string.Join(' ', text), MaxLetters)}";
     }
 
     /// <summary>What a process merely printed has no level, so its words decide.</summary>

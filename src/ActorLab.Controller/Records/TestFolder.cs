@@ -92,7 +92,8 @@ internal static class TestFolder
     }
 
     /// <inheritdoc cref="Write" path="/exception"/>
-    public static void WriteResult(TestRecord record) => WholeFile.Write(Path.Combine(record.Folder!, Result), "The result", record.ToJson());
+    public static void WriteResult(TestRecord record) =>
+        WholeFile.Write(Path.Combine(record.Folder!, Result), "The result", Secrets.HideInJson(record.ToJson()));
 
     /// <summary>Makes the folder, with the plan in it. A run without faults has none, because an empty plan is no valid file.</summary>
     /// <inheritdoc cref="Write" path="/exception"/>

@@ -29,9 +29,6 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     /// <summary>For an application: its story and its lines of code.</summary>
     public ReportPart Opening { get; init; } = Empty;
 
-    /// <inheritdoc cref="ReportPage.Mask"/>
-    public Func<string, string>? Mask { get; init; }
-
     /// <summary>The report of an application's failure opens with its story and its diagram.</summary>
     private bool IsStoryFirst => Record is { Application: not null, Verdict: RunVerdict.Broken };
 
@@ -44,11 +41,11 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
 
     private ReportPart Diagram => Picture is null ? Empty : Section(
         Record.Simulation is null ? "The space-time diagram at that moment" : "The space-time diagram",
-        DiagramHtml.Embedded(MaskedIn(Picture, Mask)));
+        DiagramHtml.Embedded(Masked(Picture)));
 
     public ReportPage ToPage() => new(
         $"{Record.Name} on {Counted.Of(Record.Nodes, "node")}, seed {Record.Seed}",
-        Mask is null ? Empty : Contents,
+        Record.Application is null ? Empty : Contents,
         Join(Record.Application?.Warnings.Select(warning => Paragraph(Cell.Warn(warning))) ?? []),
         IsStoryFirst ? Join(Opening, Diagram) : Join(Summary, LastErrorOf(Record), Opening),
         Story.Count > 0 ? Section("The messages that led to it, and what the nodes logged", StoryOf(Story)) : Empty,
@@ -75,18 +72,20 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     {
         Banner = BannerOf(Record),
         Command = Record.Command,
-        Mask = Mask,
     };
 
     /// <summary>What a page of the user's own code says before anyone shares it.</summary>
     public static ReportPart Contents => Paragraph(Cell.Dim(
         "Before you share this page: it holds lines of your code, the contents of messages, and logs. What looks like a password, a token "
-        + "or a connection string is masked here, but not in the other files of its folder."));
+        + "or a connection string is masked, but that is a guess."));
 
-    public static Picture MaskedIn(Picture picture, Func<string, string>? mask) => mask is null ? picture : picture with
+    public static Picture Masked(Picture picture) => Secrets.OfProcess is not { } secrets ? picture : picture with
     {
-        Events = [.. picture.Events.Select(one => one with { Trace = one.Trace with { Text = mask(one.Trace.Text) } })],
-        Violation = picture.Violation is { } broken ? broken with { Claim = mask(broken.Claim), Reason = mask(broken.Reason) } : null,
+        Title = secrets.Mask(picture.Title),
+        Events = [.. picture.Events.Select(one => one with { Trace = one.Trace with { Text = secrets.Mask(one.Trace.Text) } })],
+        Violation = picture.Violation is { } broken
+            ? broken with { Claim = secrets.Mask(broken.Claim), Reason = secrets.Mask(broken.Reason) }
+            : null,
     };
 
     /// <summary>The nodes of an algorithm serve many runs. All others were started for this one, so all that they wrote counts.</summary>
@@ -141,7 +140,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         finding.Sentence,
     ];
 
-    private static string TextOf(object? value) => SafeText.Shorten(
+    private static string TextOf(object? value) => Secrets.Shorten(
         value switch
         {
             null => "",
@@ -201,6 +200,6 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         return Log(
             $"{node.Key}: {(shown.Count < node.Count() ? $"{shown.Count} of " : "")}{Counted.Of(node.Count(), "line")}",
             shown.Select(line => $"{(line.At - Result.Began) / 1e6,8:0.000}  "
-                + (line.Level.Length > 0 ? $"{line.Level,-5}  {line.Source}  " : "") + SafeText.Shorten(line.Text, 5 * MaxLetters)));
+                + (line.Level.Length > 0 ? $"{line.Level,-5}  {line.Source}  " : "") + Secrets.Shorten(line.Text, 5 * MaxLetters)));
     }
 }

@@ -93,6 +93,10 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
 
     public string ToJson() => JsonSerializer.Serialize(this, NodeJson.RequestOptions);
 
+    /// <summary>The record as it may be shown.</summary>
+    public TestRecord Masked() => Secrets.OfProcess is not { } secrets ? this
+        : JsonSerializer.Deserialize<TestRecord>(secrets.MaskJson(ToJson()), NodeJson.RequestOptions)!;
+
     public bool WasStruck() => Faults.Any(fault => !fault.Missed);
 
     private static FaultRow RowOf(Bite bite) =>

@@ -72,6 +72,7 @@ internal static class ReplayApp
         var prompts = canPrompt && (parsed.GetRequiredValue(Prompt) || (io.InIsTerminal && io.OutIsTerminal));
         ReplayConsent.OfUser.Require(path, file.App, parsed.GetRequiredValue(Yes), io);
         var renderer = Renderers.For(io, json: false);
+        file = file with { App = WithheldSecrets.OfUser.Restore(file.App, file.Withheld, new SearchView(renderer, io.OutIsTerminal).Warn) };
         var root = Path.GetFullPath(TestFolder.Usual);
         var exit = ExitCode.Undecided;
         var request = new TestRequest("replay", new Dictionary<string, string>(), file.Seed, file.Storm?.Time ?? default)
@@ -102,7 +103,7 @@ internal static class ReplayApp
             signals.Token).ConfigureAwait(false);
         if (trouble is not null)
         {
-            renderer.Show(new Output.Error(trouble));
+            renderer.Show(new Output.Error(Secrets.Hide(trouble)));
         }
 
         return exit;

@@ -17,7 +17,7 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
 
     public void Progress(string text) => _tests.Progress(text);
 
-    public void Remark(string text) => renderer.Show(new Output.Progress(text));
+    public void Remark(string text) => renderer.Show(new Output.Progress(Secrets.Hide(text)));
 
     public void Progress(int done, int? runs, int reached, TimeSpan took)
     {
@@ -78,7 +78,7 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         {
             foreach (var warning in records.SelectMany(one => one.Application?.Warnings ?? []).Distinct().Take(5))
             {
-                _tests.Row("warning", warning);
+                _tests.Row("warning", Secrets.Hide(warning));
             }
         }
     }
@@ -92,7 +92,7 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         else
         {
             _output.Line($"{record.Name}, seed {record.Seed}: ", TestWords.WordOf(record.Verdict));
-            _output.Line(record.Sentence, Tone.Strong);
+            _output.Line(Secrets.Hide(record.Sentence), Tone.Strong);
             ShowKept(record);
         }
 
@@ -117,13 +117,13 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
     {
         foreach (var line in record.Simulation?.Story ?? [])
         {
-            _output.Line(line);
+            _output.Line(Secrets.Hide(line));
         }
 
         RowIf("replay", record.Replay is null ? null : $"lab replay {ShellWord.Of(TestWords.Shown(record.Replay))}");
     }
 
-    public void Warn(string sentence) => _output.Line(sentence, Tone.Warn);
+    public void Warn(string sentence) => _output.Line(Secrets.Hide(sentence), Tone.Warn);
 
     private void ShowDeployments(IReadOnlyList<TestRecord> records)
     {

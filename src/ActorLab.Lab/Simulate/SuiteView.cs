@@ -22,10 +22,10 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
         _ => "always failing",
     };
 
-    public static IEnumerable<string> DetailsOf(TestVerdict test) =>
-        test.Replay is null ? test.Details : test.Details.Append($"lab replay {ShellWord.Of(TestWords.Shown(test.Replay))}");
+    public static IEnumerable<string> DetailsOf(TestVerdict test) => test.Details.Select(Secrets.Hide)
+        .Concat(test.Replay is null ? [] : [$"lab replay {ShellWord.Of(TestWords.Shown(test.Replay))}"]);
 
-    public void Remark(string text) => renderer.Show(new Output.Progress(text));
+    public void Remark(string text) => renderer.Show(new Output.Progress(Secrets.Hide(text)));
 
     public void Progress(TestVerdict test, int done, int all, TimeSpan took)
     {
@@ -45,7 +45,7 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
         foreach (var test in ordered.Where(test => test.Status >= TestStatus.NotSimulated || test.Details.Count > 0))
         {
             _output.Line(Cell.Strong(test.Name), ": ", StatusOf(test));
-            _output.Line($"  {test.Sentence}");
+            _output.Line($"  {Secrets.Hide(test.Sentence)}");
             foreach (var line in DetailsOf(test))
             {
                 _output.Line($"  {line}", Tone.Dim);
@@ -88,7 +88,7 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
     [
         name, StatusOf(test),
         test.Status is TestStatus.Skipped or TestStatus.NotSimulated ? "" : $"{test.Failures:N0} of {test.Schedules:N0}",
-        test.Cause, test.SurvivesSeconds is { } seconds ? $"{seconds:0.###} s" : "",
+        Secrets.Hide(test.Cause ?? ""), test.SurvivesSeconds is { } seconds ? $"{seconds:0.###} s" : "",
     ];
 
     private static Cell StatusOf(TestVerdict test) => new(

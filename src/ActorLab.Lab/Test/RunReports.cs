@@ -39,11 +39,11 @@ internal sealed class RunReports(string? junit, bool json)
 
         foreach (var line in json ? lines : [])
         {
-            io.Out.WriteLine(line);
+            io.Out.WriteLine(Secrets.HideInJson(line));
         }
 
         io.Out.Flush();
-        foreach (var line in trouble?.Split('\n') ?? [])
+        foreach (var line in trouble is null ? [] : Secrets.Hide(trouble).Split('\n'))
         {
             Renderers.For(io, json: false).Show(new Output.Error(line));
         }

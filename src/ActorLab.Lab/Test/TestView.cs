@@ -34,7 +34,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
     {
         lock (_output)
         {
-            _output.Line(text, tone);
+            _output.Line(Secrets.Hide(text), tone);
         }
     }
 
@@ -46,10 +46,11 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
             ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}"
                 + (record.Operations.Unanswered > 0 ? $"; {record.Operations.Unanswered:N0} more had no answer" : "")
                 + (record.Application?.AkkaGaps.Count > 0 ? "; it met a known gap of Akka" : "")
-            : $". {SafeText.Shorten(record.Sentence, MaxLetters)}");
+            : $". {Secrets.Shorten(record.Sentence, MaxLetters)}");
 
     public void Show(TestRecord record)
     {
+        record = record.Masked();
         _output.Line($"{record.Name} on {Counted.Of(record.Nodes, "node")}, seed {record.Seed}: ", WordOf(record.Verdict));
         _output.Line(SafeText.Shorten(record.Sentence, MaxLetters), Tone.Strong);
         foreach (var line in record.Program?.Story ?? [])
@@ -106,7 +107,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
     {
         if (record.LastError is { } error)
         {
-            Row("last error", error);
+            Row("last error", Secrets.Hide(error));
         }
 
         if (record is { Verdict: RunVerdict.Undecided, Folder: { } folder } && Directory.Exists(KeptLogs.FolderIn(folder)))
@@ -114,8 +115,10 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
             Row("logs", Shown(KeptLogs.FolderIn(folder)));
         }
 
-        Row("report", record.Folder is null ? "not written" : Shown(Path.Combine(record.Folder, TestFolder.Page)));
-        Row("again", record.Command);
+        Row("report", record.Folder is null
+            ? $"not written: {record.NotKept ?? "the run ended before it had anything to show."}"
+            : Shown(Path.Combine(record.Folder, TestFolder.Page)));
+        Row("again", Secrets.Hide(record.Command));
     }
 
     public void ShowShort(TestRecord record, bool wasInterrupted)

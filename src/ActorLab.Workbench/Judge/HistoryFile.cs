@@ -65,8 +65,23 @@ public static class HistoryFile
     }
 
     /// <summary>Also writes what follows <c>lab judge</c> to judge the file, such as <c>isolation --level serializable</c>.</summary>
-    internal static void Save(string path, History history, string? judge) =>
-        WholeFile.Write(path, "The history", file => HistoryWriter.Write(file, history, judge, StoreWords.Write));
+    internal static void Save(string path, History history, string? judge) => WholeFile.Write(path, "The history", file =>
+    {
+        if (Secrets.OfProcess is not { } secrets)
+        {
+            HistoryWriter.Write(file, history, judge, StoreWords.Write);
+            return;
+        }
+
+        using var plain = new MemoryStream();
+        HistoryWriter.Write(plain, history, judge, StoreWords.Write);
+        plain.Position = 0;
+        using var lines = new StreamReader(plain);
+        while (lines.ReadLine() is { } line)
+        {
+            file.Write(System.Text.Encoding.UTF8.GetBytes($"{secrets.MaskJson(line)}\n"));
+        }
+    });
 
     /// <summary>The judge that fits a file.</summary>
     /// <exception cref="BadInput">The file is missing or damaged, or no judge fits it.</exception>

@@ -31,7 +31,7 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
     public string? Command { get; init; }
 
     /// <summary>Takes secrets out of every text but those of a diagram; null for a page that has nothing of the user's.</summary>
-    public Func<string, string>? Mask { get; init; }
+    public Secrets? Secrets { get; init; } = Secrets.OfProcess;
 
     /// <summary>The names of the colours, which all pages share.</summary>
     public static string Colours => Resource("report/colours.css");
@@ -68,15 +68,15 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
             + $"{string.Concat(Banner.Sentences.Select(sentence => Paragraph(sentence).Html))}</div>\n";
         var again = string.IsNullOrEmpty(Command) ? "" : $"<p class=\"again\">To repeat: <code>{Escape(Command)}</code></p>\n";
         var html = $"<h1>{Escape(Title)}</h1>\n{banner}{again}{body.Html}";
-        html = Mask is null ? html : TextOrFrame().Replace(html, Masked);
-        return $"{Head(Title, Colours + Resource("report/report.css"), body)}{html}\n</html>\n";
+        html = Secrets is null ? html : TextOrFrame().Replace(html, Masked);
+        return $"{Head(Secrets?.Mask(Title) ?? Title, Colours + Resource("report/report.css"), body)}{html}\n</html>\n";
     }
 
     /// <exception cref="CommandFailed">The file cannot be written.</exception>
     public void Save(string path) => WholeFile.Write(path, "The page", ToHtml());
 
     private string Masked(Match part) =>
-        part.Value[0] == '<' ? part.Value : WebUtility.HtmlEncode(Mask!(WebUtility.HtmlDecode(part.Value)));
+        part.Value[0] == '<' ? part.Value : WebUtility.HtmlEncode(Secrets!.Mask(WebUtility.HtmlDecode(part.Value)));
 
     [GeneratedRegex(@"<(iframe|script|style)\b.*?</\1>|(?<=>)[^<]+", RegexOptions.Singleline)]
     private static partial Regex TextOrFrame();

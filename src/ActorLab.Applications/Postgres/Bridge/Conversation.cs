@@ -16,8 +16,8 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
     /// <summary>What awaits its answer. The server says that it is ready after a simple query, and after a Sync.</summary>
     private readonly Queue<(SqlStatement? Statement, bool EndsRequest)> _pending = new();
 
-    /// <summary>The types of each query's columns. The server tells those of a prepared one only once.</summary>
-    private readonly Dictionary<string, List<int>> _columns = [];
+    /// <summary>The names and types of each query's columns. The server tells those of a prepared one only once.</summary>
+    private readonly Dictionary<string, List<(string Name, int Type)>> _columns = [];
 
     private (string Text, List<SqlValue> Parameters, bool IsBinary) _bound = ("", [], false);
     private string _lastParsed = "";
@@ -87,7 +87,7 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
                     Backend = (message.Int32(), message.Int32());
                     break;
                 case 'T': // RowDescription
-                    _columns[Running()?.Text ?? _lastParsed] = message.List(() => TypeOfColumn(message));
+                    _columns[Running()?.Text ?? _lastParsed] = message.List(() => ColumnOf(message));
                     break;
                 case 'D' when Running() is { Rows.Count: < MaxRows } query: // DataRow
                     query.Rows.Add(RowOf(query, message));
@@ -138,22 +138,23 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
     /// <summary>The backend has ended.</summary>
     public void End() => Transaction?.AbandonedAt = _isIdle ? null : TraceRing.Now;
 
-    private static int TypeOfColumn(MessageReader description)
+    private static (string, int) ColumnOf(MessageReader description)
     {
         const int origin = 6, sizeAndFormat = 8;
-        description.Text();
+        var name = description.Text();
         description.Take(origin);
         var type = description.Int32();
         description.Take(sizeAndFormat);
-        return type;
+        return (name, type);
     }
 
     private List<SqlValue> RowOf(SqlStatement query, MessageReader row)
     {
-        var types = _columns.GetValueOrDefault(query.Text, []);
+        var columns = _columns.GetValueOrDefault(query.Text, []);
+        query.ColumnNames = columns.ConvertAll(column => column.Name);
         return [.. row.List(row.Value).Select((bytes, i) => new SqlValue(TypeOf(i), bytes))];
 
-        int TypeOf(int i) => query.IsBinary ? types.ElementAtOrDefault(i) : SqlValue.TextType;
+        int TypeOf(int i) => query.IsBinary ? columns.ElementAtOrDefault(i).Type : SqlValue.TextType;
     }
 
     private (string, List<SqlValue>, bool) Bind(MessageReader message)

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
-using ActorLab.Core;
+using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -27,6 +27,9 @@ internal sealed partial class SqlStatement(string text, IReadOnlyList<SqlValue> 
     public string Tag { get; set; } = "";
 
     public string? Error { get; set; }
+
+    /// <summary>Those of its result; empty if that has no rows.</summary>
+    public IReadOnlyList<string> ColumnNames { get; set; } = [];
 
     /// <summary>The first few rows of its result.</summary>
     public List<IReadOnlyList<SqlValue>> Rows { get; } = [];
@@ -70,6 +73,8 @@ internal readonly record struct SqlValue(int Type, byte[]? Bytes)
 
     private const int BoolType = 16, BigintType = 20, SmallintType = 21, IntType = 23, XidType = 28, VarcharType = 1043, UuidType = 2950;
 
+    public bool IsText => Type is TextType or VarcharType && Bytes is not null;
+
     public override string ToString() => (Type, Bytes) switch
     {
         (_, null) => "null",
@@ -78,7 +83,7 @@ internal readonly record struct SqlValue(int Type, byte[]? Bytes)
         (IntType or XidType, { Length: 4 }) => $"{BinaryPrimitives.ReadInt32BigEndian(Bytes)}",
         (BigintType, { Length: 8 }) => $"{BinaryPrimitives.ReadInt64BigEndian(Bytes)}",
         (UuidType, { Length: 16 }) => $"'…{Convert.ToHexStringLower(Bytes, 13, 3)}'",
-        (TextType or VarcharType, _) => $"'{SafeText.Shorten(Encoding.UTF8.GetString(Bytes), 24)}'",
+        (TextType or VarcharType, _) => $"'{Secrets.Shorten(Encoding.UTF8.GetString(Bytes), 24)}'",
         _ => "…",
     };
 }

@@ -1,0 +1,90 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// The one place that masks secrets. Whatever writes a file that people share, or shortens a text for one, asks <see cref="OfProcess"/>
+/// first. It knows the <see cref="SecretValues"/> that the application was given, and the <see cref="SecretSpellings"/> of all others.
+/// </summary>
+internal sealed class Secrets(IEnumerable<string> given)
+{
+    public const string Masked = "***";
+
+    /// <summary>Programs read these fields of the lab's JSON, and none holds a text of the user's.</summary>
+    private static readonly string[] LabsOwnFields =
+        ["folder", "replay", "traceHash", "verdict", "status", "basis", "strategy", "began", "type", "process", "f", "judge"];
+
+    private static readonly Lock Gate = new();
+
+    private readonly SecretValues _values = new(given);
+
+    /// <summary>Null unless this process runs a user's application. The lab's own algorithms have tokens and keys, but no secrets.</summary>
+    public static Secrets? OfProcess { get; private set; }
+
+    /// <summary>Masks these values too from now on, in all that this process shares.</summary>
+    public static void Keep(IEnumerable<string> values)
+    {
+        lock (Gate)
+        {
+            OfProcess = new Secrets([.. OfProcess?._values.Given ?? [], .. values]);
+        }
+    }
+
+    /// <summary>The text as it may be shared.</summary>
+    public static string Hide(string text) => OfProcess?.Mask(text) ?? text;
+
+    /// <inheritdoc cref="MaskJson"/>
+    public static string HideInJson(string json) => OfProcess?.MaskJson(json) ?? json;
+
+    /// <summary>Masks first, because a cut can take away what marks a secret.</summary>
+    public static string Shorten(string text, int most) => SafeText.Shorten(Hide(text), most);
+
+    /// <summary>Line ends stay, so that lines keep their numbers.</summary>
+    public string Mask(string text)
+    {
+        var result = new StringBuilder();
+        var done = -1;
+        foreach (var (start, end) in _values.In(text).Concat(SecretSpellings.In(text)).Concat(SecretSpellings.ConnectionsIn(text)).Order())
+        {
+            if (start > done)
+            {
+                result.Append(text.AsSpan()[Math.Max(done, 0)..start]).Append(Masked);
+            }
+
+            if (end > done)
+            {
+                result.Append('\n', text.AsSpan()[Math.Max(done, start)..end].Count('\n'));
+                done = end;
+            }
+        }
+
+        return done < 0 ? text : result.Append(text.AsSpan(done)).ToString();
+    }
+
+    /// <summary>Masks each string of a JSON object as it reads without its escapes.</summary>
+    public string MaskJson(string json)
+    {
+        var root = JsonNode.Parse(json)!;
+        var changes = StringsIn(root).Select(node => (Node: node, Old: (string)node!, New: MaskOf(node))).Where(one => one.New != one.Old)
+            .ToList();
+        foreach (var (node, _, masked) in changes)
+        {
+            node.ReplaceWith(masked);
+        }
+
+        return changes.Count == 0 ? json : root.ToJsonString();
+    }
+
+    private static IEnumerable<JsonNode> StringsIn(JsonNode? node) => node switch
+    {
+        JsonObject fields => fields.Where(field => !LabsOwnFields.Contains(field.Key)).SelectMany(field => StringsIn(field.Value)),
+        JsonArray items => items.SelectMany(StringsIn),
+        JsonValue value when value.TryGetValue<string>(out _) => [value],
+        _ => [],
+    };
+
+    private string MaskOf(JsonNode text) =>
+        text.Parent is JsonObject && SecretSpellings.Mentions(text.GetPropertyName()) ? Masked : Mask((string)text!);
+}
