@@ -11,6 +11,9 @@ internal static class PostgresAddress
     /// <summary>It is loaded by name, because it may be the program's own.</summary>
     public const string Driver = "Npgsql.NpgsqlConnection, Npgsql";
 
+    /// <summary>The user in the connection strings that a description gives its program. It is not a superuser.</summary>
+    public const string ProgramsUser = "actorlab";
+
     /// <summary>It works in a simulation, where any host does. Real processes get their own in its place.</summary>
     public static string Placeholder { get; } = Of("database.invalid", 5432, "any");
 
@@ -19,8 +22,8 @@ internal static class PostgresAddress
 
     public static string Of(string host, int port, string password) => $"Host={host};Port={port};Password={password};SSL Mode=Disable";
 
-    public static string ConnectionTo(string address, string database) =>
-        $"{address};Username=postgres;{new DbConnectionStringBuilder { ["Database"] = database }}";
+    public static string ConnectionTo(string address, string database, string user = "postgres") =>
+        $"{address};Username={user};{new DbConnectionStringBuilder { ["Database"] = database }}";
 
     /// <summary>A program's own connection string with this address. Its database, user and options stay.</summary>
     public static string Redirect(string connection, string address)

@@ -16,7 +16,7 @@ public abstract partial class ClusterApp
     protected string Postgres(string database)
     {
         _needsPostgres = true;
-        return PostgresAddress.ConnectionTo(PostgresAddress.OfProcess ?? PostgresAddress.Placeholder, database);
+        return PostgresAddress.ConnectionTo(PostgresAddress.OfProcess ?? PostgresAddress.Placeholder, database, PostgresAddress.ProgramsUser);
     }
 
     /// <summary>Fills the lab's PostgreSQL before any node starts. Every run then begins with a copy of that data.</summary>

@@ -8,13 +8,21 @@ namespace ActorLab.Applications;
 /// <param name="failed">Told the server's words if it refuses.</param>
 internal sealed class DatabaseAdmin(Func<IBackend> connect, Action<string> failed)
 {
-    private readonly Dictionary<string, Task> _created = [];
+    private readonly Dictionary<(string Sql, string Database), Task> _done = [];
 
     /// <summary>Creates a role and a database when a client first names them. One that the application drops stays dropped.</summary>
     public async Task Provide(string user, string database)
     {
-        await Create("role", user, "superuser login").ConfigureAwait(false);
-        await Create("database", database, "").ConfigureAwait(false);
+        if (database != PrivatePostgres.Admin)
+        {
+            await Once($"create database \"{database.Replace("\"", "\"\"")}\"").ConfigureAwait(false);
+        }
+
+        if (user != PrivatePostgres.Admin)
+        {
+            await Once(UserRights.Create(user)).ConfigureAwait(false);
+            await Once(UserRights.Admit(user), database).ConfigureAwait(false);
+        }
     }
 
     public Task Cancel(int pid) => Ask($"select pg_cancel_backend({pid})");
@@ -24,21 +32,20 @@ internal sealed class DatabaseAdmin(Func<IBackend> connect, Action<string> faile
     public async Task<List<int>> BlockersOf(int pid) => (await Ask($"select unnest(pg_blocking_pids({pid}))").ConfigureAwait(false))
         .ConvertAll(one => int.Parse(one, CultureInfo.InvariantCulture));
 
-    private Task Create(string kind, string name, string options)
+    private Task Once(string sql, string database = PrivatePostgres.Admin)
     {
-        var sql = $"create {kind} \"{name.Replace("\"", "\"\"")}\" {options}";
-        lock (_created)
+        lock (_done)
         {
-            return name == PrivatePostgres.Admin ? Task.CompletedTask : _created.GetValueOrDefault(sql) ?? (_created[sql] = Ask(sql));
+            return _done.GetValueOrDefault((sql, database)) ?? (_done[(sql, database)] = Ask(sql, database));
         }
     }
 
     /// <returns>The first column.</returns>
-    private async Task<List<string>> Ask(string sql)
+    private async Task<List<string>> Ask(string sql, string database = PrivatePostgres.Admin)
     {
-        const string databaseExists = "42P04", roleExists = "42710", createdMeanwhile = "23505";
+        const string databaseExists = "42P04", roleExists = "42710", createdMeanwhile = "23505", dropped = "3D000", closed = "55000";
         var backend = connect();
-        byte[] request = [.. PostgresMessages.Startup(PrivatePostgres.Admin, PrivatePostgres.Admin), .. PostgresMessages.Query(sql)];
+        byte[] request = [.. PostgresMessages.Startup(PrivatePostgres.Admin, database), .. PostgresMessages.Query(sql)];
         await backend.Send(request).ConfigureAwait(false);
         backend.EndInput();
         var scanner = new MessageScanner();
@@ -51,7 +58,8 @@ internal sealed class DatabaseAdmin(Func<IBackend> connect, Action<string> faile
                 {
                     column.Add(Encoding.UTF8.GetString(message.List(message.Value)[0] ?? []));
                 }
-                else if (message.Type == 'E' && message.Error() is (not (databaseExists or roleExists or createdMeanwhile), var text))
+                else if (message.Type == 'E' && message.Error() is (not (databaseExists or roleExists or createdMeanwhile), var text) error
+                    && (database == PrivatePostgres.Admin || error.Code is not (dropped or closed))) // its client is told that
                 {
                     failed(text);
                 }

@@ -11,7 +11,6 @@
 #include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
@@ -202,6 +201,12 @@ int gettimeofday(struct timeval *time, void *zone) {
     return 0;
 }
 
+time_t time(time_t *copy) {
+    time_t now = is_backend ? read_clock() / SECOND : syscall(SYS_time, NULL);
+    if (copy) *copy = now;
+    return now;
+}
+
 int clock_gettime(clockid_t clock, struct timespec *time) {
     if (!takes_turns()) return syscall(SYS_clock_gettime, clock, time);
     int64_t now = read_clock();
@@ -232,16 +237,27 @@ int RAND_bytes(unsigned char *bytes, int count) { return getrandom(bytes, count,
 
 int RAND_status(void) { return 1; }
 
-// ---- Ways out of the simulation: dblink, foreign tables and COPY PROGRAM
-
-int connect(int socket, __CONST_SOCKADDR_ARG address, socklen_t length) {
-    errno = ECONNREFUSED;
-    return -1;
+// pgcrypto makes its ElGamal keys with this, and OpenSSL would not call the function above for it.
+int BN_rand(void *number, int bits, int top, int bottom) {
+    unsigned char bytes[(bits + 7) / 8];
+    getrandom(bytes, sizeof bytes, 0);
+    bytes[0] = (bytes[0] | 0x80) >> (-bits & 7);
+    return ((void *(*)(const void *, int, void *))dlsym(RTLD_DEFAULT, "BN_bin2bn"))(bytes, sizeof bytes, number) != NULL;
 }
 
-int getaddrinfo(const char *host, const char *service, const void *hints, void *found) { return -2; } // EAI_NONAME
+// For uuid-ossp. libuuid would mix in the real id of the thread, the network card's address, and a counter in a real file.
+void uuid_generate_random(unsigned char *uuid) {
+    getrandom(uuid, 16, 0);
+    uuid[6] = (uuid[6] & 0x0F) | 0x40;
+    uuid[8] = (uuid[8] & 0x3F) | 0x80;
+}
 
-FILE *popen(const char *command, const char *mode) {
-    errno = EPERM;
-    return NULL;
+void uuid_generate_time(unsigned char *uuid) {
+    static uint64_t ticks; // of 100 ns since 1582
+    uint64_t now = read_clock() * 10 + 0x01B21DD213814000;
+    ticks = now > ticks ? now : ticks + 1;
+    uuid_generate_random(uuid);
+    static const char shifts[] = { 24, 16, 8, 0, 40, 32, 56, 48 };
+    for (int i = 0; i < 8; i++) uuid[i] = ticks >> shifts[i];
+    uuid[6] |= 0x10;
 }

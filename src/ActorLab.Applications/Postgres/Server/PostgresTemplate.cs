@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
-using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -18,8 +17,6 @@ internal sealed partial class PostgresTemplate : IDisposable
 
     /// <summary>No process but a client's backend may do anything that a client could notice.</summary>
     private const string Settings = """
-        listen_addresses = ''
-        port = 5432
         max_connections = 400
         max_prepared_transactions = 20
         shared_buffers = 32MB
@@ -74,7 +71,7 @@ internal sealed partial class PostgresTemplate : IDisposable
     /// <exception cref="CommandFailed">This machine has no PostgreSQL that will do.</exception>
     public static async Task<PostgresTemplate> Create(string? sqlFile, bool isSimulated, CancellationToken stopped)
     {
-        if (!OperatingSystem.IsLinux() || (isSimulated && RuntimeInformation.OSArchitecture != Architecture.X64))
+        if (!OperatingSystem.IsLinux() || (!GuardedProgram.IsPossible && (isSimulated || sqlFile is not null)))
         {
             throw new CommandFailed("The lab's own PostgreSQL needs Linux on x64: use a container or WSL, or leave --store out.");
         }
@@ -134,6 +131,35 @@ internal sealed partial class PostgresTemplate : IDisposable
         }
     }
 
+    /// <returns>Null if it has succeeded, and has not tried to get out.</returns>
+    private static string? FirstErrorOf(ChildResult result)
+    {
+        var fromRefusal = result.Errors.SkipWhile(line => GuardedProgram.RefusalIn(line) is null).ToList();
+        if (fromRefusal is [var mark, ..])
+        {
+            var place = fromRefusal.Select(line => PlaceOfError().Match(line)).FirstOrDefault(match => match.Success);
+            return $"{place?.Result("line $1: ")}{GuardedProgram.RefusalIn(mark)}";
+        }
+
+        var first = result.Errors.FirstOrDefault(PlaceOfError().IsMatch) ?? string.Join(' ', result.Errors.Take(1));
+        return result.ExitCode == 0 ? null : Secrets.Shorten(PlaceOfError().Replace(first, "line $1: "), 400);
+    }
+
+    /// <returns>Its first error; null if it succeeded.</returns>
+    private static async Task<string?> Run(string program, ProcessStartInfo start, CancellationToken stopped)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        limit.CancelAfter(Limit);
+        try
+        {
+            return FirstErrorOf(await ChildProcesses.Run(start, limit.Token).ConfigureAwait(false));
+        }
+        catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
+        {
+            return $"{program} took more than {Durations.Format(Limit)}.";
+        }
+    }
+
     [GeneratedRegex(@"^psql:setup\.sql:(\d+): (?:ERROR|error): +")]
     private static partial Regex PlaceOfError();
 
@@ -146,7 +172,9 @@ internal sealed partial class PostgresTemplate : IDisposable
 
         PostgresFiles.HandOver(_folder);
         string[] options = ["--auth=trust", "--no-sync", "--locale=C.UTF-8", "--encoding=UTF8", "--wal-segsize=1"];
-        if (await Run("initdb", [.. options, "--username", PrivatePostgres.Admin, Data], stopped).ConfigureAwait(false) is { } error)
+        var start = PostgresPrograms.StartOf("initdb", _folder, [.. options, "--username", PrivatePostgres.Admin, Data]);
+        start.Environment["LC_ALL"] = "C.UTF-8";
+        if (await Run("initdb", start, stopped).ConfigureAwait(false) is { } error)
         {
             throw new IOException($"It needs a folder in TMPDIR that has room, and that its user can enter ({error}).");
         }
@@ -159,50 +187,33 @@ internal sealed partial class PostgresTemplate : IDisposable
 
         File.WriteAllText(Path.Combine(Data, "postgresql.conf"), Settings + (version >= 18 ? "io_method = sync\n" : ""));
         File.WriteAllText(Path.Combine(Data, "pg_hba.conf"), "local all all trust\n");
-        using var library = File.Create(Path.Combine(_folder, PrivatePostgres.Library));
-        typeof(PostgresTemplate).Assembly.GetManifestResourceStream(PrivatePostgres.Library)!.CopyTo(library);
-        PostgresFiles.HandOver(library.Name);
+        foreach (var name in (string[])[PrivatePostgres.Library, GuardedProgram.Library])
+        {
+            using var library = File.Create(Path.Combine(_folder, name));
+            typeof(PostgresTemplate).Assembly.GetManifestResourceStream(name)!.CopyTo(library);
+            PostgresFiles.HandOver(library.Name);
+        }
     }
 
-    /// <summary>Runs the file in <c>template1</c>, of which every new database is a copy.</summary>
+    /// <summary>
+    /// Runs the file in <c>template1</c>, of which every new database is a copy. The lab's own statements get a psql of their own, so
+    /// nothing that the file has done to its session applies to them.
+    /// </summary>
     private async Task Load(string sqlFile, ServerPace pace, CancellationToken stopped)
     {
-        foreach (var (name, sql) in new[] { ("setup.sql", Read(sqlFile)), ("renew.sql", RenewFirstDatabase) })
+        var ofUser = Read(sqlFile);
+        using var server = PrivatePostgres.Start(Data, pace);
+        foreach (var (name, sql) in new[] { ("setup.sql", ofUser), ("renew.sql", RenewFirstDatabase) })
         {
             File.WriteAllText(Path.Combine(_folder, name), sql);
             PostgresFiles.HandOver(Path.Combine(_folder, name));
-        }
-
-        using var server = PrivatePostgres.Start(Data, pace);
-        string[] arguments =
-        [
-            "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--host", Data, "--username", PrivatePostgres.Admin, "--dbname=template1",
-            "--file=setup.sql", "--file=renew.sql",
-        ];
-        if (await Run("psql", arguments, stopped).ConfigureAwait(false) is { } error)
-        {
-            throw new BadInput($"{sqlFile} cannot be loaded: {PlaceOfError().Replace(error, "line $1: ").TrimEnd('.')}.");
+            var start = GuardedProgram.Psql(Data, "--dbname=template1", $"--file={name}");
+            if (await Run("psql", start, stopped).ConfigureAwait(false) is { } error)
+            {
+                throw new BadInput($"{sqlFile} cannot be loaded: {error.TrimEnd('.')}.");
+            }
         }
 
         server.ShutDown();
-    }
-
-    /// <returns>Its first error; null if it succeeded.</returns>
-    private async Task<string?> Run(string program, string[] arguments, CancellationToken stopped)
-    {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        limit.CancelAfter(Limit);
-        var start = PostgresPrograms.StartOf(program, _folder, arguments);
-        start.Environment["LC_ALL"] = "C.UTF-8";
-        try
-        {
-            var result = await ChildProcesses.Run(start, limit.Token).ConfigureAwait(false);
-            var first = result.Errors.FirstOrDefault(PlaceOfError().IsMatch) ?? string.Join(' ', result.Errors.Take(1));
-            return result.ExitCode == 0 ? null : SafeText.Shorten(first, 400);
-        }
-        catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
-        {
-            return $"{program} took more than {Durations.Format(Limit)}.";
-        }
     }
 }

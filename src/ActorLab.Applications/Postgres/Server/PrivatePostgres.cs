@@ -53,16 +53,21 @@ internal sealed class PrivatePostgres : IDisposable
     /// <exception cref="IOException">It does not start.</exception>
     public static PrivatePostgres Start(string data, ServerPace pace)
     {
-        var start = PostgresPrograms.StartOf("postgres", Path.GetDirectoryName(data)!, "-D", data, "-k", $"\"{data}\"");
-        start.Environment["LC_ALL"] = "C.UTF-8";
-        start.Environment["LD_PRELOAD"] = pace == ServerPace.Real ? null : $"./{Library}";
+        // The command line wins over an ALTER SYSTEM in the first data.
+        var start = GuardedProgram.StartOf(
+            "postgres", Path.GetDirectoryName(data)!, data, "-D", data, "-k", $"\"{data}\"", "-p", "5432", "--listen_addresses=");
+        if (pace != ServerPace.Real)
+        {
+            start.Environment["LD_PRELOAD"] += $" ./{Library}";
+        }
+
         start.Environment["ACTORLAB_LOCK_STEP"] = pace == ServerPace.LockStep ? "1" : null;
         var server = new PrivatePostgres(data, start);
         try
         {
             server.AwaitReady();
             var loaded = $"/proc/{server._process.Id}/maps";
-            if (pace != ServerPace.Real && !File.ReadAllText(loaded).Contains(Library, StringComparison.Ordinal))
+            if (GuardedProgram.IsPossible && !File.ReadAllText(loaded).Contains(GuardedProgram.Library, StringComparison.Ordinal))
             {
                 throw new IOException($"It cannot load a library from {Path.GetTempPath()}: name a folder without noexec in TMPDIR.");
             }
@@ -76,11 +81,13 @@ internal sealed class PrivatePostgres : IDisposable
         }
     }
 
+    public static string SocketIn(string data) => Path.Combine(data, ".s.PGSQL.5432");
+
     /// <exception cref="SocketException">It has ended.</exception>
     public Socket Connect()
     {
         var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        socket.Connect(new UnixDomainSocketEndPoint(Path.Combine(_data, ".s.PGSQL.5432")));
+        socket.Connect(new UnixDomainSocketEndPoint(SocketIn(_data)));
         return socket;
     }
 

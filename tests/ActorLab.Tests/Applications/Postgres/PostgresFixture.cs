@@ -5,7 +5,7 @@ using ActorLab.Tests.Seeded;
 
 namespace ActorLab.Tests.Applications.Postgres;
 
-/// <summary>Runs one of the <see cref="SqlPrograms"/>, in lock step or in real time, on a table that a SQL file has made.</summary>
+/// <summary>Runs one of the <see cref="SqlPrograms"/>, in lock step or in real time, on tables that a SQL file has made.</summary>
 public sealed class PostgresFixture : IAsyncLifetime
 {
     private const string Dump = """
@@ -14,6 +14,10 @@ public sealed class PostgresFixture : IAsyncLifetime
         1,10
         2,20
         \.
+        create role tenant;
+        create table notes as select * from (values ('Me'), ('other')) as owners (owner);
+        alter table notes enable row level security;
+        create policy own on notes using (owner = current_user);
         """;
 
     private readonly PatchedRuntime _runtime = new();

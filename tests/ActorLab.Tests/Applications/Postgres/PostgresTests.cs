@@ -69,7 +69,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
 
     [PostgresTheory]
     [InlineData("select repeat('x', 1000000) from generate_series(1, 1000)", "of lab returns more than 64 MB")]
-    [InlineData("copy accounts to '/dev/full'", "has run out of room")]
+    [InlineData("set role postgres; set temp_file_limit = 0; select from generate_series(1, 1000000)", "has run out of room")]
     [InlineData(nameof(SqlPrograms.UnknownMessage), "lab sends the database a message of type 0x3F")]
     [InlineData(nameof(SqlPrograms.KilledServer), "PostgreSQL has died")]
     [InlineData(nameof(SqlPrograms.KilledBackend), "PostgreSQL has died")]
@@ -85,7 +85,39 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         What_cannot_be_simulated_ends_only_its_own_run("do 'begin loop end loop; end'", "end loop; end'\" of lab has computed for 20 s");
 
     [PostgresFact]
-    public async Task A_simulated_server_starts_no_program() => Assert.Equal("42501", await Observed("copy accounts to program 'cat'"));
+    public async Task Whatever_an_extension_draws_repeats()
+    {
+        const string draws = """
+            create extension pgcrypto; create extension "uuid-ossp"; create extension tablefunc; create extension tsm_system_rows;
+            create table many as select generate_series(1, 5000) as n;
+            select concat_ws(' ', uuid_generate_v1(), uuid_generate_v1(), uuid_generate_v1mc(), uuid_generate_v4(), uuid_generate_v4(),
+                gen_random_bytes(8), md5(crypt('a', gen_salt('bf', 4))), md5(pgp_sym_encrypt('a', 'b')), (select normal_rand(1, 0, 1)),
+                (select md5(array_agg(n)::text) from many tablesample bernoulli (5)),
+                (select md5(array_agg(n)::text) from many tablesample system_rows (9)))
+            """;
+        var first = await Observed(draws);
+        Assert.Matches(@"^(\S{14}1\S{21} ){3}(\S{14}4\S{21} ){2}", first);
+        Assert.Equal(11, first.Split(' ').Distinct().Count());
+        Assert.Equal(first, await Observed(draws));
+        Assert.Empty(first.Split(' ')[..^1].Intersect((await postgres.Simulate(draws, seed: 2)).Printed.Split(' ')));
+    }
+
+    [PostgresFact]
+    public async Task A_new_user_can_do_what_applications_do_but_policies_apply_to_it()
+    {
+        const string expected = "Me 1 0 1 done";
+        Assert.Equal(expected, await Observed(nameof(SqlPrograms.Rights)));
+        Assert.Equal(expected, await postgres.RunReally(nameof(SqlPrograms.Rights), ";Username=Me"));
+        Assert.Equal("2", await postgres.RunReally("select count(*) from notes"));
+    }
+
+    [PostgresFact]
+    public async Task A_story_has_no_text_of_a_statement_that_names_a_secret()
+    {
+        var story = await Observed(nameof(SqlPrograms.Passwords));
+        Assert.Matches(@"insert into users .*'\*\*\*'.*set password = '\*\*\*' where id = 1.*\(1, '\*\*\*'\)", story);
+        Assert.DoesNotContain("PLANTED", story, StringComparison.Ordinal);
+    }
 
     [PostgresFact]
     public async Task A_client_may_begin_with_TLS() => Assert.Equal("10", await Observed(nameof(SqlPrograms.DirectTls)));

@@ -145,8 +145,38 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
         await read.PrepareAsync();
         await read.ExecuteScalarAsync();
         await Run(First);
-        var told = new SqlStory(Transactions, 0, long.MaxValue).Events().Where(one => one.IsOfService);
-        return string.Join(" | ", told.OrderBy(one => one.At).Select(one => one.What));
+        return Told();
+    }
+
+    public async Task<string> Passwords()
+    {
+        var session = await Open("create table users (id int, password text); insert into users (id, password) values (1, 'PLANTED')");
+        await using var update = new NpgsqlCommand("update users set password = $1 where id = 1", session);
+        update.Parameters.Add(new NpgsqlParameter { Value = "PLANTED as a parameter that is cut" });
+        await update.ExecuteNonQueryAsync();
+        await Ask(session, "select * from users");
+        return Told();
+    }
+
+    /// <summary>The rows that it sees of the file's table and of its own, what another user sees, and which statements fail.</summary>
+    public async Task<string> Rights()
+    {
+        var session = await Open("create table own as select 1; alter table own enable row level security; create table t as select 1");
+        var seen = $"{await Ask(session, "select string_agg(owner, ',') from notes")} {await Ask(session, "select count(*) from own")} "
+            + await Ask(session, "alter table own force row level security; select count(*) from own");
+        var other = await new SqlPrograms($"{connection};Username=\"it's other\"", strike).Run("create table u (); select count(*) from t");
+        string[] usual =
+        [
+            "create database more", "drop database more", "create extension citext", "create extension moddatetime", "create schema s",
+            "alter table accounts add more int", "create role reader", "set session_replication_role = replica", "set role tenant",
+        ];
+        var failures = "";
+        foreach (var statement in usual)
+        {
+            failures += await Ask(session, statement);
+        }
+
+        return $"{seen} {other} {failures}done";
     }
 
     public static async Task<string> UnknownMessage()
@@ -192,6 +222,12 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
     {
         var watch = Stopwatch.StartNew();
         return $"{await Ask(session, sql)}@{watch.Elapsed.TotalSeconds:0}";
+    }
+
+    private string Told()
+    {
+        var told = new SqlStory(Transactions, 0, long.MaxValue).Events().Where(one => one.IsOfService);
+        return string.Join(" | ", told.OrderBy(one => one.At).Select(one => one.What));
     }
 
     private async Task<NpgsqlConnection> Open(string sql = "select")
