@@ -9,14 +9,26 @@ using Akka.Event;
 namespace ActorLab.Agent;
 
 /// <summary>Turns the probes of one process into acts: what the user's code sends, handles and persists, where, and why.</summary>
-internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
+internal sealed class ActTracer : IProbeListener
 {
     private readonly World _world = World.Current;
-    private readonly TracedMessages _messages = new(log);
+    private readonly NodeAgent _node;
+    private readonly ActLog _log;
+    private readonly RemoteMessages _remote;
+    private readonly TracedMessages _messages;
+    private readonly TracedStreams _streams;
     private readonly List<TracedActor> _actors = [];
 
     /// <summary>Where the code has made the <c>Props</c> of each class of actor.</summary>
     private readonly Dictionary<string, SourceLine> _props = [];
+
+    public ActTracer(NodeAgent node, ActLog log)
+    {
+        (_node, _log) = (node, log);
+        _remote = new(log, node.NameOf);
+        _messages = new(_remote, log, type => IsUsers(type.Assembly));
+        _streams = new(log, IsUsers);
+    }
 
     private TracedActor? Running => ActorOf(InternalCurrentActorCellKeeper.Current);
 
@@ -29,7 +41,21 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
                 break;
             case (AkkaProbes.Invoke, [ActorCell cell, Envelope envelope]):
                 _world.Cause = null;
-                Takes(ActorOf(cell), envelope.Message);
+                Takes(cell, envelope);
+                break;
+            case (AkkaProbes.Stashes, _) when Running is { } actor:
+                var place = $"{actor.Name} on {_world.Process.Name}";
+                actor.Skips(() => $"{place} stashed it, and {(actor.HasStopped ? "then stopped" : "never handled it")}");
+                break;
+            case (AkkaProbes.Ignores, _) when Running is { } actor:
+                var clause = $"{actor.Name} on {_world.Process.Name} had no handler for it";
+                actor.Skips(() => clause);
+                break;
+            case (AkkaProbes.StreamStarts, [{ } graph, ..]):
+                _streams.Starts(graph);
+                break;
+            case (AkkaProbes.StageFails or AkkaProbes.StreamFails, [{ } part, .., Exception thrown]):
+                _streams.Fails(part, thrown);
                 break;
             case (AkkaProbes.Starts, [ActorCell { Props.Type: { } type } cell]) when IsUsers(type.Assembly):
                 Starts(cell, _props.GetValueOrDefault(type.Name));
@@ -49,9 +75,9 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
 
     public bool Enters(SourceLine line)
     {
-        var begins = Running?.Handles(line) ?? !node.Config.HasCluster;
-        var breaks = begins && _world.Now >= log.BreaksAt;
-        log.BreaksAt = breaks ? null : log.BreaksAt;
+        var begins = Running?.Handles(line) ?? !_node.Config.HasCluster;
+        var breaks = begins && _world.Now >= _log.BreaksAt;
+        _log.BreaksAt = breaks ? null : _log.BreaksAt;
         return breaks;
     }
 
@@ -68,7 +94,7 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
         }
         else if ((actor?.Turn ?? _world.Cause) is { } cause)
         {
-            log.Add(new Act(ActKind.Call, $"calls {method.Split('<')[0].Replace("IActorContext", "Context", StringComparison.Ordinal)}")
+            _log.Add(new Act(ActKind.Call, $"calls {method.Split('<')[0].Replace("IActorContext", "Context", StringComparison.Ordinal)}")
             {
                 Actor = actor?.Name ?? "",
                 Source = line,
@@ -93,14 +119,16 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
     private void Starts(ActorCell cell, SourceLine? props)
     {
         var isAgain = _actors.RemoveAll(actor => actor.Cell == cell) > 0;
-        _actors.Add(new TracedActor(cell, log));
+        _actors.Add(new TracedActor(cell, _log));
         _actors[^1].Lives(isAgain ? "restarts" : $"starts under {TracedActor.NameOf(cell.Parent)}", props);
     }
 
-    private void Takes(TracedActor? actor, object message)
+    private void Takes(ActorCell cell, Envelope envelope)
     {
-        if (actor is null)
+        var message = envelope.Message;
+        if (ActorOf(cell) is not { } actor)
         {
+            _messages.TakenByLibrary(cell, envelope);
             return;
         }
 
@@ -112,8 +140,7 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
 
         var own = TracedMessages.Unwrap(message);
         var sending = _messages.Take(own, actor.Cell.Self);
-        var place = $"{actor.Name} on {_world.Process.Name}";
-        sending?.Fate = () => $"{place} stashed or ignored it, and {(actor.HasStopped ? "then stopped" : "never handled it")}";
+        sending?.Fate = null;
         actor.Takes(ActKind.Receive, sending?.Text ?? ObjectText.Of(own), sending);
         if (message is PoisonPill or Kill)
         {
@@ -142,7 +169,7 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
             var sending = actor is not null || cell is null ? Sending(actor, to, own, sender) : PassedOn(cell, to, own, sender);
             if (sending is not null)
             {
-                _messages.Passes(sending, own, sender, to, node.NameOf);
+                _messages.Passes(sending, own, sender, to);
             }
         }
     }
@@ -150,8 +177,13 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
     /// <returns>Null if it is not the user's code that sends, nor a timer or <c>PipeTo</c> with a message of the user's.</returns>
     private Act? Sending(TracedActor? actor, IActorRef to, object message, IActorRef? sender)
     {
+        var isUsers = _messages.IsUsers(message);
+        if (isUsers || TracedMessages.IsPromise(to))
+        {
+            actor?.Handles(null); // its handler may be in a package's base class, which has no probes
+        }
+
         var cause = actor?.Turn ?? _world.Cause;
-        var isUsers = UserMessages.Within(message) is not null;
         if (actor is null && cause is null && !isUsers)
         {
             return null;
@@ -163,13 +195,19 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
             return handedOn.Sending;
         }
 
-        var code = UsersLines().FirstOrDefault();
+        var stack = new StackTrace(fNeedFileInfo: true);
+        var code = Caller.LinesIn(stack, IsUsers).FirstOrDefault();
+        if ((IsInRouter(stack) ? _messages.SendingOf(message) : code is null ? _messages.Relayed(message) : null) is { } routed)
+        {
+            return routed;
+        }
+
         if (code is null && !isUsers)
         {
             return null;
         }
 
-        var sending = log.Add(new Act(ActKind.Send, ObjectText.Of(message))
+        var sending = _log.Add(new Act(ActKind.Send, ObjectText.Of(message))
         {
             Actor = actor?.Name ?? "",
             Source = code,
@@ -189,9 +227,12 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
     /// <summary>One of Akka's actors hands a message on, brings it from another node, or answers the user's question itself.</summary>
     private Act? PassedOn(ActorCell by, IActorRef to, object message, IActorRef? sender)
     {
-        var isUsers = UserMessages.Within(message) is not null;
-        var known = !isUsers ? null
-            : _messages.SendingOf(message) ?? (by.Props.Type?.Name == "EndpointReader" ? _messages.Arrives(message, sender, to) : null);
+        var isUsers = _messages.IsUsers(message);
+        var isFromOtherNode = by.Props.Type?.Name == "EndpointReader";
+        var known = isFromOtherNode ? _remote.Arrives(message, sender, to, isUsers)
+            : isUsers ? _messages.HandedOn(by, message)
+            : TracedMessages.IsPromise(sender) && _messages.SendingOf(message) is { IsQuestion: true } asked ? asked
+            : null;
         if (known is not null || !TracedMessages.IsPromise(to) || _messages.QuestionOf(to) is not { } question)
         {
             return known;
@@ -199,15 +240,26 @@ internal sealed class ActTracer(NodeAgent node, ActLog log) : IProbeListener
 
         question.Fate = null;
         var text = ObjectText.Of(message, depth: 3);
-        return log.Add(new Act(ActKind.Send, text) { Actor = question.Target, Cause = question, IsAnswer = true });
+        if (isFromOtherNode)
+        {
+            // Who has answered there is not known.
+            _world.Cause = _log.Add(new Act(ActKind.Call, $"gets the answer {text}") { Actor = question.Actor, Cause = question });
+            return null;
+        }
+
+        return _log.Add(new Act(ActKind.Send, text) { Actor = question.Target, Cause = question, IsAnswer = true });
     }
+
+    /// <summary>A router has no mailbox: it tells its routees on the thread of the code that has told it.</summary>
+    private bool IsInRouter(StackTrace stack) => stack.GetFrames().Select(frame => frame.GetMethod()?.DeclaringType).OfType<Type>()
+        .TakeWhile(type => !IsUsers(type.Assembly) || Exceptions.IsOfAkka(type)).Any(type => type.Namespace == "Akka.Routing");
 
     private IEnumerable<SourceLine> UsersLines() => Caller.LinesIn(new StackTrace(fNeedFileInfo: true), IsUsers);
 
-    private TracedEvents EventsOf(TracedActor actor) => actor.Events ??= new TracedEvents(actor, node.Journal);
+    private TracedEvents EventsOf(TracedActor actor) => actor.Events ??= new TracedEvents(actor, _node.Journal);
 
     private TracedActor? ActorOf(ActorCell? cell) => cell is null ? null : _actors.FindLast(actor => actor.Cell == cell);
 
     private bool IsUsers(Assembly assembly) => AssemblyLoadContext.GetLoadContext(assembly) is IUsersAssemblies context
-        && (context.IsUsers(assembly) || assembly.GetName().Name == Path.GetFileNameWithoutExtension(node.Config.Description));
+        && (context.IsUsers(assembly) || assembly.GetName().Name == Path.GetFileNameWithoutExtension(_node.Config.Description));
 }

@@ -6,12 +6,19 @@ namespace ActorLab.Agent;
 internal static class AkkaProbes
 {
     public const string Tell = "Tell", Invoke = "Invoke", Starts = "NewActor", Throws = "HandleInvokeFailure", Stops = "FinishTerminate";
+    public const string Stashes = "Stash", Ignores = "Unhandled";
+    public const string StreamStarts = "Materialize", StageFails = "FailStage", StreamFails = "Fail";
 
+    private const string Fusing = "Akka.Streams.Implementation.Fusing";
     private const string Cell = "Akka.Actor.ActorCell";
 
     public static ProbePlan Plan { get; } = new(
         "Akka",
-        [$"Akka.Actor.ActorRefBase.{Tell}", $"{Cell}.{Invoke}", $"{Cell}.{Starts}", $"{Cell}.{Throws}", $"{Cell}.{Stops}"],
+        [
+            $"Akka.Actor.ActorRefBase.{Tell}", $"{Cell}.{Invoke}", $"{Cell}.{Starts}", $"{Cell}.{Throws}", $"{Cell}.{Stops}",
+            $"Akka.Actor.Internal.AbstractStash.{Stashes}", $"Akka.Actor.ActorBase.{Ignores}", $"{Fusing}.GraphAssembly.{StreamStarts}",
+            $"Akka.Streams.Stage.GraphStageLogic.{StageFails}", $"{Fusing}.GraphInterpreter.{StreamFails}",
+        ],
         IsProbed);
 
     private static bool IsProbed(string type, string method) => type switch

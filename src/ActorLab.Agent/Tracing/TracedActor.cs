@@ -1,5 +1,6 @@
 using ActorLab.Seeded;
 using Akka.Actor;
+using Akka.Routing;
 
 namespace ActorLab.Agent;
 
@@ -22,11 +23,12 @@ internal sealed class TracedActor(ActorCell cell, ActLog log)
 
     public bool HasStopped { get; private set; }
 
-    /// <summary>Its class and its name, unless they are the same or Akka has made the name up.</summary>
+    /// <summary>Its class and its name, unless they are the same. A router is known by its kind, such as <c>RoundRobinPool</c>.</summary>
     public static string NameOf(IActorRef actor)
     {
         var name = Uri.UnescapeDataString(actor.Path.Name);
-        return (actor as ActorRefWithCell)?.Underlying.Props.Type is not { } type ? name
+        var props = (actor as ActorRefWithCell)?.Underlying.Props;
+        return (props?.RouterConfig is { } router and not NoRouter ? router.GetType() : props?.Type) is not { } type ? name
             : type.Name.Equals(name, StringComparison.OrdinalIgnoreCase) ? type.Name
             : $"{ObjectText.NameOf(type)} {name}";
     }
@@ -36,6 +38,10 @@ internal sealed class TracedActor(ActorCell cell, ActLog log)
 
     /// <summary>The same, for a message that is Akka's business.</summary>
     public void TakesOther() => (_arrival, Turn) = (null, null);
+
+    /// <summary>Akka puts the message aside, and no handler has seen it.</summary>
+    /// <param name="clause">Says what became of it, if the actor never takes it again.</param>
+    public void Skips(Func<string> clause) => _arrival?.Cause?.Fate = clause;
 
     /// <param name="handler">Null if Akka handles the message itself.</param>
     /// <returns>Whether this is the start of its turn.</returns>

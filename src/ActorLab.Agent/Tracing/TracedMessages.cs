@@ -1,18 +1,29 @@
 using ActorLab.Seeded;
 using Akka.Actor;
+using Akka.Routing;
 
 namespace ActorLab.Agent;
 
 /// <summary>
-/// Follows the user's messages through one process: past regions, shards and proxies, which hand on the same object, and to other nodes.
-/// It keeps lists, because a hash code would be a draw of the run's dice.
+/// Follows the user's messages through one process: past routers, regions, shards and proxies, which hand on the same object. A message
+/// has a <see cref="Act.Fate"/> only while there is evidence that it is stuck. It keeps lists, because a hash code would be a draw of
+/// the run's dice.
 /// </summary>
-internal sealed class TracedMessages(ActLog log)
+/// <param name="remote">Takes over what leaves the process.</param>
+/// <param name="log">Gets the receipts of answers.</param>
+/// <param name="isUsers">Whether a type is of the user's own projects.</param>
+internal sealed class TracedMessages(RemoteMessages remote, ActLog log, Func<Type, bool> isUsers)
 {
-    private const int MaxKept = 2_000;
+    private const int MaxKept = 2_000, MaxUnwrapped = 100;
+
+    /// <summary>These only hand messages on, so one that they have not handed on is in their buffer, or dropped.</summary>
+    private static readonly string[] Carriers = ["ShardRegion", "Shard", "ClusterSingletonProxy"];
 
     private readonly List<(object Message, IActorRef To, Act Sending, bool IsTaken)> _told = [];
     private readonly List<(IActorRef Promise, Act Question)> _asked = [];
+
+    /// <summary>What each of the <see cref="Carriers"/> is dealing with.</summary>
+    private readonly List<(ActorCell Carrier, Act Sending)> _inHand = [];
 
     /// <summary>Null until a message has been told.</summary>
     public (object Message, Act Sending)? LastSent { get; private set; }
@@ -20,11 +31,24 @@ internal sealed class TracedMessages(ActLog log)
     /// <summary>Whether it is the reference that <c>Ask</c> makes for the answer.</summary>
     public static bool IsPromise(IActorRef? actor) => actor?.Path.Parent?.Name == "temp";
 
-    /// <summary>The user's message out of Akka's envelopes, or else Akka's own.</summary>
-    public static object Unwrap(object message) => UserMessages.Within(message)
-        ?? (message.GetType().Name.StartsWith("ScheduledTellMsg", StringComparison.Ordinal)
-            ? ObjectText.FieldsOf(message).First().Value!
-            : message);
+    public static void Keep<T>(List<T> list, T item)
+    {
+        list.RemoveRange(0, list.Count < MaxKept ? 0 : MaxKept / 2);
+        list.Add(item);
+    }
+
+    /// <summary>The message out of Akka's envelopes. It may be one of Akka's own.</summary>
+    public static object Unwrap(object message) => message switch
+    {
+        RouterEnvelope { Message: { } inner } => Unwrap(inner),
+        _ when UserMessages.ContentOf(message) is { } inner => Unwrap(inner),
+        _ when message.GetType().Name.StartsWith("ScheduledTellMsg", StringComparison.Ordinal) =>
+            ObjectText.FieldsOf(message).First().Value!,
+        _ => message,
+    };
+
+    /// <summary>Whether an unwrapped message is not Akka's own. The user's namespace may begin with Akka too.</summary>
+    public bool IsUsers(object message) => UserMessages.Within(message) is not null || isUsers(message.GetType());
 
     public void Asks(IActorRef promise, Act question) => Keep(_asked, (promise, question));
 
@@ -33,6 +57,16 @@ internal sealed class TracedMessages(ActLog log)
 
     /// <returns>Null if no code of the user's has sent it.</returns>
     public Act? SendingOf(object message) => _told.FindLast(one => ReferenceEquals(one.Message, message)).Sending;
+
+    /// <summary>The sending of an answer that has last gone to a promise of Akka's, such as a router's; otherwise null.</summary>
+    public Act? Relayed(object message) =>
+        _told.FindLast(one => ReferenceEquals(one.Message, message)) is var last && IsPromise(last.To) ? last.Sending : null;
+
+    /// <summary>The sending of what one of Akka's actors hands on. An extractor may have taken it out of an envelope of the user's.</summary>
+    public Act? HandedOn(ActorCell by, object message) => SendingOf(message)
+        ?? _inHand.Find(one => one.Carrier == by).Sending
+        ?? _told.TakeLast(IsCarrier(by) ? MaxUnwrapped : 0)
+            .LastOrDefault(one => ObjectText.FieldsOf(one.Message).Any(field => ReferenceEquals(field.Value, message))).Sending;
 
     /// <summary>The sending of what an actor takes from its mailbox. It takes a stashed message again.</summary>
     public Act? Take(object message, IActorRef by)
@@ -47,53 +81,64 @@ internal sealed class TracedMessages(ActLog log)
         return _told[place].Sending;
     }
 
-    /// <summary>The sending of what has come from another node. It is a new object, so only its looks tell.</summary>
-    public Act? Arrives(object message, IActorRef? sender, IActorRef to)
+    /// <summary>An actor of Akka or of a package takes a message. No probe sees what it does with that.</summary>
+    public void TakenByLibrary(ActorCell cell, Envelope envelope)
     {
-        var (type, from, recipient) = (message.GetType().Name, PathOf(sender), PathOf(to));
-        var alike = log.InFlight.FindAll(one => one.Type == type && one.Sender == from);
-        var text = alike.Count > 1 ? ObjectText.Of(message) : null;
-        var found = alike.OrderByDescending(one => one.Recipient == recipient).ThenByDescending(one => one.Sending.Text == text)
-            .FirstOrDefault();
-        log.InFlight.RemoveAll(one => one.Sending == found.Sending);
-        return found.Sending;
+        _inHand.RemoveAll(one => one.Carrier == cell);
+        var message = Unwrap(envelope.Message);
+        var place = !IsUsers(message) && !IsPromise(envelope.Sender) ? -1
+            : _told.FindLastIndex(one => ReferenceEquals(one.Message, message));
+        if (place < 0 || _told[place].To.Path.Uid != cell.Self.Path.Uid)
+        {
+            return;
+        }
+
+        if (IsCarrier(cell))
+        {
+            Keep(_inHand, (cell, _told[place].Sending));
+        }
+        else
+        {
+            _told[place].Sending.Fate = null;
+        }
     }
 
     /// <summary>The message is told to its next actor, which may be its last.</summary>
-    public void Passes(Act sending, object message, IActorRef? sender, IActorRef to, Func<Address, string> nameOf)
+    public void Passes(Act sending, object message, IActorRef? sender, IActorRef to)
     {
-        var node = World.Current.Process.Name;
         LastSent = (message, sending);
+        sending.Fate = null;
+
+        // Akka's own actors handle Akka's own messages where no probe sees it.
+        var isFollowed = sending.IsQuestion || sending.IsAnswer || IsUsers(message);
         if (to is IInternalActorRef { IsLocal: false })
         {
-            var peer = nameOf(to.Path.Address);
-            sending.Fate = () => $"it left {node} for {peer}, and never arrived";
-            Keep(log.InFlight, (sending, message.GetType().Name, PathOf(sender), PathOf(to)));
+            remote.Leaves(sending, message, sender, to, mayBeMissed: isFollowed);
         }
         else if (QuestionOf(to) is { } question)
         {
-            sending.Fate = null;
+            question.Fate = null;
             World.Current.Cause = log.Add(
                 new Act(ActKind.Receive, sending.Text) { Actor = question.Actor, Cause = sending, Question = question });
         }
         else
         {
-            var fate = IsPromise(to) || (sending.IsAnswer && to.Path.Name == "deadLetters")
-                ? "nobody was waiting for it any more"
-                : $"it got no further than {TracedActor.NameOf(to)} on {node}";
+            if (isFollowed && FateAt(to, sending) is { } fate)
+            {
+                sending.Fate = () => fate;
+            }
 
-            // Akka's own actors handle Akka's own messages where no probe sees it.
-            sending.Fate = sending.IsQuestion || sending.IsAnswer || UserMessages.Within(message) is not null ? () => fate : null;
             Keep(_told, (message, to, sending, false));
         }
     }
 
-    private static string PathOf(IActorRef? actor) =>
-        actor?.Path.ToStringWithoutAddress() is { } path and not ("/deadLetters" or "/Nobody") ? path : "";
+    private static bool IsCarrier(ActorCell cell) => Carriers.Contains(cell.Props.Type?.Name);
 
-    private static void Keep<T>(List<T> list, T item)
+    /// <returns>What to say if nothing more is heard of it; null if that would prove nothing.</returns>
+    private static string? FateAt(IActorRef to, Act sending) => to switch
     {
-        list.RemoveRange(0, list.Count < MaxKept ? 0 : MaxKept / 2);
-        list.Add(item);
-    }
+        EmptyLocalActorRef when sending.IsAnswer => "nobody was waiting for it any more",
+        ActorRefWithCell or EmptyLocalActorRef => $"it got no further than {TracedActor.NameOf(to)} on {World.Current.Process.Name}",
+        _ => null, // a promise, a stage of a stream, or another reference that deals with it at once
+    };
 }

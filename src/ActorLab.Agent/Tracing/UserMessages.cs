@@ -8,16 +8,20 @@ internal static class UserMessages
     private static readonly Dictionary<Type, PropertyInfo?> Envelopes = [];
 
     /// <returns>The user's message, out of the envelopes of remoting, selections, sharding and timers; null if it is none.</returns>
-    public static object? Within(object? message)
+    public static object? Within(object? message) => IsOfAkka(message) ? Within(ContentOf(message!)) : message;
+
+    /// <returns>What is directly inside one of those envelopes; null for any other message.</returns>
+    public static object? ContentOf(object message)
     {
-        if (message?.GetType() is not { } type || type.Namespace?.StartsWith("Akka", StringComparison.Ordinal) != true)
+        var type = message.GetType();
+        if (!IsOfAkka(message))
         {
-            return message;
+            return null;
         }
 
         if (type.FullName == AkkaInternals.RemoteMessage.TypeName)
         {
-            return Within(AkkaInternals.RemoteMessage.Get<object>(message));
+            return AkkaInternals.RemoteMessage.Get<object>(message);
         }
 
         // These are public, but most are in packages that the agent does not refer to.
@@ -29,6 +33,8 @@ internal static class UserMessages
                 : null;
         }
 
-        return Within(inner?.GetValue(message));
+        return inner?.GetValue(message);
     }
+
+    private static bool IsOfAkka(object? message) => message?.GetType().Namespace?.StartsWith("Akka", StringComparison.Ordinal) == true;
 }

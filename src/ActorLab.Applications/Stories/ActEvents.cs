@@ -17,7 +17,7 @@ internal sealed class ActEvents(ActSelection acts, long began)
         _ => new(new NodeId(where), where == SqlStory.Lane ? "sql" : Code),
     };
 
-    public IEnumerable<RunEvent> Events() => acts.Told.SelectMany(EventsOf);
+    public IEnumerable<RunEvent> Events() => acts.Told.Where(act => acts.TimeOf(act) >= 0).SelectMany(EventsOf);
 
     /// <summary>An entity's own name says more than its class, and there is room for one.</summary>
     private static string PlaceOf(Act act) => $"{act.Node} {(act.Actor.Length == 0 ? Code : act.Actor.Split(' ', 2)[^1])}";

@@ -4,7 +4,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>The acts that bear on a failure: all that the culprits caused, and the lives of the actors that they met.</summary>
+/// <summary>The acts that bear on a failure: all that the culprits caused, the lives of the actors they met, and failed streams.</summary>
 internal sealed class ActSelection
 {
     /// <summary>An actor that gets more messages than this from no operation has a timer, which would fill the story.</summary>
@@ -31,7 +31,10 @@ internal sealed class ActSelection
                     && Math.Abs(TimeOf(act) - operation.InvokedAt) < SameMomentMicros)
                 .OrderBy(act => Twins.PlaceOf(act.Node) != operation.Client.Node.Name)
                 .ThenBy(act => Math.Abs(TimeOf(act) - operation.InvokedAt)).FirstOrDefault();
-            roots.UnionWith(root is null ? [] : [root]);
+            if (root is not null)
+            {
+                roots.Add(root);
+            }
         }
 
         // An answer that has gone astray brings in the turn that sent it.
@@ -42,7 +45,9 @@ internal sealed class ActSelection
         var others = during.Where(act => act.Operation is null && actors.Contains(act.Actor)).ToLookup(act => act.Kind == ActKind.Life);
         caused.UnionWith(others[true]);
         caused.UnionWith(others[false].GroupBy(act => act.Actor).Where(same => same.Count() <= MaxUncaused).SelectMany(same => same));
-        Told = [.. during.Where(caused.Contains)];
+
+        // No operation leads to a stream, and one that has failed before the storm is missing in it too.
+        Told = [.. all.Where(act => caused.Contains(act) || (act.Actor == TracedStreams.Name && TimeOf(act) <= until))];
     }
 
     public IReadOnlyList<Act> All { get; }

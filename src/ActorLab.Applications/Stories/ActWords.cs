@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -45,7 +46,7 @@ internal sealed class ActWords(ActSelection acts)
 
             var text = $"{subject}{PredicateOf(act)}{source}{(mishap is null ? "" : $"; {mishap}")}";
             var isMishap = mishap is not null || act.Text.StartsWith("throws ", StringComparison.Ordinal)
-                || act is { Kind: ActKind.Confirmation, IsStored: false };
+                || act is { Kind: ActKind.Confirmation, IsStored: false } or { Actor: TracedStreams.Name };
             rows.Add((new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap }, shape, 0));
         }
 
@@ -62,9 +63,10 @@ internal sealed class ActWords(ActSelection acts)
 
     private static bool IsStart(Act act) => act.Kind == ActKind.Life && act.Text.StartsWith("starts", StringComparison.Ordinal);
 
-    /// <summary>A shard starts its entities when they are needed, so they do not count.</summary>
-    private bool IsLastStop(Act act) => act is { Kind: ActKind.Life, Text: "stops" } && !acts.All.Any(other => other.Actor == act.Actor
-        && IsStart(other) && (other.At > act.At || other.Text.StartsWith("starts under Shard ", StringComparison.Ordinal)));
+    /// <summary>A shard starts its entities when they are needed, and an actor without a name of its own gets another one.</summary>
+    private bool IsLastStop(Act act) => act is { Kind: ActKind.Life, Text: "stops" } && !act.Actor.Contains(" $", StringComparison.Ordinal)
+        && !acts.All.Any(other => other.Actor == act.Actor && IsStart(other)
+            && (other.At >= act.At || other.Text.StartsWith("starts under Shard ", StringComparison.Ordinal)));
 
     private string PredicateOf(Act act) => act switch
     {
