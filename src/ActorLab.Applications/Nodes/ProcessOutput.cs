@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using ActorLab.Agent;
 using ActorLab.Cluster;
-using ActorLab.Core;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -17,6 +16,7 @@ internal sealed class ProcessOutput : IDisposable
 
     private readonly ConcurrentDictionary<string, string> _troubles = [];
     private readonly ConcurrentDictionary<string, LogFiles> _logs = [];
+    private readonly ConcurrentDictionary<string, LastWords> _printed = [];
     private readonly DataFolder _folder;
     private readonly Supervisor _supervisor;
 
@@ -32,7 +32,14 @@ internal sealed class ProcessOutput : IDisposable
     /// <summary>What the node's last process refused, or died of; null if it did not say.</summary>
     public string? TroubleOf(string node) => _troubles.GetValueOrDefault(node);
 
-    public void Starts(string node) => _troubles.TryRemove(node, out _);
+    /// <summary>The last lines that the node's last process has printed.</summary>
+    public string LastWordsOf(string node) => $"{_printed.GetValueOrDefault(node)}";
+
+    public void Starts(string node)
+    {
+        _troubles.TryRemove(node, out _);
+        _printed.TryRemove(node, out _);
+    }
 
     /// <inheritdoc cref="INodePrograms.Hear"/>
     public string? Hear(string node, string line)
@@ -63,6 +70,7 @@ internal sealed class ProcessOutput : IDisposable
 
     private string HearProgram(string node, string line)
     {
+        _printed.GetOrAdd(node, _ => new()).Add(line);
         if (line.Contains("address already in use", StringComparison.OrdinalIgnoreCase))
         {
             _troubles[node] = "It binds a fixed port of its own, which only one node can have: "
@@ -79,7 +87,7 @@ internal sealed class ProcessOutput : IDisposable
 
         return line;
 
-        string Threw(string prefix) => $"It threw {SafeText.Shorten(line[prefix.Length..].TrimEnd('.'), 400)}.";
+        string Threw(string prefix) => $"It threw {Secrets.Shorten(line[prefix.Length..].TrimEnd('.'), 400)}.";
     }
 
     /// <returns>A line for the node's output, in words that the supervisor knows; null for none.</returns>

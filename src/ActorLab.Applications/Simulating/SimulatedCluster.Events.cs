@@ -40,8 +40,15 @@ internal sealed partial class SimulatedCluster
     private string BuildOf(SimulatedNode node) =>
         Application.Older is null ? "" : $" with the {(ReferenceEquals(node.Build, Application) ? "new" : "old")} build";
 
-    private string Hints() => string.Concat(Network.Missing.Take(1).Select(one => $" {MissingHost(one.Address, one.Caller)}"))
-        + (Bootstraps ? " With --seed-nodes lab, it runs without Cluster Bootstrap." : "");
+    /// <param name="node">It has not come up.</param>
+    /// <param name="otherwise">What to advise if nothing points to a cause.</param>
+    private string Hints(SimulatedNode node, string otherwise = "")
+    {
+        using var outside = new HookSwitch.Off();
+        var remedy = node.Advice(Network.Missing.Select(one => one.Address)).Remedy;
+        return string.Concat(Network.Missing.Take(1).Select(one => $" {MissingHost(one.Address, one.Caller)}")) + (remedy ?? otherwise)
+            + (Bootstraps ? " With --seed-nodes lab, it runs without Cluster Bootstrap." : "");
+    }
 
     private void Hear(SimulatedProcess process, AgentEvent told)
     {
@@ -68,7 +75,7 @@ internal sealed partial class SimulatedCluster
 
     private CannotSimulate DoesNotStart(SimulatedNode node, string why) => new(
         $"{Path.GetFileNameWithoutExtension(Application.ProgramOf(node.Name).Path)} does not start as {node.Name}: "
-        + $"{char.ToLowerInvariant(why[0])}{why[1..]}{Hints()}");
+        + $"{char.ToLowerInvariant(why[0])}{why[1..]}");
 
     private void Ended(SimulatedNode node, int code, Exception? uncaught)
     {
@@ -87,7 +94,7 @@ internal sealed partial class SimulatedCluster
         });
         if (!_isUp)
         {
-            _world.End(DoesNotStart(node, $"it {how}, and a node must keep running: pass what it needs with --arg and --env."));
+            _world.End(DoesNotStart(node, $"it {how}{HookSwitch.Outside(() => node.Advice([]).Line)}.{Hints(node, StartAdvice.General)}"));
         }
         else if (!node.IsOrdered)
         {

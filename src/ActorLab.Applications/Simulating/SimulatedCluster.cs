@@ -99,7 +99,7 @@ internal sealed partial class SimulatedCluster
             if (_world.Now > StartLimit)
             {
                 throw new CannotSimulate($"{late.Name} is not up after {StartLimit.TotalSeconds} s of virtual time{LastWords(late)}: "
-                    + $"check what its start waits for.{Hints()}");
+                    + $"check what its start waits for.{Hints(late)}");
             }
 
             await Task.Delay(250).ConfigureAwait(false);

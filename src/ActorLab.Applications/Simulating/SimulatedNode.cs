@@ -14,12 +14,15 @@ internal sealed class SimulatedNode
     private readonly World _world = World.Current;
     private readonly List<TaskCompletionSource<NodeAnswer>> _asked = [];
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly LastWords _printed = new();
+    private Exception? _uncaught;
 
     public SimulatedNode(AgentChannel channel, int incarnation, bool hasCluster)
     {
         (Channel, Incarnation, _hasCluster) = (channel, incarnation, hasCluster);
-        Process.Ended += (_, _) =>
+        Process.Ended += (_, uncaught) =>
         {
+            _uncaught = uncaught;
             _asked.ToList().ForEach(asked => _world.Post(_world.Driver, () => asked.TrySetException(new NodeSilent($"{Name} ended."))));
             _ended.SetResult();
         };
@@ -51,7 +54,11 @@ internal sealed class SimulatedNode
     /// <summary>Whether it has been seen in a cluster.</summary>
     public bool HasJoined { get; set; }
 
-    public string LastLine { get; set; } = "";
+    public string LastLine
+    {
+        get;
+        set => _printed.Add(field = value);
+    } = "";
 
     /// <inheritdoc cref="CircuitBreakers.LongestPause"/>
     public TimeSpan Breakers => Peek("GET", "breakers") is { } time ? AgentJson.Read<TimeSpan>(time.ToJsonString()) : TimeSpan.Zero;
@@ -90,6 +97,11 @@ internal sealed class SimulatedNode
             _asked.Remove(answer);
         }
     }
+
+    /// <summary>For a process that has not come up. Use it with the hooks off.</summary>
+    /// <param name="refused">The addresses that the application has tried in vain.</param>
+    public StartAdvice Advice(IEnumerable<string> refused) =>
+        new(Build, Name, $"{_uncaught ?? (object)_printed}") { Refused = refused, IsSimulated = true };
 
     public void Kill()
     {

@@ -16,6 +16,8 @@ internal static class Apps
 
     public static string Stores => Path.Combine(Root, "tests/StoreApp", Built, "StoreApp.dll");
 
+    public static string Stories => Path.Combine(Root, "tests/StoryApp", Built, "StoryApp.dll");
+
     public static string LocalActors => Path.Combine(Root, "tests/LocalActors", Built, "LocalActors.dll");
 
     public static string Reality => Path.Combine(Root, "tests/Reality", Built, "Reality.dll");

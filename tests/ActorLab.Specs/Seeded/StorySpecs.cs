@@ -1,0 +1,86 @@
+using System.Text;
+using ActorLab.Specs.Applications;
+using ActorLab.Specs.Processes;
+
+namespace ActorLab.Specs.Seeded;
+
+/// <summary>What the lab says of a failure: all of it is true, it names the remedy, and it has no secret.</summary>
+public sealed class StorySpecs : IDisposable
+{
+    private static readonly string Key = $"made_up_{string.Concat(Enumerable.Repeat("PLANTED", 9))}";
+
+    private static readonly string[] Short = ["--faults=none", "--time=1s", "--rate=4", "--shrink-time=0"];
+
+    private static readonly string[] Secrets =
+        ["--env", $"STRIPE_KEY={Key}", "--env", "SIGNING_KEY=-----BEGIN KEY-----\nPLANTED/BODY\nPLANTED\n-----END KEY-----"];
+
+    private readonly Workplace _here = new();
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_story_follows_every_route_and_calls_only_lost_messages_lost()
+    {
+        var story = await _here.Lab(1, ["simulate", "--app", $"{Apps.Stories}#Routes", .. Short, "--threads=1"]);
+        Assert.Matches(@"(?s)asks RoundRobinPool pool: Note.*Clerk \$a on n1 gets Note.*answers 7", story);
+        Assert.Equal(9, story.Split('\n').Count(line => line.Contains(" gets Note", StringComparison.Ordinal)));
+        Assert.Matches(@"a stream on n1 fails with FormatException: into a stream \(Tour.cs:\d+, from Tour.cs:\d+\)", story);
+        Assert.Matches(@"a stream on n1 fails with \w*TimeoutException.*\(Tour.cs:\d+\)", story);
+        Assert.DoesNotMatch("EmptyActor|FormatException: skipped|code on n1 answers", story);
+        Assert.Collection(
+            story.Split('\n').Where(line => line.Contains("); ", StringComparison.Ordinal)),
+            line => Assert.Matches("Unknown.*had no handler for it", line),
+            line => Assert.Matches("lost.*dead letter", line));
+    }
+
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData("simulate")]
+    [InlineData("test")]
+    public async Task No_file_of_a_failed_run_has_a_secret(string command)
+    {
+        var output = await Spill(1, [command, "--app", $"{Apps.Stories}#Spills", .. Short]);
+        if (command == "simulate")
+        {
+            var replay = await _here.Lab(1, "replay", (string)Workplace.RunsIn(output)[^1]["replay"]!);
+            Assert.DoesNotMatch("PLANTED|not the steps|for a secret", replay);
+        }
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public Task Nor_has_one_of_a_test_method() => Spill(1, ["simulate", "--app", Apps.Stories, "--test=Spiller.Fails"]);
+
+    [Theory]
+    [InlineData("simulate")]
+    [InlineData("test")]
+    public async Task A_missing_setting_is_told_with_its_environment_and_its_line(string command) => Assert.Matches(
+        @"\(Program.cs, line 28\)\. Its environment is Production, so it lacks Mail:.*add --env DOTNET_ENVIRONMENT=Development",
+        await Spill(3, [command, "--app", Apps.Stories, "--nodes=1", "--arg=setting"]));
+
+    [PostgresFact]
+    public async Task A_missing_server_and_a_missing_table_are_told_with_their_switches()
+    {
+        string[] start = ["simulate", "--app", Apps.Stories, "--nodes=1", "--arg=database", "--threads=1"];
+        Assert.Matches(@"\(Program.cs, line 21\)\..* add --store postgres\.", await _here.Lab(3, start));
+        Assert.Matches(@"42P01.*\(Program.cs, line 21\)\..* with --sql FILE\.", await _here.Lab(3, [.. start, "--store=postgres"]));
+    }
+
+    public void Dispose() => _here.Dispose();
+
+    /// <summary>Runs the lab with planted secrets, and searches all that it has written and printed.</summary>
+    private async Task<string> Spill(int exit, string[] arguments)
+    {
+        var start = OwnProgram.StartInfo([.. arguments, .. Secrets, "--json", "--junit=runs.xml"]);
+        start.Environment["INHERITED_TOKEN"] = "PLANTED-by-the-shell";
+        var output = await _here.Run(exit, start);
+        var files = Directory.GetFiles(_here.Folder, "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllText);
+        foreach (var name in (string[])["report.html", "result.json", "runs.xml"])
+        {
+            Assert.Contains(files, file => Path.GetFileName(file.Key) == name && file.Value.Contains("***", StringComparison.Ordinal));
+        }
+
+        var encoded = Convert.ToBase64String(Encoding.UTF8.GetBytes($"me:{Key}"))[20..32];
+        Assert.All(files.Append(new("the output", output)), file => Assert.DoesNotMatch($"PLANT|made_up|{encoded}", file.Value));
+        return output;
+    }
+}
