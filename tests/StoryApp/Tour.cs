@@ -61,7 +61,8 @@ public static class Tour
         await system.ActorOf(clerks.WithRouter(new ConsistentHashingPool(1)), "hashing")
             .Ask(new ConsistentHashableEnvelope(new Note("hashing"), 1), Limit);
         await system.ActorOf(new RoundRobinGroup("/user/clerk").Props(), "group").Ask(new Note("group"), Limit);
-        await system.ActorOf(new ScatterGatherFirstCompletedGroup(["/user/clerk"], Limit).Props(), "scatter").Ask(new Note("scatter"), Limit);
+        await system.ActorOf(new ScatterGatherFirstCompletedGroup(["/user/clerk"], Limit).Props(), "scatter")
+            .Ask(new Note("scatter"), Limit);
     }
 
     private static async Task OtherNode(ActorSystem system)

@@ -16,7 +16,8 @@ public abstract partial class ClusterApp
     protected string Postgres(string database)
     {
         _needsPostgres = true;
-        return PostgresAddress.ConnectionTo(PostgresAddress.OfProcess ?? PostgresAddress.Placeholder, database, PostgresAddress.ProgramsUser);
+        var address = PostgresAddress.OfProcess ?? PostgresAddress.Placeholder;
+        return PostgresAddress.ConnectionTo(address, database, PostgresAddress.ProgramsUser);
     }
 
     /// <summary>Fills the lab's PostgreSQL before any node starts. Every run then begins with a copy of that data.</summary>

@@ -141,7 +141,8 @@ internal sealed class ActTracer : IProbeListener
         var own = TracedMessages.Unwrap(message);
         var sending = _messages.Take(own, actor.Cell.Self);
         sending?.Fate = null;
-        actor.Takes(ActKind.Receive, sending?.Text ?? ObjectText.Of(own), sending);
+        var isAsSent = sending?.Text.StartsWith(ObjectText.NameOf(own.GetType()), StringComparison.Ordinal) == true;
+        actor.Takes(ActKind.Receive, isAsSent ? sending!.Text : ObjectText.Of(own), sending);
         if (message is PoisonPill or Kill)
         {
             actor.Handles(null);
@@ -166,7 +167,7 @@ internal sealed class ActTracer : IProbeListener
             && message.GetType().FullName != AkkaInternals.RemoteMessage.TypeName)
         {
             var own = TracedMessages.Unwrap(message);
-            var sending = actor is not null || cell is null ? Sending(actor, to, own, sender) : PassedOn(cell, to, own, sender);
+            var sending = actor is not null || cell is null ? Sending(actor, to, message, sender) : PassedOn(cell, to, own, sender);
             if (sending is not null)
             {
                 _messages.Passes(sending, own, sender, to);
@@ -175,8 +176,9 @@ internal sealed class ActTracer : IProbeListener
     }
 
     /// <returns>Null if it is not the user's code that sends, nor a timer or <c>PipeTo</c> with a message of the user's.</returns>
-    private Act? Sending(TracedActor? actor, IActorRef to, object message, IActorRef? sender)
+    private Act? Sending(TracedActor? actor, IActorRef to, object wrapped, IActorRef? sender)
     {
+        var message = TracedMessages.Unwrap(wrapped);
         var isUsers = _messages.IsUsers(message);
         if (isUsers || TracedMessages.IsPromise(to))
         {
@@ -197,12 +199,15 @@ internal sealed class ActTracer : IProbeListener
 
         var stack = new StackTrace(fNeedFileInfo: true);
         var code = Caller.LinesIn(stack, IsUsers).FirstOrDefault();
-        if ((IsInRouter(stack) ? _messages.SendingOf(message) : code is null ? _messages.Relayed(message) : null) is { } routed)
+
+        // A router has no mailbox: it tells its routees on the thread of the code that has told it.
+        var routed = IsWithin("Akka.Routing", stack) ? _messages.SendingOf(message) : code is null ? _messages.Relayed(message) : null;
+        if (routed is not null)
         {
             return routed;
         }
 
-        if (code is null && !isUsers)
+        if (!isUsers && (code is null || IsWithin("Akka.Streams", stack)))
         {
             return null;
         }
@@ -212,7 +217,7 @@ internal sealed class ActTracer : IProbeListener
             Actor = actor?.Name ?? "",
             Source = code,
             Cause = cause,
-            Target = TracedActor.NameOf(to),
+            Target = wrapped is ActorSelectionMessage { Elements: [.., var last] } ? $"{last}" : TracedActor.NameOf(to),
             IsAnswer = TracedMessages.IsPromise(to),
             IsQuestion = TracedMessages.IsPromise(sender) && !ReferenceEquals(sender, actor?.Cell.Sender),
         });
@@ -250,9 +255,10 @@ internal sealed class ActTracer : IProbeListener
         return _log.Add(new Act(ActKind.Send, text) { Actor = question.Target, Cause = question, IsAnswer = true });
     }
 
-    /// <summary>A router has no mailbox: it tells its routees on the thread of the code that has told it.</summary>
-    private bool IsInRouter(StackTrace stack) => stack.GetFrames().Select(frame => frame.GetMethod()?.DeclaringType).OfType<Type>()
-        .TakeWhile(type => !IsUsers(type.Assembly) || Exceptions.IsOfAkka(type)).Any(type => type.Namespace == "Akka.Routing");
+    /// <summary>Whether code of this namespace is running, and has not called back into the user's.</summary>
+    private bool IsWithin(string space, StackTrace stack) => stack.GetFrames().Select(frame => frame.GetMethod()?.DeclaringType)
+        .OfType<Type>().TakeWhile(type => !IsUsers(type.Assembly))
+        .Any(type => type.Namespace?.StartsWith(space, StringComparison.Ordinal) == true);
 
     private IEnumerable<SourceLine> UsersLines() => Caller.LinesIn(new StackTrace(fNeedFileInfo: true), IsUsers);
 

@@ -13,7 +13,7 @@ internal static class AkkaProbes
     private const string Cell = "Akka.Actor.ActorCell";
 
     public static ProbePlan Plan { get; } = new(
-        "Akka",
+        ["Akka", "Akka.Streams"],
         [
             $"Akka.Actor.ActorRefBase.{Tell}", $"{Cell}.{Invoke}", $"{Cell}.{Starts}", $"{Cell}.{Throws}", $"{Cell}.{Stops}",
             $"Akka.Actor.Internal.AbstractStash.{Stashes}", $"Akka.Actor.ActorBase.{Ignores}", $"{Fusing}.GraphAssembly.{StreamStarts}",

@@ -62,7 +62,7 @@ internal sealed class TracedMessages(RemoteMessages remote, ActLog log, Func<Typ
     public Act? Relayed(object message) =>
         _told.FindLast(one => ReferenceEquals(one.Message, message)) is var last && IsPromise(last.To) ? last.Sending : null;
 
-    /// <summary>The sending of what one of Akka's actors hands on. An extractor may have taken it out of an envelope of the user's.</summary>
+    /// <summary>The sending of what one of Akka's actors hands on. An extractor may have taken it out of the user's envelope.</summary>
     public Act? HandedOn(ActorCell by, object message) => SendingOf(message)
         ?? _inHand.Find(one => one.Carrier == by).Sending
         ?? _told.TakeLast(IsCarrier(by) ? MaxUnwrapped : 0)

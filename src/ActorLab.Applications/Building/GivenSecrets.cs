@@ -1,5 +1,4 @@
 using System.Collections;
-using ActorLab.Agent;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -28,8 +27,8 @@ internal static class GivenSecrets
     /// <summary>The same request with <see cref="Secrets.Masked"/> in the place of each secret.</summary>
     public static AppRequest Without(AppRequest request) => request with
     {
-        Environment = request.Environment.ToDictionary(one => one.Key, one => Masked(one.Value, SecretSpellings.PartsOf(one.Key, one.Value))),
-        Settings = request.Settings.ToDictionary(one => one.Key, one => Masked(one.Value, SecretSpellings.PartsOf(one.Key, one.Value))),
+        Environment = Masked(request.Environment),
+        Settings = Masked(request.Settings),
         Arguments = [.. request.Arguments.Zip(request.Arguments.Prepend(""), (word, before) => Masked(word, InArgument(word, before)))],
     };
 
@@ -46,6 +45,9 @@ internal static class GivenSecrets
         .. word.Split('=', 2) is [var name, var value] && !value.Contains(';') ? SecretSpellings.PartsOf(name, value) : [],
         .. word.StartsWith('-') && word.Contains(';') ? SecretSpellings.PartsOf("", word) : [],
     ];
+
+    private static Dictionary<string, string> Masked(IReadOnlyDictionary<string, string> pairs) =>
+        pairs.ToDictionary(one => one.Key, one => Masked(one.Value, SecretSpellings.PartsOf(one.Key, one.Value)));
 
     private static string Masked(string value, List<string> parts) =>
         parts.Aggregate(value, (text, part) => text.Replace(part, Secrets.Masked, StringComparison.Ordinal));

@@ -111,11 +111,17 @@ internal sealed class AppNodes(Application application) : INodePrograms
     public string WhyNotStarted(NodeInfo node)
     {
         var name = $"{Path.GetFileNameWithoutExtension(ProgramOf(node.Name).Path)} does not start as {node.Name}";
-        var last = NodeProcess.ReasonIn(_supervisor.LastLines(node.Name)).TrimEnd('.');
-        return Output.TroubleOf(node.Name) is { } trouble
-            ? $"{name}: {char.ToLowerInvariant(trouble[0])}{trouble[1..]}"
-            : $"{name}: it exited with code {node.ExitCode}{(last.Length > 0 ? $" after printing \"{last[2..]}\"" : "")}, "
-                + "and a node must keep running: pass what it needs with --arg and --env.";
+        var last = NodeProcess.ReasonIn([.. _supervisor.LastLines(node.Name).Where(line => !LastWords.IsOfStack(line))]).TrimEnd('.');
+        var advice = new StartAdvice(application, node.Name, Output.LastWordsOf(node.Name));
+        var trouble = Output.TroubleOf(node.Name);
+        if (trouble is not null && Output.IsRefused(node.Name))
+        {
+            return $"{name}: {char.ToLowerInvariant(trouble[0])}{trouble[1..]}";
+        }
+
+        var how = trouble is not null ? $"{char.ToLowerInvariant(trouble[0])}{trouble[1..].TrimEnd('.')}"
+            : $"it exited with code {node.ExitCode}{(last.Length > 0 ? $" after printing \"{last[2..]}\"" : "")}";
+        return $"{name}: {how}{advice.Line}.{advice.Remedy ?? StartAdvice.General}";
     }
 
     public void Dispose() => Output?.Dispose();

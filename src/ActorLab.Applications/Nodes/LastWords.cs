@@ -8,6 +8,10 @@ internal sealed class LastWords
 
     private readonly System.Collections.Concurrent.ConcurrentQueue<string> _lines = [];
 
+    /// <summary>Whether .NET has printed the line as part of a stack trace.</summary>
+    public static bool IsOfStack(string line) =>
+        line.StartsWith("   at ", StringComparison.Ordinal) || line.TrimStart().StartsWith("--- ", StringComparison.Ordinal);
+
     public void Add(string line)
     {
         _lines.Enqueue(line);

@@ -14,7 +14,8 @@ internal sealed class ProcessOutput : IDisposable
     /// <summary>How .NET begins the lines of an exception that ends a process, and of its causes.</summary>
     private const string Unhandled = "Unhandled exception. ", Inner = " ---> ";
 
-    private readonly ConcurrentDictionary<string, string> _troubles = [];
+    private readonly ConcurrentDictionary<string, string> _refusals = [];
+    private readonly ConcurrentDictionary<string, string> _thrown = [];
     private readonly ConcurrentDictionary<string, LogFiles> _logs = [];
     private readonly ConcurrentDictionary<string, LastWords> _printed = [];
     private readonly DataFolder _folder;
@@ -30,14 +31,18 @@ internal sealed class ProcessOutput : IDisposable
     public AgentReports Reports { get; }
 
     /// <summary>What the node's last process refused, or died of; null if it did not say.</summary>
-    public string? TroubleOf(string node) => _troubles.GetValueOrDefault(node);
+    public string? TroubleOf(string node) => _refusals.GetValueOrDefault(node) ?? _thrown.GetValueOrDefault(node);
+
+    /// <summary>Whether that trouble is one that the lab knows, so that its sentence has the remedy.</summary>
+    public bool IsRefused(string node) => _refusals.ContainsKey(node);
 
     /// <summary>The last lines that the node's last process has printed.</summary>
     public string LastWordsOf(string node) => $"{_printed.GetValueOrDefault(node)}";
 
     public void Starts(string node)
     {
-        _troubles.TryRemove(node, out _);
+        _refusals.TryRemove(node, out _);
+        _thrown.TryRemove(node, out _);
         _printed.TryRemove(node, out _);
     }
 
@@ -73,16 +78,16 @@ internal sealed class ProcessOutput : IDisposable
         _printed.GetOrAdd(node, _ => new()).Add(line);
         if (line.Contains("address already in use", StringComparison.OrdinalIgnoreCase))
         {
-            _troubles[node] = "It binds a fixed port of its own, which only one node can have: "
+            _refusals[node] = "It binds a fixed port of its own, which only one node can have: "
                 + "take the port from its configuration, or add the node's number from the variable ACTORLAB_NODE.";
         }
         else if (line.StartsWith(Unhandled, StringComparison.Ordinal))
         {
-            _troubles.TryAdd(node, Threw(Unhandled));
+            _thrown.TryAdd(node, Threw(Unhandled));
         }
-        else if (line.StartsWith(Inner, StringComparison.Ordinal) && TroubleOf(node)?.StartsWith("It threw") == true)
+        else if (line.StartsWith(Inner, StringComparison.Ordinal) && _thrown.ContainsKey(node))
         {
-            _troubles[node] = Threw(Inner);
+            _thrown[node] = Threw(Inner);
         }
 
         return line;
@@ -96,7 +101,7 @@ internal sealed class ProcessOutput : IDisposable
         switch (told.Kind)
         {
             case AgentEventKind.Refusal:
-                _troubles[node] = told.Text;
+                _refusals[node] = told.Text;
                 return $"{node}{NodeProgram.RefusalWords}{told.Text}";
             case AgentEventKind.Killed:
                 _supervisor.Lives.OrderCrash(node, $"{node} was killed {told.Text}; node start {node} starts it again");

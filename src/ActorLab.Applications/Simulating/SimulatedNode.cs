@@ -54,10 +54,18 @@ internal sealed class SimulatedNode
     /// <summary>Whether it has been seen in a cluster.</summary>
     public bool HasJoined { get; set; }
 
+    /// <summary>The last line that it has printed, but for those of a stack trace.</summary>
     public string LastLine
     {
         get;
-        set => _printed.Add(field = value);
+        set
+        {
+            _printed.Add(value);
+            if (!LastWords.IsOfStack(value))
+            {
+                field = value;
+            }
+        }
     } = "";
 
     /// <inheritdoc cref="CircuitBreakers.LongestPause"/>

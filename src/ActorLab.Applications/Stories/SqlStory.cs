@@ -87,7 +87,8 @@ internal sealed partial class SqlStory
     private static bool IsAboutSecret(SqlStatement statement) =>
         SecretSpellings.Mentions(string.Join(' ', statement.ColumnNames.Prepend(statement.Text)));
 
-    private static string Shown(SqlValue value, SqlStatement statement) => value.IsText && IsAboutSecret(statement) ? HiddenValue : $"{value}";
+    private static string Shown(SqlValue value, SqlStatement statement) =>
+        value.IsText && IsAboutSecret(statement) ? HiddenValue : $"{value}";
 
     private static string ResultOf(SqlStatement statement)
     {

@@ -55,7 +55,8 @@ internal sealed class CapExperiment : IExperiment
         PublishedStore.Show(output);
         await lab.ShowResult(page => CapView.Table(page, figures, cut), stopped).ConfigureAwait(false);
         return new Findings(
-            new { nodes, replicas, rate, seed, proof, sides, cut, stores = figures, published = PublishedStore.All }, CapView.Panels(figures, cut))
+            new { nodes, replicas, rate, seed, proof, sides, cut, stores = figures, published = PublishedStore.All },
+            CapView.Panels(figures, cut))
         {
             Warnings = [.. CapView.Warnings(figures, cut)],
         };

@@ -89,11 +89,11 @@ public static class LabCommandLine
         }
         catch (Exception e) when (e is BadInput or NoCodecException)
         {
-            return Fail(error, (parsed is null ? null : Refusals.WrongFile(parsed)) ?? e.Message, badInput);
+            return Fail(error, (parsed is null ? null : Refusals.WrongFile(parsed)) ?? Secrets.Hide(e.Message), badInput);
         }
         catch (CommandFailed e)
         {
-            return Fail(error, e.Message, ExitCode.Failed);
+            return Fail(error, Secrets.Hide(e.Message), ExitCode.Failed);
         }
         catch (IOException e) when (IsBrokenPipe(e))
         {

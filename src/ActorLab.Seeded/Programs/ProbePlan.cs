@@ -6,10 +6,10 @@ using Mono.Cecil.Rocks;
 namespace ActorLab.Seeded;
 
 /// <summary>Where the copies of a traced program's assemblies get <see cref="Probes"/>.</summary>
-/// <param name="Library">The name of the one package that gets any.</param>
-/// <param name="Entries">Its methods that report their start, as <c>Namespace.Type.Method</c>.</param>
+/// <param name="Libraries">The names of the packages that get any.</param>
+/// <param name="Entries">Their methods that report their start, as <c>Namespace.Type.Method</c>.</param>
 /// <param name="IsProbedCall">Takes a type's name and a method's, and says whether the user's calls of it are reported.</param>
-internal sealed record ProbePlan(string Library, IReadOnlyList<string> Entries, Func<string, string, bool> IsProbedCall)
+internal sealed record ProbePlan(IReadOnlyList<string> Libraries, IReadOnlyList<string> Entries, Func<string, string, bool> IsProbedCall)
 {
     public bool AddToLibrary(ModuleDefinition module)
     {

@@ -103,7 +103,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         if (File.Exists(path))
         {
             return LoadFromAssemblyPath(_files.Projects.Contains(name) && path != labs ? CopyOfUsers(path)
-                : name == _probes?.Library ? AssemblyCopies.Of(path, _scratch, _probes.AddToLibrary)
+                : _probes?.Libraries.Contains(name) == true ? AssemblyCopies.Of(path, _scratch, _probes.AddToLibrary)
                 : MachineCode.FileFor(path, _scratch, isLabs: path == labs));
         }
 
@@ -140,7 +140,9 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     private string CopyOfUsers(string path) => AssemblyCopies.Of(path, _scratch, module =>
     {
         // The library may have been built together with the program.
-        var hasProbes = module.Assembly.Name.Name == _probes?.Library ? _probes.AddToLibrary(module) : _probes?.AddToUsers(module) == true;
+        var hasProbes = _probes?.Libraries.Contains(module.Assembly.Name.Name) == true
+            ? _probes.AddToLibrary(module)
+            : _probes?.AddToUsers(module) == true;
         return PreemptionPoints.Add(module) || hasProbes;
     });
 

@@ -15,7 +15,8 @@ internal static partial class SecretSpellings
     private const string LongName = Name + @"(?>\w*)(?<!exception)";
 
     /// <summary>A cut may have taken the closing quote.</summary>
-    private const string Quoted = """[@$]*(\\"(?<value>((?!\\")[^\r\n])+)|(?<quote>["'])(?<value>(\\.|\k<quote>{2}(?=\w)|(?!\k<quote>).)+))""";
+    private const string Quoted =
+        """[@$]*(\\"(?<value>((?!\\")[^\r\n])+)|(?<quote>["'])(?<value>(\\.|\k<quote>{2}(?=\w)|(?!\k<quote>).)+))""";
 
     /// <summary>A fencing token is a small number.</summary>
     private const string NotPlain = @"(?!(\d{1,3}|null|true|false)(?![^\s,;)}]))";
@@ -59,8 +60,10 @@ internal static partial class SecretSpellings
     [GeneratedRegex(Name, AnyCase)]
     private static partial Regex AnyName();
 
-    [GeneratedRegex($@"({Name}|(^|[_:.-])(key|salt|auth|pat|dsn|authorization)|(?-i:[a-z]Key))(s|_?(hash|value|base64|b64|json|pem|hex))?[_\d]*$"
-        + "|passw|secret(?!ar)", AnyCase)]
+    [GeneratedRegex(
+        $"({Name}|(^|[_:.-])(key|salt|auth|pat|dsn|authorization)|(?-i:[a-z]Key))"
+        + @"(s|_?(hash|value|base64|b64|json|pem|hex))?[_\d]*$|passw|secret(?!ar)",
+        AnyCase)]
     private static partial Regex NameOfSetting();
 
     [GeneratedRegex(@"^(true|false|\d{0,3}(ms|[smhd])?|\d\d:\d\d:\d\d)\z", AnyCase)]

@@ -20,7 +20,7 @@ internal sealed class Secrets(IEnumerable<string> given)
 
     private readonly SecretValues _values = new(given);
 
-    /// <summary>Null unless this process runs a user's application. The lab's own algorithms have tokens and keys, but no secrets.</summary>
+    /// <summary>Null unless this process runs a user's application. The tokens and keys of algorithms are not secrets.</summary>
     public static Secrets? OfProcess { get; private set; }
 
     /// <summary>Masks these values too from now on, in all that this process shares.</summary>

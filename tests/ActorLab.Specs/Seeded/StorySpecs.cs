@@ -1,4 +1,6 @@
 using System.Text;
+using ActorLab.Console;
+using ActorLab.Lab;
 using ActorLab.Specs.Applications;
 using ActorLab.Specs.Processes;
 
@@ -9,7 +11,7 @@ public sealed class StorySpecs : IDisposable
 {
     private static readonly string Key = $"made_up_{string.Concat(Enumerable.Repeat("PLANTED", 9))}";
 
-    private static readonly string[] Short = ["--faults=none", "--time=1s", "--rate=4", "--shrink-time=0"];
+    private static readonly string[] Short = ["--faults=none", "--time=1s", "--rate=4", "--recovery=3s", "--shrink-time=0"];
 
     private static readonly string[] Secrets =
         ["--env", $"STRIPE_KEY={Key}", "--env", "SIGNING_KEY=-----BEGIN KEY-----\nPLANTED/BODY\nPLANTED\n-----END KEY-----"];
@@ -25,7 +27,7 @@ public sealed class StorySpecs : IDisposable
         Assert.Equal(9, story.Split('\n').Count(line => line.Contains(" gets Note", StringComparison.Ordinal)));
         Assert.Matches(@"a stream on n1 fails with FormatException: into a stream \(Tour.cs:\d+, from Tour.cs:\d+\)", story);
         Assert.Matches(@"a stream on n1 fails with \w*TimeoutException.*\(Tour.cs:\d+\)", story);
-        Assert.DoesNotMatch("EmptyActor|FormatException: skipped|code on n1 answers", story);
+        Assert.DoesNotMatch("EmptyActor|FormatException: skipped|code on n1 answers|asks :|gets Letter", story);
         Assert.Collection(
             story.Split('\n').Where(line => line.Contains("); ", StringComparison.Ordinal)),
             line => Assert.Matches("Unknown.*had no handler for it", line),
@@ -51,11 +53,11 @@ public sealed class StorySpecs : IDisposable
     public Task Nor_has_one_of_a_test_method() => Spill(1, ["simulate", "--app", Apps.Stories, "--test=Spiller.Fails"]);
 
     [Theory]
-    [InlineData("simulate")]
-    [InlineData("test")]
-    public async Task A_missing_setting_is_told_with_its_environment_and_its_line(string command) => Assert.Matches(
+    [InlineData("simulate", 3)]
+    [InlineData("test", 2)]
+    public async Task A_missing_setting_is_told_with_its_environment_and_its_line(string command, int exit) => Assert.Matches(
         @"\(Program.cs, line 28\)\. Its environment is Production, so it lacks Mail:.*add --env DOTNET_ENVIRONMENT=Development",
-        await Spill(3, [command, "--app", Apps.Stories, "--nodes=1", "--arg=setting"]));
+        await Spill(exit, [command, "--app", Apps.Stories, "--nodes=1", "--arg=setting"]));
 
     [PostgresFact]
     public async Task A_missing_server_and_a_missing_table_are_told_with_their_switches()
@@ -74,13 +76,15 @@ public sealed class StorySpecs : IDisposable
         start.Environment["INHERITED_TOKEN"] = "PLANTED-by-the-shell";
         var output = await _here.Run(exit, start);
         var files = Directory.GetFiles(_here.Folder, "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllText);
-        foreach (var name in (string[])["report.html", "result.json", "runs.xml"])
+        string[] shared = ["report.html", "result.json", "runs.xml"];
+        foreach (var name in exit == ExitCode.BadInput ? shared[..^1] : shared)
         {
             Assert.Contains(files, file => Path.GetFileName(file.Key) == name && file.Value.Contains("***", StringComparison.Ordinal));
         }
 
         var encoded = Convert.ToBase64String(Encoding.UTF8.GetBytes($"me:{Key}"))[20..32];
-        Assert.All(files.Append(new("the output", output)), file => Assert.DoesNotMatch($"PLANT|made_up|{encoded}", file.Value));
+        files["the output"] = output;
+        Assert.All(files, file => Assert.DoesNotMatch($"PLANT|made_up|{encoded}", file.Value));
         return output;
     }
 }

@@ -69,8 +69,8 @@ public sealed class SecretsTests
             var (saved, name) = (GivenSecrets.Without(Request), new WithheldSecrets(cache.FullName).Keep(Request));
             Assert.Equal(["--password", "***", "--api-key=***", "--verbose"], saved.Arguments);
             Assert.Equal(
-                ["***", "***", "north-pole", "00:05:00", "***", "***", "Host=db;Username=shop;Password=***", "https://hooks.example/T0/***"],
-                saved.Environment.Values);
+                "*** *** north-pole 00:05:00 *** *** Host=db;Username=shop;Password=*** https://hooks.example/T0/***",
+                string.Join(' ', saved.Environment.Values));
             Assert.Equal(Request.Words(), new WithheldSecrets(cache.FullName).Restore(saved, name, Assert.Fail).Words());
 
             var warnings = new List<string>();
