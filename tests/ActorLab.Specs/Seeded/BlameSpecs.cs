@@ -10,11 +10,7 @@ public sealed class BlameSpecs : IDisposable
         { "schedule": [{ "at": "00:00:03", "action": { "do": "cut", "links": ["n1>n2", "n2>n1", "n1>n3", "n3>n1"] } }] }
         """;
 
-    private const string KillAndStart = """
-        { "schedule": [
-          { "at": "00:00:01", "action": { "do": "crash", "node": "n2" } },
-          { "at": "00:00:02", "action": { "do": "restart", "node": "n2" } }] }
-        """;
+    private const string Kill = """{ "schedule": [{ "at": "00:00:01", "action": { "do": "crash", "node": "n2" } }] }""";
 
     private readonly Workplace _here = new();
 
@@ -27,12 +23,12 @@ public sealed class BlameSpecs : IDisposable
 
     [Fact]
     public async Task A_program_that_crashes_without_its_server_is_undecided() => Assert.Contains(
-        "may only lack cache.example:6379", await Simulate(3, "needs-server", KillAndStart, "--time=20s"), StringComparison.Ordinal);
+        "may only lack cache.example:6379", await Simulate(3, "needs-server", Kill, "--time=20s"), StringComparison.Ordinal);
 
     [Fact]
     public async Task A_node_that_exits_at_every_start_is_started_less_and_less_often()
     {
-        var output = await Simulate(1, "stale-lock", KillAndStart, "--time=2s", "--nodes=2");
+        var output = await Simulate(1, "stale-lock", Kill, "--time=2s", "--nodes=2");
         Assert.InRange(output.Split("n2 exited with code 3").Length, 4, 20);
     }
 
