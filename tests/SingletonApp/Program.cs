@@ -18,8 +18,7 @@ if (mistake == "stale-lock")
 }
 
 var own = mistake != "shares-threads" ? "" : """
-    akka.cluster.use-dispatcher = one-thread
-    one-thread { type = ForkJoinDispatcher, dedicated-thread-pool.thread-count = 1 }
+    akka.actor.default-dispatcher { executor = fork-join-executor, fork-join-executor { parallelism-min = 1, parallelism-max = 1 } }
     """;
 var system = ActorSystem.Create("app", ConfigurationFactory.ParseString(own).WithFallback("""
     akka.actor.provider = cluster
@@ -48,7 +47,7 @@ switch (isOldest ? mistake : null)
         system.Scheduler.Advanced.ScheduleOnce(TimeSpan.Zero, report);
         break;
     case "shares-threads":
-        system.ActorOf(Props.Create<Worker>().WithDispatcher("one-thread")).Tell(report);
+        system.ActorOf(Props.Create<Worker>()).Tell(report);
         break;
     case "stops-resolver":
         system.ActorSelection("/system/cluster/core/daemon/downingProvider").Tell(PoisonPill.Instance);
