@@ -48,7 +48,7 @@ slow_motion() {
 
 live() { # the picture of the README
   lab up --port 0 --detach
-  printf '%s\n' 'raft transfer n5' 'live load raft 5' 'cluster tail --for 8s' 'partition split n1,n2|n3,n4,n5' 'cluster tail --for 4s' | lab pbm
+  printf '%s\n' 'live load raft 5' 'cluster tail --for 8s' 'partition split n1,n2|n3,n4,n5' 'cluster tail --for 4s' | lab pbm
   shoot ../live 1280,720 "$(link)"
   lab down
   rm -rf .lab
