@@ -28,7 +28,8 @@ internal sealed class TracedActor(ActorCell cell, ActLog log)
     {
         var name = Uri.UnescapeDataString(actor.Path.Name);
         var props = (actor as ActorRefWithCell)?.Underlying.Props;
-        return (props?.RouterConfig is { } router and not NoRouter ? router.GetType() : props?.Type) is not { } type ? name
+        var type = props?.RouterConfig is { } router and not NoRouter ? router.GetType() : props?.Type;
+        return type is null || type == typeof(ActorBase) ? name // Akka forgets the class of an actor that has stopped
             : type.Name.Equals(name, StringComparison.OrdinalIgnoreCase) ? type.Name
             : $"{ObjectText.NameOf(type)} {name}";
     }

@@ -21,7 +21,7 @@ internal sealed class WithheldSecrets(string cache)
     /// <returns>The name under which its values are kept; null if it has no secret.</returns>
     public Guid? Keep(AppRequest app)
     {
-        if (!GivenSecrets.Of(app).Any())
+        if (!GivenSecrets.Of(app).Any() && GivenSecrets.Without(app).Test == app.Test)
         {
             return null;
         }
@@ -60,6 +60,7 @@ internal sealed class WithheldSecrets(string cache)
         var kept = Read(name.Value);
         var restored = app with
         {
+            Test = app.Test is null ? null : Filled(app.Test, kept?.Test),
             Environment = app.Environment.ToDictionary(one => one.Key, one => Filled(
                 one.Value, kept?.Environment.GetValueOrDefault(one.Key) ?? Environment.GetEnvironmentVariable(one.Key))),
             Settings = app.Settings.ToDictionary(one => one.Key, one => Filled(one.Value, kept?.Settings.GetValueOrDefault(one.Key))),
@@ -71,6 +72,11 @@ internal sealed class WithheldSecrets(string cache)
         {
             warn($"The file has {Secrets.Masked} for a secret in {string.Join(", ", masked)}, and the application gets that. "
                 + "If it needs another value, set the variable in your environment, or edit the file.");
+        }
+
+        if (kept is null && IsMasked(app.Test ?? ""))
+        {
+            warn($"The file has {Secrets.Masked} for a secret in the name of its test. Write the whole name there.");
         }
 
         return restored;

@@ -33,9 +33,10 @@ internal sealed class KnownTests(IReadOnlySet<string> names)
     /// <exception cref="CommandFailed">It cannot be written.</exception>
     public static void Write(string path, IEnumerable<TestVerdict> tests) => WholeFile.Write(
         path, "The list of flaky tests",
-        string.Concat(tests.Where(MayBeListed).Select(test => $"# {test.Sentence.ReplaceLineEndings(" ")}\n{test.Name}\n")));
+        string.Concat(tests.Where(MayBeListed).Select(test =>
+            $"# {Secrets.Hide(test.Sentence).ReplaceLineEndings(" ")}\n{Secrets.HideGiven(test.Name)}\n")));
 
-    public bool Has(string name) => names.Contains(name);
+    public bool Has(string name) => names.Contains(name) || names.Contains(Secrets.HideGiven(name));
 
     public TestVerdict Mark(TestVerdict test) => test with { IsKnown = MayBeListed(test) && Has(test.Name) };
 }

@@ -1,4 +1,3 @@
-using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Seeded;
 
@@ -130,7 +129,7 @@ internal sealed partial class TestSearch
             await witness.Do(_schedules.Plain).ConfigureAwait(false); // static constructors run once, and would shift the steps
         }
 
-        var folder = TestFolder.For(request.Root, SafeText.Shorten(test.Name, 100), job.Seed);
+        var folder = TestFolder.For(request.Root, Secrets.Shorten(test.Name, 100), job.Seed);
         var command = $"lab replay {ShellWord.Of(TestWords.Shown(Path.Combine(folder, StormFile.Name)))}";
         string[] why = isFlaky ? [verdict.Sentence, .. verdict.Details] : [];
         var record = (await witness.Do(job with { Folder = folder, Command = command, Why = why }).ConfigureAwait(false)).Record;

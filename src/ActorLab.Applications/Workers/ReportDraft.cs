@@ -29,7 +29,7 @@ internal static class ReportDraft
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CommandFailed)
         {
-            record = record with { Folder = null, NotKept = e is CommandFailed ? e.Message : $"The run could not be written: {e.Message}" };
+            record = record with { Folder = null, NotKept = e is CommandFailed ? e.Message : TestFolder.WhyNotWritten(folder, e) };
         }
 
         return outcome.With(record);

@@ -47,6 +47,18 @@ internal static class TestFolder
         string.Concat(name.Select(letter => char.IsLetterOrDigit(letter) ? letter : '-')),
         string.Create(CultureInfo.InvariantCulture, $"{DateTime.Now:yyyyMMdd-HHmmss-fff}-seed{seed}"));
 
+    /// <summary>.NET only says that a part of the path is missing, where a file has the name of one of its folders.</summary>
+    public static string WhyNotWritten(string folder, Exception error)
+    {
+        var above = folder;
+        while (above is not null && !Path.Exists(above))
+        {
+            above = Path.GetDirectoryName(above);
+        }
+
+        return $"The run could not be written: {(File.Exists(above) ? $"{above} is a file, where a folder is needed." : error.Message)}";
+    }
+
     /// <returns>The record; with the reason in the place of its folder, if that cannot be written.</returns>
     public static TestRecord Keep(TestRecord record, FaultPlan plan, TestPage page)
     {
@@ -105,7 +117,7 @@ internal static class TestFolder
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailed($"The run could not be written: {e.Message}");
+            throw new CommandFailed(WhyNotWritten(folder, e));
         }
 
         if (FaultPlayer.ScheduleOf(plan).Any())

@@ -30,7 +30,7 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
     public void Progress(TestVerdict test, int done, int all, TimeSpan took)
     {
         Action<string> show = done == 1 || test.Status >= TestStatus.NotSimulated ? Remark : _tests.Progress;
-        show($"{done:N0} of {Counted.Of(all, "test")} in {took.TotalSeconds:0} s; {test.Name} is {WordOf(test.Status)}");
+        show($"{done:N0} of {Counted.Of(all, "test")} in {took.TotalSeconds:0} s; {Secrets.Hide(test.Name)} is {WordOf(test.Status)}");
     }
 
     /// <summary>The reasons come first, so that the table and the sum are what stays on the screen.</summary>
@@ -44,7 +44,7 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
         var ordered = tests.OrderBy(test => test.Status).ThenByDescending(test => test.SurvivesSeconds).ToList();
         foreach (var test in ordered.Where(test => test.Status >= TestStatus.NotSimulated || test.Details.Count > 0))
         {
-            _output.Line(Cell.Strong(test.Name), ": ", StatusOf(test));
+            _output.Line(Cell.Strong(Secrets.Hide(test.Name)), ": ", StatusOf(test));
             _output.Line($"  {Secrets.Hide(test.Sentence)}");
             foreach (var line in DetailsOf(test))
             {
@@ -72,7 +72,7 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
 
         foreach (var mended in tests.Where(test => test.Status == TestStatus.Stable && request.Known.Has(test.Name)))
         {
-            _tests.Row("stable now", $"{mended.Name}, which is listed as known");
+            _tests.Row("stable now", $"{Secrets.Hide(mended.Name)}, which is listed as known");
         }
     }
 
@@ -82,7 +82,7 @@ internal sealed class SuiteView(IRenderer renderer, bool isTerminal)
     private static IEnumerable<Cell[]> RowsOf(List<TestVerdict> alike) =>
         alike[0].Status <= TestStatus.Skipped && alike.Count > MaxAlikeRows
             ? [RowOf(alike[0], Counted.Of(alike.Count, "test"))]
-            : alike.Select(test => RowOf(test, test.Name));
+            : alike.Select(test => RowOf(test, Secrets.Hide(test.Name)));
 
     private static Cell[] RowOf(TestVerdict test, string name) =>
     [

@@ -69,7 +69,7 @@ internal static partial class SecretSpellings
     [GeneratedRegex(@"^(true|false|\d{0,3}(ms|[smhd])?|\d\d:\d\d:\d\d)\z", AnyCase)]
     private static partial Regex NoSecret();
 
-    [GeneratedRegex(@"^(?=.*\d)(?=.*[a-zA-Z])([\w+=.-]{24,}|[\w+/]{22,}==?)\z")]
+    [GeneratedRegex(@"^(?=.*\d)(?=.*[a-zA-Z])([\w+.-]{24,}=*|[\w+/]{22,}==?)\z")]
     private static partial Regex RandomLetters();
 
     [GeneratedRegex(@"\b(host|server|data source|endpoint|defaultendpointsprotocol)=[^;\r\n""']*(; ?[\w ]+=[^;\s""']*)+;?", AnyCase)]

@@ -35,6 +35,9 @@ internal sealed class Secrets(IEnumerable<string> given)
     /// <summary>The text as it may be shared.</summary>
     public static string Hide(string text) => OfProcess?.Mask(text) ?? text;
 
+    /// <summary>For the name by which a test is found: it hides what the application was given, and leaves literals.</summary>
+    public static string HideGiven(string text) => OfProcess?.MaskGiven(text) ?? text;
+
     /// <inheritdoc cref="MaskJson"/>
     public static string HideInJson(string json) => OfProcess?.MaskJson(json) ?? json;
 
@@ -42,11 +45,31 @@ internal sealed class Secrets(IEnumerable<string> given)
     public static string Shorten(string text, int most) => SafeText.Shorten(Hide(text), most);
 
     /// <summary>Line ends stay, so that lines keep their numbers.</summary>
-    public string Mask(string text)
+    public string Mask(string text) =>
+        MaskAt(text, _values.In(text).Concat(SecretSpellings.In(text)).Concat(SecretSpellings.ConnectionsIn(text)));
+
+    /// <inheritdoc cref="HideGiven"/>
+    public string MaskGiven(string text) => MaskAt(text, _values.In(text));
+
+    /// <summary>Masks each string of a JSON object as it reads without its escapes.</summary>
+    public string MaskJson(string json)
+    {
+        var root = JsonNode.Parse(json)!;
+        var changes = StringsIn(root).Select(node => (Node: node, Old: (string)node!, New: MaskOf(node))).Where(one => one.New != one.Old)
+            .ToList();
+        foreach (var (node, _, masked) in changes)
+        {
+            node.ReplaceWith(masked);
+        }
+
+        return changes.Count == 0 ? json : root.ToJsonString();
+    }
+
+    private static string MaskAt(string text, IEnumerable<(int Start, int End)> places)
     {
         var result = new StringBuilder();
         var done = -1;
-        foreach (var (start, end) in _values.In(text).Concat(SecretSpellings.In(text)).Concat(SecretSpellings.ConnectionsIn(text)).Order())
+        foreach (var (start, end) in places.Order())
         {
             if (start > done)
             {
@@ -61,20 +84,6 @@ internal sealed class Secrets(IEnumerable<string> given)
         }
 
         return done < 0 ? text : result.Append(text.AsSpan(done)).ToString();
-    }
-
-    /// <summary>Masks each string of a JSON object as it reads without its escapes.</summary>
-    public string MaskJson(string json)
-    {
-        var root = JsonNode.Parse(json)!;
-        var changes = StringsIn(root).Select(node => (Node: node, Old: (string)node!, New: MaskOf(node))).Where(one => one.New != one.Old)
-            .ToList();
-        foreach (var (node, _, masked) in changes)
-        {
-            node.ReplaceWith(masked);
-        }
-
-        return changes.Count == 0 ? json : root.ToJsonString();
     }
 
     private static IEnumerable<JsonNode> StringsIn(JsonNode? node) => node switch

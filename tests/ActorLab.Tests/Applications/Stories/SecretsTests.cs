@@ -61,6 +61,14 @@ public sealed class SecretsTests
         Given.MaskJson("""{"reason":"got sk\u003Clive>&1","value":{"apiKey":"x"},"folder":"/letmein"}"""));
 
     [Fact]
+    public void A_setting_among_the_arguments_is_no_secret() =>
+        Assert.Empty(GivenSecrets.Of(new AppRequest(["shop"]) { Arguments = ["hocon", "akka.cluster.min-nr-of-members=4"] }));
+
+    [Fact]
+    public void The_name_of_a_test_loses_given_values_and_keeps_its_literals() =>
+        Assert.Equal("""Pay(k: "***", password: "x1")""", Given.MaskGiven("""Pay(k: "letmein", password: "x1")"""));
+
+    [Fact]
     public void A_saved_run_has_no_secret_and_gets_them_back_only_where_it_was_saved()
     {
         var cache = Directory.CreateTempSubdirectory("actorlab-cache-");
