@@ -91,7 +91,7 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         }
         else
         {
-            _output.Line($"{record.Name}, seed {record.Seed}: ", TestWords.WordOf(record.Verdict));
+            _output.Line($"{Secrets.Hide(record.Name)}, seed {record.Seed}: ", TestWords.WordOf(record.Verdict));
             _output.Line(Secrets.Hide(record.Sentence), Tone.Strong);
             ShowKept(record);
         }

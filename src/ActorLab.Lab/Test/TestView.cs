@@ -51,7 +51,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
     public void Show(TestRecord record)
     {
         record = record.Masked();
-        _output.Line($"{record.Name} on {Counted.Of(record.Nodes, "node")}, seed {record.Seed}: ", WordOf(record.Verdict));
+        _output.Line($"{Secrets.Hide(record.Name)} on {Counted.Of(record.Nodes, "node")}, seed {record.Seed}: ", WordOf(record.Verdict));
         _output.Line(SafeText.Shorten(record.Sentence, MaxLetters), Tone.Strong);
         foreach (var line in record.Program?.Story ?? [])
         {
