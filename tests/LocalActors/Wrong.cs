@@ -9,11 +9,6 @@ namespace LocalActors;
 /// <summary>What fails, leaves the simulation, or does not repeat.</summary>
 public static class Wrong
 {
-    private static readonly Lazy<IActorRef> Shared = new(() => ActorSystem.Create("plain").ActorOf<Echo>());
-    private static int _runs;
-    private static int _ticks;
-    private static Timer? _ticker;
-
     /// <summary>Each access has the lock, but the check and the act together do not.</summary>
     public static async Task CheckThenAct()
     {
@@ -52,7 +47,7 @@ public static class Wrong
 
     public static Task Deadlock() => new TaskCompletionSource().Task;
 
-    public static void Udp() => new UdpClient().Dispose();
+    public static void Multicast() => new UdpClient().JoinMulticastGroup(System.Net.IPAddress.Parse("239.0.0.1"));
 
     public static void UnixSocket() => new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified).Dispose();
 
@@ -75,23 +70,47 @@ public static class Wrong
         }
     }
 
-    public static Task Static() => Task.Delay(++_runs);
+    /// <summary>Native code sees the real machine, where each run has new threads.</summary>
+    public static Task Native() => Task.Delay(gettid());
 
-    public static void FailsLater() => Assert.True(++_runs < 4);
-
-    /// <summary>Correct in a real process. The timer dies with the first simulated one.</summary>
-    public static async Task StaticTimer()
+    public static void LocksInTwoOrders()
     {
-        var before = _ticks;
-        _ticker ??= new Timer(_ => _ticks++, null, 10, 10);
-        await Task.Delay(100);
-        Assert.True(_ticks > before);
+        var (left, right) = (new object(), new Lock());
+        var other = new Thread(() =>
+        {
+            lock (right)
+            {
+                Thread.Sleep(1_000);
+                Monitor.Enter(left);
+            }
+        })
+        { Name = "other" };
+        lock (left)
+        {
+            other.Start();
+            Thread.Sleep(1_000);
+            right.Enter();
+        }
     }
 
-    public static void StaticActor() => Shared.Value.Tell("hello");
+    /// <summary>Each call of the package's counter is atomic, but the two together are not. This code has no lock of its own.</summary>
+    public static async Task CheckThenActInAPackage()
+    {
+        var seats = new Akka.Util.Internal.AtomicCounter(1);
+        void Book()
+        {
+            if (seats.Current > 0)
+            {
+                seats.Decrement();
+            }
+        }
 
-    /// <summary>Correct in a real process, and it fails alike in every simulated one but the first.</summary>
-    public static void StaticFlag() => Assert.Equal(1, ++_runs);
+        await Task.WhenAll(Task.Run(Book), Task.Run(Book));
+        Assert.Equal(0, seats.Current);
+    }
+
+    [DllImport("libc")]
+    private static extern int gettid();
 
     [DllImport("libc")]
     private static extern int socket(int domain, int type, int protocol);

@@ -8,7 +8,8 @@ namespace Reality;
 /// </summary>
 public static class Program
 {
-    private static readonly Type[] Subjects = [typeof(Threads), typeof(Sockets), typeof(Actors), typeof(Surroundings)];
+    private static readonly Type[] Subjects =
+        [typeof(Statics), typeof(Threads), typeof(Waits), typeof(Sockets), typeof(Datagrams), typeof(Actors), typeof(Surroundings)];
 
     public static async Task<int> Main(string[] args)
     {

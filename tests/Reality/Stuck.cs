@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Reality;
 
-/// <summary>Code that a real machine runs, and a simulation cannot.</summary>
+/// <summary>Code that a real machine runs, and a simulation cannot. Its static constructor is not rewritten.</summary>
 public static class Stuck
 {
     private static long _rounds;

@@ -38,13 +38,10 @@ internal static class AkkaInternals
     public static readonly AkkaMember SchedulerTicks = new(AkkaUse.Agent, "Akka", "Actor.HashedWheelTimerScheduler", "_tick", "Int64");
     public static readonly AkkaMember LogLevel = new(AkkaUse.Agent, "Akka", "Actor.Settings", "<LogLevel>k__BackingField", "String");
 
-    // To start every simulated run in the same state, and to show what its packets carry.
+    // To give every simulated process its own random numbers, and to show what its packets carry.
     public static readonly AkkaMember RandomSeed = new(AkkaUse.Simulation, "Akka", "Util.ThreadLocalRandom", "_seed", "Int32");
     public static readonly AkkaMember ChannelSeed =
         new(AkkaUse.Simulation, "DotNetty.Transport", "Channels.DefaultChannelId", "seed", "Int32");
-    public static readonly AkkaMember StreamNames = new(AkkaUse.Simulation, "Akka.Streams", "Implementation.EnumerableActorName");
-    public static readonly AkkaMember StreamNameCounter =
-        new(AkkaUse.Simulation, "Akka.Streams", "Implementation.EnumerableActorNameImpl", "_counter", "AtomicCounterLong");
     public static readonly AkkaMember RemoteMessage = new(AkkaUse.Simulation, "Akka.Remote", "EndpointManager+Send", "Message", "Object");
 
     // To see which additions a replicated set or map holds.

@@ -1,6 +1,5 @@
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
-using System.Reflection.PortableExecutable;
 
 namespace ActorLab.Agent;
 
@@ -61,11 +60,12 @@ internal static class AkkaVersion
     };
 
     /// <summary>Looks up every type and member of Akka that the agent's code names, in those assemblies that the program has.</summary>
-    internal static string? FirstMissing()
+    internal static unsafe string? FirstMissing()
     {
+        // A simulation runs a rewritten copy, whose tokens are not those of the file.
         var agent = typeof(AkkaVersion).Module;
-        using var file = new PEReader(File.OpenRead(agent.Assembly.Location));
-        var metadata = file.GetMetadataReader();
+        agent.Assembly.TryGetRawMetadata(out var start, out var length);
+        var metadata = new MetadataReader(start, length);
         foreach (var handle in metadata.MemberReferences)
         {
             var member = metadata.GetMemberReference(handle);

@@ -22,7 +22,7 @@ internal static class XunitRunner
         var info = Late.New(Late.TypeIn(Execution, "Xunit.Sdk.ReflectionAssemblyInfo"), project);
         var sources = Late.Implement(Interface("ISourceInformationProvider"), (_, _) => null);
         var remarks = new List<object>();
-        var framework = Late.New(Late.TypeIn(Execution, "Xunit.Sdk.TestFrameworkProxy"), info, sources, Sink(sink, remarks.Add));
+        var framework = NewFramework(remarks.Add);
         var discoverer = Late.Call(framework, "GetDiscoverer", info)!;
         var executor = Late.Call(framework, "GetExecutor", project.GetName())!;
         var messages = new List<object>();
@@ -41,8 +41,20 @@ internal static class XunitRunner
                 test, Late.Get<string>(test, "TestMethod", "TestClass", "Class", "Name"),
                 Late.Get<string>(test, "TestMethod", "Method", "Name"), Late.Get<string>(test, "DisplayName"));
             var fresh = Copier(test, one => Late.Call(discoverer, "Serialize", one), text => Late.Call(executor, "Deserialize", text));
-            return new(listed, results => Until("ITestAssemblyFinished", sink, message => Hear(message, results), heard => Late.Call(
-                executor, "RunTests", Only(fresh(), Interface("ITestCase")), heard, Options(Interface("ITestFrameworkExecutionOptions")))));
+            return new(listed, results => Run(fresh(), results));
+        }
+
+        object NewFramework(Action<object> remark) =>
+            Late.New(Late.TypeIn(Execution, "Xunit.Sdk.TestFrameworkProxy"), info, sources, Sink(sink, remark));
+
+        // A project's own framework may set static fields, which each process must have done for it.
+        Task Run(object test, TestResults results)
+        {
+            var ofRun = Late.Call(NewFramework(_ => { }), "GetExecutor", project.GetName())!;
+            var options = Options(Interface("ITestFrameworkExecutionOptions"));
+            return Until(
+                "ITestAssemblyFinished", sink, message => Hear(message, results),
+                heard => Late.Call(ofRun, "RunTests", Only(test, Interface("ITestCase")), heard, options));
         }
     }
 

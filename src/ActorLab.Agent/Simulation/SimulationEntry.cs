@@ -7,15 +7,13 @@ namespace ActorLab.Agent;
 
 /// <summary>
 /// Starts a simulated process. Each <see cref="ProgramContext"/> has its own copy of the agent, so the lab calls these methods by name.
-/// They name no type of Akka, which may be missing.
+/// They name no type of Akka, which may be missing. All processes of a program share the agent's static fields.
 /// </summary>
 internal static class SimulationEntry
 {
     private const AkkaUse Uses = AkkaUse.Agent | AkkaUse.Simulation;
 
     private static readonly ProgramContext Context = (ProgramContext)AssemblyLoadContext.GetLoadContext(typeof(SimulationEntry).Assembly)!;
-
-    private static bool _isInstalled;
 
     /// <summary>The channel of the process whose step is running.</summary>
     public static AgentChannel Channel => World.Current.Process.LocalState switch
@@ -25,7 +23,7 @@ internal static class SimulationEntry
         var agent => ((SimulatedAgent)agent!).Channel,
     };
 
-    /// <summary>Undoes what earlier processes left in static fields. It is the first step of a process.</summary>
+    /// <summary>The first step of a process.</summary>
     public static void Prepare(AgentChannel channel)
     {
         var seed = Random.Shared.Next(1 << 30);
@@ -35,14 +33,12 @@ internal static class SimulationEntry
         AgentEvent.Sink = (kind, subject, text) => Channel.OnEvent((int)kind, subject, text);
         AssemblyFallback.Has = name => Context.Has(name) || name == "Microsoft.AspNetCore.Hosting";
         CurrentProcess.Killer = Kill;
-        channel.Process.ReleaseAtEnd(ClosePools);
-        NpgsqlPools.Forget(Context);
         World.Current.Finished += ForgetQueries;
 
         // Any other program is refused in its next step.
         if (AkkaVersion.WhyNot(Uses) is null)
         {
-            AkkaStatics.Reset(Context, seed);
+            SeedAkka(seed);
         }
     }
 
@@ -81,13 +77,8 @@ internal static class SimulationEntry
         }
 
         channel.Process.LocalState = new TestProcess(channel, new InMemoryStores(channel.Folder, channel.Process.Name) { IsOfTest = true });
-        if (!_isInstalled)
-        {
-            LabStores.Find = () => ((TestProcess)World.Current.Process.LocalState!).Stores;
-            AkkaInjection.GuardPersistence();
-            _isInstalled = true;
-        }
-
+        LabStores.Find = () => ((TestProcess)World.Current.Process.LocalState!).Stores;
+        AkkaInjection.GuardPersistence();
         if (hasAkka && channel.Test is TestTask.ListAll)
         {
             await WarmUpAkka().ConfigureAwait(false);
@@ -100,28 +91,33 @@ internal static class SimulationEntry
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Task WarmUpAkka() => Akka.Actor.ActorSystem.Create("first").Terminate();
 
+    /// <summary>These seeds come from the clock, so processes that start together would draw the same numbers.</summary>
+    private static void SeedAkka(int seed)
+    {
+        AkkaInternals.RandomSeed.Set(null, seed);
+        if (Context.Has(AkkaInternals.ChannelSeed.AssemblyName))
+        {
+            AkkaInternals.ChannelSeed.Set(null, seed);
+        }
+    }
+
     private static void Kill()
     {
         World.Current.Process.Exit(SimulatedProcess.Killed);
         World.Current.Halt();
     }
 
-    /// <summary>The next process must not find a connection to SQLite in the pool.</summary>
-    private static void ClosePools() => Context.Assemblies.FirstOrDefault(one => one.GetName().Name == "Microsoft.Data.Sqlite")
-        ?.GetExportedTypes().Single(type => type.Name == "SqliteConnection").GetMethod("ClearAllPools")?.Invoke(null, null);
-
     /// <summary>The static caches of linq2db would keep the mappings and queries of every earlier run.</summary>
-    private static void ForgetQueries() => Context.Assemblies.FirstOrDefault(one => one.GetName().Name == "linq2db")
+    private static void ForgetQueries() => Context.Loaded.FirstOrDefault(one => one.GetName().Name == "linq2db")
         ?.GetType("LinqToDB.Linq.Tools")?.GetMethod("ClearAllCaches", Type.EmptyTypes)?.Invoke(null, null);
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void StartAgent(AgentChannel channel, AgentConfig config)
     {
-        if (!_isInstalled && config.HasCluster)
+        if (config.HasCluster)
         {
             LabStores.Find = () => NodeAgent.Current.Stores;
             AkkaInjection.Install();
-            _isInstalled = true;
         }
 
         NodeAgent.Find = () => World.Current.Process.LocalState as NodeAgent;

@@ -25,9 +25,20 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
 
     public static string AgentLibrary => typeof(ClusterApp).Assembly.Location;
 
+    private static string Builds => Path.Combine(RuntimeCache.Usual, "builds");
+
     /// <exception cref="BadInput">It is not there, or does not build into a program.</exception>
     public static Task<AppBuild> Of(string path, Action<string> progress, CancellationToken stopped, bool isTest = false) =>
         Build(path, progress, isTest, RequireProgram, stopped);
+
+    /// <summary>The files on which the build of this path depends. For a built program, those are the files beside it.</summary>
+    public static List<FileInfo> InputsOf(string path)
+    {
+        var file = Directory.Exists(path) ? ProjectIn(path) : Path.GetFullPath(path);
+        return new BuildMemory(file, recipe: "", Builds).LastInputs() is [_, ..] inputs
+            ? inputs
+            : [.. new DirectoryInfo(Path.GetDirectoryName(file)!).GetFiles()];
+    }
 
     /// <exception cref="BadInput">It is not there, does not build, or is not a test project.</exception>
     public static Task<AppBuild> OfTests(string path, Action<string> progress, CancellationToken stopped)
@@ -72,7 +83,7 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
         var source = extension == ".cs" ? Read(file) : "";
         var isDescription = source.Contains(nameof(ClusterApp), StringComparison.Ordinal) || (isTest && extension == ".cs");
         var recipe = $"{isDescription} {AgentLibrary} {typeof(ClusterApp).Module.ModuleVersionId} {Environment.Version}";
-        var memory = new BuildMemory(file, recipe, Path.Combine(RuntimeCache.Usual, "builds"));
+        var memory = new BuildMemory(file, recipe, Builds);
         if (memory.Recall() is { } library)
         {
             progress($"{path} is unchanged since its last build");

@@ -4,6 +4,7 @@ using System.Reflection.PortableExecutable;
 using System.Security.Cryptography;
 using System.Text;
 using ActorLab.Agent;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
@@ -29,6 +30,16 @@ internal static class AppFingerprint
 
         return Convert.ToHexStringLower(hash.GetHashAndReset())[..16];
     }
+
+    /// <summary>Equal for two builds that differ only in the user's own assemblies, and in files that are read at each start.</summary>
+    public static string OfPackages(Application application) => string.Join(
+        '\n',
+        from program in application.Nodes.Select(node => node.Path).Distinct()
+        let assemblies = new ProgramAssemblies(program, extraFolder: null)
+        from file in new DirectoryInfo(Path.GetDirectoryName(program)!).GetFiles().OrderBy(one => one.Name, StringComparer.Ordinal)
+        let isSettings = file.Name.EndsWith(".runtimeconfig.json", StringComparison.Ordinal)
+        where isSettings || (file.Extension == ".dll" && !assemblies.IsUsers(file.FullName))
+        select isSettings ? File.ReadAllText(file.FullName) : $"{file.FullName} {file.Length} {file.LastWriteTimeUtc.Ticks}");
 
     /// <summary>Of an assembly, only the code and its strings: the rest has paths.</summary>
     private static void Append(IncrementalHash hash, string file)

@@ -9,6 +9,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
 {
     public const string AsConfigured = "as-configured";
     public const string LoadAfresh = "--load-afresh";
+    public const string Preempt = "--preempt";
     public const string FailOnAkkaGaps = "--fail-on-akka-gaps";
 
     /// <summary>For the command line of every node.</summary>
@@ -35,8 +36,12 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>Whether connections to anything outside the lab fail. In a simulation none is ever made.</summary>
     public bool RefusesConnections { get; init; }
 
-    /// <summary>Whether a simulation loads the program anew for every start of a process, so that no static field survives.</summary>
+    /// <summary>Whether a simulation loads the program anew for every start, instead of rewriting its static fields.</summary>
     public bool LoadsAfresh { get; init; }
+
+    /// <summary>The assemblies at whose locks simulated threads can switch, beside the user's own. Null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Preempted { get; init; }
 
     /// <summary>Whether the lab starts a PostgreSQL of its own for the application.</summary>
     public bool UsesPostgres { get; init; }
@@ -93,5 +98,6 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. UsesPostgres ? new[] { "--store", "postgres" } : [],
         .. SqlFile is null ? [] : new[] { "--sql", SqlFile },
         .. LoadsAfresh ? new[] { LoadAfresh } : [],
+        .. Preempted is null ? [] : new[] { Preempt, string.Join(',', Preempted) },
     ];
 }

@@ -37,6 +37,9 @@ internal sealed partial class BuildMemory(string source, string recipe, string c
     public string? Recall() =>
         AskLast(last => StampOf([.. Inputs(last.Root), .. Outputs(last.Library)]) == last.Stamp ? last.Library : null);
 
+    /// <summary>The files on which the last build may have depended; none if there was no build.</summary>
+    public List<FileInfo> LastInputs() => AskLast(last => Inputs(last.Root)) ?? [];
+
     /// <summary>Whether a source has changed, but is no newer than the last build, as a restored backup is. MSBuild misses that.</summary>
     public bool HasBackdatedSource() => AskLast(last => last.Sources.Any(
         source => new FileInfo(source.Key) is { Exists: true, LastWriteTimeUtc: var time } && time != source.Value && time <= last.Ended));

@@ -5,12 +5,16 @@ namespace ActorLab.Applications;
 
 /// <summary>One thing for a worker process to do.</summary>
 [JsonDerivedType(typeof(ListTestsJob), "list")]
+[JsonDerivedType(typeof(ReloadJob), "reload")]
 [JsonDerivedType(typeof(StormJob), "storm")]
 [JsonDerivedType(typeof(TestJob), "test")]
 internal abstract record Job;
 
 /// <summary>Asks for the list of all tests.</summary>
 internal sealed record ListTestsJob : Job;
+
+/// <summary>Says that later jobs are for a new build, which has the same packages. It has no answer.</summary>
+internal sealed record ReloadJob(Application Application) : Job;
 
 /// <summary>Asks for one simulated run.</summary>
 internal abstract record RunJob(long Seed) : Job
@@ -22,9 +26,6 @@ internal abstract record RunJob(long Seed) : Job
     public Breakpoint? Breakpoint { get; init; }
 
     public Inspection Inspection { get; init; }
-
-    /// <summary>See <see cref="AppRequest.LoadsAfresh"/>.</summary>
-    public bool LoadsAfresh { get; init; }
 }
 
 /// <summary>Asks for one storm on a cluster. The answer is a <see cref="StormOutcome"/>.</summary>
@@ -45,8 +46,8 @@ internal sealed record TestJob(long Seed, string Test, Scheduling Scheduling) : 
     public bool ReportsDepartures { get; init; }
 
     /// <summary>
-    /// Whether the worker first runs the test in first-come order, unless it has run it before. Static constructors run only once in a
-    /// process, and would shift the steps.
+    /// Whether the worker first runs the test in first-come order, unless it has run it before. The static constructors of .NET run
+    /// only once in a worker, and would shift the steps.
     /// </summary>
     public bool NeedsWarmUp { get; init; }
 }
@@ -56,13 +57,7 @@ internal enum Inspection
 {
     None,
 
-    /// <summary>Which of the user's static fields the run changes.</summary>
-    StaticFields,
-
-    /// <summary>
-    /// All that a comparison with another run needs: the static fields, and a file of the steps. The run is undecided if a static field
-    /// keeps something of a process that has ended.
-    /// </summary>
+    /// <summary>A file of the steps, for a comparison with another run.</summary>
     Repeatability,
 
     /// <summary>The live heap after a full collection.</summary>

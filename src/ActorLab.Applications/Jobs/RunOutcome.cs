@@ -10,9 +10,6 @@ internal abstract record RunOutcome([property: JsonConverter(typeof(RecordJson))
     /// <summary>A file with a line for each step; null if none was written.</summary>
     public string? Steps { get; init; }
 
-    /// <summary>The user's static fields that the run has changed, if the job's <see cref="Inspection"/> asks for them.</summary>
-    public string[] ChangedFields { get; init; } = [];
-
     /// <summary>The live heap of the worker, as of its last full collection.</summary>
     public long HeapBytes { get; init; }
 
@@ -26,9 +23,6 @@ internal sealed record StormOutcome(TestRecord Record) : RunOutcome(Record)
     /// <summary>Null for a run that held and has no report.</summary>
     [JsonConverter(typeof(AsFaultJson<Storm>))]
     public Storm? Storm { get; init; }
-
-    /// <summary>Whether a node has started again.</summary>
-    public bool HadRestart { get; init; }
 
     /// <summary>The story; empty unless the run has a report.</summary>
     public IReadOnlyList<StoryRow> Rows { get; init; } = [];

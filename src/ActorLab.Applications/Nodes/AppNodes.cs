@@ -129,7 +129,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
     /// <summary>An application that is written for another database lacks those of the lab.</summary>
     private static string[] Drivers() =>
     [
-        .. ProgramContext.Listed("TRUSTED_PLATFORM_ASSEMBLIES").Where(path => ProgramContext.Lent.Any(Path.GetFileName(path).StartsWith)),
-        .. ProgramContext.Listed("NATIVE_DLL_SEARCH_DIRECTORIES"),
+        .. ProgramAssemblies.OfLab.Values.Where(path => ProgramAssemblies.Lent.Any(Path.GetFileName(path).StartsWith)),
+        .. ProgramAssemblies.Listed(ProgramAssemblies.NativeFolders),
     ];
 }

@@ -108,6 +108,7 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
     {
         view.Show(record);
         view.ShowStory(record);
+        view.ShowReplay(record);
         return record.Verdict;
     }
 

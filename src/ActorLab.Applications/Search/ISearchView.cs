@@ -25,4 +25,7 @@ internal interface ISearchView
     void ShowShrunk(Storm whole, Storm smallest, bool isMinimal, TestRecord shrunk);
 
     void ShowStory(TestRecord record);
+
+    /// <summary>The command that makes the run again, if it has been kept.</summary>
+    void ShowReplay(TestRecord record);
 }

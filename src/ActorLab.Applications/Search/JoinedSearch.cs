@@ -10,7 +10,6 @@ namespace ActorLab.Applications;
 /// <summary>A joined machine's part in the searches of its lab. It runs only the application that its own user has named.</summary>
 internal sealed class JoinedSearch(WorkerPool pool)
 {
-    private readonly StormSeeds _storms = new(pool);
     private readonly RepeatCheck _repeats = new(pool.Source.Logs);
 
     /// <returns>The record of each seed, as JSON.</returns>
@@ -47,7 +46,8 @@ internal sealed class JoinedSearch(WorkerPool pool)
         var options = AgentJson.Read<StormOptions>(seeds.Options);
         for (var offset = 0; offset < Math.Min(seeds.Count, SeedLoop.MaxSeedsPerJob); offset++)
         {
-            yield return (await _storms.Do(seeds.First + offset, options, stopped).ConfigureAwait(false)).Record;
+            var job = new StormJob(seeds.First + offset, options);
+            yield return (await _repeats.Do(job, one => pool.Do(one, stopped)).ConfigureAwait(false)).Record;
         }
     }
 

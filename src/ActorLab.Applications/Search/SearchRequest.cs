@@ -60,6 +60,11 @@ internal sealed record ClusterRequest(AppRequest App, StormOptions Options, long
     /// <summary>Whether the search goes on after a run.</summary>
     public Func<TestRecord, bool> GoesOn { get; init; } = _ => true;
 
+    /// <summary>Call it before any worker starts.</summary>
+    /// <exception cref="BadInput">The application cannot have one of the faults.</exception>
+    public void RequireFaultsFor(Application application) =>
+        (Options with { Plan = null }).StormOf(Seed, application, patience: TimeSpan.FromSeconds(5));
+
     protected override IEnumerable<(string Name, object? Value)> OwnSwitches() =>
     [
         ("--nodes", Nodes), ("--faults", Options.Faults), ("--plan", PlanFile), ("--time", Options.Time), ("--rate", Options.Rate),

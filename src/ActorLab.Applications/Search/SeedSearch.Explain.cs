@@ -24,10 +24,6 @@ internal sealed partial class SeedSearch
         if (worst.Verdict == RunVerdict.Holds || worst.WasJudged())
         {
             worst = (await pool.Do(Reported(worst.Seed), stopped).ConfigureAwait(false)).Record;
-            if (worst.Verdict == RunVerdict.Undecided && pool.ChangedFields.Any())
-            {
-                worst = worst with { Sentence = $"{worst.Sentence} {Repeatability.Cause(pool.ChangedFields)}" };
-            }
         }
 
         _records[worst.Seed] = WithLogs(worst);
@@ -44,7 +40,7 @@ internal sealed partial class SeedSearch
         }
 
         var seed = first.Seed;
-        view.Remark($"seed {seed} fails; confirming it in a fresh process");
+        view.Remark($"seed {seed} fails; running it again, for its story");
         var confirmed = await Confirm(_failures.GetValueOrDefault(seed) ?? new(first), Reported(seed)).ConfigureAwait(false);
         if (confirmed.Record.Verdict == RunVerdict.Broken)
         {
@@ -56,6 +52,7 @@ internal sealed partial class SeedSearch
 
         _records[seed] = WithLogs(Kept(confirmed));
         view.Show(_records[seed]);
+        view.ShowStory(_records[seed]);
         if (confirmed is { Storm: { } storm, Record: { Verdict: RunVerdict.Broken, Folder: not null } }
             && request.ShrinkTime > TimeSpan.Zero)
         {
@@ -63,7 +60,7 @@ internal sealed partial class SeedSearch
         }
         else
         {
-            view.ShowStory(_records[seed]);
+            view.ShowReplay(_records[seed]);
         }
 
         if (_records[seed].Folder is not null)
@@ -94,12 +91,13 @@ internal sealed partial class SeedSearch
             view.Warn($"Seed {worst.Seed}: {worst.Sentence}");
             view.ShowKept(worst);
             view.ShowStory(worst);
+            view.ShowReplay(worst);
         }
         else
         {
             worst = _records[worst.Seed] = _keepShortest?.Invoke() ?? worst;
             TestFolder.WriteResult(worst);
-            view.ShowStory(worst);
+            view.ShowReplay(worst);
         }
     }
 
@@ -119,18 +117,15 @@ internal sealed partial class SeedSearch
         new(seed, OptionsOf(seed)) { Report = new(FolderFor(seed), request.CommandFor(seed)) { Doubt = _doubt } };
 
     /// <summary>
-    /// Runs a failure again in a fresh process, as its replay will. If the steps differ, earlier runs may have left something in the
-    /// first process. The failure then counts if two fresh processes agree. It must also happen when no static field survives anything.
+    /// Runs a failure again in a worker with probes. If the steps differ, earlier runs may have left something in a static field of .NET
+    /// itself. The failure then counts if two fresh workers agree.
     /// </summary>
     /// <param name="found">The failure.</param>
     /// <param name="job">The same run, with a report.</param>
     private async Task<StormOutcome> Confirm(StormOutcome found, StormJob job)
     {
         var compared = job with { Inspection = Inspection.Repeatability };
-        var inFreshProcess = pool.DoFresh(compared, stopped);
-        var failsAfresh = FailsAfresh(job with { Storm = found.Storm ?? job.Storm, Report = null });
-        await Task.WhenAll(inFreshProcess, failsAfresh).ConfigureAwait(false);
-        var fresh = await inFreshProcess.ConfigureAwait(false);
+        var fresh = await pool.DoTraced(compared, stopped).ConfigureAwait(false);
         var difference = Repeatability.Difference(found, fresh);
         if (difference is not null)
         {
@@ -146,11 +141,6 @@ internal sealed partial class SeedSearch
             difference = Repeatability.Difference(fresh, again);
         }
 
-        if (difference is null && fresh.Record.Verdict == RunVerdict.Broken && !await failsAfresh.ConfigureAwait(false))
-        {
-            difference = $"It does not happen when each process loads the program afresh. {Repeatability.Cause(fresh.ChangedFields)}";
-        }
-
         if (difference is null)
         {
             return fresh;
@@ -163,20 +153,6 @@ internal sealed partial class SeedSearch
 
         var why = $"A failure ({found.Record.Sentence}) was not confirmed. {difference}";
         return new(Repeatability.Undecided(found.Record with { Command = job.Report!.Command }, why));
-    }
-
-    /// <summary>A package that does something only once in a process shifts the schedule, so a few others are tried too.</summary>
-    private async Task<bool> FailsAfresh(StormJob job)
-    {
-        const int schedules = 4;
-        var fails = request.App.LoadsAfresh;
-        for (var trial = 0; trial < schedules && !fails; trial++)
-        {
-            var outcome = await pool.Do(job with { Seed = job.Seed + trial, LoadsAfresh = true }, stopped).ConfigureAwait(false);
-            fails = outcome.Record.Verdict == RunVerdict.Broken;
-        }
-
-        return fails;
     }
 
     /// <summary>Saves the <c>run.json</c> of a run that has a report and a storm.</summary>

@@ -26,11 +26,6 @@ internal sealed partial class SeedSearch
             KeyOf = new AppWorkload(Application).KeyOf,
             Threads = Math.Clamp(pool.Idle, 1, request.Threads),
         };
-        if (request.Threads > 1)
-        {
-            pool.PrepareFresh();
-        }
-
         var folder = Path.Combine(whole.Folder!, RunShrinker.ShortFolder);
         _keepShortest = () => KeepShortest(whole, storm, shrinker.Smallest, outcomes.GetValueOrDefault(shrinker.Smallest.ToJson()), folder);
         var smallest = await shrinker.Shrink(over.Token).ConfigureAwait(false);
@@ -40,7 +35,7 @@ internal sealed partial class SeedSearch
             || await Confirm(found, job).ConfigureAwait(false)
                 is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } } confirmed)
         {
-            view.ShowStory(whole);
+            view.ShowReplay(whole);
             return whole;
         }
 

@@ -25,7 +25,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request
     private readonly SortedDictionary<long, TestRecord> _records = [];
     private readonly Dictionary<long, StormOutcome> _failures = [];
     private readonly SearchCoverage _coverage = new();
-    private readonly StormSeeds _storms = new(pool);
+    private readonly RepeatCheck _repeats = new(pool.Source.Logs);
     private readonly Stopwatch _watch = new();
     private readonly Lock _gate = new();
 
@@ -48,7 +48,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request
 
     async Task<bool> ISeedWork.RunHere(long seed)
     {
-        var outcome = await _storms.Do(seed, request.Options, stopped).ConfigureAwait(false);
+        var outcome = await _repeats.Do(new StormJob(seed, request.Options), job => pool.Do(job, stopped)).ConfigureAwait(false);
         lock (_gate)
         {
             if (outcome.Record.Verdict == RunVerdict.Broken && _failures.Count < MaxKeptFailures)
@@ -77,7 +77,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request
         if (request.Runs > 1)
         {
             var wanted = _watch.Elapsed >= request.For ? _records.Count : request.Runs;
-            view.ShowSum(Records, wanted, _storms.Repeated, _coverage, _watch.Elapsed);
+            view.ShowSum(Records, wanted, _repeats.Repeated, _coverage, _watch.Elapsed);
         }
 
         if (request.Explains)

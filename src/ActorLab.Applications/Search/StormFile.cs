@@ -80,7 +80,7 @@ internal sealed record StormFile(
     /// <inheritdoc cref="Save(TestRecord, ClusterRequest, Storm)" path="/returns|/exception"/>
     public static string Save(TestRecord record, AppRequest app, TestJob job)
     {
-        var ofTest = app with { TestName = job.Test, LoadsAfresh = job.LoadsAfresh };
+        var ofTest = app with { TestName = job.Test };
         var file = new StormFile(CurrentFormat, ofTest, Nodes: null, record.Seed, Storm: null, Recovery: null, record.TraceHash)
         {
             Strategy = job.Scheduling.Strategy,

@@ -31,7 +31,6 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         return new StormOutcome(record)
         {
             Storm = record.Verdict == RunVerdict.Holds && run.Job.Report is null ? null : storm,
-            HadRestart = run.Recording.Events.Any(one => one.Kind == TraceKind.Restart),
             Rows = _rows,
             Answers = _answers,
         };

@@ -4,46 +4,54 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>One copy of a program in this worker, and the <see cref="SimulationEntry"/> of the agent that is loaded beside it.</summary>
+/// <summary>A program in this worker, and the <see cref="SimulationEntry"/> of the agent that is loaded beside it.</summary>
 internal sealed class LoadedProgram
 {
-    private static readonly List<(string Key, LoadedProgram Copy)> Copies = [];
+    private static readonly Dictionary<ProgramForm, LoadedProgram> Loaded = [];
 
     private readonly ProgramContext _context;
     private readonly Type _entry;
+    private bool _isOutdated;
 
-    /// <param name="application">Has the description.</param>
-    /// <param name="program">What to load.</param>
-    /// <param name="scratch">A folder that outlives the worker.</param>
-    public LoadedProgram(Application application, ProgramManifest program, string scratch)
+    private LoadedProgram(ProgramForm form, string scratch, LoadedProgram? earlier)
     {
-        using var outside = new HookSwitch.Off();
-        var copies = Path.Combine(scratch, $"{Environment.ProcessId}-program{Count++}");
-
-        // A test adapter lies beside the tests, and is in no list of their packages.
-        var extras = Path.GetDirectoryName(application.Request.Subject is Subject.Tests ? program.Path : application.Description);
-        _context = new ProgramContext(program.Path, extras, copies, application.IsTraced ? AkkaProbes.Plan : null);
+        _context = new ProgramContext(
+            new ProgramAssemblies(form.Library, form.ExtraFolder), Path.Combine(scratch, $"{Environment.ProcessId}-program{Count++}"),
+            (library, isLoadedOnce) => CopyOf(new(form, library, isLoadedOnce)), earlier?._context);
         var agent = _context.LoadFromAssemblyName(typeof(SimulationEntry).Assembly.GetName());
         _entry = agent.GetType(typeof(SimulationEntry).FullName!, throwOnError: true)!;
     }
 
-    /// <summary>How many copies this worker has loaded.</summary>
+    /// <summary>Asks the lab for the copy of an assembly.</summary>
+    public static Func<CopyOrder, string> CopyOf { get; set; } = null!;
+
+    /// <summary>How often this worker has loaded a program.</summary>
     public static int Count { get; private set; }
 
-    /// <summary>The first copy that no other host of the run has. All runs share these, because loading one takes seconds.</summary>
-    public static LoadedProgram Shared(Application application, ProgramManifest program, string scratch, IEnumerable<LoadedProgram> taken)
+    /// <summary>The code for a new process. All processes of a program have the same, unless it is loaded afresh.</summary>
+    /// <param name="application">The build that it belongs to.</param>
+    /// <param name="program">What to load.</param>
+    /// <param name="scratch">A folder that outlives the worker.</param>
+    public static LoadedProgram Of(Application application, ProgramManifest program, string scratch)
     {
-        var key = AgentJson.Write(program);
-        if (Copies.Find(one => one.Key == key && !taken.Contains(one.Copy)).Copy is not { } free)
+        using var outside = new HookSwitch.Off();
+        var form = ProgramForm.Of(application, program);
+        if (!Loaded.TryGetValue(form, out var loaded) || loaded._isOutdated || form.IsAfresh)
         {
-            Copies.Add((key, free = new(application, program, scratch)));
+            loaded = Loaded[form] = new LoadedProgram(form, scratch, earlier: form.IsAfresh ? null : loaded);
         }
 
-        return free;
+        return loaded;
     }
 
-    /// <summary>What the shared copies hold now.</summary>
-    public static StaticFields Statics() => new(Copies.Select(one => one.Copy._context));
+    /// <summary>The user's projects have been built again. Later processes get those, with the packages that are loaded.</summary>
+    public static void Outdate()
+    {
+        foreach (var loaded in Loaded.Values)
+        {
+            loaded._isOutdated = true;
+        }
+    }
 
     public void Prepare(AgentChannel channel) => Call(nameof(SimulationEntry.Prepare), channel);
 

@@ -14,6 +14,8 @@ internal static class Reached
         }
     }
 
+    public static void Forget() => Known.Clear();
+
     /// <summary>Those that were added since the last call.</summary>
     public static string[] Take()
     {

@@ -3,26 +3,21 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>
-/// The world of one run, and what its hosts keep from one process to the next: their files, and their copy of the program.
-/// </summary>
+/// <summary>The world of one run, and the files that its hosts keep from one process to the next.</summary>
 internal sealed class SimulatedHosts
 {
     private readonly Dictionary<string, VirtualDisk> _disks = [];
-    private readonly Dictionary<(string Host, string Path), LoadedProgram> _copies = [];
     private readonly SharedPath[] _shared;
     private int _processes;
 
     /// <param name="application">What runs.</param>
     /// <param name="seed">Decides the run.</param>
     /// <param name="folder">For the files of this run, in the worker's scratch folder. No other run has its name.</param>
-    /// <param name="loadsAfresh">See <see cref="AppRequest.LoadsAfresh"/>.</param>
     /// <param name="scheduling">Null for the uniform one.</param>
-    public SimulatedHosts(Application application, long seed, string folder, bool loadsAfresh, Scheduling? scheduling = null)
+    public SimulatedHosts(Application application, long seed, string folder, Scheduling? scheduling = null)
     {
         Application = application;
         Folder = folder;
-        LoadsAfresh = loadsAfresh;
         Directory.CreateDirectory(folder);
         _shared = [new(folder, folder), .. NamedPaths.Of(application.Request, Scratch)];
         World = new World(seed, scheduling) { Confine = Confinement.TrapSockets };
@@ -33,8 +28,6 @@ internal sealed class SimulatedHosts
     public World World { get; }
 
     public string Folder { get; }
-
-    public bool LoadsAfresh { get; }
 
     /// <summary>Null without <c>--store postgres</c>.</summary>
     public LockStepServer? Postgres { get; init; }
@@ -51,7 +44,12 @@ internal sealed class SimulatedHosts
     public SimulatedProcess NewProcess(string host, IEnumerable<KeyValuePair<string, string>> variables, string? title = null)
     {
         _disks.TryAdd(host, new VirtualDisk(Path.Combine(Folder, $"{host}-{_processes++}.disk"), _shared));
-        var process = new SimulatedProcess(World, host) { Title = title ?? host, Disk = _disks[host], IsLoadedAfresh = LoadsAfresh };
+        var process = new SimulatedProcess(World, host)
+        {
+            Title = title ?? host,
+            Disk = _disks[host],
+            IsLoadedAfresh = Application.Request.LoadsAfresh,
+        };
         process.Environment.Variables["ASPNETCORE_HTTP_PORTS"] = "8080"; // as in a container, so that other hosts reach it
         foreach (var (name, value) in variables)
         {
@@ -66,7 +64,7 @@ internal sealed class SimulatedHosts
     public void Start(AgentChannel channel, Application build, ProgramManifest program, Action<LoadedProgram> run)
     {
         var process = channel.Process;
-        var loaded = LoadsAfresh ? new(build, program, Scratch) : CopyFor(process.Name, build, program);
+        var loaded = LoadedProgram.Of(build, program, Scratch);
         World.RenewPool();
         World.Post(process, () =>
         {
@@ -75,23 +73,6 @@ internal sealed class SimulatedHosts
         });
     }
 
-    /// <summary>The host is gone, with its files. A new one gets its copy of the program, because loading another takes seconds.</summary>
-    public void Remove(string host)
-    {
-        _disks.Remove(host);
-        foreach (var key in _copies.Keys.Where(key => key.Host == host).ToList())
-        {
-            _copies.Remove(key);
-        }
-    }
-
-    private LoadedProgram CopyFor(string host, Application build, ProgramManifest program)
-    {
-        if (!_copies.TryGetValue((host, program.Path), out var copy))
-        {
-            copy = _copies[(host, program.Path)] = LoadedProgram.Shared(build, program, Scratch, taken: _copies.Values);
-        }
-
-        return copy;
-    }
+    /// <summary>The host is gone, with its files.</summary>
+    public void Remove(string host) => _disks.Remove(host);
 }

@@ -1,5 +1,4 @@
 using ActorLab.Agent;
-using ActorLab.Core;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -73,7 +72,7 @@ internal static class TestProcesses
     }
 
     private static TimeoutException StillWaiting(World world) => new("After an hour of virtual time it is still waiting: "
-        + (world.WaitingForLocks > 0
-            ? $"it is a deadlock, with {Counted.Of(world.WaitingForLocks, "thread")} waiting for a lock."
+        + (world.DescribeDeadlock() is [_, ..] waits
+            ? $"it is a deadlock, in which {string.Join("; ", waits)}."
             : "something that it awaits never comes."));
 }

@@ -76,7 +76,7 @@ internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, I
             return again;
         }
 
-        var why = $"It passed, but not when the same schedule ran again ({again.Sentence}). {Repeatability.Cause([])}";
+        var why = $"It passed, but not when the same schedule ran again ({again.Sentence}). {Repeatability.UsualCauses}";
         return Repeatability.Undecided(again, why);
     }
 
@@ -163,6 +163,7 @@ internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, I
         if (_shown is { Verdict: RunVerdict.Broken })
         {
             view.ShowStory(_shown);
+            view.ShowReplay(_shown);
         }
 
         if (_shown is { Replay: not null })

@@ -36,9 +36,6 @@ internal sealed class TestSchedules(SuiteRequest request, string test)
     private TestOutcome _plain = null!;
     private (SchedulingPoint At, bool IsStall)[] _kinds = [];
 
-    /// <summary>See <see cref="AppRequest.LoadsAfresh"/>.</summary>
-    public bool LoadsAfresh { get; set; } = request.App.LoadsAfresh;
-
     /// <summary>First-come order, with no departure.</summary>
     public TestJob Plain => With(request.PlainSeed, FirstCome.Plain);
 
@@ -117,7 +114,7 @@ internal sealed class TestSchedules(SuiteRequest request, string test)
     private bool Has(SchedulingPoint point) => _plain.Points.ElementAtOrDefault((int)point)?.All > 0;
 
     private TestJob With(long seed, FirstCome? plan) =>
-        new(seed, test, request.Schedules.SchedulingOf(seed) with { FirstCome = plan }) { LoadsAfresh = LoadsAfresh };
+        new(seed, test, request.Schedules.SchedulingOf(seed) with { FirstCome = plan });
 
     /// <summary>Two of three lie in the test's own code, and not in the start or the end of its actor system.</summary>
     private Delay Spread(SchedulingPoint at, int round, int salt, TimeSpan stall)

@@ -3,7 +3,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <content>What follows a failure: ruling out static state, shrinking, explaining, and keeping its report.</content>
+/// <content>What follows a failure: shrinking, explaining, and keeping its report.</content>
 internal sealed partial class TestSearch
 {
     /// <summary>A shrunk schedule is tried with this many other random numbers.</summary>
@@ -11,9 +11,6 @@ internal sealed partial class TestSearch
 
     /// <summary>If one schedule does not shrink to a few departures, another may. This many are tried.</summary>
     private const int MaxShrunk = 3;
-
-    /// <summary>Loading the program for a run takes seconds, so a test that needs that gets at most this many.</summary>
-    private const int AfreshRuns = 20;
 
     /// <summary>Judges a test that has not passed every run. A failure counts for more than a run without a verdict.</summary>
     private async Task<TestVerdict?> Failed(TestTrials trials)
@@ -74,10 +71,14 @@ internal sealed partial class TestSearch
     {
         var plain = trials.Plain;
         Worker.RenewIfDamaged();
-        var again = await Worker.Try(plain.Job with { Inspection = Inspection.StaticFields }).ConfigureAwait(false);
+        var again = await Worker.Try(plain.Job).ConfigureAwait(false);
         if (again.Passes != plain.Passes)
         {
-            return await KeepsStaticState(plain, again).ConfigureAwait(false);
+            // Another test may have changed a static field of .NET itself. Then the search starts over in a new process.
+            const string differs = "One schedule has ended in two ways, so something outside the simulation affects it.";
+            return plain.Fails && Worker.HasRunOthers && !again.IsUndecided
+                ? null
+                : Verdict(TestStatus.NotSimulated, differs) with { Details = [plain.Sentence, again.Sentence] };
         }
 
         using var over = new CancellationTokenSource(request.ShrinkTime);
@@ -133,29 +134,6 @@ internal sealed partial class TestSearch
         }
     }
 
-    /// <summary>The plain schedule has ended in two ways in one process, so its runs do not start from the same state.</summary>
-    private async Task<TestVerdict?> KeepsStaticState(Trial first, Trial later)
-    {
-        if (_schedules.LoadsAfresh || later.IsUndecided)
-        {
-            const string differs = "One schedule has ended in two ways, so something outside the simulation affects it.";
-            return Verdict(TestStatus.NotSimulated, differs) with { Details = [first.Sentence, later.Sentence] };
-        }
-
-        if (first.Fails && Worker.HasRunOthers)
-        {
-            return null;
-        }
-
-        _schedules.LoadsAfresh = true;
-        _wanted = Math.Min(_wanted, AfreshRuns);
-        var verdict = await Search().ConfigureAwait(false);
-        RenewAll();
-        var fields = later.Outcome.ChangedFields is [_, ..] changed ? $" in {string.Join(", ", changed.Take(4))}" : "";
-        var remark = $"It keeps static state{fields} from run to run, so it got only a few schedules, each in a newly loaded program.";
-        return verdict is null ? null : verdict with { Details = [.. verdict.Details, remark] };
-    }
-
     /// <summary>Has the witness run a failure again, as its replay will, and keeps the report of that run.</summary>
     /// <returns>Null if the test does not fail there.</returns>
     private async Task<TestVerdict?> Confirm(TestJob job, TestVerdict verdict)
@@ -164,7 +142,7 @@ internal sealed partial class TestSearch
         var folder = TestFolder.For(request.Root, Secrets.Shorten(test.Name, 100), job.Seed);
         var report = new ReportOrder(folder, StormFile.CommandIn(folder)) { Why = isFlaky ? [verdict.Sentence, .. verdict.Details] : [] };
 
-        // A test that always fails must do so in the first run of a process too, or else its own static state is to blame.
+        // A test that always fails must do so in the first run of a process too, or else what it left in .NET is to blame.
         var record = (await team.Witness.Do(job with { Report = report, NeedsWarmUp = isFlaky }).ConfigureAwait(false)).Record;
         if (record.Verdict != RunVerdict.Broken)
         {

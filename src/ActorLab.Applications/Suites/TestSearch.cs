@@ -22,7 +22,6 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
 
     private readonly TestSchedules _schedules = new(request, test.Name);
     private TestTrials? _trials;
-    private int _wanted = request.Runs;
 
     /// <summary>The runs so far. A search that starts over, in new workers, forgets its earlier ones.</summary>
     public IEnumerable<Trial> Trials => _trials?.All ?? [];
@@ -42,7 +41,7 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
             verdict = await Search().ConfigureAwait(false);
             if (verdict?.Status == TestStatus.Stable)
             {
-                const string remark = "It failed after other tests had run in its process, so one of them leaves static state.";
+                const string remark = "It failed after other tests had run in its process, so one of them changes a setting of .NET itself.";
                 verdict = verdict with { Details = [remark, failure] };
             }
         }
@@ -69,7 +68,7 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
 
         if (trials.Passes > 0 || request.End == SearchEnd.Never)
         {
-            await trials.RunUpTo(_wanted, stopped).ConfigureAwait(false);
+            await trials.RunUpTo(request.Runs, stopped).ConfigureAwait(false);
         }
 
         return await (trials.Passes == trials.Count ? Stable(trials) : Failed(trials)).ConfigureAwait(false);
@@ -79,7 +78,7 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
     private async Task<TestVerdict?> Stable(TestTrials trials)
     {
         var stalls = new Queue<TimeSpan>(LongStalls.Where(stall => stall > MaxStall).Append(MaxStall));
-        var runs = request.For is null ? _wanted : Math.Min(trials.Count, MaxProbedRunsAfterTime);
+        var runs = request.For is null ? request.Runs : Math.Min(trials.Count, MaxProbedRunsAfterTime);
         var isProbed = runs >= MinProbedRuns;
         foreach (var probe in _schedules.Probes(isProbed ? runs : 0))
         {

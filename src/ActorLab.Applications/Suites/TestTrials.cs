@@ -77,9 +77,7 @@ internal sealed class TestTrials : ISeedWork
     {
         if (GoesOn && count > _handedOut)
         {
-            // Another machine does not know that a test has turned out to need a newly loaded program.
-            var spread = _schedules.LoadsAfresh == _request.App.LoadsAfresh ? _team.Spread : null;
-            await new SeedLoop(_team.Workers.Count, spread).Run(_request.Seed + _handedOut, count - _handedOut, this, stopped)
+            await new SeedLoop(_team.Workers.Count, _team.Spread).Run(_request.Seed + _handedOut, count - _handedOut, this, stopped)
                 .ConfigureAwait(false);
             _handedOut = count;
         }

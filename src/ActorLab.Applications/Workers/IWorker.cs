@@ -2,7 +2,7 @@ using ActorLab.Agent;
 
 namespace ActorLab.Applications;
 
-/// <summary>Does the jobs of one application, one at a time. Static fields of the application last from one job to the next.</summary>
+/// <summary>Does the jobs of one application, one at a time. Static fields of .NET itself last from one job to the next.</summary>
 internal interface IWorker : IDisposable
 {
     /// <summary>Whether it must not get another job.</summary>

@@ -13,9 +13,11 @@ internal sealed class JobRunner(WorkerSetup setup)
     /// <summary>.NET frees neither threads that will not end nor loaded programs, so a worker with too many is replaced.</summary>
     private const int MaxAbandonedThreads = 500, MaxLoadedPrograms = 40;
 
+    /// <summary>Names the folders of runs, across all builds that this worker has had.</summary>
+    private static int _runs;
+
     private readonly WorkerLogs _logs = new(setup.Scratch);
     private readonly LockStepServer? _postgres = setup.Postgres is null ? null : new(setup.Postgres);
-    private int _runs;
     private int _leftLogs;
     private volatile RunRecording? _underWay;
 
@@ -29,7 +31,7 @@ internal sealed class JobRunner(WorkerSetup setup)
     }
 
     /// <summary>
-    /// Makes a run that nobody judges. Code that runs only once in a process, such as a static constructor, is mostly done after that, so a
+    /// Makes a run that nobody judges. What .NET and the shared packages do only once in a real process is mostly done after that, so a
     /// seed's run does not depend on which runs came before it.
     /// </summary>
     /// <param name="start">What the run does.</param>
@@ -41,7 +43,7 @@ internal sealed class JobRunner(WorkerSetup setup)
     public void WarmUp(
         Func<SimulatedHosts, RunRecording, Task> start, bool mayEscape = false, bool isSetUp = false, Scheduling? scheduling = null)
     {
-        var hosts = NewHosts(setup.Application, seed: 0, loadsAfresh: false, scheduling);
+        var hosts = NewHosts(setup.Application, seed: 0, scheduling);
         var recording = _underWay = new RunRecording(isFull: false);
         var trouble = hosts.Run(isSetUp: isSetUp, body: () =>
         {
@@ -65,7 +67,7 @@ internal sealed class JobRunner(WorkerSetup setup)
     /// <summary>Makes the world for a job.</summary>
     public SimulatedRun Prepare(RunJob job, Application application, Scheduling scheduling, TestRequest request)
     {
-        var hosts = NewHosts(application, job.Seed, job.LoadsAfresh, scheduling);
+        var hosts = NewHosts(application, job.Seed, scheduling);
         if (application.IsTraced && (job.Report is not null || job.Breakpoint is Breakpoint.Debug))
         {
             hosts.World.Acts = new ActLog();
@@ -80,18 +82,9 @@ internal sealed class JobRunner(WorkerSetup setup)
     {
         var job = run.Job;
         var isCompared = job.Inspection == Inspection.Repeatability;
-        var watchesStatics = (isCompared || job.Inspection == Inspection.StaticFields) && !run.Hosts.LoadsAfresh;
-        var before = watchesStatics ? LoadedProgram.Statics() : null;
         _underWay = run.Recording;
         var outcome = play();
         _underWay = null;
-
-        var record = outcome.Record;
-        var after = watchesStatics && !run.World.IsStuck ? LoadedProgram.Statics() : null;
-        if (isCompared && record.Verdict != RunVerdict.Undecided && after?.StaleSince(before!).ToList() is [_, ..] stale)
-        {
-            record = Repeatability.Undecided(record, Repeatability.Stale(stale));
-        }
 
         if (Directory.Exists(run.Hosts.Folder))
         {
@@ -99,18 +92,16 @@ internal sealed class JobRunner(WorkerSetup setup)
         }
 
         // A run that holds is undecided all the same if it does not repeat.
-        if (job.Report is not null || (record.Verdict == RunVerdict.Holds ? isCompared : _leftLogs++ < MaxLeftLogs))
+        if (job.Report is not null || (outcome.Record.Verdict == RunVerdict.Holds ? isCompared : _leftLogs++ < MaxLeftLogs))
         {
             _logs.Leave(job.Seed, run.Recording.Logs);
         }
 
         // A storm that fails is compared with its confirmation.
-        var needsSteps = isCompared || (job is StormJob && record.Verdict == RunVerdict.Broken);
+        var needsSteps = isCompared || (job is StormJob && outcome.Record.Verdict == RunVerdict.Broken);
         return outcome with
         {
-            Record = record,
             Steps = needsSteps && !run.World.IsStuck ? WriteSteps(run.World) : null,
-            ChangedFields = [.. after?.ChangedSince(before!) ?? []],
             HeapBytes = job.Inspection == Inspection.Heap
                 ? GC.GetTotalMemory(forceFullCollection: true)
                 : GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes,
@@ -118,8 +109,8 @@ internal sealed class JobRunner(WorkerSetup setup)
         };
     }
 
-    private SimulatedHosts NewHosts(Application application, long seed, bool loadsAfresh, Scheduling? scheduling) =>
-        new(application, seed, NextFolder(), loadsAfresh || application.Request.LoadsAfresh, scheduling) { Postgres = _postgres };
+    private SimulatedHosts NewHosts(Application application, long seed, Scheduling? scheduling) =>
+        new(application, seed, NextFolder(), scheduling) { Postgres = _postgres };
 
     private string WriteSteps(World world)
     {

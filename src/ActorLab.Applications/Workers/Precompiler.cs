@@ -8,65 +8,50 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>
-/// Keeps machine code for what every worker loads. Without it, each simulated node of each worker compiles Akka for itself, which is most
-/// of the wait for a first verdict. It changes no step of a run, so whatever goes wrong here only costs time.
+/// Keeps machine code for what every worker loads. Without it, each worker compiles Akka for itself, which is most of the wait for a
+/// first verdict. It changes no step of a run, so whatever goes wrong here only costs time.
 /// </summary>
 /// <param name="compiler">The path of crossgen2.</param>
 /// <param name="cache">The folder for the images. Each is found by the hash of its original.</param>
-internal sealed class Precompiler(string compiler, string cache)
+/// <param name="compiling">Called before each compilation.</param>
+internal sealed class Precompiler(string compiler, string cache, Action? compiling = null)
 {
     /// <summary>A node runs much of these. Of other packages it uses a corner, and with some the compiler comes to no end.</summary>
     private static readonly string[] Worthwhile =
-        ["Akka", "DotNetty.", "Google.Protobuf", "Newtonsoft.Json", "linq2db", "Microsoft.EntityFrameworkCore", "Npgsql"];
+    [
+        "Akka", "DotNetty.", "Google.Protobuf", "Newtonsoft.Json", "linq2db", "Microsoft.EntityFrameworkCore", "Npgsql",
+        ProgramAssemblies.Agent,
+    ];
 
     private static readonly TimeSpan CompileLimit = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan SignOfLife = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan KeptUnused = TimeSpan.FromDays(30);
 
     /// <summary>A compilation may have failed only because the disk was full, or the machine busy.</summary>
     private static readonly TimeSpan RetriedAfter = TimeSpan.FromDays(7);
 
-    /// <summary>Null unless NuGet's cache has the compiler for this .NET. A build of the lab puts it there.</summary>
-    public static Precompiler? Usual { get; } =
-        FindCompiler() is { } found ? new(found, Path.Combine(RuntimeCache.Usual, "machine-code")) : null;
-
-    /// <summary>Makes or finds the private runtime, with machine code if there is a compiler.</summary>
-    /// <inheritdoc cref="PrivateRuntime.Require" path="/exception"/>
-    public static string RequireRuntime(Action<string> making, CancellationToken stopped) =>
-        PrivateRuntime.Require(RuntimeCache.Usual, making, Usual is null ? null : core => Usual.Replace(core, stopped));
-
-    /// <returns>The image for each path of a package that has one.</returns>
-    public async Task<Dictionary<string, string>> OfPackages(
-        IEnumerable<string> programs, Action<string> remark, CancellationToken stopped)
+    /// <param name="remark">Told from time to time that it is at work.</param>
+    /// <returns>Null unless NuGet's cache has the compiler for this .NET. A build of the lab puts it there.</returns>
+    public static Precompiler? Usual(Action<string>? remark = null)
     {
-        var images = new Dictionary<string, string>();
         var remarked = default(Stopwatch);
-        foreach (var program in programs.Distinct())
-        {
-            var own = ProgramFiles.Of(program).Projects;
-            var packages = Directory.GetFiles(Path.GetDirectoryName(program)!, "*.dll").Where(path =>
-                Path.GetFileNameWithoutExtension(path) is var name && !own.Contains(name)
-                && Worthwhile.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal)) && !MachineCode.IsIn(path));
-            foreach (var package in packages)
-            {
-                if (await ImageOf(package, Remark, stopped).ConfigureAwait(false) is { } image)
-                {
-                    images[package] = image;
-                }
-            }
-        }
-
-        return images;
+        return FindCompiler() is { } found ? new(found, Path.Combine(RuntimeCache.Usual, "machine-code"), Remark) : null;
 
         void Remark()
         {
             if (remarked is null || remarked.Elapsed >= SignOfLife)
             {
-                remark("precompiling its packages, once");
+                remark?.Invoke("precompiling its packages, once");
                 remarked = Stopwatch.StartNew();
             }
         }
     }
+
+    /// <summary>Makes or finds the private runtime, with machine code if there is a compiler.</summary>
+    /// <inheritdoc cref="PrivateRuntime.Require" path="/exception"/>
+    public static string RequireRuntime(Action<string> making, CancellationToken stopped) =>
+        PrivateRuntime.Require(RuntimeCache.Usual, making, Usual() is { } usual ? library => usual.Replace(library, stopped) : null);
+
+    public static bool IsWorthwhile(string assembly) => Worthwhile.Any(prefix => assembly.StartsWith(prefix, StringComparison.Ordinal));
 
     public static string? FindCompiler()
     {
@@ -85,14 +70,18 @@ internal sealed class Precompiler(string compiler, string cache)
 
     private void Replace(string library, CancellationToken stopped)
     {
-        if (ImageOf(library, () => { }, stopped).GetAwaiter().GetResult() is { } image)
+        var neighbours = Directory.GetFiles(Path.GetDirectoryName(library)!, "*.dll");
+        if (ImageOf(library, () => neighbours, stopped).GetAwaiter().GetResult() is { } image)
         {
             File.Copy(image, library, overwrite: true);
         }
     }
 
+    /// <param name="library">An assembly without machine code.</param>
+    /// <param name="references">Returns the files that it may refer to, beside .NET's. Of two with one name, the first counts.</param>
+    /// <param name="stopped">Ends the compiler.</param>
     /// <returns>Null if it cannot be compiled. An empty file remembers that for a while.</returns>
-    private async Task<string?> ImageOf(string library, Action compiling, CancellationToken stopped)
+    public async Task<string?> ImageOf(string library, Func<IEnumerable<string>> references, CancellationToken stopped)
     {
         try
         {
@@ -103,9 +92,9 @@ internal sealed class Precompiler(string compiler, string cache)
             var hasJustFailed = image is { Exists: true, Length: 0 } && DateTime.UtcNow - image.LastWriteTimeUtc < RetriedAfter;
             if (!hasJustFailed && !MachineCode.IsIn(image.FullName))
             {
-                compiling();
-                await Compile(library, image.FullName, stopped).ConfigureAwait(false);
-                RemoveUnused();
+                compiling?.Invoke();
+                await Compile(library, references(), image.FullName, stopped).ConfigureAwait(false);
+                RuntimeCache.RemoveOld(cache);
             }
 
             return MachineCode.IsIn(image.FullName) ? image.FullName : null;
@@ -117,12 +106,13 @@ internal sealed class Precompiler(string compiler, string cache)
     }
 
     /// <summary>The image gets its name only when it is whole, so several labs may do this at once.</summary>
-    private async Task Compile(string library, string image, CancellationToken stopped)
+    private async Task Compile(string library, IEnumerable<string> references, string image, CancellationToken stopped)
     {
         var draft = RuntimeCache.DraftOf(image);
-        var references = PrivateRuntime.InstalledFrameworks().Prepend(Path.GetDirectoryName(library)!);
-        var start = new ProcessStartInfo(
-            compiler, [library, "-O", "-o", draft, .. references.SelectMany(folder => new[] { "-r", Path.Combine(folder, "*.dll") })]);
+        var files = references.DistinctBy(Path.GetFileName).Select(file => $"-r:{file}");
+        var frameworks = PrivateRuntime.InstalledFrameworks().Select(folder => $"-r:{Path.Combine(folder, "*.dll")}");
+        await File.WriteAllLinesAsync($"{draft}.rsp", files.Concat(frameworks), stopped).ConfigureAwait(false);
+        var start = new ProcessStartInfo(compiler, [library, "-O", "-o", draft, $"@{draft}.rsp"]);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         over.CancelAfter(CompileLimit);
         try
@@ -144,14 +134,7 @@ internal sealed class Precompiler(string compiler, string cache)
         finally
         {
             File.Delete(draft);
-        }
-    }
-
-    private void RemoveUnused()
-    {
-        foreach (var old in new DirectoryInfo(cache).GetDirectories().Where(one => DateTime.UtcNow - one.LastWriteTimeUtc > KeptUnused))
-        {
-            RuntimeCache.Discard(old.FullName);
+            File.Delete($"{draft}.rsp");
         }
     }
 }

@@ -9,7 +9,7 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
 {
     private TimeSpan _patience = SimulatedCluster.PatienceWithoutCluster;
     private bool? _hasJournal;
-    private bool _hasSpares;
+    private bool _hasUpgraded;
 
     /// <summary>Starts the application once, with no operation that writes.</summary>
     public void WarmUp()
@@ -19,7 +19,7 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
             runner.WarmUp(DatabaseSetUp.Run, isSetUp: true);
         }
 
-        runner.WarmUp((hosts, recording) => StartCluster(hosts, recording, rolls: false));
+        runner.WarmUp((hosts, recording) => StartCluster(hosts, recording, upgrades: false));
     }
 
     public object Do(Job job) => Do((StormJob)job);
@@ -28,11 +28,11 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
     {
         var storm = job.Storm ?? job.Options.StormOf(job.Seed, application with { MayHaveJournal = _hasJournal != false }, _patience);
         using var processor = ProcessorClaim.Take(WorkerStart.ProcessorFolder);
-        if (storm.Deploys() && !_hasSpares && !job.LoadsAfresh && !application.Request.LoadsAfresh)
+        if (storm.Deploys() && application is { Older: not null, Request.LoadsAfresh: false } && !_hasUpgraded)
         {
-            // This loads each further copy of a program that a storm can need.
-            _hasSpares = true;
-            runner.WarmUp((hosts, recording) => StartCluster(hosts, recording, rolls: true), mayEscape: true);
+            // The second build needs its warm-up too.
+            _hasUpgraded = true;
+            runner.WarmUp((hosts, recording) => StartCluster(hosts, recording, upgrades: true), mayEscape: true);
         }
 
         var struck = storm.Nodes is { } count ? application.WithFirstNodes(count) : application;
@@ -41,17 +41,16 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
         return runner.Do(run, new ClusterRun(run, storm, _patience, job.Options.Recovery).Do);
     }
 
-    private async Task StartCluster(SimulatedHosts hosts, RunRecording recording, bool rolls)
+    private async Task StartCluster(SimulatedHosts hosts, RunRecording recording, bool upgrades)
     {
         var cluster = new SimulatedCluster(hosts, recording);
         var started = new SimulatedRunNodes(cluster);
         _patience = await cluster.Start().ConfigureAwait(false);
         cluster.HasSpares = true;
         await using var nodes = new DeployedNodes(started, _patience, AppRuns.RecoveryFor(_patience));
-        if (rolls)
+        if (upgrades)
         {
-            var step = application.Older is null ? DeployStep.Roll : DeployStep.Upgrade;
-            await nodes.Strike(new FaultAction.Deploy(step, nodes.Ids[0]), CancellationToken.None).ConfigureAwait(false);
+            await nodes.Strike(new FaultAction.Deploy(DeployStep.Upgrade, nodes.Ids[0]), CancellationToken.None).ConfigureAwait(false);
         }
 
         await nodes.Finish(CancellationToken.None).ConfigureAwait(false);

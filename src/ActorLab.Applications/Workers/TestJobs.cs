@@ -9,7 +9,7 @@ internal sealed class TestJobs(JobRunner runner, Application application, Subjec
 {
     private static readonly Scheduling FirstComeOrder = Scheduling.Uniform with { FirstCome = FirstCome.Plain };
 
-    /// <summary>The tests that have run on the shared copy of the program.</summary>
+    /// <summary>The tests that have run in this worker.</summary>
     private readonly HashSet<string> _warm = [];
 
     private string? _listAsJson;
@@ -22,7 +22,7 @@ internal sealed class TestJobs(JobRunner runner, Application application, Subjec
     private TestOutcome Do(TestJob job)
     {
         using var processor = ProcessorClaim.Take(WorkerStart.ProcessorFolder);
-        var isFirstRun = !job.LoadsAfresh && _warm.Add(job.Test);
+        var isFirstRun = !application.Request.LoadsAfresh && _warm.Add(job.Test);
         if (isFirstRun && job.NeedsWarmUp)
         {
             var task = new TestTask.RunOne(tests.Method, job.Test);

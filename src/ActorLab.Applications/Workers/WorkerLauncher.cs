@@ -10,26 +10,31 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
     private readonly ConcurrentDictionary<string, bool> _remarked = [];
     private readonly ScratchFolder _scratch = new();
     private readonly NamedPaths _named;
+    private readonly ProgramCopies _copies;
     private readonly string _dotnet;
     private readonly Action<string> _remark;
+    private readonly string _packages;
+    private string? _build;
 
     private WorkerLauncher(Application application, string dotnet, Action<string> remark)
     {
         Application = application;
         _dotnet = dotnet;
         _remark = remark;
+        _packages = AppFingerprint.OfPackages(application);
         _named = new NamedPaths(application.Request, _scratch.Path);
+        _copies = new ProgramCopies(_scratch.Path, RemarkOnce);
     }
 
-    public Application Application { get; }
+    public Application Application { get; private set; }
 
     public WorkerLogs Logs => new(_scratch.Path);
 
-    public string Build => field ??= AppFingerprint.Of(Application);
+    public string Build => _build ??= AppFingerprint.Of(Application);
 
     private PostgresTemplate? Postgres { get; init; }
 
-    private Dictionary<string, string> Images { get; init; } = [];
+    private Dictionary<string, string> Images { get; set; } = [];
 
     /// <summary>Builds the application, and meanwhile makes the private runtime if there is none.</summary>
     /// <exception cref="BadInput">The application does not build.</exception>
@@ -48,6 +53,7 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
         {
             var application = await Application.Of(request, nodes, remark, stopped).ConfigureAwait(false);
             AppRuns.RequireClients(application);
+            RequirePreempted(application);
             if (application.Nodes.Max(program => RuntimeSettings.Of(program.Path).Major) is var major && major > Environment.Version.Major)
             {
                 throw new CannotSimulate($"{application.Name} is built for .NET {major}, and the simulation runs on the lab's "
@@ -55,14 +61,12 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
             }
 
             var runtime = await dotnet.ConfigureAwait(false);
-            var programs = application.Nodes.Concat(application.Older?.Nodes ?? []).Select(program => program.Path);
-            var images = Precompiler.Usual is { } precompiler
-                ? await precompiler.OfPackages(programs, remark, stopped).ConfigureAwait(false)
-                : [];
             var postgres = request.UsesPostgres
                 ? await PostgresTemplate.Create(request.SqlFile, isSimulated: true, stopped).ConfigureAwait(false)
                 : null;
-            return new WorkerLauncher(application, runtime, remark) { Postgres = postgres, Images = images };
+            var launcher = new WorkerLauncher(application, runtime, remark) { Postgres = postgres };
+            await launcher.Precompile(stopped).ConfigureAwait(false);
+            return launcher;
         }
         finally
         {
@@ -70,11 +74,37 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
         }
     }
 
+    /// <summary>Builds the application again, and has the workers of a pool load its projects.</summary>
+    /// <returns>False if these workers cannot run the new build, because more than its projects has changed.</returns>
+    /// <inheritdoc cref="Prepare" path="/exception"/>
+    public async Task<bool> TryReload(WorkerPool pool, int? nodes, CancellationToken stopped)
+    {
+        // A database is set up by the build, and an older build has packages of its own.
+        if (Postgres is not null || Application.Older is not null)
+        {
+            return false;
+        }
+
+        var application = await Application.Of(Application.Request, nodes, _remark, stopped).ConfigureAwait(false);
+        if (AppFingerprint.OfPackages(application) != _packages)
+        {
+            return false;
+        }
+
+        AppRuns.RequireClients(application);
+        Application = application;
+        _build = null;
+        _copies.Forget();
+        pool.ForEach(worker => ((WorkerProcess)worker).Reload(application));
+        return true;
+    }
+
     public IWorker Start(bool isTraced = false, bool isDebugged = false)
     {
         var older = Application.Older is null ? null : Application.Older with { IsTraced = isTraced };
         var application = Application with { IsTraced = isTraced, Older = older };
-        return new WorkerProcess(_dotnet, new WorkerSetup(application, _scratch.Path, Postgres?.Data, Images), RemarkOnce, isDebugged);
+        var setup = new WorkerSetup(application, _scratch.Path, Postgres?.Data, Images);
+        return new WorkerProcess(_dotnet, setup, _copies, RemarkOnce, isDebugged);
     }
 
     /// <summary>Call it after all workers have been disposed of.</summary>
@@ -83,6 +113,35 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
         Postgres?.Dispose();
         _named.WriteBack(_remark);
         _scratch.Dispose();
+    }
+
+    private static void RequirePreempted(Application application)
+    {
+        var programs = application.Nodes.DistinctBy(node => node.Path).Select(node => new ProgramAssemblies(node.Path, null));
+        foreach (var name in application.Request.Preempted ?? [])
+        {
+            if (name.Length == 0 || ProgramAssemblies.IsOfWorker(name) || programs.All(program => program.OwnPathOf(name) is null))
+            {
+                throw new BadInput(
+                    $"{application.Name} has no package \"{name}\": give {AppRequest.Preempt} the name of a dll beside it, without .dll.");
+            }
+        }
+    }
+
+    private async Task Precompile(CancellationToken stopped)
+    {
+        try
+        {
+            if (Precompiler.Usual(_remark) is { } precompiler)
+            {
+                Images = await _copies.Precompile(Application, precompiler, stopped).ConfigureAwait(false);
+            }
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
     }
 
     private void RemarkOnce(string text)

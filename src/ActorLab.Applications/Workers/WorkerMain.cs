@@ -41,6 +41,9 @@ internal static class WorkerMain
     /// <summary>The prefixes of the worker's own lines. The application writes to the same output.</summary>
     public const string Outcome = "\u001eoutcome ", Refusal = "\u001erefusal ", Remark = "\u001eremark ", LastWords = "\u001elast ";
 
+    /// <summary>The prefix of a worker's <see cref="CopyOrder"/>, and of the path with which the lab answers.</summary>
+    public const string Copy = "\u001ecopy ";
+
     /// <summary>Sent instead of a job: save the logs of the run that is under way, and end.</summary>
     public const string Quit = "quit";
 
@@ -52,7 +55,8 @@ internal static class WorkerMain
         try
         {
             Confinement.ApplyToProcess(AgentJson.Read<List<string>>(Environment.GetEnvironmentVariable(WorkerStart.Writable)!));
-            var lines = Input(quitting: () => runner?.LeaveLogs());
+            var copies = new BlockingCollection<string>();
+            var lines = Input(copies, quitting: () => runner?.LeaveLogs());
             using var ctrlC = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true); // the lab gets it too
             Hooks.Install();
             World.Remark = where => output.WriteLine($"\n{Remark}{where.ReplaceLineEndings(" ")}");
@@ -61,17 +65,30 @@ internal static class WorkerMain
             var setup = AgentJson.Read<WorkerSetup>(lines.Take());
             ProcessEnvironment.Replaced = setup.ReplacedVariables;
             ProcessEnvironment.Dotnet = setup.Dotnet;
-            Lab.Secrets.Keep(GivenSecrets.Of(setup.Application));
             MachineCode.Images = setup.Images;
+            LoadedProgram.CopyOf = order =>
+            {
+                World.IsLoading = true;
+                output.WriteLine($"\n{Copy}{AgentJson.Write(order)}");
+                var path = copies.Take();
+                World.IsLoading = false;
+                return path;
+            };
             SimulatedSqlite.Install();
             runner = new JobRunner(setup);
-            IJobs jobs = setup.Application.Request.Subject is Subject.Tests tests
-                ? new TestJobs(runner, setup.Application, tests)
-                : new StormJobs(runner, setup.Application);
-            jobs.WarmUp();
+            var jobs = WarmUp(runner, setup.Application);
             while (true)
             {
                 var job = AgentJson.Read<Job>(lines.Take());
+                if (job is ReloadJob reload)
+                {
+                    LoadedProgram.Outdate();
+                    Reached.Forget();
+                    runner = new JobRunner(setup with { Application = reload.Application });
+                    jobs = WarmUp(runner, reload.Application);
+                    continue;
+                }
+
                 if (job is RunJob { Breakpoint: Breakpoint.Debug })
                 {
                     output.WriteLine($"\n{Remark}waiting for a debugger: attach one to process {Environment.ProcessId}");
@@ -90,6 +107,16 @@ internal static class WorkerMain
         }
     }
 
+    private static IJobs WarmUp(JobRunner runner, Application application)
+    {
+        Lab.Secrets.Keep(GivenSecrets.Of(application));
+        IJobs jobs = application.Request.Subject is Subject.Tests tests
+            ? new TestJobs(runner, application, tests)
+            : new StormJobs(runner, application);
+        jobs.WarmUp();
+        return jobs;
+    }
+
     /// <summary>A crash without last words is put down to the program, so the lab must say when it is its own.</summary>
     private static void OwnUp(Exception uncaught)
     {
@@ -100,7 +127,10 @@ internal static class WorkerMain
     }
 
     /// <summary>Reads the input on a thread of its own. The input closes when the lab ends, and then this process ends too.</summary>
-    private static BlockingCollection<string> Input(Action quitting)
+    /// <param name="copies">Gets the answers to the worker's questions.</param>
+    /// <param name="quitting">Called before the lab ends this process.</param>
+    /// <returns>The other lines.</returns>
+    private static BlockingCollection<string> Input(BlockingCollection<string> copies, Action quitting)
     {
         var lines = new BlockingCollection<string>();
         new Thread(() =>
@@ -114,7 +144,14 @@ internal static class WorkerMain
                     break;
                 }
 
-                lines.Add(line);
+                if (line.StartsWith(Copy, StringComparison.Ordinal))
+                {
+                    copies.Add(line[Copy.Length..]);
+                }
+                else
+                {
+                    lines.Add(line);
+                }
             }
 
             Process.GetCurrentProcess().Kill();

@@ -1,22 +1,15 @@
-using System.Collections.Concurrent;
-
 namespace ActorLab.Applications;
 
 /// <summary>Keeps workers from one job to the next, because starting one takes seconds. Each job that is under way has its own.</summary>
 internal sealed class WorkerPool(IWorkerSource source) : IDisposable
 {
-    private readonly ConcurrentDictionary<string, bool> _changedFields = [];
     private readonly List<Member> _idle = [];
-    private Member? _prepared;
     private bool _isDisposed;
 
     public IWorkerSource Source => source;
 
     /// <summary>How many workers have loaded the application, and have nothing to do.</summary>
     public int Idle => _idle.Count;
-
-    /// <summary>The user's static fields that runs were seen to change.</summary>
-    public IEnumerable<string> ChangedFields => _changedFields.Keys.Order(StringComparer.Ordinal);
 
     /// <summary>Runs a job in a worker that may have made other runs.</summary>
     /// <inheritdoc cref="IWorker.Do(StormJob, CancellationToken)" path="/exception"/>
@@ -28,20 +21,22 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
 
     /// <summary>Runs a job in a worker that has made no other run.</summary>
     /// <inheritdoc cref="IWorker.Do(StormJob, CancellationToken)" path="/exception"/>
-    public Task<StormOutcome> DoFresh(StormJob job, CancellationToken stopped, bool isTraced = true)
-    {
-        var isDebugged = job.Breakpoint is Breakpoint.Debug;
-        var prepared = isTraced && !isDebugged ? Interlocked.Exchange(ref _prepared, null) : null;
-        return Use(prepared ?? Start(isTraced, isDebugged), worker => worker.Do(job, stopped));
-    }
-
-    /// <summary>Starts the traced worker for a later <see cref="DoFresh"/>, so that it loads the application meanwhile.</summary>
-    public void PrepareFresh() => _prepared ??= Start(isTraced: true);
+    public Task<StormOutcome> DoFresh(StormJob job, CancellationToken stopped, bool isTraced = true) =>
+        Use(Start(isTraced, isDebugged: job.Breakpoint is Breakpoint.Debug), worker => worker.Do(job, stopped));
 
     /// <summary>Runs a job in a worker whose stories name lines of code, and which may have made other runs.</summary>
     /// <inheritdoc cref="IWorker.Do(StormJob, CancellationToken)" path="/exception"/>
     public Task<StormOutcome> DoTraced(StormJob job, CancellationToken stopped) =>
         TakeWarmest(onlyTraced: true) is { } member ? Use(member, worker => worker.Do(job, stopped)) : DoFresh(job, stopped);
+
+    /// <summary>Call it while no job is under way.</summary>
+    public void ForEach(Action<IWorker> tell)
+    {
+        lock (_idle)
+        {
+            _idle.ForEach(member => tell(member.Worker));
+        }
+    }
 
     /// <summary>Ends the idle workers. One that is still busy ends after its job.</summary>
     public void Dispose()
@@ -51,7 +46,6 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
             _isDisposed = true;
         }
 
-        _prepared?.Worker.Dispose();
         while (TakeWarmest() is { } member)
         {
             member.Worker.Dispose();
@@ -76,13 +70,7 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
     {
         try
         {
-            var outcome = await run(member.Worker).ConfigureAwait(false);
-            foreach (var field in outcome.ChangedFields)
-            {
-                _changedFields[field] = true;
-            }
-
-            return outcome;
+            return await run(member.Worker).ConfigureAwait(false);
         }
         finally
         {

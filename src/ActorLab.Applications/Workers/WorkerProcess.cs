@@ -12,7 +12,7 @@ namespace ActorLab.Applications;
 /// <summary>The lab's end of a worker: a child process that runs simulations on the private runtime, one job at a time.</summary>
 internal sealed class WorkerProcess : IWorker
 {
-    /// <summary>A process whose application keeps more than this in static fields is replaced.</summary>
+    /// <summary>A process that keeps more than this from run to run is replaced.</summary>
     private const long MaxHeapBytes = 600 << 20;
 
     /// <summary>An outcome is one line, with all operations of its storm.</summary>
@@ -24,17 +24,22 @@ internal sealed class WorkerProcess : IWorker
     private readonly Process _process;
     private readonly Channel<string> _lines = Channel.CreateUnbounded<string>();
     private readonly Task<List<string>> _errors;
+    private readonly ProgramCopies _copies;
     private readonly Action<string> _remark;
     private readonly string _scratch;
+    private readonly bool _isTraced;
 
     /// <param name="dotnet">See <see cref="PrivateRuntime.Require"/>.</param>
     /// <param name="setup">What it runs.</param>
+    /// <param name="copies">Answers its questions for assemblies.</param>
     /// <param name="remark">Told what the user must know at once.</param>
     /// <param name="isDebugged">Whether a debugger may attach.</param>
-    public WorkerProcess(string dotnet, WorkerSetup setup, Action<string> remark, bool isDebugged)
+    public WorkerProcess(string dotnet, WorkerSetup setup, ProgramCopies copies, Action<string> remark, bool isDebugged)
     {
         var start = WorkerStart.Of(dotnet, setup, isDebugged);
         _scratch = setup.Scratch;
+        _isTraced = setup.Application.IsTraced;
+        _copies = copies;
         _remark = remark;
         _process = ChildProcesses.Start(start);
         _errors = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
@@ -44,6 +49,9 @@ internal sealed class WorkerProcess : IWorker
     }
 
     public bool IsSpent { get; private set; }
+
+    /// <summary>Has an idle worker load a new build. One that cannot says so at its next job.</summary>
+    public void Reload(Application application) => Send<Job>(new ReloadJob(application with { IsTraced = _isTraced }));
 
     public Task<StormOutcome> Do(StormJob job, CancellationToken stopped) => Run<StormOutcome>(job, stopped);
 
@@ -125,19 +133,41 @@ internal sealed class WorkerProcess : IWorker
     /// <summary>Keeps the worker's own lines, and drops what the application prints.</summary>
     private void Hear(string line)
     {
-        if (line[0] == WorkerMain.Outcome[0])
+        if (After(WorkerMain.Copy, line) is { } order)
+        {
+            Supply(AgentJson.Read<CopyOrder>(order));
+        }
+        else if (line[0] == WorkerMain.Outcome[0])
         {
             _lines.Writer.TryWrite(line);
         }
     }
 
-    private void Send<T>(T message)
+    /// <summary>The worker waits for the answer. If there is none, its job is refused, and it is ended.</summary>
+    private void Supply(CopyOrder order)
     {
         try
         {
-            _process.StandardInput.WriteLine(JsonSerializer.Serialize(message, AgentJson.Options));
+            SendLine(WorkerMain.Copy + _copies.Of(order));
         }
-        catch (IOException)
+        catch (CannotSimulate e)
+        {
+            _lines.Writer.TryWrite($"{WorkerMain.Refusal}{ExitCode.Undecided} {e.Message}");
+        }
+    }
+
+    private void Send<T>(T message) => SendLine(JsonSerializer.Serialize(message, AgentJson.Options));
+
+    private void SendLine(string line)
+    {
+        try
+        {
+            lock (_process)
+            {
+                _process.StandardInput.WriteLine(line);
+            }
+        }
+        catch (Exception e) when (e is IOException or InvalidOperationException)
         {
             // It has ended, and its output says why.
         }

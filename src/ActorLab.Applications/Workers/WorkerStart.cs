@@ -17,7 +17,7 @@ internal static class WorkerStart
     [
         ("DOTNET_GCgen0size", "8000000"), // hexadecimal: most of a run's objects die before a collection
 
-        // Every node compiles its own copy of the program, so compiling is made cheaper, and optimising rarer: after 2,000 calls.
+        // Every start compiles some code anew, so compiling is made cheaper, and optimising rarer: after 2,000 calls.
         ("DOTNET_EnableWriteXorExecute", "0"), ("DOTNET_TC_CallCountThreshold", "7D0"), ("DOTNET_TieredPGO", "0"),
 
         // The optimising thread never ends. A new one would inherit the one processor of the run that started it.

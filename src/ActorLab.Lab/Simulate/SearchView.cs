@@ -110,6 +110,7 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         _output.Line(
             $"Shrunk from {whole.Size()} to {smallest.Size()}{(isMinimal ? "" : ", until --shrink-time ran out")}:", Tone.Strong);
         ShowStory(shrunk);
+        ShowReplay(shrunk);
         _tests.Row("report", TestWords.Shown(Path.Combine(shrunk.Folder!, TestFolder.Page)));
     }
 
@@ -119,9 +120,10 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         {
             _output.Line(Secrets.Hide(line));
         }
-
-        RowIf("replay", record.Replay is null ? null : $"lab replay {ShellWord.Of(TestWords.Shown(record.Replay))}");
     }
+
+    public void ShowReplay(TestRecord record) =>
+        RowIf("replay", record.Replay is null ? null : $"lab replay {ShellWord.Of(TestWords.Shown(record.Replay))}");
 
     public void Warn(string sentence) => _output.Line(Secrets.Hide(sentence), Tone.Warn);
 

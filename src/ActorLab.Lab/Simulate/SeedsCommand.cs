@@ -19,7 +19,34 @@ internal static class SeedsCommand
         ISeedSearch? search = null;
         using var signals = new StopSignals();
         var trouble = await SimulationTrouble.Of(Search, signals.Token).ConfigureAwait(false);
-        List<TestRecord> records = [.. search?.Records ?? []];
+        return Report(request, search?.Records ?? [], trouble, reports, io);
+
+        async Task Search()
+        {
+            using var launcher = await WorkerLauncher.Prepare(request.App, nodes, view.Remark, signals.Token).ConfigureAwait(false);
+            using var pool = new WorkerPool(launcher);
+            search = newSearch(pool, view, signals.Token);
+            await search.Run(spread is null ? null : spread.Share).ConfigureAwait(false);
+        }
+    }
+
+    /// <returns>The exit code of the last search.</returns>
+    public static async Task<int> Watch(ParseResult parsed, ClusterRequest request)
+    {
+        var io = PbmIo.OfProcess();
+        SpreadLab.Of(parsed, whyNot: "--watch searches only on this machine: leave --spread out.");
+        var reports = SearchSwitches.ReportsOf(parsed);
+        using var signals = new StopSignals();
+        using var search = new WatchedSearch(request, new SearchView(Renderers.For(io, json: false), io.OutIsTerminal), signals.Token);
+        var exit = ExitCode.Undecided;
+        await search.Run(trouble => exit = Report(request, search.Records, trouble, reports, io)).ConfigureAwait(false);
+        return exit;
+    }
+
+    /// <returns>The exit code. A search that was cut short is undecided, even if all its runs held.</returns>
+    private static int Report(SearchRequest request, IReadOnlyList<TestRecord> made, string? trouble, RunReports reports, PbmIo io)
+    {
+        List<TestRecord> records = [.. made];
         if (trouble is not null && records.TrueForAll(record => record.Verdict == RunVerdict.Holds))
         {
             var name = request.App.TestName ?? Path.GetFileName(request.App.Apps[0]);
@@ -29,13 +56,5 @@ internal static class SeedsCommand
 
         reports.Write("lab simulate", records, trouble, io);
         return records.Select(record => record.Verdict).Worst().ToExitCode();
-
-        async Task Search()
-        {
-            using var launcher = await WorkerLauncher.Prepare(request.App, nodes, view.Remark, signals.Token).ConfigureAwait(false);
-            using var pool = new WorkerPool(launcher);
-            search = newSearch(pool, view, signals.Token);
-            await search.Run(spread is null ? null : spread.Share).ConfigureAwait(false);
-        }
     }
 }

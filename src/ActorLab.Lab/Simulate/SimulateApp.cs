@@ -20,6 +20,9 @@ internal static class SimulateApp
     private static readonly Option<string> Recovery =
         Switches.Text("--recovery", "How soon the nodes must serve after the healing", "TIME", FromSettings);
 
+    private static readonly Option<bool> Watch =
+        Switches.Flag("--watch", "Search again whenever a source file is saved, the last failure first, until Ctrl-C");
+
     public static Command Build()
     {
         var command = new Command(
@@ -30,18 +33,17 @@ internal static class SimulateApp
             + SearchSwitches.ExitCodes);
         command.AddAll(
         [
-            AppSwitches.App, .. SubjectSwitches.OfCluster, Faults, Plan, Time, Rate, Recovery, .. SearchSwitches.OfSeeds,
+            AppSwitches.App, .. SubjectSwitches.OfCluster, Faults, Plan, Time, Rate, Recovery, Watch, .. SearchSwitches.OfSeeds,
             .. SubjectSwitches.WithoutEffect(isHidden: true),
         ]);
-        command.SetAction(parsed => Run(parsed, RequestOf(parsed)));
+        command.SetAction(parsed => parsed.GetValue(Watch) ? SeedsCommand.Watch(parsed, RequestOf(parsed)) : Run(parsed, RequestOf(parsed)));
         return command;
     }
 
     private static Task<int> Run(ParseResult parsed, ClusterRequest request) =>
         SeedsCommand.Run(parsed, request, request.Nodes, (pool, view, stopped) =>
         {
-            // Faults that this application cannot have are refused before any worker starts.
-            (request.Options with { Plan = null }).StormOf(request.Seed, pool.Source.Application, patience: TimeSpan.FromSeconds(5));
+            request.RequireFaultsFor(pool.Source.Application);
             return new SeedSearch(pool, request, view, stopped);
         });
 

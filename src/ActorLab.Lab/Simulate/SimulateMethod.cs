@@ -21,7 +21,7 @@ internal static class SimulateMethod
             + $"first served, and a failure is shrunk to its departures from that order.\n\n{SearchSwitches.ExitCodes}");
         command.AddAll(
         [
-            App, SubjectSwitches.Test, AppSwitches.Env, SubjectSwitches.LoadAfresh, .. SearchSwitches.OfSeeds,
+            App, SubjectSwitches.Test, AppSwitches.Env, SubjectSwitches.LoadAfresh, SubjectSwitches.Preempt, .. SearchSwitches.OfSeeds,
             SubjectSwitches.StoreOfMethod(), .. SubjectSwitches.WithoutEffect(isHidden: true),
         ]);
         command.SetAction(parsed => Run(parsed, RequestOf(parsed)));

@@ -25,7 +25,8 @@ internal static class SimulateTests
             "simulate",
             "Run each test of a project under many schedules, in virtual time, and say which are flaky and why. The project may use "
             + $"xunit, NUnit or MSTest.\n\n{SearchSwitches.ExitCodes}");
-        command.AddAll([Tests, Filter, KnownFlaky, AppSwitches.Env, SubjectSwitches.LoadAfresh, Runs, .. SearchSwitches.OfAll]);
+        command.AddAll([Tests, Filter, KnownFlaky, AppSwitches.Env, SubjectSwitches.LoadAfresh, SubjectSwitches.Preempt]);
+        command.AddAll([Runs, .. SearchSwitches.OfAll]);
         command.SetAction(parsed => Run(RequestOf(parsed), FilterOf(parsed), SearchSwitches.ReportsOf(parsed)));
         return command;
     }

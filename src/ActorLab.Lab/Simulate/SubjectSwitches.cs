@@ -17,7 +17,10 @@ internal static class SubjectSwitches
     };
 
     public static Option<bool> LoadAfresh { get; } = Switches.Flag(
-        AppRequest.LoadAfresh, "Load the program anew for every start of a process, so that no static field survives; slower");
+        AppRequest.LoadAfresh, "Load the program anew for every start of a process, instead of rewriting its static fields; slower");
+
+    public static Option<string> Preempt { get; } = Switches.Text(
+        AppRequest.Preempt, "Let threads switch at the locks of these packages too, as they do at your own", "ASSEMBLY,...", "none");
 
     private static Option<int?> Nodes { get; } = Switches.NumberIfGiven("--nodes", "How many nodes", 1, Application.MaxNodes);
 
@@ -30,8 +33,8 @@ internal static class SubjectSwitches
     /// <summary>Those of a cluster, after <c>--app</c>.</summary>
     public static IEnumerable<Option> OfCluster =>
     [
-        AppSwitches.Arg, AppSwitches.Env, AppSwitches.SeedNodes, AppSwitches.Settings, Nodes, LoadAfresh, Store, AppSwitches.Sql,
-        UpgradeFrom, AppSwitches.FailOnAkkaGaps,
+        AppSwitches.Arg, AppSwitches.Env, AppSwitches.SeedNodes, AppSwitches.Settings, Nodes, LoadAfresh, Preempt, Store,
+        AppSwitches.Sql, UpgradeFrom, AppSwitches.FailOnAkkaGaps,
     ];
 
     /// <summary>For a command that takes a cluster or a method.</summary>
@@ -105,7 +108,7 @@ internal static class SubjectSwitches
 
         var app = AppSwitches.RequestFor(parsed.GetRequiredValue(AppSwitches.App), parsed, settings)
             .WithPostgres(parsed, isOwn: parsed.GetRequiredValue(Store) == Postgres);
-        return (app with { UpgradeFrom = parsed.Given(UpgradeFrom), LoadsAfresh = parsed.GetValue(LoadAfresh) }, parsed.GetValue(Nodes));
+        return (WithLoading(app, parsed) with { UpgradeFrom = parsed.Given(UpgradeFrom) }, parsed.GetValue(Nodes));
     }
 
     /// <summary>Reads <see cref="Test"/>, for a method of this project or file.</summary>
@@ -115,10 +118,12 @@ internal static class SubjectSwitches
             : throw new BadInput("--test needs the name of a method, and one --app with the project or file that has it.");
 
     /// <summary>Reads the switches that say how any tests are loaded.</summary>
-    public static AppRequest ReadTests(ParseResult parsed, string path, Subject.Tests tests) => new([path])
+    public static AppRequest ReadTests(ParseResult parsed, string path, Subject.Tests tests) =>
+        WithLoading(new([path]) { Subject = tests, Environment = parsed.GetRequiredValue(AppSwitches.Env) }, parsed);
+
+    private static AppRequest WithLoading(AppRequest app, ParseResult parsed) => app with
     {
-        Subject = tests,
-        Environment = parsed.GetRequiredValue(AppSwitches.Env),
         LoadsAfresh = parsed.GetValue(LoadAfresh),
+        Preempted = parsed.Given(Preempt)?.Split(',', StringSplitOptions.TrimEntries),
     };
 }

@@ -7,7 +7,7 @@ namespace ActorLab.Seeded;
 /// <summary>The asynchronous calls of a socket. Every <c>Task</c> and <c>Begin</c> method of .NET's ends in one of these.</summary>
 internal static class AsyncSocketHooks
 {
-    private delegate SocketError Attempt(out int count);
+    internal delegate SocketError Attempt(out int count);
 
     [Hook(DotNetInternals.BeginSend)]
     public static SocketError Send(object self, SafeSocketHandle handle, CancellationToken stopped)
@@ -39,7 +39,7 @@ internal static class AsyncSocketHooks
     [Hook(DotNetInternals.BeginAccept)]
     public static SocketError Accept(object self, Socket owner, SafeSocketHandle handle, SafeSocketHandle? given, CancellationToken stopped)
     {
-        var listener = Of(handle);
+        var listener = Of<TcpSocket>(handle);
         return Begin((SocketAsyncEventArgs)self, listener.Reads, stopped, (out count) =>
         {
             count = 0;
@@ -52,7 +52,7 @@ internal static class AsyncSocketHooks
     {
         var args = (SocketAsyncEventArgs)self;
         var listener = DotNetInternals.SocketOf(args);
-        var socket = Of(listener.SafeHandle).Accept()!;
+        var socket = Of<TcpSocket>(listener.SafeHandle).Accept()!;
         remote.Size = Write(socket, socket.Remote!, remote.Buffer.Span);
         args.AcceptSocket =
             DotNetInternals.CreateAcceptSocket(listener, SimulatedNetwork.Current.HandleFor(socket), InFamilyOf(socket, socket.Remote!));
@@ -69,13 +69,14 @@ internal static class AsyncSocketHooks
         return Begin(args, socket.Writes, stopped, (out count) =>
         {
             count = 0;
-            return socket.ConnectResult() is var error and not SocketError.Success
+            var error = socket.ConnectResult();
+            return error != SocketError.Success || socket is UdpSocket
                 ? error
                 : socket.Send(args.MemoryBuffer.Span.Slice(args.Offset, args.Count), out count);
         });
     }
 
-    private static SocketError Begin(SocketAsyncEventArgs args, PendingCalls calls, CancellationToken stopped, Attempt attempt)
+    internal static SocketError Begin(SocketAsyncEventArgs args, PendingCalls calls, CancellationToken stopped, Attempt attempt)
     {
         if (calls.IsEmpty && attempt(out var count) is var error and not SocketError.WouldBlock)
         {

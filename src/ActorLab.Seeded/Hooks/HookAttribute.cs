@@ -17,4 +17,7 @@ internal sealed class HookAttribute : Attribute
 
     /// <summary>Whether .NET's own code still runs after the hook, which gets every argument by reference and may change it.</summary>
     public bool IsBefore { get; init; }
+
+    /// <summary>Whether a hook that <see cref="IsBefore"/> gets <c>this</c> by reference too.</summary>
+    public bool ChangesThis { get; init; }
 }

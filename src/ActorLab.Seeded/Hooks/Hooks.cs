@@ -13,7 +13,8 @@ internal static class Hooks
     [
         typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ThreadHooks), typeof(ProcessHooks), typeof(EnvironmentHooks),
         typeof(HashHooks), typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks),
-        typeof(EscapeHooks),
+        typeof(EscapeHooks), typeof(StaticFieldHooks), typeof(LoadingHooks), typeof(MutexHooks), typeof(RegisteredWaitHooks),
+        typeof(UsageHooks), typeof(DatagramHooks),
     ];
 
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
@@ -22,7 +23,8 @@ internal static class Hooks
         from method in owner.GetMethods().OrderBy(one => one.Name, StringComparer.Ordinal)
         from hook in method.GetCustomAttributes<HookAttribute>().OrderBy(one => $"{one.Target}", StringComparer.Ordinal).Index()
         where hook.Item.Target.IsExpectedIn(runtime, isUnix)
-        select (method, new HookSite($"{owner.Name}_{method.Name}{hook.Index}", hook.Item.Target, hook.Item.IsBefore));
+        let name = $"{owner.Name}_{method.Name}{hook.Index}"
+        select (method, new HookSite(name, hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis));
 
     /// <summary>Call it once, at the start of a process that runs on the <see cref="PrivateRuntime"/>.</summary>
     /// <exception cref="CannotSimulate">A private member is missing, or a hook has no effect.</exception>

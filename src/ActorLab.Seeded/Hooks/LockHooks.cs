@@ -46,6 +46,7 @@ internal static class LockHooks
         }
 
         private bool AwaitFree(object gate, int millis) => World.Current.Poll(
+            gate,
             () =>
             {
                 // The thread that asks may be the one that has it, and would get it a second time.

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -14,7 +15,7 @@ internal static class ProcessHooks
     private const string Signals = "System.Runtime.InteropServices.PosixSignalRegistration";
 
     /// <summary>For each assembly that was loaded from a copy, the path of its original.</summary>
-    public static Dictionary<string, string> Originals { get; } = [];
+    public static ConcurrentDictionary<string, string> Originals { get; } = [];
 
     private static SimulatedProcess Own => World.Current.Process;
 
@@ -65,8 +66,8 @@ internal static class ProcessHooks
     }
 
     /// <summary>
-    /// A static constructor, such as that of Npgsql's pools, runs only in the first process that uses its copy of the program. With its
-    /// handler, that process would end differently from the same one in a later run.
+    /// The static constructor of a type that stays shared runs only in the first process that uses it. With its handler, that process would
+    /// end differently from the same one in a later run.
     /// </summary>
     [Hook(Domain, "add_ProcessExit(EventHandler)")]
     public static void AddExitHandler(object domain, EventHandler handler)
@@ -125,8 +126,11 @@ internal static class ProcessHooks
 
     /// <summary>.NET's own code would take the lab's assemblies for those of <see cref="DefaultContext"/>.</summary>
     [Hook("System.Runtime.Loader.AssemblyLoadContext", "GetLoadContext(Assembly)")]
-    public static AssemblyLoadContext? ContextOf(Assembly assembly) =>
-        HookSwitch.Outside(() => AssemblyLoadContext.GetLoadContext(assembly));
+    public static AssemblyLoadContext? ContextOf(Assembly assembly)
+    {
+        using var outside = new HookSwitch.Off();
+        return Own.Assemblies is ProgramContext program ? program.ContextOf(assembly) : AssemblyLoadContext.GetLoadContext(assembly);
+    }
 
     /// <summary>A library that looks for a type in all assemblies must not find another node's, or the lab's.</summary>
     [Hook(Domain, "GetAssemblies()")]

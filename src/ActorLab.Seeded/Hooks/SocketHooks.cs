@@ -6,8 +6,8 @@ using static ActorLab.Seeded.SocketCalls;
 namespace ActorLab.Seeded;
 
 /// <summary>
-/// TCP, at the line where the code that all systems share calls the code of one system. Above it, checks, cancellation and connecting by
-/// name stay .NET's. These are the calls that return when they are done.
+/// Sockets, at the line where the code that all systems share calls the code of one system. Above it, checks, cancellation and connecting
+/// by name stay .NET's. These are the calls that return when they are done.
 /// </summary>
 internal static unsafe class SocketHooks
 {
@@ -16,14 +16,17 @@ internal static unsafe class SocketHooks
     [Hook(DotNetInternals.CreateSocket)]
     public static SocketError Create(AddressFamily family, SocketType type, ProtocolType protocol, out SafeSocketHandle handle)
     {
-        if (type != SocketType.Stream || family is not (AddressFamily.InterNetwork or AddressFamily.InterNetworkV6))
+        if (type is not (SocketType.Stream or SocketType.Dgram)
+            || family is not (AddressFamily.InterNetwork or AddressFamily.InterNetworkV6))
         {
-            var kind = family == AddressFamily.Unix ? "Unix" : type == SocketType.Dgram ? "UDP" : "raw";
+            var kind = family == AddressFamily.Unix ? "Unix" : "raw";
             throw World.Current.Escape($"opens a {kind} socket", $"use TCP, {World.Current.UsualAdvice}");
         }
 
         var network = SimulatedNetwork.Current;
-        handle = World.Current.Process.IsDead ? throw new ProcessEnded() : network.HandleFor(new(network, World.Current.Process, family));
+        var owner = World.Current.Process.IsDead ? throw new ProcessEnded() : World.Current.Process;
+        SimulatedSocket socket = type == SocketType.Dgram ? new UdpSocket(network, owner, family) : new TcpSocket(network, owner, family);
+        handle = network.HandleFor(socket);
         return Ok;
     }
 
@@ -43,7 +46,7 @@ internal static unsafe class SocketHooks
         out bool isListening, out bool isSocket)
     {
         var socket = Of(handle);
-        (family, type, protocol) = (socket.Family, SocketType.Stream, ProtocolType.Tcp);
+        (family, type, protocol) = (socket.Family, socket.Type, socket is UdpSocket ? ProtocolType.Udp : ProtocolType.Tcp);
         (blocks, isListening, isSocket) = (socket.Blocks, socket.IsListening, true);
     }
 
@@ -66,14 +69,14 @@ internal static unsafe class SocketHooks
     [Hook(DotNetInternals.Listen)]
     public static SocketError Listen(SafeSocketHandle handle, int backlog)
     {
-        Of(handle).Listen();
+        Of<TcpSocket>(handle).Listen();
         return Ok;
     }
 
     [Hook(DotNetInternals.Accept)]
     public static SocketError Accept(SafeSocketHandle handle, Memory<byte> address, out int length, out SafeSocketHandle accepted)
     {
-        var listener = Of(handle);
+        var listener = Of<TcpSocket>(handle);
         var error = listener.IsReadable ? Ok : Await(listener, reads: true);
         if (listener.Accept() is { } socket)
         {
@@ -92,7 +95,7 @@ internal static unsafe class SocketHooks
     {
         var socket = Of(handle);
         socket.Connect(Read(address.Span));
-        return Await(socket, reads: false) is var error and not Ok ? error : socket.ConnectResult();
+        return socket.IsConnecting && Await(socket, reads: false) is var error and not Ok ? error : socket.ConnectResult();
     }
 
     [Hook(DotNetInternals.HasConnected)]
@@ -255,7 +258,7 @@ internal static unsafe class SocketHooks
         return Ok;
     }
 
-    private static bool Is(TcpSocket socket, SelectMode mode) => mode switch
+    private static bool Is(SimulatedSocket socket, SelectMode mode) => mode switch
     {
         SelectMode.SelectRead => socket.IsReadable,
         SelectMode.SelectWrite => socket.IsWritable,
@@ -266,7 +269,7 @@ internal static unsafe class SocketHooks
         isReady() || (micros != 0 && World.Current.Wait(sockets, isReady, micros < 0 ? Timeout.Infinite : (int)((micros + 999L) / 1_000)));
 
     /// <summary>Waits as long as the socket's own settings allow.</summary>
-    private static SocketError Await(TcpSocket socket, bool reads)
+    internal static SocketError Await(SimulatedSocket socket, bool reads)
     {
         var limit = socket.Option(SocketOptionLevel.Socket, reads ? SocketOptionName.ReceiveTimeout : SocketOptionName.SendTimeout);
         return !socket.Blocks ? SocketError.WouldBlock

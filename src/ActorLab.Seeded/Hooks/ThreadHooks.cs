@@ -48,7 +48,7 @@ internal static class ThreadHooks
     {
         var thread = (Thread)self;
         return World.Current.Find(thread) is { } own
-            ? own.HasEnded || (millis != 0 && World.Current.Wait([own], null, millis))
+            ? own.HasEnded || (millis != 0 && World.Current.Wait([own], null, millis, isInterruptible: true))
             : HookSwitch.Outside(() => thread.Join(0));
     }
 
@@ -76,13 +76,17 @@ internal static class ThreadHooks
         ArgumentOutOfRangeException.ThrowIfLessThan(millis, Timeout.Infinite);
         if (millis == 0)
         {
+            World.Current.ThrowIfInterrupted();
             World.Current.Spin(YieldWeight);
         }
         else
         {
-            World.Current.Sleep(millis);
+            World.Current.Wait([], null, millis, isInterruptible: true);
         }
     }
+
+    [Hook(Threads, "Interrupt()")]
+    public static void Interrupt(object self) => World.Current.Interrupt((Thread)self);
 
     [Hook(Threads, "Yield()")]
     public static bool Yield()

@@ -20,7 +20,7 @@ internal static class WaitHooks
 
         try
         {
-            return World.Current.Wait([gate], null, millis);
+            return World.Current.Wait([gate], null, millis, isInterruptible: true);
         }
         finally
         {
@@ -44,28 +44,30 @@ internal static class WaitHooks
     [Hook(DotNetInternals.WaitAny)]
     public static int WaitAny(ReadOnlySpan<WaitHandle> handles, bool all, int millis)
     {
-        var list = handles.ToArray();
-        var signalled = WaitHandle.WaitTimeout;
-        if (Poll() || millis == 0)
+        var world = World.Current;
+        var wait = new HandleWait(handles.ToArray(), all);
+        world.ThrowIfInterrupted();
+        if (wait.TryEnd() || millis == 0)
         {
-            return signalled;
+            return wait.Result();
         }
 
-        // Polling would take the mutex for whichever thread polls.
-        if (list.Any(one => one is Mutex))
+        if (wait.HasRealMutex)
         {
-            throw World.Current.Escape("waits for a Mutex", "use lock or SemaphoreSlim");
+            throw world.Escape("waits for a Mutex that was made outside the simulation", "use lock or SemaphoreSlim");
         }
 
-        World.Current.Wait([.. list.Select(one => one.SafeWaitHandle)], Poll, millis);
-        return signalled;
-
-        bool Poll()
+        // Nothing signals that the owner of a mutex has ended.
+        if (wait.Mutex is { } mutex)
         {
-            using var outside = new HookSwitch.Off();
-            signalled = all ? (WaitHandle.WaitAll(list, 0) ? 0 : WaitHandle.WaitTimeout) : WaitHandle.WaitAny(list, 0);
-            return signalled != WaitHandle.WaitTimeout;
+            world.Poll(mutex, wait.TryEnd, millis);
         }
+        else
+        {
+            world.Wait(wait.Subjects, wait.TryEnd, millis, isInterruptible: true);
+        }
+
+        return wait.Result();
     }
 
     [Hook("System.Threading.EventWaitHandle", "Set()")]

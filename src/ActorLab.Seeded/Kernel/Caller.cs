@@ -20,18 +20,15 @@ internal static partial class Caller
     /// <returns>Such as <c> in Mailer.Send (Mailer.cs, line 12), through TcpClient.Connect</c>; empty if nothing is known.</returns>
     public static string Here() => In(new StackTrace(fNeedFileInfo: true));
 
+    /// <summary>Like <see cref="Here"/>, without the method that is called.</summary>
+    public static string InUsersCode() => CallIn(new StackTrace(fNeedFileInfo: true)).Own is { } own ? In(own) : "";
+
     /// <summary>Names the user's innermost method, or else a package's, and the method of another assembly that it called.</summary>
     public static string In(StackTrace stack)
     {
         var (own, called) = CallIn(stack);
         var through = called is null ? "" : $" through {NameOf(called)}";
-        if (own is null)
-        {
-            return through;
-        }
-
-        var line = LineOf(own) is { } text ? $" ({text})" : "";
-        return $"{through} in {NameOf(own.GetMethod()!)}{line}";
+        return own is null ? through : through + In(own);
     }
 
     /// <summary>The method of another assembly that the user's code, or else a package's, has called. Null if there is none.</summary>
@@ -79,6 +76,8 @@ internal static partial class Caller
             && TypeOf(frame) != typeof(AppContext) && (own >= 0 || TypeOf(frame).Namespace != "System.Threading"));
         return (own < 0 ? null : frames[own], outermost?.GetMethod());
     }
+
+    private static string In(StackFrame frame) => $" in {NameOf(frame.GetMethod()!)}{(LineOf(frame) is { } line ? $" ({line})" : "")}";
 
     private static string? LineOf(StackFrame frame) =>
         frame.GetFileName() is { } file ? $"{FileName(file)}, line {frame.GetFileLineNumber()}" : null;

@@ -19,4 +19,7 @@ internal enum DiceStream
     ThreadSwitchPlaces = 9,
     ThreadPoolSize = 10,
     DiscoveryLag = 11,
+
+    /// <summary>The memory that a process seems to use.</summary>
+    Usage = 12,
 }

@@ -27,6 +27,7 @@ internal sealed class SimulatedProcess
     {
         _world = world;
         Name = name;
+        StartedAt = world.Now;
         world.Finished += Release;
     }
 
@@ -54,6 +55,16 @@ internal sealed class SimulatedProcess
     public int BlockedInPool { get; set; }
 
     public ProcessEnvironment Environment { get; } = new();
+
+    public StaticFields Statics { get; } = new();
+
+    public TimeSpan StartedAt { get; }
+
+    /// <summary>How often it has asked for a garbage collection.</summary>
+    public int Collections { get; set; }
+
+    /// <summary>Its mutexes that have a name. No other process runs on its host, so none shares them.</summary>
+    public Dictionary<string, SimulatedMutex> NamedMutexes => field ??= [];
 
     /// <summary>Null if it uses the real files, as the lab's own process does.</summary>
     public VirtualDisk? Disk { get; set; }

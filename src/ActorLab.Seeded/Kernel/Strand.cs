@@ -21,6 +21,9 @@ internal sealed class Strand(Thread thread)
     /// <summary>The process in whose code it waits; null while it is idle in the pool.</summary>
     public SimulatedProcess? Owner { get; set; }
 
+    /// <summary>Ends its wait, as the time limit would. Null unless it is in one that can be interrupted.</summary>
+    public IKernelEvent? InterruptibleWait { get; set; }
+
     /// <summary>Whether the calling thread has this monitor or <see cref="Lock"/>.</summary>
     public static bool IsEntered(object gate) => Monitor.IsEntered(gate) || gate is Lock { IsHeldByCurrentThread: true };
 

@@ -15,20 +15,51 @@ internal sealed partial class World
     /// <summary>The threads that wait for something that gives no signal, so they are asked after every step.</summary>
     private readonly List<Waiter> _polled = [];
 
-    /// <summary>How many threads are waiting for a lock.</summary>
-    public int WaitingForLocks => _polled.Count;
+    /// <summary>The threads whose next or current wait is to throw. A thread of the pool counts once for each process.</summary>
+    private readonly List<(Thread Thread, SimulatedProcess Process)> _interrupted = [];
 
     /// <summary>Blocks the calling thread until one of the subjects is signalled, and lets the rest of the world run.</summary>
     /// <param name="subjects">None, to wait only for the time.</param>
     /// <param name="isDone">Asked at each signal, on any thread of the run, until it says yes. Null takes any signal.</param>
     /// <param name="millis">At most this long; -1 for no limit.</param>
+    /// <param name="isInterruptible">Whether <see cref="Interrupt"/> ends it with an exception.</param>
     /// <returns>False if the time ran out.</returns>
     /// <exception cref="ProcessEnded">The run has ended meanwhile.</exception>
-    public bool Wait(object[] subjects, Func<bool>? isDone, int millis) =>
-        Block(new Waiter(this, _strand, Process, subjects, isDone), subjects.Length == 0 ? null : _waiters, millis);
+    public bool Wait(object[] subjects, Func<bool>? isDone, int millis, bool isInterruptible = false)
+    {
+        var waiter = new Waiter(this, _strand, Process, subjects, isDone);
+        var list = subjects.Length == 0 ? null : _waiters;
+        return isInterruptible ? BlockInterruptibly(waiter, list, millis) : Block(waiter, list, millis);
+    }
 
-    /// <summary>Like <see cref="Wait"/>, for a condition that nothing signals.</summary>
-    public bool Poll(Func<bool> isDone, int millis) => Block(new Waiter(this, _strand, Process, [], isDone), _polled, millis);
+    /// <summary>Like <see cref="Wait"/>, for a lock, whose release nothing signals.</summary>
+    /// <param name="gate">A monitor, a <see cref="Lock"/> or a <see cref="SimulatedMutex"/>.</param>
+    /// <param name="isDone">Asked after every step.</param>
+    /// <param name="millis">At most this long; -1 for no limit.</param>
+    public bool Poll(object gate, Func<bool> isDone, int millis) =>
+        BlockInterruptibly(new Waiter(this, _strand, Process, [gate], isDone), _polled, millis);
+
+    /// <summary>Makes the wait of one of the calling process's threads throw, or else its next one.</summary>
+    public void Interrupt(Thread thread)
+    {
+        if (!_interrupted.Contains((thread, Process)))
+        {
+            _interrupted.Add((thread, Process));
+        }
+
+        if (_strands.Find(strand => strand.Thread == thread) is { InterruptibleWait: { } wait } blocked && blocked.Owner == Process)
+        {
+            wait.Happen();
+        }
+    }
+
+    public void ThrowIfInterrupted()
+    {
+        if (_interrupted.Count > 0 && _interrupted.Remove((Thread.CurrentThread, Process)))
+        {
+            throw new ThreadInterruptedException();
+        }
+    }
 
     public void Sleep(int millis) => Wait([], null, millis);
 
@@ -69,6 +100,20 @@ internal sealed partial class World
 
     /// <summary>Whether the calling thread has it. One of a dead process gives it up when another thread asks for it.</summary>
     public bool IsHeldHere(object gate) => _strand.Owner?.IsDead != true && Strand.IsEntered(gate);
+
+    private bool BlockInterruptibly(Waiter waiter, List<Waiter>? list, int millis)
+    {
+        ThrowIfInterrupted();
+        waiter.Strand.InterruptibleWait = waiter;
+        var isDone = Block(waiter, list, millis);
+        waiter.Strand.InterruptibleWait = null;
+        if (!isDone)
+        {
+            ThrowIfInterrupted();
+        }
+
+        return isDone;
+    }
 
     private bool Block(Waiter waiter, List<Waiter>? list, int millis)
     {
@@ -127,6 +172,8 @@ internal sealed partial class World
         public Strand Strand => strand;
 
         public SimulatedProcess Owner => owner;
+
+        public object[] Subjects => subjects;
 
         public bool IsDone { get; private set; }
 

@@ -61,7 +61,7 @@ internal sealed partial class World
         }
     }
 
-    /// <summary>Later work gets new threads, so that a new process does not find the thread statics of an earlier one.</summary>
+    /// <summary>Later work gets new threads, so that a new process does not find what .NET keeps for the threads of another.</summary>
     public void RenewPool()
     {
         _pool.Clear();
@@ -133,6 +133,7 @@ internal sealed partial class World
     {
         self.AwaitTurn();
         _strand = self;
+        Process.Statics.Enter(); // another thread has picked this step
         _unwinds = 0;
     }
 

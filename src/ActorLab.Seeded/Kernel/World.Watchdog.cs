@@ -16,6 +16,9 @@ internal sealed partial class World
     /// <summary>Receives the sentence that explains the death of the real process, should it die now.</summary>
     public static Action<string>? LastWords { get; set; }
 
+    /// <summary>Whether the real process is waiting for an assembly to be rewritten. No limit counts that time.</summary>
+    public static bool IsLoading { get; set; }
+
     /// <summary>How much real time one step may take.</summary>
     public int StepLimitSeconds { get; set; } = 30;
 
@@ -41,8 +44,15 @@ internal sealed partial class World
     {
         var (seen, cpu) = (-1L, TimeSpan.Zero);
         var (still, idle) = (0, 0);
-        for (var second = 1; !_finished.Wait(TimeSpan.FromSeconds(1)); second++)
+        var second = 0;
+        while (!_finished.Wait(TimeSpan.FromSeconds(1)))
         {
+            if (IsLoading)
+            {
+                continue;
+            }
+
+            second++;
             var progress = Log.Count - _strands.Count;
             still = progress == seen && !Debugger.IsAttached ? still + 1 : 0;
             idle = still > 0 && !_waitsOutside && Environment.CpuUsage.TotalTime - cpu < IdleCpu ? idle + 1 : 0;

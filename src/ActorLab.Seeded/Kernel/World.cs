@@ -52,7 +52,15 @@ internal sealed partial class World
     public SimulatedProcess Driver { get; }
 
     /// <summary>The process whose step is running.</summary>
-    public SimulatedProcess Process { get; private set; }
+    public SimulatedProcess Process
+    {
+        get;
+        private set
+        {
+            field = value;
+            value.Statics.Enter();
+        }
+    }
 
     /// <summary>What a test has asked for, and silently did not get; null if nothing.</summary>
     public string? Lack { get; set; }

@@ -17,7 +17,7 @@ internal sealed class Host(string name, int number)
     public IPAddress Address { get; } = new([10, 0, (byte)number, 1]);
 
     /// <summary>The sockets that are open.</summary>
-    public List<TcpSocket> Sockets { get; } = [];
+    public List<SimulatedSocket> Sockets { get; } = [];
 
     /// <summary>Every port that anything has listened on.</summary>
     public HashSet<int> ServedPorts { get; } = [];
@@ -44,7 +44,7 @@ internal sealed class Host(string name, int number)
     public void SetDown(bool isDown)
     {
         IsDown = isDown;
-        foreach (var socket in Sockets.Where(socket => isDown && socket.Remote is not null).ToList())
+        foreach (var socket in Sockets.Where(socket => isDown && socket is TcpSocket { Remote: not null }).ToList())
         {
             socket.Close(isAbortive: true);
         }

@@ -19,8 +19,8 @@ internal sealed class SimulatedNetwork
 
     private readonly OrderedDictionary<string, Host> _hosts = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<(string From, string To), Route> _routes = [];
-    private readonly Dictionary<SafeSocketHandle, TcpSocket> _sockets = [];
-    private readonly List<TcpSocket> _byDescriptor = [];
+    private readonly Dictionary<SafeSocketHandle, SimulatedSocket> _sockets = [];
+    private readonly List<SimulatedSocket> _byDescriptor = [];
     private readonly HashSet<SafeSocketHandle> _borrowed = [];
     private readonly List<string> _outsideNames = [];
     private readonly Dictionary<string, string> _callers = new(StringComparer.OrdinalIgnoreCase);
@@ -57,7 +57,7 @@ internal sealed class SimulatedNetwork
 
     /// <returns>Null for an address outside the simulation.</returns>
     public Host? HostAt(IPAddress address, Host asker) =>
-        IPAddress.IsLoopback(address) || TcpSocket.IsAny(address) ? asker : _hosts.Values.FirstOrDefault(host => host.Owns(address));
+        IPAddress.IsLoopback(address) || SimulatedSocket.IsAny(address) ? asker : _hosts.Values.FirstOrDefault(host => host.Owns(address));
 
     public Route RouteOf(string from, string to) => _routes.GetValueOrDefault((from, to)) ?? (_routes[(from, to)] = new Route());
 
@@ -128,7 +128,7 @@ internal sealed class SimulatedNetwork
     /// <returns>The length of the first part.</returns>
     public int Split(int length) => _dice.Below(16) == 0 ? 1 + (int)_dice.Below(Math.Max(1, length - 1)) : length;
 
-    public SafeSocketHandle HandleFor(TcpSocket socket)
+    public SafeSocketHandle HandleFor(SimulatedSocket socket)
     {
         using var outside = new HookSwitch.Off();
         var handle = new SafeSocketHandle(FirstDescriptor + _byDescriptor.Count, ownsHandle: true);
@@ -154,8 +154,8 @@ internal sealed class SimulatedNetwork
     /// <summary>Whether closing this handle leaves its socket open.</summary>
     public bool IsBorrowed(SafeSocketHandle handle) => _borrowed.Contains(handle);
 
-    /// <summary>A socket that a static field has kept from an earlier run is closed.</summary>
-    public TcpSocket SocketOf(SafeSocketHandle handle)
+    /// <summary>A socket that .NET has kept from an earlier run is closed.</summary>
+    public SimulatedSocket SocketOf(SafeSocketHandle handle)
     {
         if (!_sockets.TryGetValue(handle, out var socket))
         {

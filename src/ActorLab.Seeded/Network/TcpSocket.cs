@@ -1,19 +1,11 @@
-using System.Net;
 using System.Net.Sockets;
 
 namespace ActorLab.Seeded;
 
-/// <summary>
-/// What a kernel keeps for one TCP socket, with the errors of Linux. No call here waits: it says <see cref="SocketError.WouldBlock"/>,
-/// and the socket signals itself when something has changed.
-/// </summary>
-internal sealed partial class TcpSocket
+/// <summary>One end of a TCP connection, or a listener.</summary>
+internal sealed partial class TcpSocket(SimulatedNetwork network, SimulatedProcess owner, AddressFamily family)
+    : SimulatedSocket(network, owner, family)
 {
-    private const int UsualBuffer = 1 << 20;
-    private const int MinBuffer = 4_096;
-
-    private readonly SimulatedNetwork _network;
-    private readonly Dictionary<(SocketOptionLevel, SocketOptionName), int> _options = [];
     private readonly Queue<ReadOnlyMemory<byte>> _inbox = new();
     private Wire? _outbound;
     private Wire? _inbound;
@@ -22,74 +14,21 @@ internal sealed partial class TcpSocket
     private bool _isAtEnd;
     private bool _isBroken;
 
-    public TcpSocket(SimulatedNetwork network, SimulatedProcess owner, AddressFamily family)
-    {
-        _network = network;
-        Owner = owner;
-        Family = family;
-        Host = network.HostNamed(owner.Name);
-        Reads = new PendingCalls(this, () => IsReadable);
-        Writes = new PendingCalls(this, () => IsWritable);
-        _options[(SocketOptionLevel.IPv6, SocketOptionName.IPv6Only)] = 1;
-        Host.Sockets.Add(this);
-        owner.ReleaseAtEnd(() => Close(isAbortive: false));
-    }
-
-    public SimulatedProcess Owner { get; }
-
-    public Host Host { get; }
-
-    public AddressFamily Family { get; }
-
-    /// <summary>Null until it is bound. An IPv4 address is never mapped to IPv6 here.</summary>
-    public IPEndPoint? Local { get; private set; }
-
-    /// <summary>Null until it is connected.</summary>
-    public IPEndPoint? Remote { get; private set; }
-
-    public bool Blocks { get; set; } = true;
-
-    public bool IsClosed { get; private set; }
-
-    public LingerOption Linger { get; set; } = new(false, 0);
-
-    /// <summary>The bytes that can be read now.</summary>
-    public int Available { get; private set; }
+    public override SocketType Type => SocketType.Stream;
 
     /// <summary>How many more bytes it takes before its peer must wait.</summary>
     public int Room => IsClosed ? int.MaxValue : Math.Max(0, Option(SocketOptionLevel.Socket, SocketOptionName.ReceiveBuffer) - Available);
 
-    /// <summary>The asynchronous receives and accepts that wait.</summary>
-    public PendingCalls Reads { get; }
+    public override bool IsReadable => IsListening ? _backlog.Count > 0 || IsClosed : Available > 0 || _isAtEnd || HasFailed;
 
-    /// <summary>The asynchronous sends and connects that wait.</summary>
-    public PendingCalls Writes { get; }
-
-    public bool IsReadable => IsListening ? _backlog.Count > 0 || IsClosed : Available > 0 || _isAtEnd || HasFailed;
-
-    public bool IsWritable => HasFailed || (_outbound is not null && (_hasSentEnd || SendRoom > 0));
-
-    public bool HasError => _error != SocketError.Success;
+    public override bool IsWritable => HasFailed || (_outbound is not null && (_hasSentEnd || SendRoom > 0));
 
     private bool HasFailed => IsClosed || _isBroken || HasError;
 
     private int SendRoom => Option(SocketOptionLevel.Socket, SocketOptionName.SendBuffer) - _outbound!.Unsent;
 
-    private World World => _network.World;
-
-    public int Option(SocketOptionLevel level, SocketOptionName name) => (level, name) switch
-    {
-        (SocketOptionLevel.Socket, SocketOptionName.Error) => (int)TakeError(),
-        (SocketOptionLevel.Socket, SocketOptionName.Type) => (int)SocketType.Stream,
-        (SocketOptionLevel.Socket, SocketOptionName.SendBuffer or SocketOptionName.ReceiveBuffer) =>
-            Math.Max(MinBuffer, _options.GetValueOrDefault((level, name), UsualBuffer)),
-        _ => _options.GetValueOrDefault((level, name)),
-    };
-
-    public void SetOption(SocketOptionLevel level, SocketOptionName name, int value) => _options[(level, name)] = value;
-
     /// <summary>Takes as many bytes as its buffer has room for.</summary>
-    public SocketError Send(ReadOnlySpan<byte> bytes, out int count)
+    public override SocketError Send(ReadOnlySpan<byte> bytes, out int count)
     {
         count = 0;
         var error = IsClosed ? SocketError.OperationAborted
@@ -107,7 +46,7 @@ internal sealed partial class TcpSocket
     }
 
     /// <summary>With an empty buffer, it succeeds when there is something to read.</summary>
-    public SocketError Receive(Span<byte> into, bool peeks, out int count)
+    public override SocketError Receive(Span<byte> into, bool peeks, out int count)
     {
         count = 0;
         if (Available == 0)
@@ -137,7 +76,7 @@ internal sealed partial class TcpSocket
         return SocketError.Success;
     }
 
-    public SocketError Shutdown(SocketShutdown how)
+    public override SocketError Shutdown(SocketShutdown how)
     {
         if (_outbound is null)
         {
@@ -156,7 +95,7 @@ internal sealed partial class TcpSocket
     }
 
     /// <summary>Closing with unread data resets the connection.</summary>
-    public void Close(bool isAbortive)
+    public override void Close(bool isAbortive)
     {
         if (IsClosed || World.IsOver)
         {
@@ -200,7 +139,7 @@ internal sealed partial class TcpSocket
             case PacketKind.Reset when !_isBroken:
                 // If unread data is lost, the end must not look like an orderly one.
                 _isAtEnd &= Available == 0;
-                _error = _isAtEnd ? SocketError.Shutdown : SocketError.ConnectionReset;
+                Error = _isAtEnd ? SocketError.Shutdown : SocketError.ConnectionReset;
                 _isBroken = true;
                 Take(Available);
                 break;
@@ -211,12 +150,7 @@ internal sealed partial class TcpSocket
         Changed();
     }
 
-    public void Changed()
-    {
-        World.Signal(this);
-        Reads.Wake();
-        Writes.Wake();
-    }
+    protected override bool KeepsPortFrom(SimulatedSocket other) => Remote is null;
 
     private void SendReset()
     {

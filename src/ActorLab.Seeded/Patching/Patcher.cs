@@ -29,7 +29,7 @@ internal static class Patcher
             foreach (var hook in hooks)
             {
                 var pointer = AddField(table, hook.Name, core.TypeSystem.IntPtr);
-                Divert(Find(modules[hook.Target.Assembly], hook.Target), isOn, pointer, hook.IsBefore);
+                Divert(Find(modules[hook.Target.Assembly], hook.Target), isOn, pointer, hook);
             }
 
             // The order of immutable sets and maps follows these.
@@ -77,14 +77,20 @@ internal static class Patcher
     /// Puts <c>if (IsOn) return pointer(this, arguments);</c> before the method's code, or for a hook that only runs before it,
     /// <c>if (IsOn) pointer(this, ref arguments);</c>.
     /// </summary>
-    private static void Divert(MethodDefinition method, FieldReference isOn, FieldReference pointer, bool isBefore)
+    private static void Divert(MethodDefinition method, FieldReference isOn, FieldReference pointer, HookSite hook)
     {
+        var isBefore = hook.IsBefore;
         var il = method.Body.GetILProcessor();
         var module = method.Module;
         var original = method.Body.Instructions[0];
         var site = new CallSite(isBefore ? module.TypeSystem.Void : method.ReturnType);
         List<Instruction> code = [il.Create(OpCodes.Ldsfld, module.ImportReference(isOn)), il.Create(OpCodes.Brfalse, original)];
-        if (method.HasThis)
+        if (hook.ChangesThis)
+        {
+            code.Add(il.Create(OpCodes.Ldarga, method.Body.ThisParameter));
+            site.Parameters.Add(new(new ByReferenceType(method.DeclaringType)));
+        }
+        else if (method.HasThis)
         {
             code.Add(il.Create(OpCodes.Ldarg_0));
             site.Parameters.Add(

@@ -9,7 +9,7 @@ namespace ActorLab.Seeded;
 internal static class PrivateRuntime
 {
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
-    private const int Revision = 3;
+    private const int Revision = 4;
 
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
     private static readonly string Core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
@@ -24,7 +24,7 @@ internal static class PrivateRuntime
     /// </summary>
     /// <param name="cache">Where copies are kept.</param>
     /// <param name="making">Called before a copy is made, with its folder.</param>
-    /// <param name="precompile">Takes the path of the patched core library, and gives it its machine code back; null to go without.</param>
+    /// <param name="precompile">Takes the path of a patched library, and gives it its machine code back; null to go without.</param>
     /// <param name="more">Hooks beside the usual ones.</param>
     /// <returns>The copy's <c>dotnet</c>.</returns>
     /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
@@ -95,7 +95,11 @@ internal static class PrivateRuntime
 
             var patched = Path.Combine(draft, Path.GetRelativePath(root, Core));
             Patcher.Patch(Core, patched, hooks);
-            precompile?.Invoke(Path.Combine(patched, $"{RuntimeMember.CoreLibrary}.dll"));
+            foreach (var assembly in hooks.Select(hook => hook.Target.Assembly).Distinct())
+            {
+                precompile?.Invoke(Path.Combine(patched, $"{assembly}.dll"));
+            }
+
             File.WriteAllLines(Path.Combine(draft, Contents), ContentsOf(draft).ToList());
             var made = new DirectoryInfo(draft);
             foreach (var entry in made.GetFileSystemInfos("*", SearchOption.AllDirectories).Append(made))

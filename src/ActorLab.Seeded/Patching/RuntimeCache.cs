@@ -14,6 +14,7 @@ internal static class RuntimeCache
     private const UnixFileMode OfOwner = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     private static readonly TimeSpan DraftLimit = TimeSpan.FromHours(1);
+    private static readonly TimeSpan KeptUnused = TimeSpan.FromDays(30);
     private static readonly ConcurrentBag<FileStream> InUse = [];
 
     public static string Usual => Path.Combine(
@@ -47,6 +48,16 @@ internal static class RuntimeCache
             {
                 RemoveIfUnused(other.FullName);
             }
+        }
+    }
+
+    /// <summary>Removes the folders in this one that no lab has used for a month.</summary>
+    public static void RemoveOld(string parent)
+    {
+        var folders = Directory.Exists(parent) ? new DirectoryInfo(parent).GetDirectories() : [];
+        foreach (var old in folders.Where(one => DateTime.UtcNow - one.LastWriteTimeUtc > KeptUnused))
+        {
+            Discard(old.FullName);
         }
     }
 

@@ -11,23 +11,13 @@ internal static class MachineCode
     public static IReadOnlyDictionary<string, string> Images { get; set; } = new Dictionary<string, string>();
 
     /// <summary>Whether the file is a whole assembly with precompiled code.</summary>
-    public static bool IsIn(string library)
-    {
-        try
-        {
-            using var file = new PEReader(File.OpenRead(library));
-            var length = new FileInfo(library).Length;
-            return file.PEHeaders.CorHeader?.ManagedNativeHeaderDirectory.Size > 0
-                && file.PEHeaders.SectionHeaders.All(section => section.PointerToRawData + section.SizeOfRawData <= length);
-        }
-        catch (Exception e) when (e is BadImageFormatException or IOException)
-        {
-            return false;
-        }
-    }
+    public static bool IsIn(string library) => HeaderOf(library)?.ManagedNativeHeaderDirectory.Size > 0;
+
+    /// <summary>Whether the file is a whole assembly.</summary>
+    public static bool IsWhole(string library) => HeaderOf(library) is not null;
 
     /// <summary>Precompiled code serves only the first context that loads a file, so the others get copies.</summary>
-    /// <param name="package">The original.</param>
+    /// <param name="package">Its rewritten copy, or the original if it needs none.</param>
     /// <param name="scratch">A folder that only the calling context has.</param>
     /// <param name="isLabs">Whether the lab itself may have loaded it.</param>
     public static string FileFor(string package, string scratch, bool isLabs)
@@ -47,7 +37,22 @@ internal static class MachineCode
             File.Copy(image, path);
         }
 
-        ProcessHooks.Originals[path] = package;
         return path;
+    }
+
+    /// <returns>Null if the file is missing, is cut off, or is not an assembly.</returns>
+    private static CorHeader? HeaderOf(string library)
+    {
+        try
+        {
+            using var file = new PEReader(File.OpenRead(library));
+            var length = new FileInfo(library).Length;
+            var isWhole = file.PEHeaders.SectionHeaders.All(section => section.PointerToRawData + section.SizeOfRawData <= length);
+            return isWhole ? file.PEHeaders.CorHeader : null;
+        }
+        catch (Exception e) when (e is BadImageFormatException or IOException)
+        {
+            return null;
+        }
     }
 }

@@ -5,8 +5,8 @@ namespace ActorLab.Seeded;
 
 /// <summary>
 /// Lets a thread lose its turn before each lock, atomic operation and call of a concurrent collection in the user's own code. The JIT
-/// compiler turns most of those into instructions, which no hook sees, so a copy of the assembly gets a call before each. Packages stay
-/// as they are: they lock while they fill their caches, which only a worker's first run does.
+/// compiler turns most of those into instructions, which no hook sees, so a copy of the assembly gets a call before each. A package gets
+/// them only on request: most of its locks guard caches, and would crowd out the places that matter.
 /// </summary>
 internal static class PreemptionPoints
 {

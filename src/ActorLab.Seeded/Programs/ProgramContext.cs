@@ -1,67 +1,78 @@
 using System.Reflection;
 using System.Runtime.Loader;
+using System.Security.Cryptography;
 
 namespace ActorLab.Seeded;
 
-/// <summary>
-/// One copy of a user's program and its packages, beside the lab's in one real process. It has static fields of its own.
-/// </summary>
+/// <summary>Returns the path of an assembly's rewritten copy, or its own if it needs none.</summary>
+/// <param name="library">The original.</param>
+/// <param name="isLoadedOnce">Whether all processes will use the same loaded assembly. If not, its static fields can stay.</param>
+internal delegate string CopyFinder(string library, bool isLoadedOnce);
+
+/// <summary>A user's program and its packages, beside the lab's in one real process. All its simulated processes run this code.</summary>
 internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 {
-    private const string KnownAssemblies = "TRUSTED_PLATFORM_ASSEMBLIES";
-    private const string NativeFolders = "NATIVE_DLL_SEARCH_DIRECTORIES", DependencyFiles = "APP_CONTEXT_DEPS_FILES";
+    private const string DependencyFiles = "APP_CONTEXT_DEPS_FILES";
 
-    private static readonly Dictionary<string, string> OfLab = Listed(KnownAssemblies)
-        .DistinctBy(Path.GetFileNameWithoutExtension).ToDictionary(path => Path.GetFileNameWithoutExtension(path));
+    /// <summary>A finalizer or the JIT compiler may load an assembly while a run does.</summary>
+    private static readonly Lock Loading = new();
 
-    private readonly AssemblyDependencyResolver _resolver;
-    private readonly ProgramFiles _files;
-    private readonly string? _extraFolder;
+    private readonly ProgramAssemblies _assemblies;
+    private readonly CopyFinder _copyOf;
+    private readonly ProgramContext? _packages;
     private readonly string _scratch;
     private readonly string _folder;
-    private readonly ProbePlan? _probes;
     private readonly Dictionary<string, string> _hostData;
 
-    /// <param name="library">The program's dll.</param>
-    /// <param name="extraFolder">A folder with more assemblies, such as the description's.</param>
-    /// <param name="scratch">A folder for copies of assemblies.</param>
-    /// <param name="probes">Null unless its runs may be traced.</param>
-    public ProgramContext(string library, string? extraFolder, string scratch, ProbePlan? probes = null)
-        : base(library)
+    /// <summary>The file that was loaded for each original.</summary>
+    private readonly Dictionary<string, string> _files = [];
+
+    /// <param name="assemblies">The program.</param>
+    /// <param name="scratch">A folder that only this context has.</param>
+    /// <param name="copyOf">Asked once for each assembly.</param>
+    /// <param name="earlier">An earlier build with the same packages, whose loaded ones this uses; null for none.</param>
+    public ProgramContext(ProgramAssemblies assemblies, string scratch, CopyFinder copyOf, ProgramContext? earlier = null)
+        : base(assemblies.Library)
     {
-        _resolver = new AssemblyDependencyResolver(library);
-        _files = ProgramFiles.Of(library);
-        _extraFolder = extraFolder;
+        _assemblies = assemblies;
         _scratch = scratch;
-        _folder = Path.GetDirectoryName(library)!;
-        _probes = probes;
-        _hostData = HostData(library);
-        Program = LoadFromAssemblyPath(CopyOfUsers(library));
+        _copyOf = copyOf;
+        _packages = earlier?._packages ?? earlier;
+        _folder = Path.GetDirectoryName(assemblies.Library)!;
+        _hostData = HostData();
+        Program = LoadFromAssemblyPath(FileFor(assemblies.Library));
     }
 
-    /// <summary>The database drivers that the lab lends to a program that lacks them, as prefixes of assembly names.</summary>
-    public static string[] Lent { get; } = ["Microsoft.Data.Sqlite", "SQLitePCLRaw.", "Npgsql"];
-
     /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
-    public static string? SqliteLibrary { get; } = Listed(NativeFolders).Where(Directory.Exists)
+    public static string? SqliteLibrary { get; } = ProgramAssemblies.Listed(ProgramAssemblies.NativeFolders).Where(Directory.Exists)
         .SelectMany(folder => Directory.EnumerateFiles(folder, "*e_sqlite3.*")).FirstOrDefault();
 
     public Assembly Program { get; }
 
-    /// <summary>Whether the program itself brings this assembly.</summary>
-    public bool Has(string name)
-    {
-        using var outside = new HookSwitch.Off();
-        return _resolver.ResolveAssemblyToPath(new AssemblyName(name)) is not null;
-    }
+    /// <summary>Its own assemblies that are loaded, and the packages of an earlier build.</summary>
+    public IEnumerable<Assembly> Loaded => Assemblies.Concat(_packages?.Assemblies.Where(one => IsPackage(one.GetName())) ?? []);
 
-    public bool IsUsers(Assembly assembly) => assembly == Program || _files.Projects.Contains(assembly.GetName().Name!);
+    private ProgramFiles Files => _assemblies.Files;
+
+    /// <summary>Whether the program itself brings this assembly.</summary>
+    public bool Has(string name) => HookSwitch.Outside(() => _assemblies.OwnPathOf(name) is not null);
+
+    public bool IsUsers(Assembly assembly) => assembly == Program || Files.Projects.Contains(assembly.GetName().Name!);
+
+    /// <summary>The context that the program is told an assembly is in.</summary>
+    public AssemblyLoadContext? ContextOf(Assembly assembly)
+    {
+        var context = GetLoadContext(assembly);
+        return context is not null && context == _packages ? this : context;
+    }
 
     public bool Shows(Assembly assembly)
     {
+        using var outside = new HookSwitch.Off();
         var name = assembly.GetName().Name!;
-        return GetLoadContext(assembly) == this
-            ? name != "ActorLab.Agent" || Has(name)
+        var context = GetLoadContext(assembly);
+        return context == this || (context == _packages && IsPackage(assembly.GetName()))
+            ? name != ProgramAssemblies.Agent || Has(name)
             : IsOfOwnFramework(assembly.Location) || (SharedFrameworks.Contain(assembly.Location) && Has(name));
     }
 
@@ -71,16 +82,57 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         process.Assemblies = this;
         process.Environment.EntryAssembly = Program;
         process.Environment.Directory = _folder;
-        foreach (var (name, value) in _hostData.Concat(_files.Switches))
+        foreach (var (name, value) in _hostData.Concat(Files.Switches))
         {
             process.Environment.AppData[name] = value;
         }
 
-        DotNetInternals.ForgetHttpListeners(Assemblies);
         if (OperatingSystem.IsWindows())
         {
             Environment.CurrentDirectory = _folder; // no hook gives it one of its own there
         }
+    }
+
+    /// <summary>The file to load in the place of an assembly. A path that is not an assembly's is left for .NET to refuse.</summary>
+    /// <inheritdoc cref="CopyFinder" path="/param"/>
+    public string FileFor(string library, bool isLoadedOnce = true)
+    {
+        using var outside = new HookSwitch.Off();
+        if (!File.Exists(library) || (SharedFrameworks.Contain(library) && ProgramAssemblies.IsOfWorker(Name(library))))
+        {
+            return library;
+        }
+
+        lock (Loading)
+        {
+            if (!isLoadedOnce || !_files.TryGetValue(library, out var file))
+            {
+                file = _copyOf(library, isLoadedOnce);
+                if (isLoadedOnce)
+                {
+                    var isLabs = file == ProgramAssemblies.OfLab.GetValueOrDefault(Name(library));
+                    file = _files[library] = MachineCode.FileFor(file, _scratch, isLabs);
+                }
+
+                ProcessHooks.Originals[file] = library;
+            }
+
+            return file;
+        }
+
+        static string Name(string path) => Path.GetFileNameWithoutExtension(path);
+    }
+
+    /// <summary>For an assembly that a process has in memory.</summary>
+    /// <returns>Null if it needs no change.</returns>
+    public byte[]? Rewritten(byte[] image)
+    {
+        using var outside = new HookSwitch.Off();
+        var original = Path.Combine(Directory.CreateDirectory(_scratch).FullName, $"{Convert.ToHexString(SHA256.HashData(image))}.dll");
+        File.WriteAllBytes(original, image);
+        var copy = FileFor(original, isLoadedOnce: false);
+        File.Delete(original);
+        return copy == original ? null : File.ReadAllBytes(copy);
     }
 
     /// <summary>It never falls back to the lab's own packages, which may be of other versions.</summary>
@@ -88,74 +140,54 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
     {
         using var outside = new HookSwitch.Off();
         var name = assemblyName.Name!;
-        var labs = OfLab.GetValueOrDefault(name);
-        if (name == "System.Net.HttpListener")
-        {
-            return LoadFromAssemblyPath(labs!); // it keeps the prefixes of all listeners in a static table
-        }
-
-        if (name == "ActorLab.Seeded" || SharedFrameworks.Contain(labs))
+        if (ProgramAssemblies.IsOfWorker(name))
         {
             return GetLoadContext(typeof(object).Assembly)!.LoadFromAssemblyName(new AssemblyName(name));
         }
 
-        var path = PathOf(assemblyName, labs);
-        if (File.Exists(path))
+        if (_packages is not null && IsPackage(assemblyName))
         {
-            return LoadFromAssemblyPath(_files.Projects.Contains(name) && path != labs ? CopyOfUsers(path)
-                : _probes?.Libraries.Contains(name) == true ? AssemblyCopies.Of(path, _scratch, _probes.AddToLibrary)
-                : MachineCode.FileFor(path, _scratch, isLabs: path == labs));
+            return _packages.LoadFromAssemblyName(assemblyName);
+        }
+
+        if (_assemblies.PathOf(assemblyName) is { } path)
+        {
+            return LoadFromAssemblyPath(FileFor(path));
         }
 
         // Returning null would make .NET load the lab's copy.
-        return labs is null ? null : throw new FileNotFoundException($"The program has no assembly {name}.", name);
+        return ProgramAssemblies.OfLab.ContainsKey(name)
+            ? throw new FileNotFoundException($"The program has no assembly {name}.", name)
+            : null;
     }
 
     protected override nint LoadUnmanagedDll(string unmanagedDllName)
     {
         using var outside = new HookSwitch.Off();
-        var path = unmanagedDllName == "e_sqlite3" ? SqliteLibrary : _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
+        var path = unmanagedDllName == "e_sqlite3" ? SqliteLibrary : _assemblies.NativePathOf(unmanagedDllName);
         return path is null ? 0 : LoadUnmanagedDllFromPath(path);
     }
 
-    private bool IsOfOwnFramework(string path) =>
-        SharedFrameworks.Contain(path) && (_files.HasAspNet || !SharedFrameworks.IsOfAspNet(path));
+    /// <summary>The agent counts as the user's, since it keeps what it has found out about the program.</summary>
+    private bool IsPackage(AssemblyName assembly) => assembly.Name != ProgramAssemblies.Agent
+        && HookSwitch.Outside(() => _assemblies.OwnPathOf(assembly.Name!)) is { } path && !_assemblies.IsUsers(path);
+
+    private bool IsOfOwnFramework(string path) => SharedFrameworks.Contain(path) && (Files.HasAspNet || !SharedFrameworks.IsOfAspNet(path));
 
     /// <summary>What <c>dotnet</c> tells a program. Libraries look there for their modules, or for what to compile against.</summary>
-    private Dictionary<string, string> HostData(string library)
+    private Dictionary<string, string> HostData()
     {
-        var own = Directory.GetFiles(_folder, "*.dll")
-            .Select(file => _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(file) }));
-        var assemblies = OfLab.Values.Where(IsOfOwnFramework).Concat(own.OfType<string>()).DistinctBy(Path.GetFileName);
+        var own = Directory.GetFiles(_folder, "*.dll").Select(file => _assemblies.OwnPathOf(Path.GetFileNameWithoutExtension(file)));
+        var assemblies = ProgramAssemblies.OfLab.Values.Where(IsOfOwnFramework).Concat(own.OfType<string>()).DistinctBy(Path.GetFileName);
         var ofFrameworks = $"{AppContext.GetData(DependencyFiles)}".Split(';').Where(IsOfOwnFramework);
+        var nativeFolders = ProgramAssemblies.Listed(ProgramAssemblies.NativeFolders).Where(IsOfOwnFramework);
         return new()
         {
             ["APP_CONTEXT_BASE_DIRECTORY"] = _folder + Path.DirectorySeparatorChar,
-            [KnownAssemblies] = string.Join(Path.PathSeparator, assemblies.OrderBy(Path.GetFileName, StringComparer.Ordinal)),
-            [DependencyFiles] = string.Join(';', ofFrameworks.Prepend(Path.ChangeExtension(library, ".deps.json"))),
-            [NativeFolders] = string.Concat(Listed(NativeFolders).Where(IsOfOwnFramework).Select(one => one + Path.PathSeparator)),
+            [ProgramAssemblies.KnownAssemblies] =
+                string.Join(Path.PathSeparator, assemblies.OrderBy(Path.GetFileName, StringComparer.Ordinal)),
+            [DependencyFiles] = string.Join(';', ofFrameworks.Prepend(Path.ChangeExtension(_assemblies.Library, ".deps.json"))),
+            [ProgramAssemblies.NativeFolders] = string.Concat(nativeFolders.Select(one => one + Path.PathSeparator)),
         };
     }
-
-    private string CopyOfUsers(string path) => AssemblyCopies.Of(path, _scratch, module =>
-    {
-        // The library may have been built together with the program.
-        var hasProbes = _probes?.Libraries.Contains(module.Assembly.Name.Name) == true
-            ? _probes.AddToLibrary(module)
-            : _probes?.AddToUsers(module) == true;
-        return PreemptionPoints.Add(module) || hasProbes;
-    });
-
-    /// <summary>A program without Akka.NET gets the lab's, because the agent's code names its types.</summary>
-    private string? PathOf(AssemblyName assembly, string? labsCopy) => assembly.Name! switch
-    {
-        "ActorLab.Agent" => labsCopy,
-        _ when _resolver.ResolveAssemblyToPath(assembly) is { } own => own,
-        var name when Lent.Any(name.StartsWith) || (name.StartsWith("Akka", StringComparison.Ordinal) && !Has("Akka")) => labsCopy,
-        var name => _extraFolder is null ? null : Path.Combine(_extraFolder, $"{name}.dll"),
-    };
-
-    /// <summary>The paths in one of the lists that .NET has made for this process.</summary>
-    public static string[] Listed(string name) =>
-        $"{AppContext.GetData(name)}".Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
 }

@@ -12,11 +12,6 @@ internal static partial class DotNetInternals
     private const string SocketCall = $"{Sockets}.SocketAsyncEventArgs";
     private const string Names = "System.Net.NameResolution";
 
-    // Emptied for each new process.
-
-    [MemberOf("System.Net.HttpEndPointManager", "System.Net.HttpListener", IsUnixOnly = true)]
-    public const string HttpListeners = "s_ipEndPoints";
-
     // Replaced by hooks.
 
     [MemberOf(SocketPal, Sockets)]
@@ -54,6 +49,18 @@ internal static partial class DotNetInternals
 
     [MemberOf(SocketPal, Sockets)]
     public const string ReceiveList = "Receive(SafeSocketHandle,IList`1,SocketFlags,Int32&)";
+
+    [MemberOf(SocketPal, Sockets)]
+    public const string SendSpanTo = "SendTo(SafeSocketHandle,ReadOnlySpan`1,SocketFlags,Memory`1,Int32&)";
+
+    [MemberOf(SocketPal, Sockets)]
+    public const string SendArrayTo = "SendTo(SafeSocketHandle,Byte[],Int32,Int32,SocketFlags,Memory`1,Int32&)";
+
+    [MemberOf(SocketPal, Sockets)]
+    public const string ReceiveSpanFrom = "ReceiveFrom(SafeSocketHandle,Span`1,SocketFlags,Memory`1,Int32&,Int32&)";
+
+    [MemberOf(SocketPal, Sockets)]
+    public const string ReceiveArrayFrom = "ReceiveFrom(SafeSocketHandle,Byte[],Int32,Int32,SocketFlags,Memory`1,Int32&,Int32&)";
 
     [MemberOf(SocketPal, Sockets)]
     public const string Shutdown = "Shutdown(SafeSocketHandle,Boolean,Boolean,SocketShutdown)";
@@ -114,6 +121,12 @@ internal static partial class DotNetInternals
     public const string BeginReceive = "DoOperationReceive(SafeSocketHandle,CancellationToken)";
 
     [MemberOf(SocketCall, Sockets)]
+    public const string BeginSendTo = "DoOperationSendTo(SafeSocketHandle,CancellationToken)";
+
+    [MemberOf(SocketCall, Sockets)]
+    public const string BeginReceiveFrom = "DoOperationReceiveFrom(SafeSocketHandle,CancellationToken)";
+
+    [MemberOf(SocketCall, Sockets)]
     public const string BeginAccept = "DoOperationAccept(Socket,SafeSocketHandle,SafeSocketHandle,CancellationToken)";
 
     [MemberOf(SocketCall, Sockets)]
@@ -163,6 +176,9 @@ internal static partial class DotNetInternals
     [MemberOf(SocketCall, Sockets)]
     public const string AddressOfCall = "_socketAddress";
 
+    [MemberOf(SocketCall, Sockets, IsUnixOnly = true)]
+    public const string AddressLengthOfCall = "_socketAddressSize";
+
     [MemberOf($"{Sockets}.Socket", Sockets)]
     public const string NewAcceptedSocket = "CreateAcceptSocket(SafeSocketHandle,EndPoint)";
 
@@ -183,4 +199,7 @@ internal static partial class DotNetInternals
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = AddressOfCall)]
     public static extern ref SocketAddress AddressOf(SocketAsyncEventArgs call);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = AddressLengthOfCall)]
+    public static extern ref int AddressLengthOf(SocketAsyncEventArgs call);
 }

@@ -1,7 +1,5 @@
-using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 
 namespace ActorLab.Seeded;
 
@@ -13,6 +11,7 @@ internal static partial class DotNetInternals
 {
     private const string WorkQueue = "System.Threading.ThreadPoolWorkQueue";
     private const string Timer = "System.Threading.TimerQueueTimer";
+    private const string MemoryData = "System.GCMemoryInfoData";
     private const string Kestrel = "Microsoft.AspNetCore.Server.Kestrel.Core";
     private const string InCore = $", {RuntimeMember.CoreLibrary}";
 
@@ -44,6 +43,21 @@ internal static partial class DotNetInternals
 
     [MemberOf("System.Reflection.RuntimeAssembly")]
     public const string AssemblyLocation = "get_Location()";
+
+    [MemberOf("System.Reflection.RuntimeAssembly")]
+    public const string ReferencedAssemblies = "GetReferencedAssemblies()";
+
+    [MemberOf("System.Reflection.RtFieldInfo")]
+    public const string GetFieldValue = "GetValue(Object)";
+
+    [MemberOf("System.Reflection.RtFieldInfo")]
+    public const string SetFieldValue = "SetValue(Object,Object,BindingFlags,Binder,CultureInfo)";
+
+    [MemberOf("System.Reflection.Emit.DynamicILGenerator")]
+    public const string EmitFieldInMethod = "Emit(OpCode,FieldInfo)";
+
+    [MemberOf("System.Reflection.Emit.RuntimeILGenerator")]
+    public const string EmitFieldInAssembly = "Emit(OpCode,FieldInfo) ";
 
     [MemberOf("System.Threading.Monitor", Until = 10)]
     public const string EnterMonitor = "Enter_Slowpath(Object)";
@@ -83,6 +97,26 @@ internal static partial class DotNetInternals
 
     [MemberOf("System.Transactions.TransactionManager", "System.Transactions.Local")]
     public const string TransactionTable = "get_TransactionTable()";
+
+    [MemberOf("System.Text.RegularExpressions.Regex", "System.Text.RegularExpressions")]
+    public const string CompileRegex = "Compile(String,RegexTree,RegexOptions,Boolean)";
+
+    // Set by hooks.
+
+    [MemberOf(MemoryData)]
+    public const string HighMemoryLoad = "_highMemoryLoadThresholdBytes";
+
+    [MemberOf(MemoryData)]
+    public const string AvailableMemory = "_totalAvailableMemoryBytes";
+
+    [MemberOf(MemoryData)]
+    public const string MemoryLoad = "_memoryLoadBytes";
+
+    [MemberOf(MemoryData)]
+    public const string HeapSize = "_heapSizeBytes";
+
+    [MemberOf(MemoryData)]
+    public const string CommittedMemory = "_totalCommittedBytes";
 
     // Patched to return a constant.
 
@@ -135,12 +169,6 @@ internal static partial class DotNetInternals
     [MemberOf("System.Runtime.ControlledExecution")]
     public const string AbortThread = "AbortThread(ThreadHandle)";
 
-    [MemberOf("System.Runtime.CompilerServices.MethodTable")]
-    public const string TypeState = "AuxiliaryData";
-
-    [MemberOf("System.Runtime.CompilerServices.MethodTableAuxiliaryData")]
-    public const string TypeIsInitialized = "IsClassInited";
-
     private static readonly Dictionary<string, RuntimeMember> Rows = typeof(DotNetInternals).GetFields().ToDictionary(
         row => (string)row.GetRawConstantValue()!,
         row => row.GetCustomAttribute<MemberOfAttribute>()!.Named((string)row.GetRawConstantValue()!));
@@ -162,26 +190,20 @@ internal static partial class DotNetInternals
     public static void Abort(Thread thread) =>
         ((MethodInfo)Member(AbortThread).Require()).Invoke(null, [((MethodInfo)Member(NativeThread).Require()).Invoke(thread, null)]);
 
-    /// <summary>A killed process has not closed its listeners, and the next would find their prefixes taken.</summary>
-    /// <param name="ofProgram">Each program has its own copy of that assembly.</param>
-    public static void ForgetHttpListeners(IEnumerable<Assembly> ofProgram)
+    /// <param name="numbers">For some of the rows of its data, the value. All others are zero.</param>
+    public static GCMemoryInfo NewMemoryInfo(params (string Row, long Value)[] numbers)
     {
-        var row = Member(HttpListeners);
-        var owner = ofProgram.FirstOrDefault(one => one.GetName().Name == row.Assembly)?.GetType(row.Type);
-        (owner?.GetField(row.Name, BindingFlags.NonPublic | BindingFlags.Static)?.GetValue(null) as IDictionary)?.Clear();
+        var data = RuntimeHelpers.GetUninitializedObject(Member(HeapSize).Require().DeclaringType!);
+        foreach (var (row, value) in numbers)
+        {
+            ((FieldInfo)Member(row).Require()).SetValue(data, value);
+        }
+
+        return Unsafe.As<object, GCMemoryInfo>(ref data); // that is its only field
     }
 
     public static object NewTransactionTable() =>
         Activator.CreateInstance(((MethodInfo)Member(TransactionTable).Require()).ReturnType, nonPublic: true)!;
-
-    /// <summary>Whether the type's static constructor has run. Reading one of its fields would run it.</summary>
-    public static unsafe bool IsInitialized(Type type)
-    {
-        var offset = Member(TypeState).Require().GetCustomAttribute<FieldOffsetAttribute>()!.Value;
-        var property = (PropertyInfo)Member(TypeIsInitialized).Require();
-        return (bool)property.GetValue(
-            RuntimeHelpers.Box(ref **(byte**)(type.TypeHandle.Value + offset), property.DeclaringType!.TypeHandle))!;
-    }
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]
     public static extern void DispatchWorkItem([UnsafeAccessorType(WorkQueue + InCore)] object? queue, object work, Thread thread);

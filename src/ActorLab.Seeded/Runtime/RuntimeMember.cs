@@ -46,4 +46,5 @@ internal sealed record RuntimeMember(string Type, string Name, string Assembly =
 /// <param name="Name">That of the field with the pointer to its hook.</param>
 /// <param name="Target">The method.</param>
 /// <param name="IsBefore">Whether the method's own code still runs, after the hook.</param>
-internal sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore = false);
+/// <param name="ChangesThis">Whether the hook may put another object in the place of <c>this</c>.</param>
+internal sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore = false, bool ChangesThis = false);

@@ -14,6 +14,7 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Waits_end_on_time", "--stall=0")]
     [InlineData("Locks_keep_others_out")]
     [InlineData("Nobody_types")]
+    [InlineData("Fresh.Statics")]
     [InlineData("A_finalizer_with_a_monitor_changes_no_step", "--strategy=uniform")] // a switch of threads would be a step
     [InlineData("A_finalizer_with_a_lock_changes_no_step", "--strategy=uniform")]
     [InlineData("WithTestKit.Expects")]
@@ -22,24 +23,16 @@ public sealed class LocalActorSpecs : IDisposable
         Assert.Contains("2 seeds ran twice", await Simulate(0, test, ["--runs", "45", .. more]), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("Wrong.Udp", @"opens a UDP socket through new UdpClient in Wrong.Udp \(Wrong.cs, line \d+\)")]
+    [InlineData("Wrong.Multicast", @"joins a multicast group through UdpClient.JoinMulticastGroup in Wrong.Multicast \(Wrong.cs, line \d+\)")]
     [InlineData("Wrong.UnixSocket", "opens a Unix socket through new Socket in Wrong.UnixSocket")]
     [InlineData("Wrong.NativeSocket", @"opens a native socket.* in Wrong.\w+ \(Wrong.cs, line \d+\)")]
     [InlineData("Wrong.Program", "starts the program true")]
     [InlineData("Wrong.Spin", "waits for the clock in a loop")]
     [InlineData("Wrong.Restless", "has not come to rest .* continues Wrong.Restless")]
     [InlineData("Restarts", @"(?s)loop of restarts.*/user/loader throws .*line \d+\): No prices.*last error .*No prices.*report.html")]
-    [InlineData("Wrong.Static", "Two runs of seed 2 differ. They part at step .* The static field Wrong._runs outlives")]
-    [InlineData("Wrong.StaticTimer", "The static field Wrong._ticker keeps an actor, timer")]
-    [InlineData("Wrong.StaticActor", "The static field Wrong.Shared keeps an actor")]
+    [InlineData("Wrong.Native", "Two runs of seed 2 differ. They part at step .* native code")]
     public async Task What_escapes_or_does_not_repeat_is_undecided(string test, string sentence) =>
         Assert.Matches(sentence, await Simulate(3, test, "--runs", "5"));
-
-    [Theory]
-    [InlineData("Wrong.StaticFlag")]
-    [InlineData("Wrong.FailsLater")]
-    public async Task A_test_that_only_its_own_earlier_runs_break_holds_in_a_newly_loaded_program(string test) =>
-        Assert.Matches("(?s)all hold.*keeps static state in Wrong._runs", await Simulate(0, test, "--runs", "5"));
 
     [Fact]
     public async Task A_mailbox_keeps_its_throughput() =>
@@ -47,18 +40,36 @@ public sealed class LocalActorSpecs : IDisposable
 
     [Fact]
     public async Task A_program_that_is_loaded_afresh_keeps_nothing() =>
-        Assert.Matches("all hold", await Simulate(0, "Wrong.StaticTimer", "--runs=3", "--load-afresh", "--stall=0"));
+        Assert.Matches("all hold", await Simulate(0, "Fresh.Statics", "--runs=3", "--load-afresh", "--stall=0"));
 
     [Fact]
     public async Task Threads_switch_at_the_atomic_operations_of_the_user()
     {
-        var output = await Simulate(1, "CheckThenAct", "--runs", "600", "--keep-going");
+        var output = await Simulate(1, "Wrong.CheckThenAct", "--runs", "600", "--keep-going");
         foreach (var strategy in (string[])["uniform 0", "priorities 0", "starve 0", "stalls 0", @"threads [1-9]\d?"])
         {
             Assert.Matches($"{strategy} of (39|40)", output); // seed 1 is first come, first served
         }
 
         Assert.Matches(@"other work runs while a thread is at Wrong.cs, line \d+", output);
+    }
+
+    [Fact]
+    public async Task They_switch_in_a_package_only_on_request()
+    {
+        await Simulate(0, "CheckThenActInAPackage", "--runs=200");
+        var failed = Workplace.RunsIn(await Simulate(1, "CheckThenActInAPackage", "--runs=200", "--preempt=Akka", "--json"))[^1];
+        await _here.Lab(1, "replay", (string)failed["replay"]!);
+        Assert.Contains("has no package \"Polly\"", await Simulate(2, "Race", "--preempt=Polly"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_deadlock_says_which_thread_waits_where_and_for_whom()
+    {
+        var output = await Simulate(1, "LocksInTwoOrders", "--stall=0");
+        const string place = @"in Wrong.LocksInTwoOrders \(Wrong.cs, line \d+\)";
+        Assert.Matches($"the thread \"other\" waits {place} for a lock that thread . has", output);
+        Assert.Matches($"thread . waits {place} for a lock that the thread \"other\" has", output);
     }
 
     [Fact]

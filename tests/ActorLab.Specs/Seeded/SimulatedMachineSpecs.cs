@@ -37,9 +37,10 @@ public sealed class SimulatedMachineSpecs : IDisposable
         StringComparison.Ordinal);
 
     [Fact]
-    public async Task A_static_field_that_hides_the_loss_is_named() => Assert.Matches(
-        "fails when each process loads the program afresh .* The static fields? .*Program.Remembered",
-        await _here.Lab(3, "simulate", "--app", Description, "--arg=static", "--faults=crash=3s", "--runs=9", "--threads=1"));
+    public async Task A_static_field_does_not_hide_the_loss() => Assert.Contains(
+        "Set numbers",
+        await _here.Lab(1, "simulate", "--app", Description, "--arg=static", "--faults=crash=3s", "--runs=9", "--shrink-time=0"),
+        StringComparison.Ordinal);
 
     [Fact]
     public async Task A_check_sees_the_work_of_a_service_whose_answer_was_lost() => Assert.Matches(

@@ -45,19 +45,19 @@ public sealed class TestProjectSpecs : IDisposable
     public async Task A_test_that_spoils_its_process_costs_only_itself() => Assert.Collection(
         (await Simulate(1, "Xunit2", "--filter=Troubles", "--runs=2"))
             .Select(test => $"{test["status"]} {test["sentence"]} {test["details"]}"),
-        counts => Assert.Matches("(?s)^stable .*static state in Troubles._runs", counts),
+        counts => Assert.Matches("^stable", counts),
         exits => Assert.Matches("^alwaysFailing .*exited with code 7", exits),
         fills => Assert.Matches("^notSimulated .*MB of memory", fills),
         hangs => Assert.Matches("^alwaysFailing .*still waiting", hangs),
         database => Assert.Matches("^notSimulated .*no database.example:5432", database),
-        mutex => Assert.Matches("^notSimulated .*named Mutex", mutex),
+        mutex => Assert.Matches("^stable", mutex),
         watcher => Assert.Matches(@"^notSimulated A file watcher.*Troubles.cs, line \d+", watcher),
         date => Assert.Matches("^notSimulated .*today's date", date),
-        udp => Assert.Matches(@"^notSimulated .*UDP socket.*Troubles.cs, line \d+", udp),
+        unix => Assert.Matches(@"^notSimulated .*Unix socket.*Troubles.cs, line \d+", unix),
         overflows => Assert.Matches("^alwaysFailing .*Stack overflow", overflows),
         tar => Assert.Matches("^stable", tar),
         spoils => Assert.Matches("^stable", spoils),
-        spoiled => Assert.Matches("(?s)^stable .*leaves static state", spoiled),
+        spoiled => Assert.Matches("(?s)^stable .*changes a setting of .NET", spoiled),
         attribute => Assert.Matches("(?s)^notSimulated One of its attributes.*starts the program true", attribute));
 
     [Fact]

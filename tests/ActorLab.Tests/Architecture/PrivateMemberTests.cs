@@ -13,20 +13,14 @@ public sealed partial class PrivateMemberTests
         // The tables, and what looks up their rows.
         "AkkaInternals", "AkkaMember", "DotNetInternals", "DotNetInternals.Network", "RuntimeMember", "WebListeners",
 
-        // Finds Akka's static counters by their types, and names none.
-        "AkkaStatics",
-
-        // The three static tables of Npgsql and EF Core, which differ by version and are all optional.
-        "NpgsqlPools",
-
         // Protected members, which are part of a public API.
         "StoreClasses", "FaultyJournals", "FieldsShape",
 
         // The user's types, and the lab's own.
         "Descriptions", "ShapeRules", "FormText", "MethodRunner", "Mutant", "ProgramDefaults", "HookSwitch", "ObjectText", "Holders",
 
-        // Goes through whatever the user's static fields hold, and names no member.
-        "StaticFields",
+        // The classes that rewriting adds, and the accessors that it implements.
+        "Holder", "StaticFieldRewriter",
     ];
 
     [Fact]

@@ -8,7 +8,6 @@ namespace Suite;
 public sealed class Troubles
 {
     private static int _runs;
-    private static bool _isSpoiled;
 
     [Fact]
     public void Counts_its_runs() => Assert.Equal(1, ++_runs);
@@ -50,7 +49,7 @@ public sealed class Troubles
     public void Needs_the_date() => Assert.NotEqual(new DateTime(2030, 1, 1), DateTime.UtcNow.Date);
 
     [Fact]
-    public void Opens_a_UDP_socket() => new UdpClient().Dispose();
+    public void Opens_a_Unix_socket() => new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified).Dispose();
 
     [Fact]
     public void Overflows_its_stack() => Assert.True(Depth() > 0);
@@ -66,10 +65,10 @@ public sealed class Troubles
     }
 
     [Fact]
-    public void Spoils_the_next() => _isSpoiled = true;
+    public void Spoils_the_next() => System.Diagnostics.Trace.AutoFlush = true;
 
     [Fact]
-    public void Wants_nothing_spoiled() => Assert.False(_isSpoiled);
+    public void Wants_nothing_spoiled() => Assert.False(System.Diagnostics.Trace.AutoFlush);
 
     private static int Depth() => Depth() + 1;
 }

@@ -100,6 +100,8 @@ internal sealed class FakeSearchView : ISearchView
     /// <summary>How many seeds ran twice, according to the sum.</summary>
     public int Repeated { get; private set; }
 
+    public int Stories { get; private set; }
+
     public Action<string>? OnProgress { get; set; }
 
     public void Progress(string text) => OnProgress?.Invoke(text);
@@ -129,7 +131,9 @@ internal sealed class FakeSearchView : ISearchView
     {
     }
 
-    public void ShowStory(TestRecord record)
+    public void ShowStory(TestRecord record) => Stories++;
+
+    public void ShowReplay(TestRecord record)
     {
     }
 }

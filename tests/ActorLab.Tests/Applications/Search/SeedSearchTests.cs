@@ -46,10 +46,10 @@ public sealed class SeedSearchTests : IDisposable
     [Fact]
     public async Task A_run_with_other_steps_the_second_time_is_undecided()
     {
-        _workers.OnStorm = (job, worker) => new(Held(job, hash: $"{worker.EarlierRuns}")) { ChangedFields = ["Shop.Count"] };
+        _workers.OnStorm = (job, worker) => new(Held(job, hash: $"{worker.EarlierRuns}"));
         var only = Assert.Single((await Search(runs: 10)).Records);
         Assert.Equal((RunVerdict.Undecided, false), (only.Verdict, only.WasJudged()));
-        Assert.Matches("Two runs of seed 1 differ.*Shop.Count", only.Sentence);
+        Assert.Matches("Two runs of seed 1 differ.*Look there for", only.Sentence);
     }
 
     [Fact]
@@ -59,15 +59,6 @@ public sealed class SeedSearchTests : IDisposable
         var last = (await Search(runs: 10)).Records[^1];
         Assert.Equal(RunVerdict.Undecided, last.Verdict);
         Assert.Contains("was not confirmed", last.Sentence, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_failure_that_needs_a_static_field_to_survive_is_undecided()
-    {
-        _workers.OnStorm = (job, _) => job.LoadsAfresh ? new(Held(job)) : Failing(job);
-        var only = Assert.Single((await Search(runs: 10)).Records);
-        Assert.Equal(RunVerdict.Undecided, only.Verdict);
-        Assert.Contains("does not happen when each process loads the program afresh", only.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]

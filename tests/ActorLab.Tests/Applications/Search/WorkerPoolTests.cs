@@ -36,10 +36,12 @@ public sealed class WorkerPoolTests : IDisposable
     }
 
     [Fact]
-    public async Task Its_end_ends_a_prepared_worker_and_one_that_is_still_busy()
+    public async Task Its_end_ends_an_idle_worker_and_one_that_is_still_busy()
     {
         var pool = new WorkerPool(_workers);
-        pool.PrepareFresh();
+        _workers.OnStorm = (job, _) => new(FakeWorkers.Held(job));
+        await pool.DoFresh(Job, default);
+        await pool.DoFresh(Job, default);
         _workers.OnStorm = (job, _) =>
         {
             pool.Dispose();

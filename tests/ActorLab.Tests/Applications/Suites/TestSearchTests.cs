@@ -53,12 +53,12 @@ public sealed class TestSearchTests : IDisposable
     }
 
     [Fact]
-    public async Task A_test_that_passes_only_once_in_a_process_is_loaded_afresh()
+    public async Task A_test_that_passes_only_once_in_a_worker_is_not_simulated()
     {
-        _project.OnTest = (job, worker) => job.LoadsAfresh || worker.EarlierRuns == 0 ? Passing(job) : Failing(job);
+        _project.OnTest = (job, worker) => worker.EarlierRuns == 0 ? Passing(job) : Failing(job);
         var first = (await Suite())[0];
-        Assert.Equal((TestStatus.Stable, 20), (first.Status, first.Schedules));
-        Assert.Contains("keeps static state", Assert.Single(first.Details), StringComparison.Ordinal);
+        Assert.Equal(TestStatus.NotSimulated, first.Status);
+        Assert.Contains("has ended in two ways", first.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,54 @@
+using System.Reflection;
+
+namespace ActorLab.Seeded;
+
+/// <summary>An assembly that a program loads by itself must be rewritten too, or it would look for static fields where they were.</summary>
+internal static class LoadingHooks
+{
+    private const string Context = "System.Runtime.Loader.AssemblyLoadContext";
+
+    private static ProgramContext? Program => World.Current.Process.Assemblies as ProgramContext;
+
+    [Hook(Context, "LoadFromAssemblyPath(String)", IsBefore = true)]
+    public static void LoadFile(object context, ref string path)
+    {
+        if (Program is { } program)
+        {
+            path = program.FileFor(path, isLoadedOnce: context == program);
+        }
+    }
+
+    [Hook(Context, "LoadFromStream(Stream,Stream)", IsBefore = true)]
+    public static void LoadStream(object context, ref Stream assembly, ref Stream? symbols)
+    {
+        if (Program is not { } program || assembly is not { CanSeek: true })
+        {
+            return;
+        }
+
+        var image = new byte[assembly.Length - assembly.Position];
+        assembly.ReadExactly(image);
+        var rewritten = program.Rewritten(image);
+        assembly = new MemoryStream(rewritten ?? image);
+        if (rewritten is not null)
+        {
+            symbols = null; // they no longer fit
+        }
+    }
+
+    [Hook("System.Reflection.Assembly", "Load(Byte[],Byte[])", IsBefore = true)]
+    public static void LoadBytes(ref byte[]? image, ref byte[]? symbols)
+    {
+        if (image is not null && Program?.Rewritten(image) is { } rewritten)
+        {
+            image = rewritten;
+            symbols = null;
+        }
+    }
+
+    /// <summary>Rewriting adds a reference to this assembly, which a test of a program's layers must not see.</summary>
+    [Hook(DotNetInternals.ReferencedAssemblies)]
+    public static AssemblyName[] References(object assembly) => Array.FindAll(
+        HookSwitch.Outside(((Assembly)assembly).GetReferencedAssemblies),
+        one => one.Name != ProgramAssemblies.Seeded || one.Version != new Version(0, 0, 0, 0));
+}
