@@ -26,10 +26,10 @@ internal abstract class ExerciseTask(string name, string summary, Seq<string> ro
     public Seq<Address> Nodes { get; private set; } = AddressesOf(roles);
 
     /// <summary>
-    /// For a task that also takes solutions for exactly three nodes: a scenario in which two of nine nodes are on their own. A solution
-    /// that reaches its goal there does not look at the number of nodes, and is not graded on other sizes.
+    /// Only for a task that was once graded on three nodes alone, and so still takes solutions for exactly three: a scenario whose goal
+    /// needs a majority. <c>ThreeNodeProbe</c> runs it at several sizes, with only two nodes that reach each other.
     /// </summary>
-    public virtual Part.Checked? TwoOfNine => null;
+    public virtual Part.Checked? PairAlone => null;
 
     /// <summary>The numbers of the nodes that users ask.</summary>
     public virtual Seq<int> Users => [.. Enumerable.Range(1, Nodes.Count)];
@@ -124,15 +124,9 @@ internal abstract class ExerciseTask(string name, string summary, Seq<string> ro
             Timeouts = 0,
         };
 
-    /// <summary>For <see cref="TwoOfNine"/>: of nine nodes, only n1 and n2 hear from each other.</summary>
+    /// <summary>For <see cref="PairAlone"/>.</summary>
     protected static Part.Checked OnlyTwo(string goal, params Seq<(int Node, object Command)> operations) =>
-        new("nine", "9 nodes, of which only 2 reach each other", operations)
-        {
-            Size = 9,
-            Apart = [.. from one in Enumerable.Range(3, 7) from other in Enumerable.Range(1, one - 1) select (one, other)],
-            Timeouts = 0,
-            Goals = [goal],
-        };
+        new("pair", "only two nodes reach each other", operations) { Timeouts = 0, Goals = [goal] };
 
     /// <summary>
     /// Further scenarios in which n3 is asked, and then n1, which reaches only n2. Among four nodes, neither half is a majority. Among

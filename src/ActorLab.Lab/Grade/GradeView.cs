@@ -44,6 +44,11 @@ internal sealed class GradeView(OutputWriter output)
             output.Line($"To keep it as a file for replay and diagrams: dotnet run -- {shortest.Again}");
         }
 
+        foreach (var caveat in grade.Parts.Select(part => part.Caveat).OfType<string>().Distinct())
+        {
+            output.Line(caveat, Tone.Warn);
+        }
+
         output.Line(
             $"{grade.Task}: {grade.Points} of {grade.MaxPoints} points, in {grade.Seconds:0.0} s",
             grade.Verdict == RunVerdict.Holds ? Tone.Good : Tone.Strong);

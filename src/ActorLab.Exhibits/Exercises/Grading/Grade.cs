@@ -40,6 +40,9 @@ internal sealed record PartGrade(string Name, string Host, string Summary, int M
     /// <summary>What is wrong, or how much was judged.</summary>
     public string Sentence { get; init; } = "It was not run, because an earlier part did not hold.";
 
+    /// <summary>Which of its scenarios were left out, and why; null if none was.</summary>
+    public string? Caveat { get; init; }
+
     /// <summary>The property that is violated; null if none is.</summary>
     public string? Property { get; init; }
 

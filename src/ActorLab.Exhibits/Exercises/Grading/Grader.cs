@@ -12,8 +12,6 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
 {
     public const string OutOfTime = "The time was up before this part could be decided: give lab grade a longer --time.";
 
-    public const string ForThreeNodes = "Not run, because this solution is written for exactly three nodes.";
-
     public TurnWatchdog Watch { get; init; } = new();
 
     /// <summary>Whether a failed simulation is shrunk to a story. That takes seconds, and changes no verdict.</summary>
@@ -59,10 +57,10 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
         {
             var watched = submission with { RoleAt = (self, nodes) => Watch.Around(submission.RoleAt(self, nodes)) };
             var algorithms = new AlgorithmSet(() => [watched.ToAlgorithm()]);
-            var isForThree = new Lazy<bool>(() => ModelCheckGrader.IsForThreeNodes(watched, late));
+            var forThree = new Lazy<string?>(() => ThreeNodeProbe.EvidenceOf(watched, late));
             return submission.Misfit() is { } misfit ? blank.As(RunVerdict.Broken, misfit) : AllScenarios(part, scenario => scenario switch
             {
-                { Size: not null } when isForThree.Value => blank.As(RunVerdict.Holds, ForThreeNodes),
+                { Size: not null } when forThree.Value is { } evidence => LeftOut(blank, evidence),
                 Part.Simulated simulated => SimulationGrader.Grade(algorithms, watched.For(scenario), simulated, blank, Shrinks, late),
                 _ => ModelCheckGrader.Grade(algorithms, watched.For(scenario), scenario, blank, late),
             });
@@ -76,6 +74,12 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
                 : $"The solution threw {cause.GetType().Name}: {cause.Message}");
         }
     }
+
+    private static PartGrade LeftOut(PartGrade blank, string evidence) =>
+        blank.As(RunVerdict.Holds, "Not run, because this solution is written for exactly three nodes.") with
+        {
+            Caveat = $"Graded on three nodes only, because the solution {evidence}. Mistakes that need more nodes were not looked for.",
+        };
 
     /// <summary>The first scenario that does not hold decides. If all hold, the sentence says how much each has judged.</summary>
     private static PartGrade AllScenarios(Part part, Func<Part, PartGrade> gradeOf)
@@ -94,7 +98,11 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
                 return further;
             }
 
-            grade = grade with { Sentence = $"{grade.Sentence} Scenario {scenario.Name}: {further.Sentence}" };
+            grade = grade with
+            {
+                Sentence = $"{grade.Sentence} Scenario {scenario.Name}: {further.Sentence}",
+                Caveat = grade.Caveat ?? further.Caveat,
+            };
         }
 
         return grade;

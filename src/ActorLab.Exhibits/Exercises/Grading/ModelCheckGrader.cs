@@ -11,7 +11,7 @@ internal static class ModelCheckGrader
     public const int MaxWorlds = 1_000_000;
 
     /// <summary>A task has several further scenarios, and a solution whose worlds never end must still be graded in time.</summary>
-    private const int MaxFurtherWorlds = 250_000;
+    public const int MaxFurtherWorlds = 250_000;
 
     public static PartGrade Grade(AlgorithmSet algorithms, Submission submission, Part part, PartGrade blank, CancellationToken late)
     {
@@ -51,27 +51,6 @@ internal static class ModelCheckGrader
 
         PartGrade WithStory(PartGrade grade, Story? told, Property? property) => told is null ? grade
             : grade with { Steps = told.Steps.Count, Story = [.. words.Steps(told, property)] };
-    }
-
-    /// <summary>Whether a solution takes two nodes for a majority even among nine, or cannot run on nine at all.</summary>
-    public static bool IsForThreeNodes(Submission submission, CancellationToken late)
-    {
-        if (submission.Task.TwoOfNine is not { } part)
-        {
-            return false;
-        }
-
-        try
-        {
-            var options = new CheckOptions { MaxStates = MaxFurtherWorlds, Cancellation = late, Properties = [.. part.Goals] };
-            var result = ModelChecker.Check(submission.For(part).FamilyOf(part).With(), options);
-            return result.Failure is not null || result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Reached);
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            // The same roles could be built for three nodes.
-            return true;
-        }
     }
 
     private static string BoundsOf(Part.Checked part) => string.Concat(

@@ -51,7 +51,7 @@ internal sealed class ElectionTask() : ExerciseTask<ElectionTask.Facts>(
 
     public override Seq<OperationKind> Operations => [new("who-leads", "Names the leader.", [], Role, _ => new WhoLeads())];
 
-    public override Part.Checked TwoOfNine => OnlyTwo(Elected) with { Timeouts = 3 };
+    public override Part.Checked PairAlone => OnlyTwo(Elected) with { Timeouts = 3 };
 
     private static Seq<Part> MoreElections =>
     [

@@ -16,6 +16,9 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
     private const string Completeness = "Leader Completeness";
     private const string Safety = "State Machine Safety";
     private const string Commits = "an entry is committed";
+    private const string Elected = "a leader is elected";
+    private const string Replaced = "a second server becomes leader";
+    private const string Returns = "a server leads again after another has";
     private const string Lossy = "drop=0.4,duplicate=0.3,reorder=1,delay=300ms,crash=1s";
 
     public override Seq<(string Name, string Claim)> Rules =>
@@ -46,7 +49,7 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
         },
         Staged("change", "n1 leads and appends; then n3 does", 25, Stands(1), Takes(1, 10), Stands(3), Takes(3, 30)) with
         {
-            Further = [FigureEight, SettledFigureEight, SecondTerm],
+            Goals = [Replaced], Further = [FigureEight, SettledFigureEight, SecondTerm],
         },
         new Part.Simulated("faults", "crashes, partitions; messages are lost, repeated and late", 20, Storm)
         {
@@ -70,12 +73,12 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
     [
         Staged("losses", "one of two servers appends a value, and a message is lost", 0, Stands(1), Takes(1, 10)) with
         {
-            Size = 2, Timeouts = null, Faults = new(Drops: 1), MustFinish = true,
+            Size = 2, Timeouts = null, Faults = new(Drops: 1), MustFinish = true, Goals = [Commits],
         },
         Split("four-votes", 2, 4, Stands(1), Takes(1, 10)) with { MaxOpen = 1, Timeouts = 1, Network = Part.Checked.Echoing },
         Staged("crash", "n1 and n3 stand; any node crashes and restarts", 0, Stands(1), Stands(3)) with
         {
-            Apart = [(1, 3)], Faults = new(Crashes: 1),
+            Apart = [(1, 3)], Faults = new(Crashes: 1), Goals = [Elected],
         },
     ];
 
@@ -86,14 +89,16 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
             Timeouts = 1,
             TimeoutsAt = 5,
             Deaf = [(2, 2), (3, 2), (1, 4), (2, 4), (3, 5)],
+            Goals = [Replaced],
         };
 
-    /// <summary>The same in fewer orders, for a solution that has too many worlds to get that far.</summary>
+    /// <summary>The same in fewer orders. A solution may have too many worlds for the other to get as far as the third leader.</summary>
     private static Part.Checked SettledFigureEight => FigureEight with
     {
         Name = "figure-8-settled",
         Settles = true,
         Network = Part.Checked.Echoing,
+        Goals = [Returns],
     };
 
     /// <summary>
@@ -108,6 +113,7 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
         Settles = true,
         Network = Part.Checked.Echoing,
         Deaf = DeafInTurn([4, 5], [2, 3, 4, 5], [2, 3, 4, 5], [2, 3, 4, 5], [3, 4, 5], [2], [2, 4, 5], [2, 3], [2, 3, 5]),
+        Goals = [Returns],
     };
 
     public override Type StateAt(Address address) => typeof(IRaftLog);
@@ -141,6 +147,8 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
             {
                 move.Break(Election, $"{first} and {move.Node} were both elected in term {after.Term}");
             }
+
+            ReachLeaders(facts, move);
         }
 
         facts = JudgeCommits(facts with { Servers = facts.Servers.Set(move.Node, after) }, before, after, move);
@@ -158,6 +166,23 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
 
     private static Part.Checked Staged(string name, string summary, int points, params Seq<(int, object)> operations) =>
         new(name, summary, points, operations) { Timeouts = 0, MaxOpen = 1 };
+
+    /// <summary>A staged change of leader tests nothing unless it takes place.</summary>
+    private static void ReachLeaders(Facts facts, Move move)
+    {
+        var leaders = facts.Leaders.Values.ToList();
+        var changes = leaders.Zip(leaders.Skip(1)).Count(pair => pair.First != pair.Second);
+        move.Reach(Elected);
+        if (changes > 0)
+        {
+            move.Reach(Replaced);
+        }
+
+        if (changes >= leaders.Distinct().Count())
+        {
+            move.Reach(Returns);
+        }
+    }
 
     private static void JudgeAppends(Server before, Server after, Move move)
     {

@@ -38,7 +38,7 @@ internal sealed class PaxosTask() : ExerciseTask<PaxosTask.Facts>(
     public override Seq<OperationKind> Operations =>
         [WithNumber("propose", "Proposes a value.", "value", 999, value => new Propose(value))];
 
-    public override Part.Checked TwoOfNine => OnlyTwo(Referee.Answering(At(1).Node), (1, new Propose(10)));
+    public override Part.Checked PairAlone => OnlyTwo(Referee.Answering(At(1).Node), (1, new Propose(10)));
 
     private static Seq<Part> MoreBallots =>
     [

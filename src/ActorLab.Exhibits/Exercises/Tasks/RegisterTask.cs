@@ -42,7 +42,7 @@ internal sealed class RegisterTask() : ExerciseTask<Seq<HistoryOperation>>(
         new("read", "Reads the value.", [], Role, _ => new Read()),
     ];
 
-    public override Part.Checked TwoOfNine => OnlyTwo(Referee.Answering(At(1).Node), (1, new Write(1)));
+    public override Part.Checked PairAlone => OnlyTwo(Referee.Answering(At(1).Node), (1, new Write(1)));
 
     private static Part.Checked OldReads => InTurn(
         "old-reads", "a read, a write and a read; old messages return", (1, new Read()), (3, new Write(1)), (1, new Read()));

@@ -53,8 +53,54 @@ public sealed class GradeTests(ITestOutputHelper output)
     [InlineData("raft-election")]
     public void Only_a_solution_that_ignores_the_number_of_nodes_is_spared_other_sizes(string task)
     {
-        Assert.True(ModelCheckGrader.IsForThreeNodes(Solutions.Of(task, Solutions.Alternative), CancellationToken.None));
-        Assert.False(ModelCheckGrader.IsForThreeNodes(Solutions.Of(task, Solutions.Reference), CancellationToken.None));
+        Assert.Equal(
+            "takes two nodes for a majority even among nine",
+            ThreeNodeProbe.EvidenceOf(Solutions.Of(task, Solutions.Alternative), CancellationToken.None));
+        Assert.Null(ThreeNodeProbe.EvidenceOf(Solutions.Of(task, Solutions.Reference), CancellationToken.None));
+    }
+
+    /// <summary>The solution takes half of the nodes for a majority, which is right among three.</summary>
+    [Theory]
+    [InlineData("nodes.Count > 5", "Linearizability is violated", null)]
+    [InlineData("nodes.Count == 4", "The solution threw InvalidOperationException: oops", null)]
+    [InlineData("nodes.Count != 3", "Scenario four: Not run", "Graded on three nodes only, because the solution throws among four")]
+    [Trait("Length", "Long")]
+    public void An_exception_spares_other_sizes_only_if_it_shows_that_the_solution_needs_three(string when, string says, string? caveat)
+    {
+        var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", "(nodes.Count - 1) / 2", StringComparison.Ordinal);
+        var grade = GradeOfPart("quorum-register", Throwing(text, when), "writers");
+        Assert.Contains(says, grade.Sentence, StringComparison.Ordinal);
+        Assert.Equal(caveat is null ? RunVerdict.Broken : RunVerdict.Holds, grade.Verdict);
+        Assert.Equal(caveat, grade.Caveat?[..caveat!.Length]);
+    }
+
+    [Theory]
+    [InlineData("quorum-register", "if (job.Heard.Count <= nodes.Count / 2)",
+        "if (job.Heard.Count > 2 ? throw new InvalidOperationException() : job.Heard.Count <= nodes.Count / 2)", false)]
+    [InlineData("quorum-register", "if (job.Heard.Count <= nodes.Count / 2)",
+        "if (job.Heard.Count <= nodes.Count / 2 + (new int[3])[nodes.ToList().IndexOf(sender)])", true)]
+    [InlineData("raft-log", "nodes.Count / 2", "1", false)]
+    [Trait("Length", "Long")]
+    public void A_table_of_three_is_evidence_but_not_a_later_exception_or_in_a_newer_task(
+        string task, string right, string wrong, bool isSpared)
+    {
+        var text = Solutions.ReferenceOf(task);
+        Assert.Contains(right, text, StringComparison.Ordinal);
+        var solution = Compile(task, text.Replace(right, wrong, StringComparison.Ordinal));
+        Assert.Equal(isSpared, ThreeNodeProbe.EvidenceOf(solution, CancellationToken.None) is not null);
+    }
+
+    [Theory]
+    [InlineData(1, "There is no run in which a second server becomes leader")]
+    [InlineData(2, "There is no run in which a server leads again after another has")]
+    [Trait("Length", "Long")]
+    public void A_log_that_elects_no_later_leader_fails_the_changes_of_leader(int lastTerm, string says)
+    {
+        var text = Solutions.ReferenceOf("raft-log")
+            .Replace("case VoteGranted:", $"case VoteGranted when state.Term <= {lastTerm}:", StringComparison.Ordinal);
+        var grade = GradeOfPart("raft-log", text, "change");
+        Assert.Equal(RunVerdict.Broken, grade.Verdict);
+        Assert.StartsWith(says, grade.Sentence, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -203,6 +249,9 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     private static void AssertPasses(Grade grade) =>
         Assert.All(grade.Parts.SkipLast(1), part => Assert.True(part.Verdict == RunVerdict.Holds, $"{part.Name}: {part.Sentence}"));
+
+    private static string Throwing(string text, string when) => text.Replace(
+        "new Node(nodes)", $"new Node({when} ? throw new InvalidOperationException(\"oops\") : nodes)", StringComparison.Ordinal);
 
     private static Submission Compile(string task, string text) => StudentCompiler.SubmissionIn(
         StudentCompiler.Load(StudentCompiler.Prepare("One", [CSharpSyntaxTree.ParseText($"namespace One; {text}")])), "One", task);
