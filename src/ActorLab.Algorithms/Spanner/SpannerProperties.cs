@@ -56,6 +56,12 @@ internal static class SpannerProperties
     public static Property Commits { get; } =
         new Property.Sometimes("A Write Commits", "Some transaction has committed a write.", world => world.Observed(Seen).Commits > 0);
 
+    public static Property TwoCommit { get; } =
+        new Property.Sometimes("Two Writes Commit", "Two transactions have committed writes.", world => world.Observed(Seen).Commits > 1);
+
+    public static Property Audits { get; } =
+        new Property.Sometimes("An Audit Ends", "Some audit has found accounts to add up.", world => world.Observed(Seen).Audits > 0);
+
     public static Property FollowerReads { get; } = new Property.Sometimes(
         "A Follower Reads", "A replica that does not lead has served a read.", world => world.Observed(Seen).HasFollowerRead);
 
@@ -96,7 +102,7 @@ internal static class SpannerProperties
     }
 
     /// <summary>The votes that groups have sent to other groups, and the first that no later leader would have to know.</summary>
-    private sealed record Votes(long Count = 0, string? Early = null)
+    internal sealed record Votes(long Count = 0, string? Early = null)
     {
         public Votes After(Happening turn)
         {

@@ -14,6 +14,11 @@ internal static class SpannerScenario
     public static readonly ScenarioParameter Ranges = new("ranges", "groups that the keys are divided among at first", 2, 1, 4);
     public static readonly ScenarioParameter Spares = new("spares", "groups that wait for the keys of a split", 0, 0, 4);
 
+    private const int Transfer = 1, WriteSkew = 3, Split = 4;
+
+    /// <summary>A commit wait ends after three bounds, and the second of two conflicting transactions begins its own only then.</summary>
+    private const int TicksOfTwoCommits = 6;
+
     /// <summary>What the checker interleaves. With two ranges, the keys that begin with a and z are in different ones.</summary>
     private static readonly Seq<Seq<SpannerCommand>> Cases =
     [
@@ -40,7 +45,12 @@ internal static class SpannerScenario
         Paper = "Corbett and others, Spanner: Google's Globally-Distributed Database, 2012",
         Load = LoadOf,
         Guarantee = _ => SpannerProperties.Guarantee,
-        Promises = given => [SpannerProperties.Progress, .. EvidenceOfLoad(LayoutOf(given))],
+        Promises = given =>
+        [
+            .. SafetyOf(LayoutOf(given)).Where(property => !IsTested(property, given)),
+            SpannerProperties.Progress,
+            .. EvidenceOfLoad(LayoutOf(given)).ExceptBy(GoalsOf(given).Select(goal => goal.Name), property => property.Name),
+        ],
     };
 
     /// <summary>Makes one group's role.</summary>
@@ -58,10 +68,7 @@ internal static class SpannerScenario
             Placements = [.. from node in layout.Nodes from role in roles select new Placement(new Address(node, role.Key), role.Value)],
             Operations = SpannerOperations.OfGateway,
             Observers = SpannerProperties.Observers,
-
-            // A single group sends no votes.
-            Properties =
-                [.. SpannerProperties.All.Where(one => layout.Groups.Count > 1 || one.Name != SpannerProperties.VotesAreReplicated)],
+            Properties = [.. SafetyOf(layout)],
             Highlights = SpannerFigures.HighlightOf,
         };
     }
@@ -70,6 +77,16 @@ internal static class SpannerScenario
     {
         var (nodes, timeouts) = (NodeId.Range(given["nodes"]), given["timeouts"]);
         var layout = LayoutOf(given);
+        if (given["case"] == Split && layout.Spares == 0)
+        {
+            throw new FormatException($"case={Split} splits a range, which needs a spare group: add spares=1.");
+        }
+
+        if (given["case"] == WriteSkew && given["ticks"] < TicksOfTwoCommits)
+        {
+            throw new FormatException($"case={WriteSkew} needs the time for two commit waits: add ticks={TicksOfTwoCommits}.");
+        }
+
         var expired = new Observer<int>("timeouts", 0, (count, turn) =>
             turn.Input is Input.Expire(var timer) && !Replica.IsCommitWait(timer) ? Math.Min(count, timeouts) + 1 : count);
         var scenario = Of(layout, make);
@@ -81,7 +98,7 @@ internal static class SpannerScenario
                     new PlannedOperation(Gateway.On(nodes[i % nodes.Count]), new Invoke(i + 1, command))),
             ],
             Observers = scenario.Observers.Add(expired),
-            Properties = [.. scenario.Properties, SpannerProperties.Commits],
+            Properties = [.. scenario.Properties.Where(property => IsTested(property, given)), .. GoalsOf(given)],
             Network = new Network(OneCopy: true),
             Clocks = new PhysicalClocks(given["ticks"], Error: 1, given["skew"]) { Tick = TimeSpan.FromMilliseconds(given["bound"]) },
             Constraint = world => world.Observed(expired) <= timeouts,
@@ -96,6 +113,27 @@ internal static class SpannerScenario
             KeepVersions = TimeSpan.FromSeconds(2),
             Raft = RaftOptions.Default with { CompactEntries = 100, KeepEntries = 20 },
         };
+
+    /// <summary>A single group sends no votes.</summary>
+    private static IEnumerable<Property> SafetyOf(Layout layout) =>
+        SpannerProperties.All.Where(one => layout.Groups.Count > 1 || one.Name != SpannerProperties.VotesAreReplicated);
+
+    /// <summary>Whether the checker's case can break a property. The others are judged only under the simulator's load.</summary>
+    private static bool IsTested(Property property, ScenarioArguments given) => property.Name switch
+    {
+        TxProperties.MoneyIsConserved => given["case"] == Transfer,
+        SpannerProperties.VotesAreReplicated => given["case"] is Transfer or WriteSkew && given[Ranges.Name] > 1,
+        _ => true,
+    };
+
+    /// <summary>What the checker's case must bring about.</summary>
+    private static Seq<Property> GoalsOf(ScenarioArguments given) => given["case"] switch
+    {
+        Transfer => [SpannerProperties.Commits, SpannerProperties.Audits],
+        WriteSkew => [SpannerProperties.TwoCommit],
+        Split => [SpannerProperties.Commits, SpannerProperties.Splits(LayoutOf(given))],
+        _ => [SpannerProperties.Commits],
+    };
 
     /// <summary>What only the simulator's load brings about.</summary>
     private static IEnumerable<Property> EvidenceOfLoad(Layout layout)

@@ -13,6 +13,8 @@ public sealed class ExplorationTests(ITestOutputHelper output)
     [Theory]
     [InlineData("nodes=1 ranges=1 case=2 skew=0", 3_444)]
     [InlineData("nodes=2 replicas=1 case=1 skew=0", 275_740)]
+    [InlineData("nodes=1 ranges=1 case=3 skew=0 ticks=6", 28_887)]
+    [InlineData("nodes=1 ranges=1 spares=1 case=4 skew=0", 405_382)]
     public void Every_reachable_world_is_right(string values, int distinct)
     {
         var arguments = new ScenarioArguments(SpannerScenario.Name, SpannerScenario.Family.Parameters, ScenarioArguments.Read(values));
