@@ -27,7 +27,6 @@ internal static class BroadcastOnCluster
             Legend = "Messages in the order of their delivery, with a colour for each origin. Dashed ones are held back.",
             Rows = state => RowsOf(((BroadcastState)state).Disk),
             Describe = value => value is Send send ? $"send {send.Text}" : null,
-            Explain = BroadcastProperties.Explain,
             Rate = 2,
         },
     };

@@ -45,9 +45,6 @@ internal static class BroadcastProperties
         Formula.AlwaysEventually(new Formula.Now("nothing is outstanding", world =>
             (rung == Rung.TotalOrder && !world.IsUp(world.Addresses[0])) || HasAllArrived(world))));
 
-    public static string? Explain(string property, IWorld world) =>
-        property == Agreement ? Stranded(world) : world.Observed(Deliveries.Observer).Anomalies.Find(property);
-
     public static bool HasAllArrived(IWorld world)
     {
         var seen = world.Observed(Deliveries.Observer);
@@ -59,7 +56,7 @@ internal static class BroadcastProperties
         new(name, claim, world => !world.Observed(Deliveries.Observer).Anomalies.ContainsKey(name))
         {
             Covers = Delivery,
-            Explain = world => Explain(name, world),
+            Explain = world => world.Observed(Deliveries.Observer).Anomalies.Find(name),
         };
 
     /// <summary>A copy that is still in flight does not count: the network may lose it, and then nobody repeats it.</summary>

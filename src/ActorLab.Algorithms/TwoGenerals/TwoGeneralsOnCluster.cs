@@ -32,7 +32,6 @@ internal static class TwoGeneralsOnCluster
             Legend = "Each general shows the last messenger that reached him, and what he did at dawn.",
             Caption = state => DeedOf(((GeneralState)state).Disk),
             Describe = Describe,
-            Explain = TwoGeneralsProperties.Explain,
             Rate = 1,
         },
     };

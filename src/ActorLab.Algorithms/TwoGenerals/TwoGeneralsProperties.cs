@@ -47,9 +47,6 @@ internal static class TwoGeneralsProperties
         "Both Attack", "There is a run in which both attack.",
         world => Camps.In(world) is { Commander.Attacks: true, Ally.Attacks: true });
 
-    public static string? Explain(string property, IWorld world) =>
-        Seq.Of(Agreement, Validity, OneRisk).FirstOrDefault(one => one.Name == property)?.Explain?.Invoke(world);
-
     private static Property.Always Always(string name, string claim, Func<Camps, bool> holds, Func<Camps, string> explain) =>
         new(name, claim, world => holds(Camps.In(world))) { Covers = Coverage.Answers, Explain = world => explain(Camps.In(world)) };
 }

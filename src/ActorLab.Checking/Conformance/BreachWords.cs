@@ -14,6 +14,24 @@ internal sealed class BreachWords(Scenario scenario, LiveForm form, RecordedWorl
     public string Of(RecordedVerdict verdict, Address where, Happening? turn) =>
         $"After {where} {Did(turn)}, {(verdict.Error is { } error ? $"its check threw {error.TrimEnd('.')}" : Why(verdict.Property, turn))}.";
 
+    /// <summary>The form's clause on a breach, or else the property's if this world violates it; null if neither has one.</summary>
+    public static string? OwnWords(LiveForm form, Property property, IWorld world)
+    {
+        if (form.Explain(property.Name, world) is { } clause)
+        {
+            return clause;
+        }
+
+        try
+        {
+            return property is Property.Always always && !always.Holds(world) ? always.Explain?.Invoke(world)?.TrimEnd('.') : null;
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return null; // The breach must be reported even if its explanation throws.
+        }
+    }
+
     private static string Did(Happening? turn) => turn?.Input switch
     {
         null => "went down",
@@ -25,7 +43,7 @@ internal sealed class BreachWords(Scenario scenario, LiveForm form, RecordedWorl
     /// <summary>The algorithm's own words, or else what the turn changed in the observers and in its role.</summary>
     private string Why(Property property, Happening? turn)
     {
-        if (form.Explain(property.Name, world) is { } clause)
+        if (OwnWords(form, property, world) is { } clause)
         {
             return clause;
         }

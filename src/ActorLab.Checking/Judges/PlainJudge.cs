@@ -39,7 +39,7 @@ public static class PlainJudges
     public static IReadOnlyList<PlainJudge> All { get; } =
     [
         new SetJudge(), new CounterJudge(), new BankJudge(), new UniqueIdsJudge(), new QueueJudge(), new LogJudge(), new EchoJudge(),
-        new ConvergenceJudge(),
+        new ConvergenceJudge(), new SessionsJudge(),
     ];
 
     /// <summary>Returns the judge with this name, as in <c>lab judge NAME</c>.</summary>

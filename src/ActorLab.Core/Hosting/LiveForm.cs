@@ -54,7 +54,7 @@ public sealed record LiveForm
 
     /// <summary>
     /// Given a property's name and a world that violates it, returns a clause that explains why, with the values involved. Return null to
-    /// list what the last turn changed instead.
+    /// use <see cref="Property.Always.Explain"/>, or without that to list what the last turn changed.
     /// </summary>
     public Func<string, IWorld, string?> Explain { get; init; } = (_, _) => null;
 

@@ -38,7 +38,7 @@ internal sealed class PlainGenerator
             "queue" => generator.Queue(),
             "log" => generator.Log(),
             "echo" => (_ => Echo($"echo {generator._next++}"), []),
-            "convergence" => generator.Registers(),
+            "convergence" or "sessions" => generator.Registers(),
             _ => throw new ArgumentException($"There is no generator for the judge {judge}."),
         };
         generator.Run(

@@ -92,7 +92,7 @@ internal sealed class RecordingReplay(IRecordedScenarios scenarios)
     {
         foreach (var broken in result.Verdicts.Where(verdict => verdict is { Kind: VerdictKind.Violated, Property: Property.Always { Covers: not null } }))
         {
-            if (scenarios.FormOf(start.Scenario).Live.Explain(broken.Property.Name, result.World!) is { } why)
+            if (BreachWords.OwnWords(scenarios.FormOf(start.Scenario).Live, broken.Property, result.World!) is { } why)
             {
                 renderer.Show(new Output.Line([Cell.Bad($"{broken.Property.Name}: {why}.")]));
             }

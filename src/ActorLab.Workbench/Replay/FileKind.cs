@@ -122,7 +122,8 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
             null => null,
             { Judge: JudgeChoice.Isolation } => Transactions,
             { Judge: JudgeChoice.Linearizable, Switches: [[_, var model], ..] } => new FileKind(
-                "a history of single operations", $"lab judge linearizable FILE --model {model} judges it", "judge", "linearizable", "queue", "convergence"),
+                "a history of single operations", $"lab judge linearizable FILE --model {model} judges it",
+                "judge", "linearizable", "queue", "convergence", "sessions"),
             { Judge: var judge } => new FileKind($"a history for the judge {judge}", $"lab judge {judge} FILE judges it", "judge", judge, "convergence"),
         };
     }

@@ -25,6 +25,16 @@ public sealed class FollowedRunTests
     }
 
     [Theory]
+    [InlineData(false, "10 was taken.")]
+    [InlineData(true, "it was false with highest = 10")]
+    public void A_breach_has_the_words_of_its_property_unless_they_throw(bool throws, string says)
+    {
+        var small = Small with { Explain = world => throws ? throw new FormatException() : $"{world.Observed(Highest)} was taken" };
+        var run = Follow(Keeping with { Properties = [small] }, Boot(0), Keep(2, 10), new FeedEntry.Durable(0, 2));
+        Assert.StartsWith($"After n1/keeper received Ping from outside, {says}", run.BreachOf(small)!.Sentence, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(0, false)]
     [InlineData(5, false)]
     [InlineData(10, true)]

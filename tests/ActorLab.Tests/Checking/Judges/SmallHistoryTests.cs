@@ -89,6 +89,18 @@ public sealed class SmallHistoryTests : IDisposable
     [InlineData("convergence", "insert a; insert b; read = [a b]; read = [b a]", "broken")]
     [InlineData("convergence", "write 1; read = 1; write 2; read = 2", "undecided: No two replicas")]
     [InlineData("convergence", "write 1; final read = 1; final read = 1; final read ?", "undecided: The final read of 3 was not answered")]
+    [InlineData("sessions", "7 write 1; 8 read = nil; 7 read = 1; 8 write 2; 7 read = 2; 8 read = 2", "holds")]
+    [InlineData("sessions", "7 write 1 ?; 7 read = nil; 7 write 2; 7 read = 1; 7 read = 1", "holds")]
+    [InlineData("sessions", "7 write 1; 7 read = nil", "broken: Read Your Writes is broken: process 7 wrote 1 and then read nil,")]
+    [InlineData("sessions", "7 put 1; 8 get = 1; 8 get = 0", "broken: Monotonic Reads is broken: process 8 read 1 and then read 0,")]
+    [InlineData("sessions", "7 write 1; 7 write 2; 7 write 3; 7 write 4; 7 read = 1",
+        "broken: Monotonic Writes or Read Your Writes is broken, because no order of the writes fits: "
+        + "process 7 wrote 1 and then wrote 4; process 7 wrote 4 and then read 1.")]
+    [InlineData("sessions", "write 1; write 2; 7 read = 1; 7 read = 2; 7 read = 1", "broken: Monotonic Reads is broken, because")]
+    [InlineData("sessions", "7 write 1; 8 write 2; 7 read = 2; 8 read = 1", "broken: Read Your Writes is broken, because")]
+    [InlineData("sessions", "7 write 1; 7 write 2; 8 read = nil; 8 read = 1", "undecided: No process read a key after")]
+    [InlineData("sessions", "7 write 1; 7 read = 1", "undecided: No process read a key again")]
+    [InlineData("sessions", "7 write 1; 8 read = 1; 8 read = 1", "undecided: No process read a key after writing it, so")]
     public void A_history_gets_its_verdict(string judge, string operations, string expected)
     {
         var verdict = Judge(judge, operations);

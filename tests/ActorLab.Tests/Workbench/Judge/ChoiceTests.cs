@@ -55,6 +55,9 @@ public sealed class ChoiceTests : IDisposable
     [InlineData("send [[:send a 1]] = [[:send a 1]]", "log FILE", "1 is not [offset message].")]
     [InlineData("send 1", "log FILE", "1 is not a list of steps")]
     [InlineData("multiply 2", "echo FILE", "has no echo or any other operation that lab judge echo knows.")]
+    [InlineData("write 1; write 1", "sessions FILE", "Line 4: The write by process 1 cannot be judged: each write of a key needs a value")]
+    [InlineData("write; read = 1", "sessions FILE", "needs a value of its own, and nil is not one.")]
+    [InlineData("write 1; cas [1 2]", "sessions FILE", "the judge sessions knows only read, write, get and put.")]
     public async Task Bad_input_gets_one_sentence(string operations, string words, string sentence)
     {
         await System.IO.File.WriteAllTextAsync(File, SmallHistoryTests.TextOf(operations));
