@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using ActorLab.Core;
 
 namespace ActorLab.Algorithms.BenOr;
@@ -14,8 +13,8 @@ internal static class BenOrOnCluster
         Test = new TestForm { Load = HostScenario.LoadOf },
         Operations = [HostScenario.Operation],
         Inspectors = Map.Of<string, Inspector>((Host.Role, state => LatestOf(state) is { } part ? FactsOf(part) : [new Fact("instance", "none")])),
-        Answer = reply => OperationAnswer.Ok(Body((Tally)reply)),
-        Show = Show,
+        Answer = reply => DecideCommand.AnswerOf((Tally)reply, isJudged: true, PromiseOf(((Tally)reply).Plan)),
+        Show = DecideCommand.Show,
         Live = new LiveForm
         {
             Legend = "Each box is a round of the last instance and shows the value that the process began it with.",
@@ -24,7 +23,7 @@ internal static class BenOrOnCluster
             Describe = value => value switch
             {
                 Decide plan => $"decide {string.Join(",", plan.Inputs)}",
-                Tally tally => $"decided {string.Join(" and ", ValuesOf(tally))}",
+                Tally tally => $"decided {string.Join(" and ", tally.Values)}",
                 _ => null,
             },
             MessageName = message => message is HostMessage.Step step ? MessageNames.Of(step.Message) : null,
@@ -56,23 +55,6 @@ internal static class BenOrOnCluster
         return part.Strategy is null ? [rounds] : [rounds, new StateRow("lied to", [.. part.Victims.Select(node => new StateCell(node.Name))])];
     }
 
-    private static Set<int> ValuesOf(Tally tally) => tally.Decisions.Values.Select(decision => decision.Value).ToSet();
-
-    private static JsonObject Body(Tally tally) => new()
-    {
-        ["processes"] = new JsonArray([.. tally.Plan.Nodes.Select(node => new JsonObject
-        {
-            ["node"] = node.Name,
-            ["input"] = tally.Plan.InputOf(node),
-            ["traitor"] = tally.Plan.Traitors.Find(node),
-            ["decided"] = tally.Decisions.Find(node)?.Value,
-            ["round"] = tally.Decisions.Find(node)?.Round,
-        })]),
-        ["agreement"] = ValuesOf(tally).Count == 1,
-        ["validity"] = ValuesOf(tally).All(tally.Plan.IsLoyalInput),
-        ["promise"] = PromiseOf(tally.Plan),
-    };
-
     private static string PromiseOf(Decide plan)
     {
         var (name, factor, liars) = plan.IsByzantine ? ("B", 5, plan.T) : ("A", 2, 0);
@@ -80,20 +62,5 @@ internal static class BenOrOnCluster
             plan.Inputs.Count <= factor * plan.T ? $"promises nothing: it needs n > {factor}t."
             : plan.Traitors.Count > liars ? $"promises nothing: it tolerates {Counted.Of(liars, "traitor")}."
             : $"is within its bound, n > {factor}t.");
-    }
-
-    private static void Show(OutputWriter output, JsonObject body)
-    {
-        output.Table(["node", Column.Right("input"), "decided", Column.Right("round")], body["processes"]!.AsArray().Select(process => new Cell[]
-        {
-            Cell.Strong((string)process!["node"]!),
-            (int)process["input"]!,
-            process["decided"] is { } value ? (int)value : Cell.Warn(process["traitor"] is { } strategy ? $"traitor: {strategy}" : "no answer"),
-            process["round"] is { } round ? (int)round : "",
-        }));
-        output.Line(Verdict("agreement"), ", ", Verdict("validity"));
-        output.Line((string)body["promise"]!, Tone.Dim);
-
-        Cell Verdict(string property) => (bool)body[property]! ? Cell.Good($"{property} holds") : Cell.Bad($"{property} is broken");
     }
 }

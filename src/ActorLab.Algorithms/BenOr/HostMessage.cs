@@ -24,7 +24,14 @@ public sealed record Instance(NodeId Convener, long Number, Decide Plan);
 public sealed record Decision(int Value, int Round);
 
 /// <summary>The answer to <see cref="Decide"/>: what the loyal processes decided, as far as the convener has heard.</summary>
-public sealed record Tally(Decide Plan, Map<NodeId, Decision> Decisions);
+public sealed record Tally(Decide Plan, Map<NodeId, Decision> Decisions)
+{
+    internal Set<int> Values => Decisions.Values.Select(decision => decision.Value).ToSet();
+
+    internal bool HasAgreement => Values.Count <= 1;
+
+    internal bool HasValidity => Values.All(Plan.IsLoyalInput);
+}
 
 /// <summary>Each message carries its instance, so the first one to arrive makes a node join.</summary>
 public abstract record HostMessage(Instance Instance)

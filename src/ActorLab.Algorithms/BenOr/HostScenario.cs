@@ -1,4 +1,3 @@
-using System.Globalization;
 using ActorLab.Core;
 
 namespace ActorLab.Algorithms.BenOr;
@@ -52,24 +51,7 @@ public static class HostScenario
 
     private static Decide Parse(Map<string, string> given)
     {
-        var inputs = given.FindOr("inputs", "").Split(',', StringSplitOptions.TrimEntries);
-        if (inputs.Length is < 2 or > 9 || inputs.Any(input => input is not ("0" or "1")))
-        {
-            throw new FormatException("Give 2 to 9 inputs, each 0 or 1, such as 0,1,1.");
-        }
-
-        var (n, isByzantine) = (inputs.Length, given.Find("byzantine") == "true");
-        var t = (n - 1) / (isByzantine ? 5 : 2);
-        if (given.Find("tolerate") is { } text && (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out t) || t > n - 2))
-        {
-            throw new FormatException($"With {n} inputs, tolerate is 0 to {n - 2}: each process must wait for at least one other.");
-        }
-
-        var traitors = given.Find("traitors") is { } list ? Betray.Parse(list, Strategies).Strategies : default;
-        var plan = new Decide([.. inputs.Select(input => input[0] - '0')], t, isByzantine, traitors);
-        return traitors.Keys.Except(plan.Nodes).ToList() is [var stranger, ..]
-                ? throw new FormatException($"{stranger} cannot be a traitor: only n1 to n{n} have inputs.")
-            : plan.Loyal.IsEmpty ? throw new FormatException($"All {n} processes would be traitors: leave at least one loyal.")
-            : plan;
+        var isByzantine = given.Find("byzantine") == "true";
+        return DecideCommand.Parse(given, isByzantine ? 5 : 2, Strategies) with { IsByzantine = isByzantine };
     }
 }

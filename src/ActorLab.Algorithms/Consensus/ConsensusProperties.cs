@@ -17,7 +17,7 @@ public static class ConsensusProperties
         world => Decisions(world).All(world.All<IConsensusState>().Select(process => process.State.Disk.Input).Contains))
     {
         Explain = world => $"{WhoDecidedWhat(world)}, although the inputs were "
-            + string.Join(", ", world.All<IConsensusState>().Select(process => process.State.Disk.Input)),
+            + string.Join(", ", world.All<IConsensusState>().Select(process => process.State.Disk.Input).OfType<int>()),
     };
 
     public static readonly Property ZeroIsDecided = new Property.Sometimes(
@@ -32,6 +32,8 @@ public static class ConsensusProperties
             process => process.State.Disk.Decided is not null || process.State.IsRetired))));
 
     public static Seq<Property> All { get; } = [Agreement, Validity, ZeroIsDecided, OneIsDecided, Termination];
+
+    internal static Coverage EachDecision { get; } = new("decision", world => Decisions(world).Count());
 
     /// <summary>For <see cref="Scenario.Decision"/>.</summary>
     public static object? DecisionOf(object state) => (state as IConsensusState)?.Disk.Decided;

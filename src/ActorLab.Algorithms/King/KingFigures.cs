@@ -31,33 +31,67 @@ internal static class KingFigures
             .Where(turn => turn.Before.IsLoyal && (turn.Before.Round, turn.Before.IsDone) != (turn.After.Round, turn.After.IsDone))
             .ToList();
         var rounds = ends.Select(end => end.Before.Round).Where(round => Realm.StepOf(round) is KingStep.Propose or KingStep.King).ToSet();
+        var said = MeetingForm.MessagesIn<KingState, KingMessage>(run).ToList();
         var rows = nodes.Select(node => Seq.Of<Box>(
         [
             node.State.IsLoyal ? run.NameOf(node.Node) : new Box($"{node.Node} (traitor)", Ink.Bad),
             ConsensusFigures.BoxOf(node.State.Disk.Input),
-            .. rounds.Select(round => ends.Where(end => end.Node == node.Node && end.Before.Round == round)
-                .Select(end => BoxOf(end.Before, end.After)).FirstOrDefault("")),
+            .. rounds.Select(round => node.State.IsLoyal ? Deed(node.Node, round) : Words(node.Node, round)),
             ConsensusFigures.BoxOf(node.State.Disk.Decided),
         ]));
+        var outcomes = rounds.Where(round => Realm.StepOf(round) == KingStep.King).Select(Outcome);
         return new Grid(
             "Phases",
-            "A node with n - f proposals of its value is firm, and keeps it. Any other node obeys the king of the phase. "
-            + "A traitor king can divide the nodes, but a loyal king unites them for good.",
+            "The loyal nodes must agree on 0 or 1. A node with enough proposals of its value (n - f) is firm, and keeps it. "
+            + $"Any other node obeys the king of the phase.{string.Concat(outcomes)}",
             [["", "input", .. rounds.Select(HeadingOf), "decided"], .. rows]);
+
+        Box Deed(NodeId node, int round) => ends.Where(end => end.Node == node && end.Before.Round == round)
+            .Select(end => BoxOf(node, end.Before, end.After, nodes.Count)).FirstOrDefault("");
+
+        Box Words(NodeId traitor, int round) =>
+            WordsOf([.. said.Where(one => one.Sent.From.Node == traitor && one.Said.Round == round)]);
+
+        string Outcome(int round)
+        {
+            var values = ends.Where(end => end.Before.Round == round).Select(end => end.After.X).ToList();
+            if (values.Count < nodes.Count(node => node.State.IsLoyal))
+            {
+                return "";
+            }
+
+            var king = KingOf(round);
+            var kind = nodes.Exists(node => node.Node == king && !node.State.IsLoyal) ? "traitor" : "loyal";
+            return $" After the {kind} king {king}, {(values.ToSet() is [var only] ? $"they all hold {only}" : "they are divided")}.";
+        }
     }
 
-    private static Box HeadingOf(int round) =>
-        $"phase {Realm.PhaseOf(round)}\n{(Realm.StepOf(round) == KingStep.King ? $"king n{Realm.PhaseOf(round)}" : "proposals")}";
+    private static NodeId KingOf(int round) => NodeId.Range(Realm.PhaseOf(round))[^1];
 
-    private static Box BoxOf(KingState before, KingState after)
+    private static Box HeadingOf(int round) =>
+        $"phase {Realm.PhaseOf(round)}\n{(Realm.StepOf(round) == KingStep.King ? $"king {KingOf(round)}" : "proposals")}";
+
+    /// <summary>What a traitor has said in one round, with a line for each value.</summary>
+    private static Box WordsOf(List<(PastMessage Sent, KingMessage Said)> words)
+    {
+        var lines = words.GroupBy(word => (word.Said.Value, word.Sent.IsLie), word => word.Sent.To.Node).Select(
+            same => $"{(same.Key.IsLie ? "LIE: " : "")}{(same.Key.Value is { } value ? $"{value}" : "none")} to {string.Join(", ", same)}");
+        return new Box(string.Join('\n', lines), words.Exists(word => word.Sent.IsLie) ? Ink.Bad : Ink.Plain);
+    }
+
+    private static Box BoxOf(NodeId node, KingState before, KingState after, int n)
     {
         if (Realm.StepOf(before.Round) == KingStep.Propose)
         {
-            var proposals = Counted.Of(before.CountOf(after.X), "proposal");
-            return new Box($"{after.X}\n{(after.IsFirm ? "firm" : proposals)}", Box.InkOf(after.X), IsDashed: !after.IsFirm);
+            var text = $"holds {after.X}\n{before.CountOf(after.X)} of {n} propose it\n{(after.IsFirm ? "firm" : "not firm")}";
+            return new Box(text, Box.InkOf(after.X), IsDashed: !after.IsFirm);
         }
 
-        var deed = before.Heard.Keys.Any(key => key.Round == before.Round) ? "obeys" : "hears nothing";
-        return new Box($"{after.X}\n{(before.IsFirm ? "keeps it" : deed)}", Box.InkOf(after.X));
+        var king = KingOf(before.Round);
+        var deed = node == king ? $"tells all {after.X}\nas the king"
+            : before.IsFirm ? $"keeps {after.X}\nignores {king}"
+            : before.Heard.ContainsKey((before.Round, king)) ? $"takes {after.X}\nobeys {king}"
+            : $"keeps {after.X}\nhears nothing";
+        return new Box(deed, Box.InkOf(after.X));
     }
 }

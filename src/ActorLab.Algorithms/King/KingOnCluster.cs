@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.Consensus;
 using ActorLab.Algorithms.Meetings;
 using ActorLab.Core;
@@ -12,10 +13,10 @@ internal static class KingOnCluster
     public static OperationKind Operation { get; } = new(
         "decide", "Runs the algorithm once, and shows what each loyal node decided.",
         [
-            .. Agenda.Parameters,
+            .. MeetingForm.Parameters,
             new("traitors", $"node:strategy, separated by commas: {string.Join(", ", KingTraitor.Strategies)}", 256, Optional: true),
         ],
-        MeetingForm.ConvenerAddress.Role, given => Agenda.Parse(given, KingTraitor.Strategies))
+        MeetingForm.ConvenerAddress.Role, given => DecideCommand.Parse(given, 3, KingTraitor.Strategies))
     {
         Limit = TimeSpan.FromSeconds(15),
     };
@@ -35,14 +36,13 @@ internal static class KingOnCluster
             Within = faults => new FaultOptions { Messages = new MessageFaults { Duplicate = faults.Messages.Duplicate } },
         },
         Inspectors = Map.Of<string, Inspector>((MeetingForm.MemberRole, Inspect)),
-        Answer = reply => MeetingForm.AnswerOf((Minutes)reply, ((Minutes)reply).WasSynchronous, PromiseOf((Minutes)reply)),
-        Show = MeetingForm.Show,
+        Answer = reply => DecideCommand.AnswerOf(((Minutes)reply).Tally, ((Minutes)reply).WasSynchronous, PromiseOf((Minutes)reply)),
+        Show = DecideCommand.Show,
         Live = new LiveForm
         {
             Legend = "Each node shows its round and its current value x in the latest run. n1 is the first king, and n2 the second.",
             Describe = MeetingForm.Describe,
             IsTraitor = KingFigures.IsTraitor,
-            Explain = MeetingForm.Explain,
             JudgesFrom = _ => true,
             Rate = 1,
         },
@@ -57,34 +57,34 @@ internal static class KingOnCluster
             Illustration = KingFigures.Illustration,
         };
 
-        TimeSpan Patience(Agenda agenda) => (3 * (agenda.Tolerates + 1) * round) + TimeSpan.FromSeconds(2);
+        TimeSpan Patience(Decide plan) => (3 * (plan.T + 1) * round) + TimeSpan.FromSeconds(2);
 
-        IRole<KingState, ConsensusDisk, KingMessage> Cast(Agenda agenda, NodeId node)
+        IRole<KingState, ConsensusDisk, KingMessage> Cast(Decide plan, NodeId node)
         {
-            var realm = new Realm(agenda.Nodes, agenda.Tolerates, round);
-            return agenda.Traitors.Find(node) is { } strategy
-                ? new KingTraitor(realm, agenda.Loyal, strategy, maySayNothing: true)
-                : new KingProcess(realm, agenda.Inputs);
+            var realm = new Realm(plan.Nodes, plan.T, round);
+            return plan.Traitors.Find(node) is { } strategy
+                ? new KingTraitor(realm, plan.Loyal, strategy, maySayNothing: true)
+                : new KingProcess(realm, plan.Inputs);
         }
     }
 
     private static Conclusion? ConclusionOf(KingState before, KingState after) =>
-        before.Disk.Decided is null && after.Disk.Decided is { } value ? new Conclusion(value, after.Round, after.Missed) : null;
+        before.Disk.Decided is null && after.Disk.Decided is { } value ? new(new Decision(value, after.Round), after.Missed) : null;
 
     private static Map<NodeId, string> TraitorAmong(Set<NodeId> nodes, IChoices dice) =>
         nodes.Count > 3 ? Map.Of((nodes[dice.Next(nodes.Count)], KingTraitor.Anything)) : default;
 
     private static string PromiseOf(Minutes minutes)
     {
-        var (n, f) = (minutes.Agenda.Inputs.Count, minutes.Agenda.Tolerates);
+        var (n, f) = (minutes.Tally.Plan.Inputs.Count, minutes.Tally.Plan.T);
         if (!minutes.WasSynchronous)
         {
             return "A loyal node was down, or one of its messages was lost or late, so the algorithm promises nothing.";
         }
 
-        if (minutes.Agenda.Traitors.Count > f)
+        if (minutes.Tally.Plan.Traitors.Count > f)
         {
-            return $"With f = {f} the algorithm promises nothing against {Counted.Of(minutes.Agenda.Traitors.Count, "traitor")}.";
+            return $"With f = {f} the algorithm promises nothing against {Counted.Of(minutes.Tally.Plan.Traitors.Count, "traitor")}.";
         }
 
         return $"With n = {n} and f = {f} the algorithm {(n > 3 * f ? "is within its bound," : "promises nothing: it needs")} n > 3f.";

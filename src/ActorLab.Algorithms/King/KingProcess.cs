@@ -6,7 +6,7 @@ namespace ActorLab.Algorithms.King;
 /// <param name="Disk">The input and the decision. A traitor has neither.</param>
 /// <param name="Round">The one that it is in; 0 before the first.</param>
 /// <param name="X">Its current value.</param>
-internal sealed record KingState(ConsensusDisk Disk, int Round, int X) : IOnDisk<ConsensusDisk>
+internal sealed record KingState(ConsensusDisk Disk, int Round, int X) : IConsensusState
 {
     /// <summary>It has decided, or it crashed and takes no further part.</summary>
     public bool IsDone { get; init; }
@@ -21,6 +21,8 @@ internal sealed record KingState(ConsensusDisk Disk, int Round, int X) : IOnDisk
     public Set<NodeId> Missed { get; init; }
 
     public bool IsLoyal => Disk.Input is not null;
+
+    public bool IsRetired => IsDone && Disk.Decided is null;
 
     /// <summary>How many nodes have sent a value in this round.</summary>
     public int CountOf(int value) => Heard.Count(one => one.Key.Round == Round && one.Value == value);

@@ -58,7 +58,7 @@ internal static class KingScenario
             Timing = Timing.SynchronousRounds,
             RoundsCommute = true,
             ValidEnd = world => world.Running<KingState>().All(one => one.State.IsDone),
-            Decision = state => (state as KingState)?.Disk.Decided,
-        };
+            Decision = ConsensusProperties.DecisionOf,
+        }.About(ConsensusProperties.EachDecision);
     }
 }

@@ -38,16 +38,36 @@ internal sealed class KingTraitor(Realm realm, Set<NodeId> loyal, string strateg
             return state with { IsDone = true };
         }
 
-        foreach (var node in realm.SpeakersOf(round).Contains(turn.Self.Node) ? loyal : [])
+        if (realm.SpeakersOf(round).Contains(turn.Self.Node))
         {
-            if (turn.Choose(OptionsFor(node, round)) is { } message)
-            {
-                turn.Tell(MeetingForm.MemberAt(node), message);
-            }
+            Speak(round, turn);
         }
 
         turn.Start(realm.EndOfRound);
         return state with { Round = round };
+    }
+
+    /// <summary>He has no value of his own, so his first word of a round counts as the truth, and any other as a lie.</summary>
+    private void Speak(int round, Turn<KingMessage> turn)
+    {
+        KingMessage? truth = null;
+        foreach (var node in loyal)
+        {
+            var to = MeetingForm.MemberAt(node);
+            if (turn.Choose(OptionsFor(node, round)) is not { } message)
+            {
+                turn.Note($"says nothing to {to}");
+                continue;
+            }
+
+            truth ??= message;
+            if (message != truth)
+            {
+                turn.Note($"lies to {to}");
+            }
+
+            turn.Tell(to, message);
+        }
     }
 
     /// <summary>What he may send to a node; null stands for silence.</summary>

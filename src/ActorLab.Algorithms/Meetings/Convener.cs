@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.BenOr;
 using ActorLab.Core;
 
 namespace ActorLab.Algorithms.Meetings;
@@ -15,15 +16,15 @@ internal sealed record ConvenerState(MeetingDisk Disk, long? Operation, Minutes?
 /// <param name="nodes">All nodes of the lab.</param>
 /// <param name="patience">How long it waits for the decisions.</param>
 /// <param name="isJudged">Whether the protocol's properties apply to a meeting.</param>
-internal sealed class Convener<TMessage>(Set<NodeId> nodes, Func<Agenda, TimeSpan> patience, Func<Minutes, bool> isJudged)
-    : IRole<ConvenerState, MeetingDisk, Letter<TMessage>>, IServes<ConvenerState, Agenda, Letter<TMessage>>
+internal sealed class Convener<TMessage>(Set<NodeId> nodes, Func<Decide, TimeSpan> patience, Func<Minutes, bool> isJudged)
+    : IRole<ConvenerState, MeetingDisk, Letter<TMessage>>, IServes<ConvenerState, Decide, Letter<TMessage>>
     where TMessage : class
 {
     public MeetingDisk EmptyDisk { get; } = new(0);
 
     public ConvenerState Boot(MeetingDisk disk, Turn<Letter<TMessage>> turn) => new(disk, null, null, 0);
 
-    public ConvenerState Serve(ConvenerState state, Invoke invoke, Agenda command, Turn<Letter<TMessage>> turn)
+    public ConvenerState Serve(ConvenerState state, Invoke invoke, Decide command, Turn<Letter<TMessage>> turn)
     {
         if (!command.Nodes.IsSubsetOf(nodes))
         {
@@ -37,10 +38,11 @@ internal sealed class Convener<TMessage>(Set<NodeId> nodes, Func<Agenda, TimeSpa
             return state;
         }
 
-        var meeting = new Meeting(state.Disk.Number + 1, command);
+        var meeting = new Instance(turn.Self.Node, state.Disk.Number + 1, command);
         turn.Tell(command.Nodes.Select(MeetingForm.MemberAt), new Letter<TMessage>(meeting, null, null));
         turn.Start(TimerOf(command));
-        return new ConvenerState(new MeetingDisk(meeting.Number), invoke.Operation, new Minutes(command, default), state.Judged);
+        var minutes = new Minutes(new Tally(command, default), default);
+        return new ConvenerState(new MeetingDisk(meeting.Number), invoke.Operation, minutes, state.Judged);
     }
 
     public ConvenerState Receive(ConvenerState state, Address sender, Letter<TMessage> message, Turn<Letter<TMessage>> turn)
@@ -51,25 +53,25 @@ internal sealed class Convener<TMessage>(Set<NodeId> nodes, Func<Agenda, TimeSpa
             return state; // Its user has been answered.
         }
 
-        minutes = minutes with { Conclusions = minutes.Conclusions.Set(sender.Node, conclusion) };
+        minutes = minutes.With(sender.Node, conclusion);
         state = state with { Minutes = minutes };
         if (!minutes.IsComplete)
         {
             return state;
         }
 
-        turn.Cancel(TimerOf(minutes.Agenda));
+        turn.Cancel(TimerOf(minutes.Tally.Plan));
         return Close(state, turn);
     }
 
     public ConvenerState Expire(ConvenerState state, Timer timer, Turn<Letter<TMessage>> turn) => Close(state, turn);
 
-    private Timer TimerOf(Agenda agenda) => Timer.Fixed("patience", patience(agenda));
+    private Timer TimerOf(Decide plan) => Timer.Fixed("patience", patience(plan));
 
     private ConvenerState Close(ConvenerState state, Turn<Letter<TMessage>> turn)
     {
         var (operation, minutes) = (state.Operation!.Value, state.Minutes!);
-        if (minutes.Conclusions.IsEmpty)
+        if (minutes.Tally.Decisions.IsEmpty)
         {
             turn.Doubt(operation, "No node reported a decision in time: too many are down or cut off.");
             return state with { Operation = null };

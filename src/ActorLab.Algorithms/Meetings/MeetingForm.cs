@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using ActorLab.Algorithms.BenOr;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 
@@ -11,11 +11,17 @@ internal static class MeetingForm
 
     public static readonly Address ConvenerAddress = Address.Parse("n1/convener");
 
+    public static Seq<OperationParameter> Parameters { get; } =
+    [
+        new("inputs", "0 or 1 for n1, n2 and so on, separated by commas", 64, Example: "0,1,1,0"),
+        new("tolerate", "how many may be faulty; by default just under a third", 8, Optional: true) { Range = (0, 3) },
+    ];
+
     public static Address MemberAt(NodeId node) => new(node, MemberRole);
 
     /// <summary>A member on each node, and the convener on the first.</summary>
     public static Scenario ScenarioOf<TState, TMessage>(
-        string name, Set<NodeId> nodes, Member<TState, TMessage> member, Func<Agenda, TimeSpan> patience, Func<Minutes, bool> isJudged)
+        string name, Set<NodeId> nodes, Member<TState, TMessage> member, Func<Decide, TimeSpan> patience, Func<Minutes, bool> isJudged)
         where TState : class, IOnDisk<Consensus.ConsensusDisk>
         where TMessage : class
     {
@@ -29,16 +35,18 @@ internal static class MeetingForm
             ],
             Properties =
             [
-                Always("Agreement", "No two loyal nodes decide on different values.", minutes => minutes.HasAgreement),
-                Always("Validity", "The decision is the input of a loyal node.", minutes => minutes.HasValidity),
+                Always("Agreement", "No two loyal nodes decide on different values.", tally => tally.HasAgreement, ""),
+                Always(
+                    "Validity", "The decision is the input of a loyal node.", tally => tally.HasValidity,
+                    ", which no loyal node began with"),
             ],
         };
 
-        Property.Always Always(string property, string claim, Func<Minutes, bool> holds) =>
-            new(property, claim, world => ConvenerIn(world).Minutes is not { } minutes || !isJudged(minutes) || holds(minutes))
+        Property.Always Always(string property, string claim, Func<Tally, bool> holds, string fault) =>
+            new(property, claim, world => ConvenerIn(world).Minutes is not { } minutes || !isJudged(minutes) || holds(minutes.Tally))
             {
                 Covers = new Coverage("run", world => ConvenerIn(world).Judged),
-                Explain = world => Explain(property, world),
+                Explain = world => $"{ConvenerIn(world).Minutes}{fault}",
             };
     }
 
@@ -46,7 +54,7 @@ internal static class MeetingForm
     public static ClientLoad LoadOf(Scenario scenario, Func<IChoices, Map<NodeId, string>> traitors) => new(
         [ConvenerAddress],
         (dice, _, number) => new Invoke(
-            number, new Agenda([.. scenario.Nodes.Select(_ => dice.Next(2))], (scenario.Nodes.Count - 1) / 3, traitors(dice))))
+            number, new Decide([.. scenario.Nodes.Select(_ => dice.Next(2))], (scenario.Nodes.Count - 1) / 3, false, traitors(dice))))
     {
         Think = Wait.Millis(50, 200),
     };
@@ -71,71 +79,31 @@ internal static class MeetingForm
         where before is not null && IsLatest<TState>(run, turn.Before!)
         select (turn.Where.Node, before, ProcessIn<TState>(turn.After)!);
 
+    /// <summary>What those processes have said to each other.</summary>
+    public static IEnumerable<(PastMessage Sent, TMessage Said)> MessagesIn<TState, TMessage>(RunSoFar run)
+        where TState : class
+        where TMessage : class =>
+        from sent in run.Messages
+        let said = sent.Message as TMessage ?? (sent.Message as Letter<TMessage>)?.Said
+        where said is not null && IsLatest<TState>(run, run.Turns[sent.SentIn].After)
+        select (sent, said);
+
     public static string? LabelOf<TMessage>(object message, Func<TMessage, string?> label)
         where TMessage : class => message switch
         {
             TMessage own => label(own),
             Letter<TMessage> { Said: { } said } => label(said),
-            Letter<TMessage> { Conclusion: { } conclusion } => $"decided {conclusion.Value}",
+            Letter<TMessage> { Conclusion: { } conclusion } => $"decided {conclusion.Decision.Value}",
             Letter<TMessage> call => $"begin run {call.Meeting.Number}",
             _ => null,
         };
 
-    public static string? Explain(string property, IWorld world) =>
-        world.All<ConvenerState>().Select(one => one.State.Minutes).FirstOrDefault() is { } minutes
-            ? $"{minutes}{(property == "Validity" ? ", which no loyal node began with" : "")}"
-            : null;
-
     public static string? Describe(object value) => value switch
     {
-        Agenda agenda => $"decide {string.Join(",", agenda.Inputs)}",
+        Decide plan => $"decide {string.Join(",", plan.Inputs)}",
         Minutes minutes => $"{minutes}",
         _ => null,
     };
-
-    /// <param name="minutes">What was decided.</param>
-    /// <param name="isJudged">Whether the protocol's properties apply.</param>
-    /// <param name="promise">A sentence on what the protocol promises for this meeting.</param>
-    public static OperationAnswer AnswerOf(Minutes minutes, bool isJudged, string promise) => OperationAnswer.Ok(new JsonObject
-    {
-        ["processes"] = new JsonArray([.. minutes.Agenda.Nodes.Select(node => new JsonObject
-        {
-            ["node"] = node.Name,
-            ["input"] = minutes.Agenda.InputOf(node),
-            ["traitor"] = minutes.Agenda.Traitors.Find(node),
-            ["decided"] = minutes.Conclusions.Find(node)?.Value,
-            ["round"] = minutes.Conclusions.Find(node)?.Round,
-        })]),
-        ["agreement"] = isJudged ? minutes.HasAgreement : null,
-        ["validity"] = isJudged ? minutes.HasValidity : null,
-        ["promise"] = promise,
-    });
-
-    public static void Show(OutputWriter output, JsonObject body)
-    {
-        output.Table(["node", Column.Right("input"), "decided", Column.Right("round")], body["processes"]!.AsArray().Select(RowOf));
-        output.Line(VerdictOn("agreement"), ", ", VerdictOn("validity"));
-        output.Line((string)body["promise"]!, Tone.Dim);
-
-        Cell VerdictOn(string property) => (bool?)body[property] switch
-        {
-            true => Cell.Good($"{property} holds"),
-            false => Cell.Bad($"{property} is broken"),
-            null => Cell.Warn($"{property} is not judged"),
-        };
-    }
-
-    private static Cell[] RowOf(JsonNode? process)
-    {
-        var absence = process!["traitor"] is { } strategy ? $"traitor: {strategy}" : "no answer";
-        return
-        [
-            Cell.Strong((string)process["node"]!),
-            (int)process["input"]!,
-            process["decided"] is { } value ? (int)value : Cell.Warn(absence),
-            process["round"] is { } round ? (int)round : "",
-        ];
-    }
 
     private static bool IsLatest<TState>(RunSoFar run, object state)
         where TState : class =>

@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.Consensus;
 using ActorLab.Core;
 
@@ -6,14 +7,14 @@ namespace ActorLab.Algorithms.Meetings;
 /// <param name="Disk">After a crash it stays out of the meeting that it had joined, having forgotten what it said.</param>
 /// <param name="Meeting">The one that it takes part in.</param>
 /// <param name="Process">The protocol's state in that meeting.</param>
-internal sealed record MemberState<TState>(MeetingDisk Disk, Meeting? Meeting, TState? Process) : IOnDisk<MeetingDisk>
+internal sealed record MemberState<TState>(MeetingDisk Disk, Instance? Meeting, TState? Process) : IOnDisk<MeetingDisk>
     where TState : class;
 
 /// <summary>Runs a fresh process of a protocol for each meeting. The process must start all its timers anew when it boots.</summary>
 /// <param name="cast">Makes the process that a node runs.</param>
 /// <param name="conclude">Given the states before and after a turn, returns the decision that the turn made, if any.</param>
 internal sealed class Member<TState, TMessage>(
-    Func<Agenda, NodeId, IRole<TState, ConsensusDisk, TMessage>> cast, Func<TState, TState, Conclusion?> conclude)
+    Func<Decide, NodeId, IRole<TState, ConsensusDisk, TMessage>> cast, Func<TState, TState, Conclusion?> conclude)
     : IRole<MemberState<TState>, MeetingDisk, Letter<TMessage>>
     where TState : class, IOnDisk<ConsensusDisk>
     where TMessage : class
@@ -45,7 +46,7 @@ internal sealed class Member<TState, TMessage>(
         MemberState<TState> state, Turn<Letter<TMessage>> turn, Func<IRole<TState, ConsensusDisk, TMessage>, Turn<TMessage>, TState> step)
     {
         var meeting = state.Meeting!;
-        var (after, effects) = turn.Nest<TMessage, TState>(inner => step(cast(meeting.Agenda, turn.Self.Node), inner));
+        var (after, effects) = turn.Nest<TMessage, TState>(inner => step(cast(meeting.Plan, turn.Self.Node), inner));
         foreach (var effect in effects)
         {
             if (effect is Effect.Send send)

@@ -25,19 +25,36 @@ internal static class SharedBenOrScenario
     private static Scenario With(ScenarioArguments given)
     {
         var (coin, rounds) = (new Coin(CoinScenario.NodesOf(given), given["t"]), given["rounds"]);
-        var process = RoleBinding.Of(new SharedBenOr(coin, SplitInputs.Of(given, coin.Nodes.Count)));
-        var decision = new Coverage("decision", world => world.All<IConsensusState>().Count(one => one.State.Disk.Decided is not null));
+        var inputs = SplitInputs.Of(given, coin.Nodes.Count);
+        var process = RoleBinding.Of(new SharedBenOr(coin, inputs));
+        var goals = Seq.Of(ConsensusProperties.ZeroIsDecided, ConsensusProperties.OneIsDecided)
+            .Where((_, value) => CanDecide(value, inputs, coin.T, rounds)).ToSeq();
+        if (goals.IsEmpty)
+        {
+            throw new FormatException("As many inputs are 0 as 1, so nothing can be decided in one round: choose rounds=2 or more.");
+        }
+
         return new Scenario
         {
             Name = Name,
             Illustration = CoinFigures.Illustration,
             Placements = [.. coin.Nodes.Select(node => new Placement(MeetingForm.MemberAt(node), process))],
-            Properties = [.. ConsensusProperties.All.Where(property => property is not Property.Temporal)],
+            Properties = [ConsensusProperties.Agreement, ConsensusProperties.Validity, .. goals],
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),
             Network = new Network(NoOpDeliversVanish: true),
             Decision = ConsensusProperties.DecisionOf,
             Constraint = world => IsWithin(world, rounds),
-        }.About(decision);
+        }.About(ConsensusProperties.EachDecision);
+    }
+
+    /// <summary>
+    /// A value without a majority of the inputs needs the coin, and so a second round. Nobody uses the coin if the other value has a
+    /// majority even without t of its reports.
+    /// </summary>
+    private static bool CanDecide(int value, Seq<int> inputs, int t, int rounds)
+    {
+        var (n, holders) = (inputs.Count, inputs.Count(input => input == value));
+        return inputs.IsEmpty || 2 * holders > n || (holders > 0 && rounds > 1 && 2 * (n - holders - t) <= n);
     }
 
     private static bool IsWithin(IWorld world, int rounds)

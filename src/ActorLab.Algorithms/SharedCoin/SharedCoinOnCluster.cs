@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.Meetings;
 using ActorLab.Core;
 
@@ -9,8 +10,8 @@ internal static class SharedCoinOnCluster
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
     public static OperationKind Operation { get; } = new(
-        "decide", "Runs Ben-Or with the shared coin once, and shows who decided what in which round.", Agenda.Parameters,
-        MeetingForm.ConvenerAddress.Role, given => Agenda.Parse(given, []))
+        "decide", "Runs Ben-Or with the shared coin once, and shows who decided what in which round.", MeetingForm.Parameters,
+        MeetingForm.ConvenerAddress.Role, given => DecideCommand.Parse(given, 3, []))
     {
         Limit = TimeSpan.FromSeconds(10),
     };
@@ -21,13 +22,12 @@ internal static class SharedCoinOnCluster
         Operations = [Operation],
         Test = new TestForm { Nodes = 4, Load = scenario => MeetingForm.LoadOf(scenario, _ => default) },
         Inspectors = Map.Of<string, Inspector>((MeetingForm.MemberRole, Inspect)),
-        Answer = reply => MeetingForm.AnswerOf((Minutes)reply, isJudged: true, PromiseOf(((Minutes)reply).Agenda)),
-        Show = MeetingForm.Show,
+        Answer = reply => DecideCommand.AnswerOf(((Minutes)reply).Tally, isJudged: true, PromiseOf(((Minutes)reply).Tally.Plan)),
+        Show = DecideCommand.Show,
         Live = new LiveForm
         {
             Legend = "Each node shows its input, its round and its decision in the latest run.",
             Describe = MeetingForm.Describe,
-            Explain = MeetingForm.Explain,
             JudgesFrom = _ => true,
             Rate = 1,
         },
@@ -36,7 +36,7 @@ internal static class SharedCoinOnCluster
     public static Scenario ScenarioOf(Set<NodeId> nodes)
     {
         var member = new Member<SharedBenOrState, CoinMessage>(
-            (agenda, _) => new SharedBenOr(new Coin(agenda.Nodes, agenda.Tolerates), agenda.Inputs), ConclusionOf);
+            (plan, _) => new SharedBenOr(new Coin(plan.Nodes, plan.T), plan.Inputs), ConclusionOf);
         var scenario = MeetingForm.ScenarioOf(CoinScenario.Name, nodes, member, _ => Patience, _ => true);
         return scenario.OverReliableLinks() with { Operations = [Operation], Illustration = CoinFigures.Illustration };
     }
@@ -46,11 +46,11 @@ internal static class SharedCoinOnCluster
         : throw new FormatException("shared-coin takes no parameters on a cluster: each decide has its own.");
 
     private static Conclusion? ConclusionOf(SharedBenOrState before, SharedBenOrState after) =>
-        before.BenOr.At is not null && after.Disk.Decided is { } value ? new Conclusion(value, after.DecidedIn, []) : null;
+        before.BenOr.At is not null && after.Disk.Decided is { } value ? new(new Decision(value, after.DecidedIn), []) : null;
 
-    private static string PromiseOf(Agenda agenda)
+    private static string PromiseOf(Decide plan)
     {
-        var (n, t) = (agenda.Inputs.Count, agenda.Tolerates);
+        var (n, t) = (plan.Inputs.Count, plan.T);
         if (n <= 2 * t)
         {
             return $"With n = {n} and t = {t} Ben-Or promises nothing: it needs n > 2t.";

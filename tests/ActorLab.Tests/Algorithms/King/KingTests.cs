@@ -1,9 +1,13 @@
+using System.Text.Json.Nodes;
+using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.King;
 using ActorLab.Algorithms.Meetings;
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Playground;
 using ActorLab.Simulation;
+using ActorLab.Tests.Playground;
 
 namespace ActorLab.Tests.King;
 
@@ -35,15 +39,37 @@ public sealed class KingTests
     [InlineData("inputs=0,1,0,1,0,1 tolerate=2 traitors=n1:two-faced,n2:two-faced", false)]
     public void Two_traitors_need_seven_nodes(string arguments, bool agree)
     {
-        var minutes = MinutesOf(arguments, FaultOptions.None);
+        var minutes = (Minutes)Assert.Single(Run(arguments, FaultOptions.None, isJudged: false).History.Operations).Reply!;
 
         Assert.True(minutes.WasSynchronous);
-        Assert.Equal(agree, minutes.HasAgreement);
+        Assert.Equal(agree, minutes.Tally.HasAgreement);
     }
 
     [Fact]
-    public void A_run_that_lost_messages_is_not_judged() =>
-        Assert.False(MinutesOf("inputs=0,1,1,0", new FaultOptions { Loss = 0.2 }).WasSynchronous);
+    public void A_run_that_lost_messages_is_not_judged_although_its_nodes_disagree()
+    {
+        var lossy = Enumerable.Range(1, 50).Select(seed => Run("inputs=0,1,1,0", new FaultOptions { Loss = 0.3 }, seed))
+            .First(run => run.History.Operations[0].Reply is Minutes { IsComplete: true, Tally.HasAgreement: false });
+        Assert.Equal([Finding.NotJudged, Finding.NotJudged], lossy.Verdicts.Select(verdict => verdict.Finding));
+        Assert.Null(AgreementIn(lossy));
+
+        var calm = Run("inputs=0,1,1,0", FaultOptions.None);
+        Assert.Equal([Finding.Held, Finding.Held], calm.Verdicts.Select(verdict => verdict.Finding));
+        Assert.True(AgreementIn(calm));
+
+        static bool? AgreementIn(SimulationResult run) =>
+            (bool?)KingOnCluster.Form.Answer!(run.History.Operations[0].Reply!).Body!["agreement"];
+    }
+
+    [Fact]
+    public void The_diagram_and_the_figure_mark_the_lies_of_the_traitor()
+    {
+        var page = Page.Watch("king", """{"seed": 4}""")
+            .Until(now => $"{now.Scenario["figures"]}".Contains("After the traitor king n1, they are divided", StringComparison.Ordinal));
+
+        Assert.NotEmpty(JsonNode.Parse(page.Ask("draw").Text("text"))!["illustration"]!.List("lies"));
+        Assert.Contains("LIE: ", $"{page.Scenario["figures"]}", StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("inputs=0,2")]
@@ -61,18 +87,19 @@ public sealed class KingTests
     public void Numbers_that_do_not_go_together_are_refused(string values) =>
         Assert.Throws<FormatException>(() => KingScenario.Family.With(ScenarioArguments.Read(values)));
 
-    private static Agenda Parse(string arguments) => (Agenda)KingOnCluster.Operation.Build(
+    private static Decide Parse(string arguments) => (Decide)KingOnCluster.Operation.Build(
         arguments.Split(' ').Select(pair => pair.Split('=')).ToMap(pair => pair[0], pair => pair[1]));
 
-    private static Minutes MinutesOf(string arguments, FaultOptions faults)
+    private static SimulationResult Run(string arguments, FaultOptions faults, int seed = 1, bool isJudged = true)
     {
-        var agenda = Parse(arguments);
-        var family = new ScenarioFamily("meeting", "", [], _ => KingOnCluster.ScenarioOf(agenda.Nodes, TimeSpan.FromSeconds(0.2)) with
+        var plan = Parse(arguments);
+        var scenario = KingOnCluster.ScenarioOf(plan.Nodes, TimeSpan.FromSeconds(0.2));
+        var family = new ScenarioFamily("meeting", "", [], _ => scenario with
         {
-            Workload = [new PlannedOperation(MeetingForm.ConvenerAddress, new Invoke(1, agenda))],
-            Properties = [],
+            Workload = [new PlannedOperation(MeetingForm.ConvenerAddress, new Invoke(1, plan))],
+            Properties = isJudged ? scenario.Properties : [],
         });
-        var (scenario, options) = MutantMatrix.RunsOf(family, new("", faults, time: 40, quiet: 10));
-        return (Minutes)Assert.Single(Simulator.Run(scenario, options).History.Operations).Reply!;
+        var (built, options) = MutantMatrix.RunsOf(family, new("", faults, time: 40, quiet: 10));
+        return Simulator.Run(built, options with { Seed = seed });
     }
 }

@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.Meetings;
 using ActorLab.Algorithms.SharedCoin;
 using ActorLab.Checking;
@@ -34,6 +35,25 @@ public sealed class SharedCoinTests
     }
 
     [Theory]
+    [InlineData("ones=0", "0 Is Decided")]
+    [InlineData("ones=3", "1 Is Decided")]
+    [InlineData("t=0", "0 Is Decided")]
+    [InlineData("ones=2 rounds=1", "1 Is Decided")]
+    [InlineData("processes=2 t=0", "0 Is Decided, 1 Is Decided")]
+    public void Only_a_value_that_the_inputs_leave_open_must_be_decided(string values, string goals)
+    {
+        var result = ModelChecker.Check(SharedBenOrScenario.Family.With(ScenarioArguments.Read(values)));
+
+        Assert.True(result.Passed);
+        var reached = result.Verdicts.Where(one => one.Kind == VerdictKind.Reached);
+        Assert.Equal(goals, string.Join(", ", reached.Select(one => one.Property.Name)));
+    }
+
+    [Fact]
+    public void A_search_that_is_too_short_for_any_decision_is_refused() =>
+        Assert.Throws<FormatException>(() => SharedBenOrScenario.Family.With(("processes", 2), ("t", 0), ("rounds", 1)));
+
+    [Theory]
     [InlineData(1)]
     [InlineData(2)]
     public void The_shared_coin_saves_most_rounds_against_an_adversary(int t)
@@ -46,17 +66,17 @@ public sealed class SharedCoinTests
     [Fact]
     public void All_decide_alike_although_messages_are_lost_and_overtaken()
     {
-        var agenda = new Agenda([0, 1, 1, 0, 1], 2, default);
-        var family = new ScenarioFamily("meeting", "", [], _ => SharedCoinOnCluster.ScenarioOf(agenda.Nodes) with
+        var plan = new Decide([0, 1, 1, 0, 1], 2, false, default);
+        var family = new ScenarioFamily("meeting", "", [], _ => SharedCoinOnCluster.ScenarioOf(plan.Nodes) with
         {
-            Workload = [new PlannedOperation(MeetingForm.ConvenerAddress, new Invoke(1, agenda))],
+            Workload = [new PlannedOperation(MeetingForm.ConvenerAddress, new Invoke(1, plan))],
         });
         var (scenario, options) = MutantMatrix.RunsOf(family, new("", FaultMixes.Overtaking with { Loss = 0.05 }, time: 20, quiet: 10));
 
         Assert.All(Enumerable.Range(1, 5), seed =>
         {
             var minutes = (Minutes)Assert.Single(Simulator.Run(scenario, options with { Seed = seed }).History.Operations).Reply!;
-            Assert.True(minutes is { IsComplete: true, HasAgreement: true }, $"seed {seed}: {minutes}");
+            Assert.True(minutes is { IsComplete: true, Tally.HasAgreement: true }, $"seed {seed}: {minutes}");
         });
     }
 }
