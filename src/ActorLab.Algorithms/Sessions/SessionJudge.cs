@@ -15,37 +15,65 @@ internal static class SessionJudge
 
     public const string MonotonicWrites = "Monotonic Writes";
 
-    public static Observer<Map<NodeId, QuorumProperties.Answers>> Observer { get; } = new("sessions", default, Observe);
+    public static Observer<Seen> Observer { get; } = new("sessions", new Seen(), (seen, turn) => seen.After(turn));
 
     public static Seq<Property> Properties { get; } =
     [
         Within(
             ReadYourWrites, "A read returns nothing older than the session's own earlier writes.", QuorumProperties.NoStaleRead,
-            Keys("written and read key", key => key.Written != VersionTag.Zero && key.Read != VersionTag.Zero)),
+            new("write-read pair", world => world.Observed(Observer).ReadsAfterWrites)),
         Within(
             MonotonicReads, "A read returns nothing older than the session's earlier reads.", QuorumProperties.ReadsNeverGoBack,
-            Keys("read key", key => key.Read != VersionTag.Zero)),
+            new("read-read pair", world => world.Observed(Observer).ReadsAfterReads)),
         Within(
             MonotonicWrites, "A write is ordered after the session's own earlier writes.", QuorumProperties.NoLostUpdate,
-            Keys("written key", key => key.Written != VersionTag.Zero)),
+            new("write-write pair", world => world.Observed(Observer).WritesAfterWrites)),
     ];
-
-    /// <summary>A key counts once for each session.</summary>
-    private static Coverage Keys(string noun, Func<QuorumProperties.Highest, bool> counts) =>
-        new(noun, world => world.Observed(Observer).Values.Sum(session => session.Keys.Values.Count(counts)));
 
     private static Property.Always Within(string name, string claim, string promise, Coverage covers)
     {
         return new(name, claim, world => Breach(world) is null) { Covers = covers, Explain = Breach };
 
-        string? Breach(IWorld world) => world.Observed(Observer).Where(session => session.Value.Broken.ContainsKey(promise))
+        string? Breach(IWorld world) => world.Observed(Observer).Sessions.Where(session => session.Value.Broken.ContainsKey(promise))
             .Select(session => $"in the session of {session.Key}, {session.Value.Broken[promise]}").FirstOrDefault();
     }
 
-    private static Map<NodeId, QuorumProperties.Answers> Observe(Map<NodeId, QuorumProperties.Answers> sessions, Happening turn)
+    /// <summary>
+    /// What each session was told, and how many answers could have broken each guarantee. An answer counts only if its session had
+    /// written or read a value of the same key before it asked.
+    /// </summary>
+    internal sealed record Seen(
+        Map<NodeId, QuorumProperties.Answers> Sessions = default, long ReadsAfterWrites = 0, long ReadsAfterReads = 0,
+        long WritesAfterWrites = 0)
     {
-        var before = sessions.FindOr(turn.Where.Node, QuorumProperties.Observer.Start);
-        var after = QuorumProperties.Observer.Fold(before, turn);
-        return ReferenceEquals(before, after) ? sessions : sessions.Set(turn.Where.Node, after);
+        public Seen After(Happening turn)
+        {
+            var before = Sessions.FindOr(turn.Where.Node, QuorumProperties.Observer.Start);
+            var after = QuorumProperties.Observer.Fold(before, turn);
+            if (ReferenceEquals(before, after))
+            {
+                return this;
+            }
+
+            var seen = this with { Sessions = Sessions.Set(turn.Where.Node, after) };
+            foreach (var end in turn.Effects.OfType<Effect.Report>().Select(report => report.Event).OfType<HistoryEvent.Completed>())
+            {
+                if (end.Reply is QuorumReply reply && before.Open.Find((turn.Where, end.Operation)) is { } known)
+                {
+                    seen = seen.Counting(reply, known);
+                }
+            }
+
+            return seen;
+        }
+
+        private Seen Counting(QuorumReply reply, QuorumProperties.Highest known)
+        {
+            var writes = known.Written == VersionTag.Zero ? 0 : 1;
+            var reads = known.Read == VersionTag.Zero ? 0 : 1;
+            return reply.IsWrite
+                ? this with { WritesAfterWrites = WritesAfterWrites + writes }
+                : this with { ReadsAfterWrites = ReadsAfterWrites + writes, ReadsAfterReads = ReadsAfterReads + reads };
+        }
     }
 }

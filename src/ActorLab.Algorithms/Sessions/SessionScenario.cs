@@ -29,6 +29,7 @@ internal static class SessionScenario
     {
         Paper = "Terry and others, Session Guarantees for Weakly Consistent Replicated Data, 1994, sections 3 and 4",
         Load = scenario => QuorumScenario.LoadOf(scenario, []),
+        Promises = given => [.. SessionJudge.Properties.Where(guarantee => !IsTested(guarantee, given))],
     };
 
     public static Session Correct(Coordinator coordinator, Guarantees guarantees) => new(coordinator, guarantees);
@@ -56,7 +57,12 @@ internal static class SessionScenario
     public static Scenario With(ScenarioArguments given, Func<Coordinator, Guarantees, Session> newSession)
     {
         var nodes = NodeId.Range(given["nodes"]);
-        var scenario = Of(nodes, given, newSession);
+        var scenario = Of(nodes, given, newSession) with { Properties = [.. SessionJudge.Properties.Where(one => IsTested(one, given))] };
+        if (scenario.Properties.IsEmpty)
+        {
+            throw new FormatException("These operations test no guarantee: give a session two writes, or a write and a read.");
+        }
+
         var level = QuorumScenario.LevelOf(QuorumScenario.RingOf(nodes, given), given);
         var (puts, own) = (given["puts"], given["puts"] + given["gets"]);
         if (puts > 0 && given.IsOn("yours") && level is { Write: 1 } && given["replicas"] != 1)
@@ -82,6 +88,14 @@ internal static class SessionScenario
         PlannedOperation Planned(NodeId node, int number, bool isPut) =>
             new(Coordinator.At(node), new Invoke(number, new QuorumCommand("x", isPut ? $"v{number}" : null, level)));
     }
+
+    /// <summary>Whether the checker's operations can break a guarantee. The others are judged only under the simulator's load.</summary>
+    private static bool IsTested(Property guarantee, ScenarioArguments given) => guarantee.Name switch
+    {
+        SessionJudge.ReadYourWrites => given["puts"] > 0 && given["gets"] > 0,
+        SessionJudge.MonotonicReads => given["gets"] > 1 && given["puts"] + given["others"] > 0,
+        _ => given["puts"] > 1 || given["others"] > 1,
+    };
 
     private static bool IsAheadOfAReplica(IWorld world) => world.All<SessionState>().SelectMany(session => session.State.Disk.Floors)
         .Any(floor => world.All<ReplicaState>().Any(replica => floor.Value.IsAfter(replica.State.Disk.RowOf(floor.Key).Copy.Version)));
