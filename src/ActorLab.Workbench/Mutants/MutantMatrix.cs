@@ -239,7 +239,12 @@ public static class MutantMatrix
 
     private static CheckResult Explore(ScenarioFamily family, CheckerSetting setting, CheckOptions options, Seq<string> properties)
     {
-        var scenario = setting.World.ApplyTo(HistoryJudge.ForChecker(family, new ScenarioArguments(family.Name, family.Parameters, setting.Values)));
-        return ModelChecker.Check(scenario, options with { Symmetry = setting.Symmetry, Properties = properties.ToSet() });
+        var arguments = new ScenarioArguments(family.Name, family.Parameters, setting.Values);
+        var scenario = setting.World.ApplyTo(HistoryJudge.ForChecker(family, arguments));
+
+        // A mutant may also break a property that this setting leaves to the simulator.
+        var simulated = family.Promises(arguments).Select(one => one.Name).Except(scenario.Properties.Select(one => one.Name));
+        options = options with { Symmetry = setting.Symmetry, Properties = properties.Except(simulated).ToSet() };
+        return ModelChecker.Check(scenario, options);
     }
 }
