@@ -149,7 +149,15 @@ public sealed class Host(Set<NodeId> nodes) : IRole<HostState, HostDisk, HostMes
             return part;
         }
 
-        turn.Note(said.IsEmpty ? $"says nothing to {to}" : $"lies to {to}");
+        if (said.IsEmpty)
+        {
+            turn.NoteSilence($"{to}");
+        }
+        else
+        {
+            turn.NoteLie(to);
+        }
+
         return part with { Victims = part.Victims.Add(to.Node) };
     }
 

@@ -244,7 +244,7 @@ public partial class Camp(Seat seat, Drill drill, Casting? casting = null)
                     break;
 
                 case Effect.Note note:
-                    turn.Note(note.Text);
+                    turn.Pass(note);
                     break;
 
                 default:

@@ -27,7 +27,7 @@ internal static class CommitWaitFigures
         {
             var wait = new Box($"for {ClockText.Span(last.Earliest - first.Earliest)}", Ink.Warn, IsDashed: true);
             spots = spots.Add(new Spot("", lanes[1], first.Earliest - timestamp, wait) { Until = last.Earliest - timestamp })
-                .Add(BarOf(lanes[2], last, last.IsAfter(timestamp) ? Ink.Good : Ink.Bad));
+                .Add(BarOf(lanes[2], last, last.IsAfter(timestamp) ? Ink.Purple : Ink.Bad));
             if (!last.IsAfter(timestamp))
             {
                 says += $" But {node} answered before that.";

@@ -33,7 +33,7 @@ internal static class ConsensusFigures
             ["", .. nodes.Select(node => new Box(run.NameOf(node)))],
             Row(first.Name, first.Nodes.Contains, Ink.Blue),
             Row(second.Name, second.Nodes.Contains, Ink.Orange),
-            Row("in both", node => first.Nodes.Contains(node) && second.Nodes.Contains(node), Ink.Good),
+            Row("in both", node => first.Nodes.Contains(node) && second.Nodes.Contains(node), Ink.Purple),
         ];
 
         Seq<Box> Row(string name, Func<NodeId, bool> has, Ink ink) => [name, .. nodes.Select(node => has(node) ? new Box("●", ink) : "")];

@@ -41,7 +41,7 @@ internal static class MutexFigures
         var vote = process.Requests is MaekawaDatabase { LockedFor: { } holder } ? $"\nits vote is with {holder.Node}" : "";
         return process.Phase switch
         {
-            Phase.Inside => new Box($"{name} is INSIDE\nwith request {process.Requests.Number()}{vote}", isCrowded ? Ink.Bad : Ink.Good),
+            Phase.Inside => new Box($"{name} is INSIDE\nwith request {process.Requests.Number()}{vote}", isCrowded ? Ink.Bad : Ink.Blue),
             Phase.Waiting => new Box($"{name} waits\nwith request {process.Requests.Number()}{vote}", Ink.Warn),
             _ => $"{name} is outside{vote}",
         };

@@ -43,7 +43,7 @@ internal static class PbftFigures
     private static Seq<Box> RowOf(RunSoFar run, NodeId node, ReplicaState replica, long number, PbftGroup group)
     {
         var name = $"{run.NameOf(node)}\n{(replica.IsPrimary ? "primary" : "backup")}, view {replica.View}";
-        Box outcome = replica.Executed >= number ? new Box("executed", Ink.Good) : "";
+        Box outcome = replica.Executed >= number ? new Box("executed", Ink.Purple) : "";
         var slot = replica.SlotAt(number);
         if (slot.Accepted is not { } accepted)
         {
@@ -64,7 +64,7 @@ internal static class PbftFigures
         ];
 
         Box Count(Set<NodeId> voters, bool isEnough) => voters.IsEmpty ? ""
-            : new Box($"{string.Join(' ', voters)}\n{voters.Count} of {group.Quorum}", isEnough ? Ink.Good : Ink.Plain, !isEnough);
+            : new Box($"{string.Join(' ', voters)}\n{voters.Count} of {group.Quorum}", isEnough ? Ink.Purple : Ink.Plain, !isEnough);
     }
 
     private static Box Told(List<PastMessage> votes, NodeId from, NodeId to)

@@ -19,7 +19,7 @@ internal static class StakeFigures
         var name = $"#{block.Height} by {block.Value.Block.Proposer}{(isCheckpoint ? "\ncheckpoint" : "")}";
         if (state.Tree.Follows(block.Hash) && block.Height <= state.Tree[state.Finalized.Hash].Height)
         {
-            return new Box($"{name}\nfinal", Ink.Good);
+            return new Box($"{name}\nfinal", Ink.Purple);
         }
 
         return block.Hash == state.Registry.Justified.Hash || block.Hash == state.Registry.Source.Hash

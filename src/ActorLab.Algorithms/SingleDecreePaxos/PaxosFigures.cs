@@ -57,7 +57,7 @@ internal static class PaxosFigures
 
         Box OutcomeOf(Ballot ballot) => new(
             string.Join('\n', chosen.Where(one => one.Number == ballot).Select(one => $"{Short(one.Value)} is chosen")),
-            chosen.DistinctBy(one => one.Value).Count() > 1 ? Ink.Bad : Ink.Good);
+            chosen.DistinctBy(one => one.Value).Count() > 1 ? Ink.Bad : Ink.Purple);
 
         string Says()
         {

@@ -8,7 +8,7 @@ namespace ActorLab.Algorithms.ThreePhase;
 internal static class ThreePhaseFigures
 {
     private static readonly (char State, string Name, Ink Ink)[] States =
-        [('w', "waits", Ink.Warn), ('p', "prepared", Ink.Blue), ('c', "committed", Ink.Good), ('a', "aborted", Ink.Pink)];
+        [('w', "waits", Ink.Warn), ('p', "prepared", Ink.Blue), ('c', "committed", Ink.Purple), ('a', "aborted", Ink.Pink)];
 
     public static Illustration Illustration { get; } = new()
     {

@@ -67,7 +67,7 @@ internal static class CommitFigures
         : $"{name}\n{(log.IsOver(id) ? "is done with it" : "has not voted")}";
 
     private static Box BoxOf(string name, Decision decision) =>
-        decision == Decision.Commit ? new Box($"{name}\ncommitted", Ink.Good) : new Box($"{name}\naborted", Ink.Pink);
+        decision == Decision.Commit ? new Box($"{name}\ncommitted", Ink.Blue) : new Box($"{name}\naborted", Ink.Pink);
 
     private static (TransactionId About, string Text)? SaidIn(object message) => message switch
     {

@@ -32,7 +32,7 @@ internal sealed class PictureWriter(Scenario scenario)
             if (turn.After is not null)
             {
                 var happening = new Happening(turn.Name.Where, turn.Input!, turn.Before, turn.After, turn.Effects);
-                _events.Tell(place, Canonical.Changes(turn.Before, turn.After), scenario.HighlightOf(happening));
+                _events.Tell(place, Canonical.Changes(turn.Before, turn.After), turn.Counts ? scenario.HighlightOf(happening) : null);
             }
 
             if (turn.Recorded.Clock is [var earliest, var latest])

@@ -24,7 +24,14 @@ public abstract record Effect
     public sealed record CancelWork(string Name) : Effect;
 
     /// <summary>A comment for traces and diagrams. It has no effect on the algorithm.</summary>
-    public sealed record Note(string Text) : Effect;
+    public sealed record Note(string Text) : Effect
+    {
+        /// <summary>Whether a traitor notes a lie or a silence.</summary>
+        internal bool IsOfBetrayal { get; init; }
+
+        /// <summary>The receiver of the lie; null if it notes none.</summary>
+        internal Address? LiesTo { get; init; }
+    }
 
     /// <summary>An invocation or a completion for the client history.</summary>
     public sealed record Report(HistoryEvent Event) : Effect;

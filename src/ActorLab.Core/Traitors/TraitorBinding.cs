@@ -57,14 +57,14 @@ internal sealed class TraitorBinding(
             {
                 if (!message.Equals(send.Message))
                 {
-                    said.Add(new Effect.Note($"lies to {send.To}"));
+                    said.Add(TraitorNotes.Lie(send.To));
                 }
 
                 said.Add(send with { Message = message });
             }
             else
             {
-                said.Add(new Effect.Note($"says nothing to {send.To}"));
+                said.Add(TraitorNotes.Silence($"{send.To}"));
             }
         }
 

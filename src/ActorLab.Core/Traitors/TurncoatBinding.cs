@@ -92,7 +92,7 @@ internal sealed class TurncoatBinding(RoleBinding loyal, Map<string, TraitorStra
             var said = strategies[strategy].Instead(self, send.To, send.Message);
             if (said is not [var only] || !only.Equals(send.Message))
             {
-                effects.Add(new Effect.Note($"{(said.IsEmpty ? TraitorNotes.Withholds : TraitorNotes.Lies)}{send.To}"));
+                effects.Add(said.IsEmpty ? TraitorNotes.Silence($"{send.To}") : TraitorNotes.Lie(send.To));
                 var lie = $"{(said.IsEmpty ? "withheld" : "false")} {send.Message.GetType().Name}";
                 victims = victims?.Set(send.To, (victims.Value.Find(send.To).Count + 1, lie));
             }

@@ -85,7 +85,7 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
                       select done.Reply is { } reply ? $"answers its user: {Described(reply)}"
                           : done.Reason == "" ? "answers its user"
                           : $"tells its user: {done.Reason.TrimEnd('.')}";
-        var said = Guarded(() => form.Why(turn)) is { } why ? notes.Where(TraitorNotes.IsOfBetrayal).Prepend(why) : notes;
+        var said = Guarded(() => form.Why(turn)) is { } why ? TraitorNotes.In(turn.Effects).Prepend(why) : notes;
         return string.Join("; ", said.Concat(answers).Distinct()) is { Length: > 0 } text ? text : null;
     }
 

@@ -20,8 +20,7 @@ internal static class StoryOutline
         foreach (var (step, number) in steps)
         {
             var marks = marksOf(step, number).ToList();
-            var notes = step.Effects.OfType<Effect.Note>().Select(note => note.Text)
-                .Where(note => !TraitorNotes.IsOfBetrayal(note)).ToList();
+            var notes = step.Effects.OfType<Effect.Note>().Where(note => !note.IsOfBetrayal).Select(note => note.Text).ToList();
             if (number == 0 && marks.Count == 0 && notes.Count == 0)
             {
                 continue;

@@ -151,11 +151,9 @@ internal sealed class StoryWords(string name, CheckTarget target, Seq<ClusterFor
     /// <summary>A traitor notes each lie, and each message that it withholds.</summary>
     private static string? LieIn(StoryStep step)
     {
-        var lies = NotesOf(step).Where(TraitorNotes.IsOfBetrayal).Distinct().ToList();
+        var lies = TraitorNotes.In(step.Effects).Distinct().ToList();
         return lies.Count > 0 ? $"the traitor {step.Where.Node} {string.Join(", and ", lies)}" : null;
     }
-
-    private static IEnumerable<string> NotesOf(StoryStep step) => step.Effects.OfType<Effect.Note>().Select(note => note.Text);
 
     private static string[] LinesOf(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 }

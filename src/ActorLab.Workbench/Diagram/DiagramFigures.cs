@@ -20,7 +20,8 @@ internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)
         var sends = (from one in _turns from send in one.Turn.Effects.OfType<Effect.Send>() select (one.Event, one.Turn, Send: send))
             .ToList();
         var messages = sends.Select(one => one.Send.Message).Distinct(ReferenceEqualityComparer.Instance).OfType<object>().ToList();
-        var labels = from message in messages
+        var operations = _turns.Select(one => one.Turn.Input).OfType<Input.Deliver>().Where(asked => asked.Sender == Address.Outside);
+        var labels = from message in messages.Concat(operations.Select(asked => asked.Message))
                      let label = illustration.LabelOf(message)
                      where label is not null
                      let text = Canonical.Text(message)

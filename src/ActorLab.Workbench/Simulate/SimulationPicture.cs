@@ -27,7 +27,8 @@ internal static class SimulationPicture
             var place = events.Add(one.At, one.Kind, one.Where, one.Text, one.Peer, one.Message, one.Cause, mark?.State ?? 0);
             if (mark is not null)
             {
-                events.Tell(place, mark.Changes, mark.Highlight);
+                var isHighlighted = mark.Highlight is not null && !run.Undone.Exists(undone => undone.Include(one.Where, one.Index));
+                events.Tell(place, mark.Changes, isHighlighted ? mark.Highlight : null);
             }
             else if (one.Kind == TraceKind.Fault && FaultText.CutsOf(one.Text) is { } cuts)
             {

@@ -133,7 +133,8 @@ function drawRecorded() {
   ctx.setLineDash([]);
 }
 
-const MOMENT = ["♛ ", "✓ ", "✂ "], momentInk = ["gold", "good", "accent"];
+// A highlight says what happened, not that it was right: none has a tick or is green.
+const MOMENT = ["♛ ", "⚑ ", "✂ "], momentInk = ["gold", "ink", "accent"];
 function drawHighlights(w, crowded) {
   drawRecorded();
   ctx.font = ink.small;

@@ -70,7 +70,7 @@ function showLegend() {
     [lostCount, "lost message", '<path d="M0 2 8 8" stroke="var(--message)" stroke-width="1.5" stroke-dasharray="3 1.6"/><path d="M6.5 6.5 12.5 12.5M12.5 6.5 6.5 12.5" stroke="var(--crash)" stroke-width="1.8"/>'],
     [lies.size, "lie", '<path d="M1 2 13 12" stroke="var(--bad)" stroke-width="2"/>'],
     [has("duplicate"), "×2 second copy"], [has("fault"), "fault", '<path d="M7 12 12 3 2 3z" fill="var(--fault)"/>'],
-    [marks(0), "♛ election"], [marks(1), "✓ decision"], [marks(2), "✂ recorded state"],
+    [marks(0), "♛ election"], [marks(1), "⚑ decision"], [marks(2), "✂ recorded state"],
     ...[["its past", "past"], ["its future", "future"], ["concurrent", "concurrent"]].map(([name, color]) => [true, name, `<rect y="4" width="14" height="6" rx="2" fill="var(--${color})"/>`]),
   ];
   for (const [occurs, name, drawn] of signs) {

@@ -109,7 +109,7 @@ function xAt(at, i) {
 let ink = {};
 function readInk() {
   const style = getComputedStyle(document.documentElement);
-  for (const name of ["page", "card", "ink", "soft", "line", "lane", "accent", "bad", "good", "gold", "warn", "deliver", "expire", "operation", "boot", "crash", "fault", "past", "future", "concurrent", "message", "flight", "side1", "side2", "side3", "side4", "down", "hatch"])
+  for (const name of ["page", "card", "ink", "soft", "line", "lane", "accent", "bad", "gold", "warn", "deliver", "expire", "operation", "boot", "crash", "fault", "past", "future", "concurrent", "message", "flight", "side1", "side2", "side3", "side4", "down", "hatch"])
     ink[name] = style.getPropertyValue("--" + name).trim();
   ink.font = "12px system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif";
   ink.small = "10.5px system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif";

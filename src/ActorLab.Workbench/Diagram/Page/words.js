@@ -23,11 +23,13 @@ function labels(i) {
   }
 }
 
-// What a message carries, without the number that a reliable link gave it or that of a user's operation.
+// What a message carries, without the number that a reliable link gave it.
 const carried = said => said.replace(/^\d+: /, "");
+// A user's operation says what its command says. A long text has lost its end.
+const commandIn = said => /^Invoke \{ Operation = \d+, Command = (.*?)(?:(?:, Limit = [^ ]+)? \})?$/s.exec(said)?.[1] ?? said;
 const gists = new Map();
 function gistsOf(said) {
-  if (!gists.has(said)) gists.set(said, ownLabels.has(said) ? [ownLabels.get(said), ownLabels.get(said).split(/[ :]/)[0]] : gist(carried(said)));
+  if (!gists.has(said)) gists.set(said, ownLabels.has(said) ? [ownLabels.get(said), ownLabels.get(said).split(/[ :]/)[0]] : gist(commandIn(carried(said))));
   return gists.get(said);
 }
 

@@ -41,7 +41,7 @@ internal sealed class CampLab : IChoices
 
     public List<CampMessage> Sent { get; } = [];
 
-    public List<string> Notes { get; } = [];
+    public List<Effect.Note> Notes { get; } = [];
 
     /// <summary>What the user is answered: the report, or the sentence that says why there is none.</summary>
     public object Order(string commander, string order, bool signed = false, string traitors = "") => Ask(
@@ -124,7 +124,7 @@ internal sealed class CampLab : IChoices
                     break;
 
                 case Effect.Note note:
-                    Notes.Add(note.Text);
+                    Notes.Add(note);
                     break;
 
                 case Effect.Report { Event: HistoryEvent.Completed completed }:
