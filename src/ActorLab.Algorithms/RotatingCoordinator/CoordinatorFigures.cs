@@ -19,6 +19,7 @@ internal static class CoordinatorFigures
         {
             CoordinatorMessage.Estimate(var round, var value) => $"{ConsensusFigures.TextOf(value)} (round {round})",
             CoordinatorMessage.Decide(var value) => $"decide {value}",
+            Core.Timer timer => timer == Inputs.Begin ? "starts round 1" : "suspects the coordinator",
             _ => null,
         },
     };

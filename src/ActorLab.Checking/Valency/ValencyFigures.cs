@@ -22,29 +22,31 @@ internal sealed class ValencyFigures(ValencyMap map)
         return [Around(way, next), .. Diamond(now, next), Starts(mayChoose: false), .. Postponement(now, next)];
     }
 
+    /// <summary>The steps out of a configuration, and the decisions that can be reached after each.</summary>
     private Graph Around(List<Configuration> way, List<Configuration> next)
     {
         var now = way[^1];
         var shown = next.OrderByDescending(map.IsBivalent).Take(MaxNext - 1).Concat(next.OrderBy(map.IsBivalent)).Distinct().Take(MaxNext)
             .ToList();
-        var steps = (from one in shown from later in map.After(one) where later.Number >= 0 select (From: one, To: later)).ToList();
-        var beyond = steps.GroupBy(step => step.To.Number).OrderByDescending(same => same.Count()).Take(MaxNext + 3)
-            .OrderBy(same => same.Average(step => shown.IndexOf(step.From))).Select(same => same.First().To).ToList();
+        var values = shown.SelectMany(DecisionsOf).Distinct().Order(StringComparer.Ordinal).Take(MaxNext).ToList();
         var middle = (shown.Count - 1) / 2.0;
+        var heading = way.Count == 1 ? "C, at the start" : $"C, after {Counted.Of(way.Count - 1, "step")}";
         Seq<Vertex> vertices =
         [
-            new("now", BoxOf(now, way.Count == 1 ? "at the start" : $"after {Counted.Of(way.Count - 1, "step")}")) { Place = (0, middle) },
+            new("now", BoxOf(now, heading)) { Place = (0, middle) },
             .. shown.Select((one, i) => new Vertex($"next {i}", BoxOf(one, EventOf(one))) { Place = (1, i), Move = one.Offer.Move }),
-            .. beyond.Select((one, i) =>
-                new Vertex($"{one.Number}", BoxOf(one)) { Place = (2, middle + ((i - ((beyond.Count - 1) / 2.0)) * 0.66)) }),
+            .. values.Select((value, i) => new Vertex($"decides {i}", new Box($"some run\ndecides {value}", InkOf(value)))
+            {
+                Place = (2, middle + (2 * i) - values.Count + 1),
+            }),
         ];
-        var doubt = vertices.Any(vertex => vertex.Box.IsDashed) ? " A dashed valency is known only within the bounds." : "";
-        return new Graph("Valency", Standing(now, next) + doubt, vertices)
+        return new Graph("Valency", Standing(now, next) + DoubtOf(vertices), vertices)
         {
             Arrows =
             [
                 .. shown.Select((_, i) => new Arrow("now", $"next {i}", "")),
-                .. steps.Select(step => new Arrow($"next {shown.IndexOf(step.From)}", $"{step.To.Number}", new Box("", Ink.Dim))),
+                .. shown.SelectMany((one, i) => DecisionsOf(one).Select(value =>
+                    new Arrow($"next {i}", $"decides {values.IndexOf(value)}", new Box("", InkOf(value), IsDashed: true)))),
             ],
         };
     }
@@ -56,26 +58,29 @@ internal sealed class ValencyFigures(ValencyMap map)
             return "This configuration is beyond the bounds that were explored, so its valency is not known.";
         }
 
-        var values = map.Decisions.Of(now.Number).ToList();
-        var bounds = map.Decisions.IsOpen(now.Number) ? " within the bounds that were explored" : "";
+        var values = DecisionsOf(now);
+        var atLeast = next.Exists(IsOpen) ? "at least " : "";
         return values switch
         {
-            [] => $"From here nothing can be decided{bounds}.",
-            [var only] => $"This configuration is {only}-valent: from here only {only} can be decided{bounds}.",
-            _ => $"This configuration is bivalent: {string.Join(" and ", values)} can each still be decided. "
-                + $"The adversary keeps it so with {next.Count(map.IsBivalent)} of the {Counted.Of(next.Count, "possible step")}.",
+            [] when IsOpen(now) => "No decision was found from this configuration, but its valency is not known.",
+            [] => "From here nothing can be decided.",
+            [var only] when IsOpen(now) => $"Only the decision {only} was found from this configuration, but another may be possible.",
+            [var only] => $"This configuration is {only}-valent: from here only {only} can be decided.",
+            _ => $"This configuration is bivalent: {string.Join(" and ", values)} can each still be decided. An adversary chooses what "
+                + $"happens next, and keeps the decision open with {atLeast}{next.Count(map.IsBivalent)} of the "
+                + $"{Counted.Of(next.Count, "possible step")}.",
         };
     }
 
     private IEnumerable<Figure> Diamond(Configuration now, List<Configuration> next) => (
-        from one in next
-        from other in next
+        from one in next.OrderBy(IsOpen)
+        from other in next.OrderBy(IsOpen)
         where one.Offer.Step.Value.Where.Node != other.Offer.Step.Value.Where.Node
         let end = Apply(other, one)
         where end is { Number: >= 0 } && end.Number == Apply(one, other)?.Number
         select new Graph(
-            "Lemma 1", "Steps of different processes commute: both orders lead to the same configuration. "
-            + $"Here e is \"{EventOf(one)}\", and e′ is \"{EventOf(other)}\".",
+            "Lemma 1", "Lemma 1: steps of different processes commute. From the configuration C, both orders of the steps "
+            + $"e (\"{EventOf(one)}\") and e′ (\"{EventOf(other)}\") lead to the same configuration.",
             [
                 new("C", BoxOf(now, "C")) { Place = (0, 1) }, new("e", BoxOf(one, "e(C)")) { Place = (1, 0) },
                 new("f", BoxOf(other, "e′(C)")) { Place = (1, 2) }, new("end", BoxOf(end, "e′(e(C)) = e(e′(C))")) { Place = (2, 1) },
@@ -94,33 +99,49 @@ internal sealed class ValencyFigures(ValencyMap map)
         var inputs = fields.ConvertAll(own => string.Join(' ', own.Where(field => !fields.TrueForAll(other => other.Contains(field)))
             .DistinctBy(one => one.Where).Select(one => one.After)));
         var bivalent = starts.Count(map.IsBivalent);
-        var says = bivalent == 0
-            ? "No initial configuration is bivalent: the inputs alone fix the decision."
-            : $"Bivalent initial configurations: {bivalent} of {starts.Count}. There the schedule decides, not the inputs.";
-        return new Graph("Lemma 2", says, [.. starts.Take(MaxStarts).Select((start, i) =>
+        var isOpen = map.After(null).Exists(IsOpen);
+        var says = bivalent switch
+        {
+            0 when isOpen => "No initial configuration was found to be bivalent, but one may be.",
+            0 => "No initial configuration is bivalent: the inputs alone fix the decision.",
+            _ => "Lemma 2: with some inputs, the order of the steps settles what is decided. "
+                + $"Bivalent initial configurations: {(isOpen ? "at least " : "")}{bivalent} of {starts.Count}.",
+        };
+        Seq<Vertex> vertices = [.. starts.Take(MaxStarts).Select((start, i) =>
             new Vertex($"{i}", BoxOf(start, inputs[i] == "" ? "start" : $"inputs {inputs[i]}"))
             {
                 Place = (i % 4, i / 4),
                 Move = mayChoose ? start.Offer.Move : null,
-            })]);
+            })];
+        return new Graph("Lemma 2", says + DoubtOf(vertices), vertices);
     }
 
     /// <summary>An event that would end bivalence now, and the steps after which it does not.</summary>
     private IEnumerable<Figure> Postponement(Configuration now, List<Configuration> next) => (
-        from fatal in next
+        from fatal in next.OrderBy(IsOpen)
         where map.IsBivalent(now) && fatal.Number >= 0 && !map.IsBivalent(fatal)
         let way = WayAround(now, fatal)
         where way is not null
         select new Graph(
-            "Lemma 3", $"The event e, \"{EventOf(fatal)}\", would end bivalence now. The adversary delays it, and lets it happen "
-            + "where it leaves the decision open. So the run stays fair, and undecided.",
+            "Lemma 3", $"Lemma 3: the step e (\"{EventOf(fatal)}\") {(IsOpen(fatal) ? "might" : "would")} settle the decision in C. "
+            + $"The adversary lets {Counted.Of(way.Count - 1, "other step")} happen first, and only then e. "
+            + "So e has happened, as fairness demands, and the decision is still open.",
             [
-                .. way.Select((one, i) => new Vertex($"C{i}", BoxOf(one, i == 0 ? "now" : EventOf(one))) { Place = (0, 1.4 * i) }),
-                .. way.Select((one, i) => new Vertex($"D{i}", BoxOf(Apply(fatal, one)!)) { Place = (1, 1.4 * i) }),
+                .. way.Select((one, i) =>
+                    new Vertex($"C{i}", BoxOf(one, i == 0 ? "C" : $"C{i}, after {EventOf(one)}")) { Place = (0, 1.5 * i) }),
+                .. way.Select((one, i) =>
+                    new Vertex($"D{i}", BoxOf(Apply(fatal, one)!, i == 0 ? "e(C)" : $"e(C{i})")) { Place = (1, 1.5 * i) }),
             ])
         {
-            Arrows = [.. way.SelectMany((_, i) => new Arrow[] { new($"C{i}", $"D{i}", "e"), new($"C{i}", $"C{i + 1}", "") })],
+            Arrows =
+            [
+                .. way.Select((_, i) => new Arrow($"C{i}", $"D{i}", i + 1 < way.Count ? new Box("e", Ink.Dim, true) : "e")),
+                .. way.Skip(1).Select((_, i) => new Arrow($"C{i}", $"C{i + 1}", "")),
+            ],
         }).Take(1);
+
+    private static string DoubtOf(Seq<Vertex> vertices) =>
+        vertices.Any(vertex => vertex.Box.IsDashed) ? " From a dashed box, the search was cut off by a bound." : "";
 
     private List<Configuration>? WayAround(Configuration now, Configuration fatal)
     {
@@ -150,23 +171,29 @@ internal sealed class ValencyFigures(ValencyMap map)
 
     private Configuration? Apply(Configuration step, Configuration to) => map.After(to).Find(one => one.Offer.Move == step.Offer.Move);
 
-    private Box BoxOf(Configuration configuration, string? heading = null)
+    /// <summary>Whether a search beyond the bounds could find it bivalent.</summary>
+    private bool IsOpen(Configuration configuration) => configuration.Number < 0 || map.Decisions.IsOpen(configuration.Number);
+
+    private List<string> DecisionsOf(Configuration configuration) =>
+        configuration.Number < 0 ? [] : [.. map.Decisions.Of(configuration.Number)];
+
+    private Ink InkOf(string decision) => decision == map.Decisions.Decisions.Min(StringComparer.Ordinal) ? Ink.Blue : Ink.Orange;
+
+    private Box BoxOf(Configuration configuration, string heading)
     {
-        var world = configuration.Number;
-        var above = heading is null ? "" : $"{heading}\n";
-        if (world < 0)
+        if (configuration.Number < 0)
         {
-            return new Box($"{above}not explored", Ink.Dim, IsDashed: true);
+            return new Box($"{heading}\nnot explored", Ink.Dim, IsDashed: true);
         }
 
-        var decisions = map.Decisions;
-        var ink = decisions.Of(world).ToList() switch
+        var name = map.Decisions.NameOf(configuration.Number);
+        var isOpen = IsOpen(configuration);
+        return DecisionsOf(configuration) switch
         {
-            [] => Ink.Dim,
-            [var only] => only == decisions.Decisions.Min(StringComparer.Ordinal) ? Ink.Blue : Ink.Orange,
-            _ => Ink.Purple,
+            [] => new Box($"{heading}\n{(isOpen ? "not known" : name)}", Ink.Dim, isOpen),
+            [var only] => new Box($"{heading}\n{name}{(isOpen ? " or bivalent" : "")}", InkOf(only), isOpen),
+            _ => new Box($"{heading}\n{name}", Ink.Purple),
         };
-        return new Box(above + decisions.NameOf(world), ink, decisions.IsOpen(world));
     }
 
     private string EventOf(Configuration configuration) => configuration.Offer.Step.Value switch
@@ -175,6 +202,8 @@ internal sealed class ValencyFigures(ValencyMap map)
             $"{step.Where.Node} gets {map.Scenario.Illustration.LabelOf(message) ?? MessageNames.Of(message)} from {sender.Node}",
         { Kind: StepKind.Operation, Input: Input.Deliver asked } step when map.Scenario.Illustration.LabelOf(asked.Message) is { } label =>
             $"{step.Where.Node}: {label}",
+        { Input: Input.Expire expire } step when map.Scenario.Illustration.LabelOf(expire.Timer) is { } label =>
+            $"{step.Where.Node} {label}",
         { Input: Input.Expire expire } step => $"{step.Where.Node}: timer {expire.Timer.Name}",
         var step => step.Text,
     };

@@ -29,7 +29,7 @@ internal sealed class ValencyView(IRenderer renderer)
                     Cell.Strong(one.Name), Number(one.Count),
                     Number(result.Starts.FirstOrDefault(start => start.Name == one.Name)?.Count ?? 0),
                 })]));
-            ShowLemma2(result.Lemma2!);
+            ShowLemma2(result.Lemma2!, isExact: result.Open == 0);
             ShowLemma3(result.Lemma3);
             ShowRun(result);
         }
@@ -102,8 +102,9 @@ internal sealed class ValencyView(IRenderer renderer)
 
     private static Dictionary<string, long> Counts(Seq<ValencyClass> classes) => classes.ToDictionary(one => one.Name, one => one.Count);
 
-    private void ShowLemma2(Lemma2 lemma)
+    private void ShowLemma2(Lemma2 lemma, bool isExact)
     {
+        var fails = isExact ? "Lemma 2 fails" : "Lemma 2 fails within the bounds";
         if (lemma.Bivalent is { } bivalent)
         {
             Title("Lemma 2: a bivalent initial world.");
@@ -111,7 +112,7 @@ internal sealed class ValencyView(IRenderer renderer)
         }
         else if (lemma.Adjacent is { } adjacent)
         {
-            Title($"Lemma 2 fails: no initial world is bivalent. Two that differ in {adjacent.Differs} only:");
+            Title($"{fails}: no initial world is bivalent. Two that differ in {adjacent.Differs} only:");
             Line($"  {adjacent.OneValency}:");
             ShowStart(adjacent.One);
             Line($"  {adjacent.OtherValency}:");
@@ -119,7 +120,7 @@ internal sealed class ValencyView(IRenderer renderer)
         }
         else
         {
-            Title("Lemma 2 fails: no initial world is bivalent, and no two that differ in one process decide differently.");
+            Title($"{fails}: no initial world is bivalent, and no two that differ in one process decide differently.");
         }
     }
 
