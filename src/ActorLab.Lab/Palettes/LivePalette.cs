@@ -50,21 +50,5 @@ internal abstract class LivePalette(LiveLab live)
         }),
     };
 
-    protected static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts)
-    {
-        c.Table(["property", "verdict", "why"], verdicts.Select(verdict => new[] { Cell.Strong(verdict.Name), WordsOf(verdict), verdict.Sentence }));
-        c.Conclude(verdicts.Select(verdict => verdict.Verdict).Worst().ToWord());
-        if (verdicts.MaxBy(verdict => verdict.Verdict) is { Verdict: not RunVerdict.Holds } worst)
-        {
-            throw new CommandFailed($"{worst.Name} is {WordsOf(worst).Text}.");
-        }
-    }
-
-    private static Cell WordsOf(LiveVerdict verdict) => verdict.Verdict switch
-    {
-        RunVerdict.Holds => Cell.Good("holds"),
-        RunVerdict.Broken => Cell.Bad($"broken since {LivePicture.TimeOf(verdict.At)}"),
-        RunVerdict.Undecided => Cell.Warn(verdict.At == 0 ? "not judged" : $"not judged since {LivePicture.TimeOf(verdict.At)}"),
-        _ => Cell.Dim("not judged"),
-    };
+    protected static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts) => VerdictTable.Show(c, verdicts, LivePicture.TimeOf);
 }

@@ -16,6 +16,7 @@ internal sealed class SimulatedCluster
     private static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(100);
 
     private readonly ClusterForm _form;
+    private readonly RunStandings _standings;
     private readonly Dictionary<(Address Role, long Operation), HistoryEvent.Completed> _answers = [];
     private long _operations;
     private bool _isAtCrashPoint;
@@ -27,8 +28,8 @@ internal sealed class SimulatedCluster
             .ToDictionary(parts => parts[^2], parts => parts[^1]);
         var values = given.ToMap(pair => pair.Key, pair => form.Parameters.First(known => known.Name == pair.Key).Read(pair.Value));
 
-        // A lesson goes beyond an algorithm's assumptions on purpose. A violation ends a run, so it is judged only if the lesson asks.
-        Scenario = form.For(new ScenarioRequest([.. NodeId.Range(plan.Nodes)], values, settings)) with { Workload = [], Assumption = null };
+        // A violation ends a run, so it is judged only if the lesson asks.
+        Scenario = form.For(new ScenarioRequest([.. NodeId.Range(plan.Nodes)], values, settings)) with { Workload = [] };
         var isJudged = plan.Commands.Any(command => CommandLine.Split(command.Line) is ["live", "verdict", ..]);
         var properties = isJudged ? Scenario.Properties : [];
         Run = new SimulationRun(Scenario, new SimulationOptions
@@ -37,6 +38,7 @@ internal sealed class SimulatedCluster
             Network = new NetworkOptions { Tail = 0 },
             Properties = properties,
             IsTrial = true,
+            OutlivesAssumption = true,
             Watch = See,
         });
         foreach (var node in Run.Places.Nodes)
@@ -46,7 +48,7 @@ internal sealed class SimulatedCluster
 
         var subject = new Subject(algorithms, form.Test.Family!.Name, Scenario);
         Hand = new HandCommands(subject, Commands.ForWatching(form.Name, []), Run);
-        Standings = new RunStandings(subject, properties, Run);
+        _standings = new RunStandings(subject, properties, Run);
         Wait(StartTime);
     }
 
@@ -57,8 +59,6 @@ internal sealed class SimulatedCluster
     public SimulationRun Run { get; }
 
     public HandCommands Hand { get; }
-
-    public RunStandings Standings { get; }
 
     public bool IsPaused { get; set; }
 
@@ -96,6 +96,14 @@ internal sealed class SimulatedCluster
         var life = !node.IsUp ? Cell.Dim("down") : node.IsPaused ? Cell.Warn("paused") : Cell.Good("running");
         return new RoleReport(node.Id.Name, life, node.IsUp && !node.IsPaused, facts.FindOr(roles[0], null!), null) { Roles = facts };
     })];
+
+    /// <summary>The simulator's findings, as a lab has them of real nodes.</summary>
+    public List<LiveVerdict> Verdicts() =>
+    [
+        .. from standing in _standings.Now(hasSteps: true, isDisturbed: true).Value
+           let since = Run.Violation is { } violation && violation.Property == standing.Name ? violation.At : TimeSpan.Zero
+           select new LiveVerdict(standing.Name, standing.Claim, standing.Verdict, (long)since.TotalMicroseconds, standing.Sentence),
+    ];
 
     public void Wait(TimeSpan time)
     {

@@ -105,11 +105,8 @@ internal sealed partial class SimulatedConsole(ClusterForm form, int nodes, Lazy
         }
     }
 
-    private void ShowVerdict(CommandContext c) => c.Table(
-        ["property", "verdict", "why"],
-        from standing in Cluster.Standings.Now(hasSteps: true, isDisturbed: true).Value
-        let verdict = standing.Holds switch { true => Cell.Good("holds"), false => Cell.Bad("broken"), null => Cell.Dim("not judged") }
-        select new Cell[] { standing.Name, verdict, standing.Sentence });
+    private void ShowVerdict(CommandContext c) =>
+        VerdictTable.Show(c, Cluster.Verdicts(), micros => $"{micros / 1_000} ms of simulated time");
 
     private void Add(CommandContext c, LinkRule rule) => SetRules(_rules.Add(rule with
     {

@@ -16,6 +16,9 @@ internal sealed record Scene
     /// <summary>The variables of a model that has no roles.</summary>
     public IReadOnlyList<Variable> Variables { get; init; } = [];
 
+    /// <summary>What such a model draws of them.</summary>
+    public Seq<Figure> Figures { get; init; }
+
     public Set<NodeId> Down { get; init; }
 
     public Set<NodeId> Paused { get; init; }
@@ -81,9 +84,21 @@ internal sealed record RunningTimer(Address Role, string Name, long Due, long Le
 /// <param name="Sentence">What was judged, what is wrong, or why nothing was judged.</param>
 internal sealed record Standing(string Name, string Claim, bool? Holds, string Sentence)
 {
+    public RunVerdict Verdict => Holds switch
+    {
+        true => RunVerdict.Holds,
+        false => RunVerdict.Broken,
+        null => IsInDoubt ? RunVerdict.Undecided : RunVerdict.NotReached,
+    };
+
+    /// <summary>Whether there was something to judge, and it could not be judged.</summary>
+    private bool IsInDoubt { get; init; }
+
     public static Standing Held(Property property) => new(property.Name, property.Claim, true, "It has held after every step so far.");
 
     public static Standing NotJudged(Property property, string why) => new(property.Name, property.Claim, null, why);
+
+    public static Standing InDoubt(Property property, string why) => NotJudged(property, why) with { IsInDoubt = true };
 
     public static Standing Broken(Property property, string sentence) => new(property.Name, property.Claim, false, sentence);
 
@@ -93,5 +108,5 @@ internal sealed record Standing(string Name, string Claim, bool? Holds, string S
         property, $"It has nothing to judge yet: there has been no {(property as Property.Always)?.Covers?.Noun ?? "step"}.");
 
     public static Standing Outside(Property property, Assumption assumption) =>
-        NotJudged(property, $"The algorithm assumes what is no longer true: {assumption.Claim}");
+        InDoubt(property, $"The algorithm assumes what is no longer true: {assumption.Claim}");
 }

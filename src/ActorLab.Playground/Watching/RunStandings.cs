@@ -41,7 +41,7 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
         return judged switch
         {
             { Fault: { } fault } => Standing.Broken(claim, fault.Reason),
-            { Doubt: { } doubt } => Standing.NotJudged(claim, doubt),
+            { Doubt: { } doubt } => Standing.InDoubt(claim, doubt),
             _ when count == 0 => Standing.NotJudged(claim, "It has nothing to judge yet: no operation has succeeded."),
             _ => Standing.Held(claim) with { Sentence = $"It holds of {Counted.Of(count, "answered operation")}." },
         };

@@ -189,8 +189,8 @@ public sealed partial class SimulationRun
 
     private bool Step(long limit)
     {
-        if (_violation is not null || _judge.IsOutside || _conditionReached || _turns >= _options.MaxTurns
-            || !_timeline.TryNext(limit, out var due))
+        if (_violation is not null || (_judge.IsOutside && !_options.OutlivesAssumption) || _conditionReached
+            || _turns >= _options.MaxTurns || !_timeline.TryNext(limit, out var due))
         {
             return false;
         }

@@ -88,6 +88,9 @@ public sealed record SimulationOptions
     /// <summary>Without the trace hash: for runs of which only the verdicts and counts are read.</summary>
     internal bool IsTrial { get; init; }
 
+    /// <summary>Whether the run goes on, unjudged, once the scenario's assumption is false, as real nodes do.</summary>
+    internal bool OutlivesAssumption { get; init; }
+
     /// <summary>Whether a crash may take acknowledged writes.</summary>
     internal bool DisksLie => Faults.DiskLies > 0
         || (Replay?.Faults ?? Script).Any(fault => FaultJson.LossesOf(fault.Action).Any(loss => loss.Forgotten > 0));

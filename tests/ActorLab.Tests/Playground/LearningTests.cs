@@ -11,24 +11,19 @@ public sealed class LearningTests
 
     public static TheoryData<string> Names => [.. Course.All.Select(plan => plan.Name)];
 
-    /// <summary>Steps with only <c>lab</c> commands are left to the specs, which run the same commands.</summary>
     [Theory]
     [MemberData(nameof(Names))]
-    public void Console_steps_come_true_on_simulated_nodes(string name)
+    public void Every_step_that_claims_to_run_comes_true(string name)
     {
         var state = Start(name);
         var needsProcesses = name is "stateless-service" or "crdt" or "acid" or "atomicity" or "mvcc";
         Assert.Equal(needsProcesses, state.Count("runnable") < state.Count("steps"));
         foreach (var step in Course.Find(name).Steps)
         {
-            if (step.Commands.Any(command => !command.IsForLab))
-            {
-                Send("next");
-                state = Send("next");
-                Assert.True(state.TextOrNull("phase") == "seen", $"{state}");
-                Assert.Equal(needsProcesses, state.List("transcript").Count == 0);
-            }
-
+            Send("next");
+            state = Send("next");
+            Assert.True(state.TextOrNull("phase") == "seen", $"{state}");
+            Assert.Equal(state.Flag("needsProcesses"), state.List("transcript").Count == 0);
             Send("skip");
         }
     }

@@ -1,0 +1,32 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>What <c>live verdict</c> prints and how it ends, in a lab and in the playground.</summary>
+internal static class VerdictTable
+{
+    /// <param name="c">The command.</param>
+    /// <param name="verdicts">One for each property.</param>
+    /// <param name="timeOf">Words the time of a verdict.</param>
+    /// <exception cref="CommandFailed">A property is broken or in doubt, or none was judged.</exception>
+    public static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts, Func<long, string> timeOf)
+    {
+        c.Table(["property", "verdict", "why"], verdicts.Select(one => new[] { Cell.Strong(one.Name), WordsOf(one), one.Sentence }));
+        c.Conclude(verdicts.Select(one => one.Verdict).Worst().ToWord());
+        if (verdicts.MaxBy(one => one.Verdict) is { Verdict: not RunVerdict.Holds } worst)
+        {
+            throw new CommandFailed($"{worst.Name} is {WordsOf(worst).Text}.");
+        }
+
+        Cell WordsOf(LiveVerdict verdict) => verdict.Verdict switch
+        {
+            RunVerdict.Holds => Cell.Good("holds"),
+            RunVerdict.Broken => Cell.Bad($"broken{Since(verdict)}"),
+            RunVerdict.Undecided => Cell.Warn($"not judged{Since(verdict)}"),
+            _ => Cell.Dim("not judged"),
+        };
+
+        string Since(LiveVerdict verdict) => verdict.At == 0 ? "" : $" since {timeOf(verdict.At)}";
+    }
+}
