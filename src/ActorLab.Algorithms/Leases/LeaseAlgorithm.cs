@@ -9,6 +9,7 @@ public static class LeaseAlgorithm
     {
         Aliases = ["leases"],
         Families = [LeaseScenario.Family],
+        Lessons = Lesson.Embedded(typeof(LeaseAlgorithm), "leases"),
         Mutants = LeaseMutants.All,
         OnCluster = [LeaseOnCluster.Form],
     };

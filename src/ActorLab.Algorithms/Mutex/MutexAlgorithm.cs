@@ -9,7 +9,7 @@ public static class MutexAlgorithm
     {
         Aliases = ["ricart-agrawala"],
         Families = [MutexScenario.Family, LamportScenario.Family, MaekawaScenario.Family],
-        Lessons = Lesson.Embedded(typeof(MutexAlgorithm), "logical-clocks"),
+        Lessons = Lesson.Embedded(typeof(MutexAlgorithm), "logical-clocks", "permission-locks"),
         Mutants = [.. MutexMutants.All, .. LamportMutants.All, .. MaekawaMutants.All],
         OnCluster =
         [

@@ -9,6 +9,7 @@ public static class ThreePhaseAlgorithm
     {
         Aliases = ["three-phase-commit", "3pc"],
         Families = [ThreePhaseScenario.Family],
+        Lessons = Lesson.Embedded(typeof(ThreePhaseAlgorithm), "three-phase-commit"),
         Mutants = ThreePhaseMutants.All,
         OnCluster = [ThreePhaseOnCluster.Form],
     };
