@@ -52,6 +52,9 @@ public sealed record StoryStep(
     /// <summary>At a restart, the first turn of each role of the node.</summary>
     public Seq<StoryStep> Boots { get; init; }
 
+    /// <summary>What a model draws of the world after the step.</summary>
+    internal Seq<Core.Figures.Figure> Figures { get; init; }
+
     /// <summary>The step as a role's turn; null if it is none, or if it failed.</summary>
     internal Happening? Turn => Input is null || After is null
         ? null

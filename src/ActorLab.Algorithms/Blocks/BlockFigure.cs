@@ -9,7 +9,7 @@ internal static class BlockFigure
     private const int MaxHeights = 7;
 
     /// <param name="run">The run.</param>
-    /// <param name="rule">Which branch a node follows, in a sentence.</param>
+    /// <param name="rule">Which branch a node follows, and what that means now.</param>
     /// <param name="treeOf">The blocks that a state knows.</param>
     /// <param name="show">A block, as a state sees it.</param>
     public static Graph Of<TState, T>(RunSoFar run, string rule, Func<TState, BlockTree<T>> treeOf, Func<TState, TreeNode<T>, Box> show)
@@ -23,7 +23,7 @@ internal static class BlockFigure
                         where turn is { Before: TState, After: TState }
                         let undone = treeOf((TState)turn.After).BranchOf(treeOf((TState)turn.Before!).Head.Hash).ToList()
                         where undone.Exists(block => block.Height >= lowest)
-                        select (turn.Where.Node, Undone: undone)).ToList();
+                        select (turn.Where.Node, Undone: undone, To: treeOf((TState)turn.After).Head.Height)).ToList();
         var branches = nodes.Select(one => (one.State, one.Tree, Tip: one.Tree.Head.Hash))
             .Concat(nodes.SelectMany(one => one.Tree.Tips.Select(tip => (one.State, one.Tree, Tip: tip))));
         var vertices = new List<Vertex>();
@@ -40,8 +40,12 @@ internal static class BlockFigure
             }
         }
 
-        var last = switches.Select(one => $" {one.Node} changed branch, and undid {Counted.Of(one.Undone.Count, "block")}.");
-        return new Graph("Blocks", $"{rule} ▲ marks each node's head.{last.LastOrDefault()}", [.. vertices]) { Arrows = [.. arrows] };
+        var last = switches.Select(one => $" {one.Node} had followed one branch up to #{one.Undone[0].Height}. Then it heard of "
+            + $"#{one.To} on another and switched, which undid {Counted.Of(one.Undone.Count, "block")}.");
+        return new Graph("Blocks", $"Each block points to its parent. {rule}{last.LastOrDefault()}", [.. vertices])
+        {
+            Arrows = [.. arrows],
+        };
 
         Box BoxOf(TState state, TreeNode<T> block)
         {
@@ -49,7 +53,7 @@ internal static class BlockFigure
             var names = string.Join('\n', heads[block.Hash].Order().Select(run.NameOf).Chunk(3).Select(some => string.Join(' ', some)));
             if (nodes.Exists(one => one.Tree.Follows(block.Hash)))
             {
-                return box with { Text = names == "" ? box.Text : $"{box.Text}\n▲ {names}" };
+                return box with { Text = names == "" ? box.Text : $"{box.Text}\nhead of {names}" };
             }
 
             return switches.Exists(one => one.Undone.Exists(undone => undone.Hash == block.Hash))

@@ -20,32 +20,29 @@ internal static class MutexFigures
     private static Graph Waits(RunSoFar run)
     {
         var processes = run.All<MutexState>().ToMap(one => one.Node, one => one.State.Disk);
+        if (processes.Values.Any(process => process.Requests is MaekawaDatabase))
+        {
+            return MaekawaFigure.Of(run, processes);
+        }
+
         var arrows = from waiter in processes
                      where waiter.Value.Phase == Phase.Waiting
                      from other in waiter.Value.Requests.WaitsFor().Remove(waiter.Key)
                      let isDeferred = processes.Find(other)?.Requests.Defers().Contains(waiter.Key) == true
                      select new Arrow(waiter.Key.Name, other.Name, new Box("waits for", isDeferred ? Ink.Warn : Ink.Dim, !isDeferred));
-        var votes = from voter in processes
-                    let known = voter.Value.Requests as MaekawaDatabase
-                    where known is { LockedFor: not null, Queue.IsEmpty: false }
-                    select new Arrow(voter.Key.Name, known.LockedFor!.Value.Node.Name, new Box("has voted for", Ink.Purple));
         var inside = processes.Where(one => one.Value.Phase == Phase.Inside).Select(one => one.Key.Name).ToList();
         var vertices = processes.Select(one => new Vertex(one.Key.Name, BoxOf(run.NameOf(one.Key), one.Value, inside.Count > 1)));
         var says = $"In the critical section: {string.Join(" and ", inside.DefaultIfEmpty("nobody"))}. A node enters when it waits for "
             + "nobody. The lower request goes first, and of equal ones the lower node's. A circle of waits that lasts is a deadlock.";
-        return new Graph("Who waits for whom", says, [.. vertices]) { Arrows = [.. arrows, .. votes] };
+        return new Graph("Who waits for whom", says, [.. vertices]) { Arrows = [.. arrows] };
     }
 
-    private static Box BoxOf(string name, MutexDisk process, bool isCrowded)
+    private static Box BoxOf(string name, MutexDisk process, bool isCrowded) => process.Phase switch
     {
-        var vote = process.Requests is MaekawaDatabase { LockedFor: { } holder } ? $"\nits vote is with {holder.Node}" : "";
-        return process.Phase switch
-        {
-            Phase.Inside => new Box($"{name} is INSIDE\nwith request {process.Requests.Number()}{vote}", isCrowded ? Ink.Bad : Ink.Blue),
-            Phase.Waiting => new Box($"{name} waits\nwith request {process.Requests.Number()}{vote}", Ink.Warn),
-            _ => $"{name} is outside{vote}",
-        };
-    }
+        Phase.Inside => new Box($"{name} is INSIDE\nwith request {process.Requests.Number()}", isCrowded ? Ink.Bad : Ink.Blue),
+        Phase.Waiting => new Box($"{name} waits\nwith request {process.Requests.Number()}", Ink.Warn),
+        _ => $"{name} is outside",
+    };
 
     private static Timeline Clocks(RunSoFar run)
     {

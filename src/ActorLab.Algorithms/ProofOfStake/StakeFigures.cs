@@ -1,22 +1,46 @@
 using ActorLab.Algorithms.Blocks;
+using ActorLab.Core;
 using ActorLab.Core.Figures;
 
 namespace ActorLab.Algorithms.Casper;
 
-/// <summary>The tree of blocks, with the checkpoints that are justified and the blocks that are final.</summary>
+/// <summary>The tree of blocks, with the votes for its checkpoints, those that are justified, and the blocks that are final.</summary>
 internal static class StakeFigures
 {
-    private const string Rule = "Votes of two thirds of the stake justify a checkpoint. It is final once the next is justified from it.";
+    private const string Rule = "Votes of two thirds of the stake justify a checkpoint. When the next is justified from it, "
+        + "it is final, as are the blocks before it: a node never undoes them.";
 
     public static Illustration Illustration { get; } = new()
     {
-        Figures = run => [BlockFigure.Of<ValidatorState, AppliedBlock>(run, Rule, state => state.Tree, BoxOf)],
+        Figures = run => [BlockFigure.Of<ValidatorState, AppliedBlock>(run, Rule + Minority(run), state => state.Tree, BoxOf)],
     };
+
+    /// <summary>The validators whose heads are off the heaviest branch, if they have too little stake to justify anything.</summary>
+    private static string Minority(RunSoFar run)
+    {
+        var validators = run.All<ValidatorState>();
+        if (validators.Select(one => one.State).MaxBy(state => state.Tree.Head.Weight) is not { Registry: var registry } best)
+        {
+            return "";
+        }
+
+        var apart = validators.Where(one => !best.Tree.Follows(one.State.Tree.Head.Hash)).Select(one => one.Node).ToList();
+        return apart.Count > 0 && 3 * registry.StakeOf(apart, registry.Dynasty) < 2 * registry.TotalStake(registry.Dynasty)
+            ? $" Off the main branch: {string.Join(", ", apart)}, with {ShareOf(registry, apart)} of the stake, too little to justify any."
+            : "";
+    }
 
     private static Box BoxOf(ValidatorState state, TreeNode<AppliedBlock> block)
     {
-        var isCheckpoint = block.Value.Registry.Target.Hash == block.Hash;
-        var name = $"#{block.Height} by {block.Value.Block.Proposer}{(isCheckpoint ? "\ncheckpoint" : "")}";
+        var name = $"#{block.Height} by {block.Value.Block.Proposer}";
+        if (block.Value.Registry.Target.Hash == block.Hash)
+        {
+            // The votes for a checkpoint are in the blocks after it, up to the next checkpoint.
+            var counted = state.Tree.Ancestry(state.Tree.Head.Hash).TakeWhile(later => later.Height >= block.Height)
+                .FirstOrDefault(later => later.Value.Registry.Target.Hash == block.Hash, block).Value.Registry;
+            name += counted.Voters.IsEmpty ? "\ncheckpoint" : $"\ncheckpoint\n{ShareOf(counted, counted.Voters)} voted";
+        }
+
         if (state.Tree.Follows(block.Hash) && block.Height <= state.Tree[state.Finalized.Hash].Height)
         {
             return new Box($"{name}\nfinal", Ink.Purple);
@@ -26,4 +50,7 @@ internal static class StakeFigures
             ? new Box($"{name}\njustified", Ink.Blue)
             : name;
     }
+
+    private static string ShareOf(Registry registry, IEnumerable<NodeId> nodes) =>
+        $"{100 * registry.StakeOf(nodes, registry.Dynasty) / Math.Max(1, registry.TotalStake(registry.Dynasty))}%";
 }

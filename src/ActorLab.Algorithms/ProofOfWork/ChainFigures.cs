@@ -7,15 +7,17 @@ namespace ActorLab.Algorithms.Nakamoto;
 /// <summary>The tree of blocks, with their miners and payments.</summary>
 internal static class ChainFigures
 {
+    private const string Rule = "Miners that have not heard of each other's blocks build rival branches, and each follows the one with "
+        + "the most work that it knows.";
+
     public static Illustration Illustration { get; } = new()
     {
-        Figures = run =>
-            [BlockFigure.Of<MinerState, Block>(run, "A node follows the branch with the most work.", state => state.Tree, BoxOf)],
+        Figures = run => [BlockFigure.Of<MinerState, Block>(run, Rule, state => state.Tree, BoxOf)],
     };
 
     private static Box BoxOf(MinerState state, TreeNode<Block> block)
     {
         var payments = block.Value.Payments.IsEmpty ? "" : $"\n{Counted.Of(block.Value.Payments.Count, "payment")}";
-        return new Box($"#{block.Height} by {block.Value.Coinbase.Miner}{payments}", Ink.Blue);
+        return new Box($"#{block.Height} mined\nby {block.Value.Coinbase.Miner}{payments}", Ink.Blue);
     }
 }

@@ -59,6 +59,7 @@ public static class WebScenario
             .. nodes.Select(node => new Placement(WebServer.At(node), RoleBinding.Of(new WebServer()))),
         ],
         Operations = [FactorKind],
+        Illustration = WebFigures.Illustration,
         Observers = [WrongAnswer],
         Properties =
         [

@@ -11,6 +11,7 @@ internal static class TxFigures
     private const int MaxKeys = 4;
     private const int MaxVersions = 3;
     private const int MaxSessions = 5;
+    private const int MaxReadersTold = 2;
 
     public static Illustration Illustration { get; } = new() { Figures = run => [Versions(run), Waits(run)] };
 
@@ -27,23 +28,36 @@ internal static class TxFigures
         var times = keys.Values.SelectMany(versions => versions).Select(version => version.At).Distinct().Order().ToList();
         var end = times.Count + Math.Max(1, times.Count / 3.0);
         var stored = keys.SelectMany(key => key.Value.Select((version, i) =>
-            new Spot("", key.Key, times.IndexOf(version.At), new Box(Short(version.Value), Box.InkOf(i)))
+            new Spot("", key.Key, times.IndexOf(version.At), new Box(Short(version.Value), Box.InkOf(times.IndexOf(version.At))))
             {
                 Until = i + 1 < key.Value.Count ? times.IndexOf(key.Value[i + 1].At)
                     : locks.Exists(held => held.Key == key.Key) ? times.Count
                     : end,
             }));
         var written = locks.Select(held =>
-            new Spot("", held.Key, times.Count, new Box($"{Short(held.Value.Value)} by {NameOf(run, held.Value.Holder)}", Ink.Warn, true))
+            new Spot("", held.Key, times.Count, new Box(Uncommitted(held.Value), Ink.Warn, IsDashed: true))
             {
                 Until = end,
             });
         var snapshots = readers.GroupBy(session => times.Count(time => time <= session.Snapshot)).Select(same =>
-            new Spot("", null, same.Key - 0.2, $"snapshot of\n{string.Join(", ", same.Select(session => NameOf(run, session.Id)))}"));
+            new Spot("", null, same.Key - 0.2, $"snapshot of\ntransaction {string.Join(", ", same.Select(one => NameOf(run, one.Id)))}"));
+        var seen = readers.Take(MaxReadersTold).Select(SeenBy);
         return new Timeline(
-            "Versions", "Each bar is a version of a key, from its commit to the next. A transaction reads the versions that its snapshot's "
-            + "line crosses, whatever commits later. A dashed write is not committed.",
+            "Versions", "Time runs to the right. A commit adds a new version of each key that it wrote, in one colour, and the old ones "
+            + $"stay. A transaction reads the versions that its snapshot crosses, whatever commits later.{string.Concat(seen)}"
+            + (locks.Count == 0 ? "" : " A dashed write is not committed yet."),
             [.. keys.Keys.Union(locks.Select(held => held.Key))], [.. stored, .. written, .. snapshots]);
+
+        string Uncommitted(WriteLock held) => $"{Short(held.Value)} by {NameOf(run, held.Holder)}";
+
+        string SeenBy(Session reader)
+        {
+            var values = from key in keys
+                         let version = key.Value.FindLast(one => one.At <= reader.Snapshot)
+                         where version is not null && !reader.Writes.ContainsKey(key.Key)
+                         select $"{Short(key.Key)} = {Short(version.Value)}";
+            return values.ToList() is [_, ..] all ? $" Transaction {NameOf(run, reader.Id)} sees {string.Join(", ", all)}." : "";
+        }
     }
 
     private static Graph Waits(RunSoFar run)

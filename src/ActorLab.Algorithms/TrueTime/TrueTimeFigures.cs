@@ -35,7 +35,8 @@ internal static class TrueTimeFigures
                            Lane: $"master {sent.From.Node}{(isOutvoted ? ", outvoted" : "")}",
                            Time: new ClockInterval(reading.Earliest - RoundTripOf(run, sent), reading.Latest),
                            Ink: isOutvoted ? Ink.Bad : Ink.Blue);
-        var bars = readings.DistinctBy(bar => bar.Lane).Append((Lane: $"daemon {concluded.Where.Node}", fix.Time, Ink: Ink.Purple)).ToList();
+        var bars = readings.DistinctBy(bar => bar.Lane).Append((Lane: $"daemon {concluded.Where.Node}", fix.Time, Ink: Ink.Purple))
+            .ToList();
         var spots = bars.Select(bar =>
             new Spot("", bar.Lane, PlaceOf(bar.Time.Earliest), new Box(TextOf(bar.Time), bar.Ink)) { Until = PlaceOf(bar.Time.Latest) });
         return

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Checking;
 
@@ -34,6 +35,8 @@ public sealed class Model
     internal IReadOnlyList<Func<ValueTable>> Variables { get; init; } = [];
 
     internal IReadOnlyList<StepOfModel> Steps { get; init; } = [];
+
+    internal Func<State, IEnumerable<Figure>>? Figures { get; init; }
 
     /// <summary>What a start must satisfy, besides the values of each variable.</summary>
     internal IReadOnlyList<Func<State, bool>> StartsWhere { get; init; } = [];

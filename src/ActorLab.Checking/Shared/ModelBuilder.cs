@@ -1,5 +1,6 @@
 using ActorLab.Checking.Kernel;
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Checking;
 
@@ -18,6 +19,7 @@ public sealed class ModelBuilder(string name)
     private Set<NodeId> _interchangeable = [];
     private Func<IWorld, bool>? _constraint;
     private Func<State, bool>? _validEnd;
+    private Func<State, IEnumerable<Figure>>? _figures;
 
     /// <summary>Declares a variable with one initial value.</summary>
     public Variable<T> Variable<T>(string name, T initial) => VariableIn(name, [initial]);
@@ -135,6 +137,9 @@ public sealed class ModelBuilder(string name)
     /// <summary>Declares these nodes symmetric: permuting their names in any behaviour gives another valid behaviour.</summary>
     public void Symmetric(Set<NodeId> nodes) => _interchangeable = nodes;
 
+    /// <summary>Sets the figures that the playground and saved diagrams show of each world. They change no verdict.</summary>
+    public void Draw(Func<State, IEnumerable<Figure>> figures) => _figures = figures;
+
     /// <summary>Builds the model.</summary>
     /// <exception cref="ArgumentException">The model has no variables.</exception>
     public Model Build()
@@ -155,6 +160,7 @@ public sealed class ModelBuilder(string name)
             Fairness = Seq.ToSeq(_fairness),
             Interchangeable = _interchangeable,
             Constraint = _constraint,
+            Figures = _figures,
             ValidEnd = Lift(ValidEnds([.. _done], _validEnd)),
         };
     }

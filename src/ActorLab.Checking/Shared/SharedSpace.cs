@@ -1,6 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Checking.Kernel;
 
@@ -133,7 +134,7 @@ internal sealed partial class SharedSpace : StateSpace
             values = values.Add(new Difference(_model.Slots[slot].Text, Difference.Absent, TextOf(slot, start[slot])));
         }
 
-        return [StoryStep.Of("start", values)];
+        return [StoryStep.Of("start", values) with { Figures = FiguresOf(start) }];
     }
 
     /// <inheritdoc />
@@ -152,7 +153,21 @@ internal sealed partial class SharedSpace : StateSpace
         return StoryStep.Of(_labels[label].ToString(), changes, detail >= 0 ? _errors[detail] : null) with
         {
             Process = _labels[label].Process,
+            Figures = FiguresOf(after),
         };
+    }
+
+    /// <param name="world">Empty after a step that failed.</param>
+    private Seq<Figure> FiguresOf(ReadOnlySpan<int> world)
+    {
+        if (_model.Figures is not { } draw || world.IsEmpty)
+        {
+            return [];
+        }
+
+        var view = new SharedView(_values);
+        view.Show(world);
+        return Illustration.Safely(() => draw(view.State));
     }
 
     private int Learn(int step, ReadOnlySpan<int> world)

@@ -8,7 +8,10 @@ public sealed record Illustration
     /// <summary>Draws the last moment of a run. The first figure is shown, and the reader can choose the others.</summary>
     public Func<RunSoFar, IEnumerable<Figure>>? Figures { get; init; }
 
-    /// <summary>Returns what a message says, in a few words; null to use its type's name and its first fields.</summary>
+    /// <summary>
+    /// Returns what a message says, in a few words; null to use its type's name and its first fields. The figures of valency also ask it
+    /// what the expiry of a <see cref="Timer"/> means.
+    /// </summary>
     public Func<object, string?> Label { get; init; } = _ => null;
 
     /// <summary>Whether a diagram hides this kind of message until the reader asks for it.</summary>
@@ -18,9 +21,11 @@ public sealed record Illustration
     public Func<object, bool> IsTraitor { get; init; } = _ => false;
 
     /// <summary>A figure that throws says so in its own place.</summary>
-    internal JsonArray Draw(RunSoFar run) => Guarded(
-        () => FigureJson.Of((Figures?.Invoke(run) ?? []).Take(FigureJson.MaxFigures)),
-        error => FigureJson.Of([new Grid("No figure", $"The figure threw {error.GetType().Name}: {error.Message}", [])]));
+    internal static Seq<Figure> Safely(Func<IEnumerable<Figure>> draw) =>
+        Guarded(() => draw().Take(FigureJson.MaxFigures).ToSeq(), Failure);
+
+    internal JsonArray Draw(RunSoFar run) =>
+        Guarded(() => FigureJson.Of(Safely(() => Figures?.Invoke(run) ?? [])), error => FigureJson.Of(Failure(error)));
 
     internal string? LabelOf(object message) =>
         Guarded(() => Label(RunSoFar.Unwrapped(message)) is { } label ? SafeText.Shorten(label, 40) : null, _ => null);
@@ -31,6 +36,9 @@ public sealed record Illustration
 
     internal bool Betrays(object state) =>
         RunSoFar.WithoutLink(state) is var own && (own is TurncoatState || Guarded(() => IsTraitor(own), _ => false));
+
+    private static Seq<Figure> Failure(Exception error) =>
+        [new Grid("No figure", $"The figure threw {error.GetType().Name}: {error.Message}", [])];
 
     private static T Guarded<T>(Func<T> usersCode, Func<Exception, T> otherwise)
     {

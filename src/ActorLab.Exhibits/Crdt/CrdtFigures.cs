@@ -8,10 +8,9 @@ internal static class CrdtFigures
 {
     private const int MaxEntries = 9;
 
-    private const string CountRule = "Of two counts of one node, the greater wins.";
-    private const string WriteRule = "Of two writes, the later one wins.";
-    private const string DotRule =
-        "Each add leaves a dot, such as n1:2. A dot survives unless the other side has seen it and removed it.";
+    private const string CountRule = "the greater count wins";
+    private const string WriteRule = "the later write wins";
+    private const string SeenRule = "what either side has seen";
 
     public static Illustration Illustration { get; } = new()
     {
@@ -41,14 +40,36 @@ internal static class CrdtFigures
         var mine = EntriesOf(before.Replica);
         var theirs = EntriesOf(gossip.Replica);
         var merged = EntriesOf(after.Replica);
-        var names = NamesIn([mine, theirs, merged]);
-        var rules = mine.Concat(theirs).Where(entry => names.Contains(entry.Name) && Differ([mine, theirs], entry.Name))
-            .Select(entry => entry.Rule).Distinct();
-        var rows = names.Select(name => RowOf(name, TextOf(mine, name), TextOf(theirs, name), TextOf(merged, name)));
+        var self = turn.Where.Node;
+        var entries = NamesIn([mine, theirs, merged]).Select(name => mine.Concat(theirs).Concat(merged).First(one => one.Name == name))
+            .ToList();
+        var changed = entries.FindAll(entry => Differ([mine, theirs, merged], entry.Name));
+
+        // What a side has seen of a set explains which adds survive, so it is shown even where the sides agree on it.
+        var rows = entries.Where(entry => changed.Contains(entry) || changed.Exists(other => other.SeenName == entry.Name))
+            .Select(entry => RowOf(entry.Name, TextOf(mine, entry.Name), TextOf(theirs, entry.Name), TextOf(merged, entry.Name))
+                .Add(changed.Contains(entry) ? entry.Rule ?? WhyOfDots(entry) : ""));
+        var dots = changed.Exists(entry => entry.SeenName is not null)
+            ? " An element is in a set while one of its adds is. Each add has a name: n1:2 is the second add at n1."
+            : "";
         return new Grid(
-            "The last merge", $"{turn.Where.Node} merged the state of {sender.Node} into its own. {string.Join(' ', rules)}",
-            [["", $"{turn.Where.Node} had", $"{sender.Node} sent", "merged"], .. rows]);
+            "The last merge", $"{self} merged the state of {sender.Node} into its own, entry by entry, by rules that give the same "
+            + $"result in any order.{dots}",
+            [["", $"{self} had", $"{sender.Node} sent", "merged", "why"], .. rows]);
+
+        string WhyOfDots(Entry entry) =>
+            string.Join('\n', Missing(entry, mine, theirs, sender.Node).Concat(Missing(entry, theirs, mine, self)));
     }
+
+    /// <summary>Why the other side lacks each add of an element that one side has.</summary>
+    private static IEnumerable<string> Missing(Entry element, List<Entry> one, List<Entry> other, NodeId otherNode) =>
+        from dot in DotsIn(one, element.Name)
+        where DotsIn(other, element.Name).Find(dot.Key) != dot.Value
+        select DotsIn(other, element.SeenName).Find(dot.Key) >= dot.Value
+            ? $"{otherNode} has seen add {dot.Key}:{dot.Value}, and removed it"
+            : $"{otherNode} has not seen add {dot.Key}:{dot.Value}, so it stays";
+
+    private static Map<NodeId, long> DotsIn(List<Entry> side, string? name) => side.Find(entry => entry.Name == name)?.Dots ?? default;
 
     /// <summary>A merged entry has the colour of the side that it came from.</summary>
     private static Seq<Box> RowOf(string name, string mine, string theirs, string merged)
@@ -68,11 +89,11 @@ internal static class CrdtFigures
 
     private static bool Differ(List<List<Entry>> sides, string name) => sides.DistinctBy(side => TextOf(side, name)).Count() > 1;
 
-    private static string TextOf(List<Entry> entries, string name) => entries.Find(entry => entry.Name == name)?.Text ?? "–";
+    private static string TextOf(List<Entry> entries, string name) => entries.Find(entry => entry.Name == name)?.Text ?? "none";
 
     private static List<Entry> EntriesOf(ReplicaProjection replica) =>
     [
-        .. replica.Grows.Select(one => new Entry($"G-counter: by {one.Key}", $"{one.Value}", CountRule)),
+        .. replica.Grows.Select(one => new Entry($"G-counter: added by {one.Key}", $"{one.Value}", CountRule)),
         .. replica.Counter.Increments.Select(one => new Entry($"counter: plus by {one.Key}", $"{one.Value}", CountRule)),
         .. replica.Counter.Decrements.Select(one => new Entry($"counter: minus by {one.Key}", $"{one.Value}", CountRule)),
         .. EntriesOf("set", replica.Set),
@@ -83,8 +104,9 @@ internal static class CrdtFigures
 
     private static IEnumerable<Entry> EntriesOf(string name, SetProjection set) => set.Seen.IsEmpty ? [] :
     [
-        .. set.Dots.Select(one => new Entry($"{name}: dots of {one.Key}", DotsOf(one.Value), DotRule)),
-        new($"{name}: seen up to", DotsOf(set.Seen), DotRule),
+        .. set.Dots.Select(one =>
+            new Entry($"{name}: adds of {one.Key}", DotsOf(one.Value), null, one.Value, $"{name}: has seen adds up to")),
+        new($"{name}: has seen adds up to", DotsOf(set.Seen), SeenRule, set.Seen),
     ];
 
     private static IEnumerable<Entry> EntriesOf(string name, RegisterProjection? register) =>
@@ -92,5 +114,10 @@ internal static class CrdtFigures
 
     private static string DotsOf(Map<NodeId, long> dots) => string.Join(' ', dots.Select(dot => $"{dot.Key}:{dot.Value}"));
 
-    private sealed record Entry(string Name, string Text, string Rule);
+    /// <param name="Name">Its row.</param>
+    /// <param name="Text">Its value.</param>
+    /// <param name="Rule">How two of them merge; null for an element of a set, where that depends on what each side has seen.</param>
+    /// <param name="Dots">The adds of an element, or the latest that a set has seen.</param>
+    /// <param name="SeenName">For an element, the name of the entry that has what its set has seen.</param>
+    private sealed record Entry(string Name, string Text, string? Rule, Map<NodeId, long> Dots = default, string? SeenName = null);
 }

@@ -95,11 +95,19 @@ public static class BakeryLock
     /// <summary>Waits for those with lower numbers, and gives the own one back in the end.</summary>
     private static void AddQueue(LockBuilder l, Registers r, bool byRanks, bool ignoresChoosing)
     {
+        bool GoesFirst(State s, int self, int other) =>
+            r.Number[s, other] == 0 || (r.Number[s, self], self).CompareTo((r.Number[s, other], other)) < 0;
+
+        l.Waits = (s, self, other) => r.J[s, self] != other ? null : l.LabelAt(s, self) switch
+        {
+            "L2" when !ignoresChoosing && r.Choosing[s, other] => $"choosing[{other}] = true",
+            "L3" when !GoesFirst(s, self, other) => $"number[{other}] comes first",
+            _ => null,
+        };
         l.Entry("L2", (s, self) => s.Await(ignoresChoosing || !r.Choosing[s, r.J[s, self]]));
         l.Entry("L3", (s, self) =>
         {
-            var other = r.J[s, self];
-            s.Await(r.Number[s, other] == 0 || (r.Number[s, self], self).CompareTo((r.Number[s, other], other)) < 0);
+            s.Await(GoesFirst(s, self, r.J[s, self]));
             if (r.Next(s, self))
             {
                 l.Goto(s, self, "L2");

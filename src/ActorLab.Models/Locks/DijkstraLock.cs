@@ -56,6 +56,12 @@ public static class DijkstraLock
         });
         l.Exit("c", (s, self) => c[s, self] = true);
         l.Exit("b", (s, self) => b[s, self] = true);
+        l.Waits = (s, self, other) => l.LabelAt(s, self) switch
+        {
+            "Li1" or "Li2" or "Li3" or "Li3 b" when k[s] == other && !b[s, other] => $"k = {other} and b[{other}] = false",
+            "Li4 c" when j[s, self] == other && !c[s, other] && !ignoresOthers => $"c[{other}] = false",
+            _ => null,
+        };
         return l.Build();
     }
 }

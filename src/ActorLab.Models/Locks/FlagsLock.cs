@@ -48,6 +48,7 @@ public static class FlagsLock
         }
 
         l.Exit("lower", (s, self) => flag[s, self] = false);
+        l.Waits = (s, self, other) => next[s, self] == other && flag[s, other] ? $"flag[{other}] is up" : null;
         return l.Build();
     }
 }

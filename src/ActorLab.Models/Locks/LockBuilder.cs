@@ -33,6 +33,9 @@ public sealed class LockBuilder
     /// <summary>The underlying builder, on which to declare the lock's variables.</summary>
     public ModelBuilder Model { get; }
 
+    /// <summary>The arrows of the lock's figure; null for none.</summary>
+    internal WaitReason? Waits { get; set; }
+
     /// <summary>
     /// Adds a label to the entry code. Unless its body calls <see cref="Goto"/>, the process continues at the next entry label, or in the
     /// critical section after the last.
@@ -58,6 +61,9 @@ public sealed class LockBuilder
         CriticalSection => Region.Critical,
         var label => _code.First(code => code.Label == label).Region,
     };
+
+    /// <summary>Whether a process has entered, and has not finished its exit code.</summary>
+    internal bool HasEntered(State state, int self) => At(state, self) is Region.Critical or Region.Exit;
 
     /// <summary>Gives a label strong fairness: a process that can take its step infinitely often eventually does.</summary>
     public void Strong(string label) => Model.Fair(Fairness.PerLabel(true, label));
@@ -93,6 +99,7 @@ public sealed class LockBuilder
             $"weak fairness of each process except at {NonCriticalSection}", false,
             step => step.Name == NonCriticalSection ? null : step.Process));
         DijkstraConditions.AddTo(Model, Processes, At);
+        Model.Draw(state => [LockFigure.Of(this, state)]);
         return Model.Build();
     }
 }

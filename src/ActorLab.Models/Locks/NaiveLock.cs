@@ -24,6 +24,7 @@ public static class NaiveLock
         l.Entry("look", (s, _) => s.Await(!taken[s]));
         l.Entry("take", (s, _) => taken[s] = true);
         l.Exit("free", (s, _) => taken[s] = false);
+        l.Waits = (s, self, other) => l.LabelAt(s, self) == "look" && taken[s] && l.HasEntered(s, other) ? "taken = true" : null;
         return l.Build();
     }
 }

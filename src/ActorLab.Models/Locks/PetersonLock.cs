@@ -30,6 +30,8 @@ public static class PetersonLock
         l.Entry("yield", (s, self) => turn[s] = keepsTurn ? self : Other(self));
         l.Entry("wait", (s, self) => s.Await(!flag[s, Other(self)] || turn[s] == self));
         l.Exit("lower", (s, self) => flag[s, self] = false);
+        l.Waits = (s, self, other) =>
+            l.LabelAt(s, self) == "wait" && flag[s, other] && turn[s] != self ? $"flag[{other}] is up and turn = {other}" : null;
         return l.Build();
     }
 }

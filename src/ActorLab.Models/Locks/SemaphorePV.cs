@@ -34,6 +34,7 @@ public static class SemaphorePV
             l.Strong("P");
         }
 
+        l.Waits = (s, _, other) => semaphore[s] == 0 && l.HasEntered(s, other) ? "semaphore = 0" : null;
         return l.Build();
     }
 }

@@ -46,6 +46,8 @@ public static class TestAndSet
             l.Strong("test-and-set");
         }
 
+        bool HasWon(State s, int p) => l.HasEntered(s, p) || (l.LabelAt(s, p) == "look" && !old[s, p]);
+        l.Waits = (s, self, other) => held[s] && !HasWon(s, self) && HasWon(s, other) ? "held = true" : null;
         return l.Build();
     }
 }

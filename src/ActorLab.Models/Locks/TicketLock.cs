@@ -37,6 +37,10 @@ public static class TicketLock
             ticket[s, self] = 0; // Worth nothing any more: without it the same worlds would count several times.
             serving[s] = (serving[s] + 1) % tickets;
         });
+        bool IsServed(State s, int p) => ticket[s, p] == serving[s] && (l.LabelAt(s, p) == "wait" || l.HasEntered(s, p));
+        l.Waits = (s, self, other) => l.LabelAt(s, self) == "wait" && !IsServed(s, self) && IsServed(s, other)
+            ? $"its ticket is {ticket[s, self]} and serving = {serving[s]}"
+            : null;
         return l.Build();
     }
 }

@@ -39,6 +39,7 @@ public static class TurnLock
                 Pass(s);
             }
         });
+        l.Waits = (s, _, other) => turn[s] == other ? $"turn = {other}" : null;
         return l.Build();
     }
 }

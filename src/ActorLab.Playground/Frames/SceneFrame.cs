@@ -33,7 +33,7 @@ internal static class SceneFrame
                 ["legend"] = form.Live.Legend,
                 ["hasLeaders"] = form.Leading is not null,
                 ["parts"] = subject.Nodes.ToJson(node => NodePart.Of(subject, form, scene, node)),
-                ["figures"] = scene.States.Count == 0 ? null : subject.Scenario!.Illustration.Draw(SoFar(run.Now)),
+                ["figures"] = scene.States.Count == 0 ? FigureJson.Of(scene.Figures) : subject.Scenario!.Illustration.Draw(SoFar(run.Now)),
                 ["verdicts"] = scene.Standings.Value.ToJson(standing => VerdictOf(standing, scene.Time)),
                 ["time"] = new JsonObject
                 {

@@ -68,6 +68,7 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
         {
             States = [.. _view.Addresses.Select(address => new RoleState(address, _view.StateAt(address)))],
             Variables = VariablesAfter(from.Scene, step),
+            Figures = step.Kind == StepKind.Boot ? [.. step.Boots.SelectMany(start => start.Figures)] : step.Figures,
             Down = _view.Addresses.Where(address => !_view.IsUp(address)).Select(address => address.Node).ToSet(),
             Flights = [.. (walker.Space.UnderWay(world) ?? []).Select((message, i) => FlightOf(message, i + 1, steps, from.Scene, step))],
             Timers = [.. steps.Where(one => one.Kind == StepKind.Expire).Select(TimerOf)],

@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Unicode;
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Lab;
 
@@ -91,10 +92,10 @@ internal sealed class DiagramData
         WriteSparse(json);
         WriteViolation(json, picture.Violation);
         json.WriteString("explanation", picture.Explanation);
-        if (picture.Reel is { } reel)
+        if (picture.Reel is not null || picture.FiguresOfStep is not null)
         {
             json.WritePropertyName("illustration");
-            new DiagramFigures(_drawing, reel).ToJson().WriteTo(json);
+            new DiagramFigures(_drawing, picture.Reel ?? new TurnReel(new Illustration())).ToJson().WriteTo(json);
         }
     }
 

@@ -49,7 +49,7 @@ internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)
     {
         var moments = new JsonArray();
         var picture = drawing.Picture;
-        if (_turns.Count == 0 || (reel.Illustration.Figures is null && picture.FiguresOfStep is null))
+        if (picture.FiguresOfStep is null && (_turns.Count == 0 || reel.Illustration.Figures is null))
         {
             return moments;
         }
@@ -89,7 +89,7 @@ internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)
     private HashSet<int> WantedMarks()
     {
         var started = _turns.DistinctBy(one => one.Turn.Where)
-            .LastOrDefault(one => !reel.FirstStates.ContainsKey(one.Turn.Where), _turns[0]).Event;
+            .LastOrDefault(one => !reel.FirstStates.ContainsKey(one.Turn.Where), _turns.FirstOrDefault()).Event;
         var marks = Enumerable.Range(0, drawing.Marks.Count).Where(place => drawing.Marks[place].Event.Trace.Index >= started).ToList();
         return
         [

@@ -46,6 +46,7 @@ internal sealed class StoryPicture
             Command = command,
             Events = told._events.Events(),
             Reel = told._reel,
+            FiguresOfStep = FiguresOf(story),
             LoopsTo = loopsTo,
             Violation = told._broken is not null ? told._broken
                 : told._error is { } error ? new PictureViolation("no step fails", "No turn breaks an invariant.", error, last)
@@ -55,6 +56,11 @@ internal sealed class StoryPicture
                 : [],
         };
     }
+
+    /// <summary>Null unless a model draws the story. A step that leads to no new world keeps the last figures.</summary>
+    private static Func<long, Seq<Figure>>? FiguresOf(Story story) => story.Boots is [{ Figures.IsEmpty: false } start]
+        ? step => story.Steps.Take((int)step).LastOrDefault(one => !one.Figures.IsEmpty, start).Figures
+        : null;
 
     /// <summary>Marks messages that were neither received nor lost and are not under way: they had no effect.</summary>
     private void ForgetIgnored(Story story)

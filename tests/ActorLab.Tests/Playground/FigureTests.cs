@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using ActorLab.Lab;
 using ActorLab.Playground;
 using ActorLab.Tests.Architecture;
+using Xunit.Sdk;
 
 namespace ActorLab.Tests.Playground;
 
@@ -16,19 +18,16 @@ public sealed class FigureTests
     /// <summary>If this fails after a change to a figure, run docs/scripts/playground/figures.mjs.</summary>
     [Theory]
     [MemberData(nameof(Stills))]
-    public void A_still_of_the_course_shows_what_its_run_shows_today(string name)
-    {
-        var still = string.Concat(XDocument.Load(Path.Combine(Folder, $"{name}.svg")).Descendants()
-            .Where(element => element.Name.LocalName == "text").Select(text => text.Value));
-        var figures = FiguresOf(name);
-        foreach (var title in Course[name]!.List("shows").Texts("shows"))
-        {
-            var figure = figures.Single(one => one!.Text("title") == title)!;
-            var boxes = figure.List("rows").SelectMany(row => row!.AsArray()).Concat(figure.List("vertices")).Concat(figure.List("spots"));
-            Assert.Contains(figure.Text("says"), still, StringComparison.Ordinal);
-            Assert.All(boxes, box => Assert.Contains(box!.Text("text").Replace("\n", ""), still, StringComparison.Ordinal));
-        }
-    }
+    public void A_still_of_the_course_shows_what_its_run_shows_today(string name) => AssertShows(name, TextOfStill(name));
+
+    [Theory]
+    [InlineData("generals", "<path class=\"bad\"", "<path class=\"plain\"")]
+    [InlineData("generals", "<path class=\"bad\" d=\"M", "<path class=\"bad\" d=\"M0 999L")]
+    [InlineData("generals", " tip\"", "\"")]
+    [InlineData("cap", "class=\"box blue\"", "class=\"box good\"")]
+    [InlineData("cap", "--pen: var(--bad)", "--pen: var(--good)")]
+    public void A_still_with_another_arrow_or_colour_fails(string name, string right, string wrong) =>
+        Assert.ThrowsAny<XunitException>(() => AssertShows(name, TextOfStill(name).Replace(right, wrong, StringComparison.Ordinal)));
 
     [Theory]
     [InlineData("generals", "v obeys retreat, although the loyal u ordered attack.")]
@@ -95,6 +94,40 @@ public sealed class FigureTests
     }
 
     [Fact]
+    public void A_valency_that_a_bound_leaves_open_is_not_stated_as_a_fact()
+    {
+        var page = Page.Steer("rotating-coordinator");
+        var starts = Valencies(page)[0]!;
+        var open = starts.List("vertices").First(one => one!.Text("ink").EndsWith("dashed", StringComparison.Ordinal))!;
+        Assert.Contains("at least 6 of 8", starts.Text("says"), StringComparison.Ordinal);
+        Assert.EndsWith("0-valent or bivalent", open.Text("text"), StringComparison.Ordinal);
+        page.Do("take", ("move", open["move"]));
+        Assert.StartsWith("Only the decision 0 was found", Valencies(page)[0]!.Text("says"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("lock-flags", "p1 waits for p2, because flag[2] is up. p2 waits for p1, because flag[1] is up.")]
+    [InlineData("lock-peterson", "p2 waits for p1, because flag[1] is up and turn = 1.")]
+    [InlineData("lock-turn", "p2 waits for p1, because turn = 1.")]
+    [InlineData("lock-ticket", "p2 waits for p1, because its ticket is 1 and serving = 0.")]
+    [InlineData("lock-dijkstra", "p2 waits for p1, because k = 1 and b[1] = false.")]
+    public void A_lock_shows_who_waits_for_whom_in_the_playground_and_in_a_diagram(string name, string says)
+    {
+        var page = Page.Steer(name);
+        foreach (var process in "121212")
+        {
+            if (page.Offers.Find(move => move.StartsWith($"p {process}", StringComparison.Ordinal)) is { } move)
+            {
+                page.Do("take", ("move", move));
+            }
+        }
+
+        Assert.EndsWith(says, page.Scenario.List("figures")[0]!.Text("says"), StringComparison.Ordinal);
+        var drawn = JsonNode.Parse(page.Ask("draw").Text("text"))!["illustration"]!;
+        Assert.True(JsonNode.DeepEquals(page.Scenario["figures"], drawn.List("moments")[^1]![1]));
+    }
+
+    [Fact]
     public void A_diagram_has_the_labels_the_traitor_his_lie_and_the_same_figure()
     {
         var page = new Page().Do("open", ("saved", Course["generals"]!["saved"]));
@@ -103,6 +136,26 @@ public sealed class FigureTests
         Assert.EndsWith(" v/general", Assert.Single(drawn.List("lies").Texts("")), StringComparison.Ordinal);
         Assert.Contains("retreat, quoting u", drawn.List("labels").Select(pair => $"{pair![1]}"));
         Assert.True(JsonNode.DeepEquals(page.Scenario["figures"], drawn.List("moments")[^1]![2]));
+    }
+
+    private static string TextOfStill(string name) => File.ReadAllText(Path.Combine(Folder, $"{name}.svg"));
+
+    private static void AssertShows(string name, string svg)
+    {
+        var parts = XDocument.Parse(svg).Root!.Elements().ToLookup(element => element.Name.LocalName);
+        var rules = ReportPage.Resource("diagram/figure.css").Split('\n')
+            .Where(rule => rule.StartsWith(".figure", StringComparison.Ordinal));
+        Assert.Equal(ReportPage.Colours + string.Join('\n', rules), parts["style"].Single().Value);
+
+        var figures = FiguresOf(name);
+        var titles = Course[name]!.List("shows").Texts("shows");
+        Assert.Equal(titles.Count, parts["svg"].Count());
+        foreach (var (title, picture) in titles.Zip(parts["svg"]))
+        {
+            var figure = figures.Single(one => one!.Text("title") == title)!;
+            Assert.Contains(figure.Text("says"), string.Concat(parts["text"].Select(line => line.Value)), StringComparison.Ordinal);
+            new Still(picture).AssertShows(figure);
+        }
     }
 
     private static JsonArray FiguresOf(string name)

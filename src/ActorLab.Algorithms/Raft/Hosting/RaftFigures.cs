@@ -41,7 +41,7 @@ internal static class RaftFigures
             new Box(
                 $"{run.NameOf(one.Node)} {RaftOnCluster.WordFor(one.State.Role)}\nterm {one.State.CurrentTerm}"
                 + (one.State.Disk.VotedFor is { } candidate ? $", voted {candidate}" : ""),
-                !run.IsUp(one.Node) ? Ink.Dim : one.State.Role == ServerRole.Leader ? Ink.Purple : Ink.Plain),
+                !run.IsUp(one.Node) ? Ink.Dim : one.State.Role == ServerRole.Leader ? Box.InkOf(one.State.CurrentTerm) : Ink.Plain),
             .. indexes.Select(index => EntryOf(one.State, index)),
         ]));
         var leaders = Leaders(run).Select(one => $"{one.Node} leads term {one.State.CurrentTerm}").DefaultIfEmpty("Nobody leads");

@@ -84,7 +84,9 @@ public sealed class CampTests(ITestOutputHelper output)
     {
         var lab = new CampLab(3) { HoldBack = (from, to, word) => from == "n1" && to == "n2" && word.Said.Saying.Path.Count == 1 };
         var report = Assert.IsType<BattleReport>(lab.Order("n1", "attack", signed: true));
-        Assert.Equal(["assumption violated: attack:n1 of n1 came after round 1"], lab.Notes.Select(note => note.Text).Where(note => note.StartsWith("assumption", StringComparison.Ordinal)));
+        Assert.Equal(
+            ["assumption violated: attack:n1 of n1 came after round 1"],
+            lab.Notes.Select(note => note.Text).Where(note => note.StartsWith("assumption", StringComparison.Ordinal)));
         Assert.Contains("assumption violated: at n2 attack:n1 of n1 came after round 1.", report.Violations);
         Assert.Equal((BattleVerdict.Unjudged, BattleVerdict.Unjudged), (report.Ic1, report.Ic2));
         Assert.DoesNotContain(report.Generals[new NodeId("n2")].Received, received => received.Path.Count == 1);
