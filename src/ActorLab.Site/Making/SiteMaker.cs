@@ -21,13 +21,13 @@ internal static partial class SiteMaker
         foreach (var file in Directory.GetFiles(inputs.InRepository("src/ActorLab.Site/Page")))
         {
             var name = Path.GetFileName(file);
-            var text = WithoutTypes(file).Replace(LiveInSource, "../live/", StringComparison.Ordinal);
+            var text = ForBrowser(file).Replace(LiveInSource, "../live/", StringComparison.Ordinal);
             site.Write(name == "index.html" ? name : $"play/{name}", text);
         }
 
         foreach (var file in Directory.GetFiles(inputs.InRepository("src/ActorLab.Lab/Live/Page")).Where(file => !file.EndsWith(".html")))
         {
-            site.Write($"live/{Path.GetFileName(file)}", WithoutTypes(file));
+            site.Write($"live/{Path.GetFileName(file)}", ForBrowser(file));
         }
 
         site.Write("live/colours.css", ReportPage.Colours);
@@ -48,8 +48,13 @@ internal static partial class SiteMaker
         site.Sweep();
     }
 
-    /// <summary>JSDoc would add to the first download, and only the type checker reads it.</summary>
-    private static string WithoutTypes(string file) => JsDocLines().Replace(File.ReadAllText(file), "");
+    /// <summary>A script's comment lines and indentation would add to the first download. So no string may span lines.</summary>
+    private static string ForBrowser(string file) => Path.GetExtension(file) == ".js"
+        ? IndentsAndCommentLines().Replace(JsDocLines().Replace(File.ReadAllText(file), ""), "")
+        : File.ReadAllText(file);
+
+    [GeneratedRegex(@"^ *(//.*\n)?", RegexOptions.Multiline)]
+    private static partial Regex IndentsAndCommentLines();
 
     [GeneratedRegex(@"^ */\*\*((?!\*/).)*\*/\r?\n", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex JsDocLines();
