@@ -20,7 +20,8 @@ internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)
         var sends = (from one in _turns from send in one.Turn.Effects.OfType<Effect.Send>() select (one.Event, one.Turn, Send: send))
             .ToList();
         var messages = sends.Select(one => one.Send.Message).Distinct(ReferenceEqualityComparer.Instance).OfType<object>().ToList();
-        var labels = from message in messages
+        var operations = _turns.Select(one => one.Turn.Input).OfType<Input.Deliver>().Where(asked => asked.Sender == Address.Outside);
+        var labels = from message in messages.Concat(operations.Select(asked => asked.Message))
                      let label = illustration.LabelOf(message)
                      where label is not null
                      let text = Canonical.Text(message)
@@ -48,7 +49,7 @@ internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)
     {
         var moments = new JsonArray();
         var picture = drawing.Picture;
-        if (_turns.Count == 0 || (reel.Illustration.Figures is null && picture.FiguresOfStep is null))
+        if (picture.FiguresOfStep is null && (_turns.Count == 0 || reel.Illustration.Figures is null))
         {
             return moments;
         }
@@ -88,7 +89,7 @@ internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)
     private HashSet<int> WantedMarks()
     {
         var started = _turns.DistinctBy(one => one.Turn.Where)
-            .LastOrDefault(one => !reel.FirstStates.ContainsKey(one.Turn.Where), _turns[0]).Event;
+            .LastOrDefault(one => !reel.FirstStates.ContainsKey(one.Turn.Where), _turns.FirstOrDefault()).Event;
         var marks = Enumerable.Range(0, drawing.Marks.Count).Where(place => drawing.Marks[place].Event.Trace.Index >= started).ToList();
         return
         [
