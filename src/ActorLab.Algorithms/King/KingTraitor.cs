@@ -56,14 +56,14 @@ internal sealed class KingTraitor(Realm realm, Set<NodeId> loyal, string strateg
             var to = MeetingForm.MemberAt(node);
             if (turn.Choose(OptionsFor(node, round)) is not { } message)
             {
-                turn.Note($"says nothing to {to}");
+                turn.NoteSilence($"{to}");
                 continue;
             }
 
             truth ??= message;
             if (message != truth)
             {
-                turn.Note($"lies to {to}");
+                turn.NoteLie(to);
             }
 
             turn.Tell(to, message);

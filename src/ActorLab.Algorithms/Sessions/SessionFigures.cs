@@ -38,7 +38,7 @@ internal static class SessionFigures
             $"user on {node}\n{PastOf(node, floor)}",
             .. copies.Select(one => floor.IsAfter(one.Copy.Version)
                 ? new Box($"refuses {ValueOf(one.Copy)}:\nolder than hers", Ink.Bad)
-                : new Box($"accepts {ValueOf(one.Copy)}", Ink.Good)),
+                : new Box($"accepts {ValueOf(one.Copy)}", Ink.Blue)),
         ];
 
         // The answer that raised the floor may be older than the turns that a figure has.

@@ -77,7 +77,7 @@ internal static class SpannerFigures
             var entries = $"\nlog to {replica.Raft.Log.LastIndex}";
             return !Configurations.Includes(furthest.Raft, node) ? ""
                 : !run.IsUp(node) ? new Box($"down{entries}", Ink.Dim, IsDashed: true)
-                : replica.Leader is { } leader ? new Box($"leads term {leader.Term}{entries}", Ink.Good)
+                : replica.Leader is { } leader ? new Box($"leads term {leader.Term}{entries}", Ink.Purple)
                 : new Box($"{(furthest.Raft.Voters.Contains(node) ? "follows" : "joins")}{entries}", Ink.Blue);
         }
     }
@@ -135,8 +135,8 @@ internal static class SpannerFigures
         var votes = now.Range.Prepared.Keys.Where(id => !old.Range.Prepared.ContainsKey(id)).Select(id => Of(id, "votes Yes", Ink.Warn));
         var decisions = now.Coordinator.Stamps.Keys.Where(id => !old.Coordinator.Stamps.ContainsKey(id)).ToList();
         var ends = now.Range.Decided.Where(end => !old.Range.Decided.ContainsKey(end.Key) && !decisions.Contains(end.Key))
-            .Select(end => end.Value == Decision.Commit ? Of(end.Key, "commits", Ink.Good) : Of(end.Key, "aborts", Ink.Bad));
-        return [.. locks, .. votes, .. decisions.Select(id => Of(id, "decides Commit", Ink.Good)), .. ends];
+            .Select(end => end.Value == Decision.Commit ? Of(end.Key, "commits", Ink.Purple) : Of(end.Key, "aborts", Ink.Pink));
+        return [.. locks, .. votes, .. decisions.Select(id => Of(id, "decides Commit", Ink.Purple)), .. ends];
 
         Entry Of(TransactionId id, string text, Ink ink) => new(id, turn.Where.Role, turn.Where.Node, text, ink);
     }

@@ -50,7 +50,7 @@ internal static class TwoGeneralsFigures
         {
             if (battle.Attacks is { } attacks)
             {
-                var dawn = attacks ? new Box("attacks", camps.OneStays ? Ink.Bad : Ink.Good) : new Box("stays in camp");
+                var dawn = attacks ? new Box("attacks", camps.OneStays ? Ink.Bad : Ink.Blue) : new Box("stays in camp");
                 spots.Add(new Spot($"dawn {lane}", lane, last + 2, dawn));
             }
         }

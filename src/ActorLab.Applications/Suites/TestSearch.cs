@@ -41,7 +41,7 @@ internal sealed partial class TestSearch(SuiteRequest request, ListedTest test, 
             verdict = await Search().ConfigureAwait(false);
             if (verdict?.Status == TestStatus.Stable)
             {
-                const string remark = "It failed after other tests had run in its process, so one of them changes a setting of .NET itself.";
+                const string remark = "It failed after other tests in its worker, so one of them changes a setting of .NET itself.";
                 verdict = verdict with { Details = [remark, failure] };
             }
         }

@@ -110,7 +110,7 @@ internal sealed class ProgramCopies(string scratch, Action<string> remark)
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                throw new CannotSimulate($"Copies of the program cannot be kept in {folder} ({e.Message}): name another in XDG_CACHE_HOME.");
+                throw new CannotSimulate($"Copies cannot be kept in {folder} ({e.Message}): name another folder in XDG_CACHE_HOME.");
             }
         }
     }

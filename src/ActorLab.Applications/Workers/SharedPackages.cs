@@ -21,6 +21,7 @@ internal static class SharedPackages
         "SQLitePCLRaw.*",
 
         // A test framework lists the tests once, and runs each in another process.
-        "xunit.*", "nunit.framework", "MSTest.*", "Microsoft.VisualStudio.TestPlatform.*", "Microsoft.TestPlatform.*", "Microsoft.Testing.*",
+        "xunit.*", "nunit.framework", "MSTest.*", "Microsoft.VisualStudio.TestPlatform.*", "Microsoft.TestPlatform.*",
+        "Microsoft.Testing.*",
     ];
 }

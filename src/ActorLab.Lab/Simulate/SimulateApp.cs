@@ -36,16 +36,23 @@ internal static class SimulateApp
             AppSwitches.App, .. SubjectSwitches.OfCluster, Faults, Plan, Time, Rate, Recovery, Watch, .. SearchSwitches.OfSeeds,
             .. SubjectSwitches.WithoutEffect(isHidden: true),
         ]);
-        command.SetAction(parsed => parsed.GetValue(Watch) ? SeedsCommand.Watch(parsed, RequestOf(parsed)) : Run(parsed, RequestOf(parsed)));
+        command.SetAction(parsed => Run(parsed, RequestOf(parsed)));
         return command;
     }
 
-    private static Task<int> Run(ParseResult parsed, ClusterRequest request) =>
-        SeedsCommand.Run(parsed, request, request.Nodes, (pool, view, stopped) =>
+    private static Task<int> Run(ParseResult parsed, ClusterRequest request)
+    {
+        if (parsed.GetValue(Watch))
+        {
+            return SeedsCommand.Watch(parsed, request);
+        }
+
+        return SeedsCommand.Run(parsed, request, request.Nodes, (pool, view, stopped) =>
         {
             request.RequireFaultsFor(pool.Source.Application);
             return new SeedSearch(pool, request, view, stopped);
         });
+    }
 
     private static ClusterRequest RequestOf(ParseResult parsed)
     {

@@ -16,10 +16,10 @@ internal static unsafe class SocketHooks
     [Hook(DotNetInternals.CreateSocket)]
     public static SocketError Create(AddressFamily family, SocketType type, ProtocolType protocol, out SafeSocketHandle handle)
     {
-        if (type is not (SocketType.Stream or SocketType.Dgram)
-            || family is not (AddressFamily.InterNetwork or AddressFamily.InterNetworkV6))
+        var isKnownType = type == SocketType.Stream || (type == SocketType.Dgram && !OperatingSystem.IsWindows());
+        if (!isKnownType || family is not (AddressFamily.InterNetwork or AddressFamily.InterNetworkV6))
         {
-            var kind = family == AddressFamily.Unix ? "Unix" : "raw";
+            var kind = family == AddressFamily.Unix ? "Unix" : type == SocketType.Dgram ? "UDP" : "raw";
             throw World.Current.Escape($"opens a {kind} socket", $"use TCP, {World.Current.UsualAdvice}");
         }
 

@@ -9,7 +9,10 @@ namespace ActorLab.Seeded;
 internal static class PrivateRuntime
 {
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
-    private const int Revision = 4;
+    private const int Revision = 5;
+
+    /// <summary>Optimised code of the other patched libraries would drop the frames by which a sentence names a call.</summary>
+    private static readonly string[] Precompiled = [RuntimeMember.CoreLibrary, "System.Text.RegularExpressions"];
 
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
     private static readonly string Core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
@@ -95,7 +98,7 @@ internal static class PrivateRuntime
 
             var patched = Path.Combine(draft, Path.GetRelativePath(root, Core));
             Patcher.Patch(Core, patched, hooks);
-            foreach (var assembly in hooks.Select(hook => hook.Target.Assembly).Distinct())
+            foreach (var assembly in Precompiled)
             {
                 precompile?.Invoke(Path.Combine(patched, $"{assembly}.dll"));
             }

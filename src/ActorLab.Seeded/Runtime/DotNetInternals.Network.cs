@@ -50,16 +50,16 @@ internal static partial class DotNetInternals
     [MemberOf(SocketPal, Sockets)]
     public const string ReceiveList = "Receive(SafeSocketHandle,IList`1,SocketFlags,Int32&)";
 
-    [MemberOf(SocketPal, Sockets)]
+    [MemberOf(SocketPal, Sockets, IsUnixOnly = true)]
     public const string SendSpanTo = "SendTo(SafeSocketHandle,ReadOnlySpan`1,SocketFlags,Memory`1,Int32&)";
 
-    [MemberOf(SocketPal, Sockets)]
+    [MemberOf(SocketPal, Sockets, IsUnixOnly = true)]
     public const string SendArrayTo = "SendTo(SafeSocketHandle,Byte[],Int32,Int32,SocketFlags,Memory`1,Int32&)";
 
-    [MemberOf(SocketPal, Sockets)]
+    [MemberOf(SocketPal, Sockets, IsUnixOnly = true)]
     public const string ReceiveSpanFrom = "ReceiveFrom(SafeSocketHandle,Span`1,SocketFlags,Memory`1,Int32&,Int32&)";
 
-    [MemberOf(SocketPal, Sockets)]
+    [MemberOf(SocketPal, Sockets, IsUnixOnly = true)]
     public const string ReceiveArrayFrom = "ReceiveFrom(SafeSocketHandle,Byte[],Int32,Int32,SocketFlags,Memory`1,Int32&,Int32&)";
 
     [MemberOf(SocketPal, Sockets)]
@@ -120,10 +120,10 @@ internal static partial class DotNetInternals
     [MemberOf(SocketCall, Sockets)]
     public const string BeginReceive = "DoOperationReceive(SafeSocketHandle,CancellationToken)";
 
-    [MemberOf(SocketCall, Sockets)]
+    [MemberOf(SocketCall, Sockets, IsUnixOnly = true)]
     public const string BeginSendTo = "DoOperationSendTo(SafeSocketHandle,CancellationToken)";
 
-    [MemberOf(SocketCall, Sockets)]
+    [MemberOf(SocketCall, Sockets, IsUnixOnly = true)]
     public const string BeginReceiveFrom = "DoOperationReceiveFrom(SafeSocketHandle,CancellationToken)";
 
     [MemberOf(SocketCall, Sockets)]

@@ -65,16 +65,17 @@ internal sealed class StaticFieldRewriter(
     private static bool CanMove(FieldDefinition field) =>
         field is { IsStatic: true, IsLiteral: false } && !field.Attributes.HasFlag(FieldAttributes.HasFieldRVA);
 
-    private static bool HasConstructor(TypeDefinition type) => type.Methods.Any(method => method is { IsConstructor: true, IsStatic: true });
+    private static bool HasConstructor(TypeDefinition type) =>
+        type.Methods.Any(method => method is { IsConstructor: true, IsStatic: true });
 
-    /// <summary>Such a constructor runs before any method of its type. Mere initializers of fields run when a field is first used.</summary>
+    /// <summary>Such a constructor runs before any method of its type. Initializers of fields run at the first use of one.</summary>
     private static bool HasExplicitConstructor(TypeDefinition type) => !type.IsBeforeFieldInit && HasConstructor(type);
 
     /// <summary>A method of a class can only be called after one of its instance constructors.</summary>
     private static bool TriggersConstructor(MethodDefinition method) => !IsOfCompiler(method.DeclaringType)
         && (method.IsStatic || method.IsConstructor || method.DeclaringType.IsValueType || method.DeclaringType.IsInterface);
 
-    /// <summary>The compiler's own classes cache delegates and constant arrays, and those of its generator cache regular expressions.</summary>
+    /// <summary>The compiler's own classes only cache delegates, constant arrays and generated regular expressions.</summary>
     private static bool IsOfCompiler(TypeDefinition type) => type.Name.StartsWith("<>", StringComparison.Ordinal)
         || type.Name.StartsWith("<PrivateImplementationDetails>", StringComparison.Ordinal)
         || type.Name == "<Module>" || type.Namespace == "System.Text.RegularExpressions.Generated";

@@ -23,7 +23,7 @@ public sealed class LocalActorSpecs : IDisposable
         Assert.Contains("2 seeds ran twice", await Simulate(0, test, ["--runs", "45", .. more]), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("Wrong.Multicast", @"joins a multicast group through UdpClient.JoinMulticastGroup in Wrong.Multicast \(Wrong.cs, line \d+\)")]
+    [InlineData("Wrong.Multicast", @"joins a multicast group through .* in Wrong.Multicast \(Wrong.cs, line \d+\)")]
     [InlineData("Wrong.UnixSocket", "opens a Unix socket through new Socket in Wrong.UnixSocket")]
     [InlineData("Wrong.NativeSocket", @"opens a native socket.* in Wrong.\w+ \(Wrong.cs, line \d+\)")]
     [InlineData("Wrong.Program", "starts the program true")]

@@ -44,6 +44,17 @@ public sealed class SeedSearchTests : IDisposable
     }
 
     [Fact]
+    public async Task The_first_story_is_told_before_the_shrinking_and_the_short_one_needs_no_new_worker()
+    {
+        var storiesAtEachTrial = new List<int>();
+        _workers.OnStorm = (job, _) => Failing(job);
+        _view.OnProgress = _ => storiesAtEachTrial.Add(_view.Stories);
+        var (records, _) = await Search(runs: 10, request => request with { ShrinkTime = TimeSpan.FromMinutes(1) });
+        Assert.NotNull(records[0].Shorter);
+        Assert.Equal((1, 2), (storiesAtEachTrial[0], _workers.Started));
+    }
+
+    [Fact]
     public async Task A_run_with_other_steps_the_second_time_is_undecided()
     {
         _workers.OnStorm = (job, worker) => new(Held(job, hash: $"{worker.EarlierRuns}"));
