@@ -82,6 +82,8 @@ public static class Statics
         return $"{first} {Reflected.Number} {generic.GetValue(null)} {readOnly} {Reflected.Fixed} {++HiddenOf(null)} {Reflected.Hidden}";
     }
 
+    public static string The_accessor_of_an_instance_field_still_works() => $"{SizeOf([1, 2, 3])}";
+
     public static string A_constructor_can_be_run_on_request()
     {
         RuntimeHelpers.RunClassConstructor(typeof(Requested).TypeHandle);
@@ -118,6 +120,9 @@ public static class Statics
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "_hidden")]
     private static extern ref int HiddenOf(Reflected? owner);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_size")]
+    private static extern ref int SizeOf(System.Collections.ArrayList list);
 
     private static Type Increments(AssemblyBuilder assembly, FieldInfo field)
     {

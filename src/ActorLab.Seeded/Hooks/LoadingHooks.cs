@@ -7,7 +7,7 @@ internal static class LoadingHooks
 {
     private const string Context = "System.Runtime.Loader.AssemblyLoadContext";
 
-    private static ProgramContext? Program => World.Current.Process.Assemblies as ProgramContext;
+    private static IUsersAssemblies? Program => World.Current.Process.Assemblies as IUsersAssemblies;
 
     [Hook(Context, "LoadFromAssemblyPath(String)", IsBefore = true)]
     public static void LoadFile(object context, ref string path)
@@ -50,5 +50,5 @@ internal static class LoadingHooks
     [Hook(DotNetInternals.ReferencedAssemblies)]
     public static AssemblyName[] References(object assembly) => Array.FindAll(
         HookSwitch.Outside(((Assembly)assembly).GetReferencedAssemblies),
-        one => one.Name != ProgramAssemblies.Seeded || one.Version != new Version(0, 0, 0, 0));
+        one => one.Name != typeof(World).Assembly.GetName().Name || one.Version != new Version(0, 0, 0, 0));
 }

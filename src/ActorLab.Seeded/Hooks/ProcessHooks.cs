@@ -129,7 +129,7 @@ internal static class ProcessHooks
     public static AssemblyLoadContext? ContextOf(Assembly assembly)
     {
         using var outside = new HookSwitch.Off();
-        return Own.Assemblies is ProgramContext program ? program.ContextOf(assembly) : AssemblyLoadContext.GetLoadContext(assembly);
+        return Own.Assemblies is IUsersAssemblies program ? program.ContextOf(assembly) : AssemblyLoadContext.GetLoadContext(assembly);
     }
 
     /// <summary>A library that looks for a type in all assemblies must not find another node's, or the lab's.</summary>

@@ -57,7 +57,7 @@ internal static unsafe class StaticFieldHooks
     public static void RunModuleConstructor(ref ModuleHandle handle)
     {
         var wanted = handle;
-        var program = World.Current.Process.Assemblies as ProgramContext;
+        var program = World.Current.Process.Assemblies as IUsersAssemblies;
         if (program?.Loaded.FirstOrDefault(one => one.ManifestModule.ModuleHandle == wanted) is { } assembly)
         {
             Holder.Of(assembly.ManifestModule)?.Current();

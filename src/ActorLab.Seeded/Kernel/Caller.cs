@@ -5,15 +5,6 @@ using System.Text.RegularExpressions;
 
 namespace ActorLab.Seeded;
 
-/// <summary>A load context that can tell the user's own assemblies from packages.</summary>
-internal interface IUsersAssemblies
-{
-    bool IsUsers(Assembly assembly);
-
-    /// <summary>Whether a real process of the program could have loaded this assembly.</summary>
-    bool Shows(Assembly assembly);
-}
-
 /// <summary>Names the code that makes a call, for a sentence.</summary>
 internal static partial class Caller
 {

@@ -43,7 +43,7 @@ internal sealed partial class World
     private Escaped? Watch()
     {
         var (seen, cpu) = (-1L, TimeSpan.Zero);
-        var (still, idle) = (0, 0);
+        var (still, idle) = (0.0, 0);
         var second = 0;
         while (!_finished.Wait(TimeSpan.FromSeconds(1)))
         {
@@ -54,8 +54,12 @@ internal sealed partial class World
 
             second++;
             var progress = Log.Count - _strands.Count;
-            still = progress == seen && !Debugger.IsAttached ? still + 1 : 0;
-            idle = still > 0 && !_waitsOutside && Environment.CpuUsage.TotalTime - cpu < IdleCpu ? idle + 1 : 0;
+            var used = Environment.CpuUsage.TotalTime - cpu;
+
+            // On a busy machine, a step that is only slow gets a part of each second.
+            var counted = used < IdleCpu ? 1 : Math.Min(1, used.TotalSeconds);
+            still = progress == seen && !Debugger.IsAttached ? still + counted : 0;
+            idle = still > 0 && !_waitsOutside && used < IdleCpu ? idle + 1 : 0;
             (seen, cpu) = (progress, Environment.CpuUsage.TotalTime);
             if (idle == BlockedAfterSeconds && BlockedConstructor() is { } place)
             {

@@ -5,8 +5,7 @@ using System.Security.Cryptography;
 namespace ActorLab.Seeded;
 
 /// <summary>Returns the path of an assembly's rewritten copy, or its own if it needs none.</summary>
-/// <param name="library">The original.</param>
-/// <param name="isLoadedOnce">Whether all processes will use the same loaded assembly. If not, its static fields can stay.</param>
+/// <inheritdoc cref="IUsersAssemblies.FileFor" path="/param"/>
 internal delegate string CopyFinder(string library, bool isLoadedOnce);
 
 /// <summary>A user's program and its packages, beside the lab's in one real process. All its simulated processes run this code.</summary>
@@ -49,7 +48,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
     public Assembly Program { get; }
 
-    /// <summary>Its own assemblies that are loaded, and the packages of an earlier build.</summary>
     public IEnumerable<Assembly> Loaded => Assemblies.Concat(_packages?.Assemblies.Where(one => IsPackage(one.GetName())) ?? []);
 
     private ProgramFiles Files => _assemblies.Files;
@@ -59,7 +57,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
     public bool IsUsers(Assembly assembly) => assembly == Program || Files.Projects.Contains(assembly.GetName().Name!);
 
-    /// <summary>The context that the program is told an assembly is in.</summary>
     public AssemblyLoadContext? ContextOf(Assembly assembly)
     {
         var context = GetLoadContext(assembly);
@@ -93,8 +90,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         }
     }
 
-    /// <summary>The file to load in the place of an assembly. A path that is not an assembly's is left for .NET to refuse.</summary>
-    /// <inheritdoc cref="CopyFinder" path="/param"/>
     public string FileFor(string library, bool isLoadedOnce = true)
     {
         using var outside = new HookSwitch.Off();
@@ -123,8 +118,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         static string Name(string path) => Path.GetFileNameWithoutExtension(path);
     }
 
-    /// <summary>For an assembly that a process has in memory.</summary>
-    /// <returns>Null if it needs no change.</returns>
     public byte[]? Rewritten(byte[] image)
     {
         using var outside = new HookSwitch.Off();

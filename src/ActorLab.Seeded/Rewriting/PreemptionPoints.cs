@@ -20,7 +20,7 @@ internal static class PreemptionPoints
 
         var point = module.ImportReference(typeof(Thread).GetMethod(nameof(Thread.SpinWait)));
         var places = 0;
-        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(one => one.HasBody))
+        foreach (var method in module.GetTypes().SelectMany(type => type.MethodsWithCode()))
         {
             Insert(method.Body, point, ref places);
         }

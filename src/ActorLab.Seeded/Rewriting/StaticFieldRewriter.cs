@@ -47,7 +47,7 @@ internal sealed class StaticFieldRewriter(
             var first = needsConstructor.Contains(type)
                 ? _holders.AccessorOf(_holders.HolderOf(HolderWriter.Self(type), type, Holder.OfProcess))
                 : initializeModule;
-            foreach (var method in type.Methods.Where(method => method.HasBody))
+            foreach (var method in type.MethodsWithCode())
             {
                 Redirect(method.Body);
                 if (first is not null && TriggersConstructor(method))

@@ -49,7 +49,7 @@ internal sealed record ProbePlan(IReadOnlyList<string> Libraries, IReadOnlyList<
     {
         var report = module.ImportReference(typeof(AppContext).GetMethod(nameof(AppContext.GetData)));
         var stop = module.ImportReference(typeof(Debugger).GetMethod(nameof(Debugger.Break)));
-        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(one => one.HasBody))
+        foreach (var method in module.GetTypes().SelectMany(type => type.MethodsWithCode()))
         {
             var sites = SitesOf(method);
             if (sites.Count > 0)
