@@ -16,6 +16,7 @@ internal sealed class SessionsJudge() : PlainJudge("sessions", "Each process rea
     {
         findings.Declare(WriteRead, ReadRead, "write-write");
         var written = WrittenIn(operations);
+        FindImpossibleReads(operations, findings);
         var demands = new List<Demand>();
         foreach (var session in operations.Where(one => one.IsOk).GroupBy(one => one.Operation.Client))
         {
@@ -61,7 +62,7 @@ internal sealed class SessionsJudge() : PlainJudge("sessions", "Each process rea
 
     private static Edn ValueOf(PlainOperation operation) => IsWrite(operation) ? operation.Value : operation.Reply;
 
-    /// <summary>The values that may have been written. Any other value is from before the history, and so older than these.</summary>
+    /// <summary>The values that may have been written. Any other value is the initial one, and so older than these.</summary>
     private static HashSet<PlainId> WrittenIn(List<PlainOperation> operations)
     {
         var written = new HashSet<PlainId>();
@@ -79,6 +80,34 @@ internal sealed class SessionsJudge() : PlainJudge("sessions", "Each process rea
         }
 
         return written;
+    }
+
+    /// <summary>A read returns the key's one initial value, or that of a write which has begun and has not failed.</summary>
+    private static void FindImpossibleReads(List<PlainOperation> operations, PlainFindings findings)
+    {
+        var writes = operations.Where(one => IsWrite(one) && one.Value is not Edn.Nil).OrderBy(one => one.HasFailed)
+            .DistinctBy(one => one.Value.Id()).ToDictionary(one => one.Value.Id());
+        PlainOperation? initial = null;
+        foreach (var read in operations.Where(one => one.IsOk && !IsWrite(one)).OrderBy(one => one.End))
+        {
+            if (!writes.TryGetValue(read.Reply.Id(), out var write))
+            {
+                initial ??= read;
+                if (initial.Value.Reply.Id() != read.Reply.Id())
+                {
+                    Fault($"nobody wrote it, and {initial.Value.Who} had read {initial.Value.Reply.Brief()} as the initial value", initial);
+                    return;
+                }
+            }
+            else if (write.HasFailed || read.End < write.Start)
+            {
+                Fault($"the write of that value by {write.Who} {(write.HasFailed ? "failed" : "began only later")}", write);
+                return;
+            }
+
+            void Fault(string why, PlainOperation? witness) =>
+                findings.Fault(read, $"The read of {read.Reply.Brief()} by {read.Who} is impossible: {why}.", witness);
+        }
     }
 
     /// <summary>Pairs each operation with the session's last write and last read that had ended when it began.</summary>

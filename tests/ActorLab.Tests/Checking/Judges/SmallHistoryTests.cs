@@ -99,6 +99,12 @@ public sealed class SmallHistoryTests : IDisposable
     [InlineData("sessions", "write 1; write 2; 7 read = 1; 7 read = 2; 7 read = 1", "broken: Monotonic Reads is broken, because")]
     [InlineData("sessions", "7 write 1; 8 write 2; 7 read = 2; 8 read = 1", "broken: Read Your Writes is broken, because")]
     [InlineData("sessions", "7 write 1; 7 write 2; 8 read = nil; 8 read = 1", "undecided: No process read a key after")]
+    [InlineData("sessions", "7 write 1; 7 read = 1; 7 read = 1; 8 read = 99; 8 read = 98",
+        "broken: The read of 98 by process 8 is impossible: nobody wrote it, and process 8 had read 99 as the initial value.")]
+    [InlineData("sessions", "7 write 1; 7 read = 1; 7 read = 1; 9 write 2 !; 8 read = 2", "broken: The read of 2 by process 8 is imposs")]
+    [InlineData("sessions", "7 write 1 !; 7 write 1; 7 read = 1; 7 read = 1; 8 read = 99; 8 read = 99", "holds")]
+    [InlineData("sessions", "7 read = 1; 7 write 1; 7 read = 1",
+        "broken: The read of 1 by process 7 is impossible: the write of that value by process 7 began only later.")]
     [InlineData("sessions", "7 write 1; 7 read = 1", "undecided: No process read a key again")]
     [InlineData("sessions", "7 write 1; 8 read = 1; 8 read = 1", "undecided: No process read a key after writing it, so")]
     public void A_history_gets_its_verdict(string judge, string operations, string expected)
