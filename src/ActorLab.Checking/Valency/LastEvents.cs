@@ -144,8 +144,12 @@ internal sealed class LastEvents
             }
         }
 
-        return !_graph.ExcludedFrom(world).IsEmpty;
+        return MayLeadToBivalence(world, label) || !_graph.ExcludedFrom(world).IsEmpty;
     }
+
+    /// <summary>Whether the event leads out of the bounds, or to a world whose valency they leave open.</summary>
+    private bool MayLeadToBivalence(int world, int label) =>
+        _graph.ExcludedFrom(world).ToArray().Contains(label) || TargetsOf(world, label).Exists(_decisions.IsOpen);
 
     private void Remember(int world, int label)
     {
@@ -182,7 +186,10 @@ internal sealed class LastEvents
         }
 
         var path = _distances.PathTo(from);
-        return new LastEvent(TextOf(label), tell([.. path, .. way, _graph[last].Ordinal]), path.Count - 1);
+        return new LastEvent(TextOf(label), tell([.. path, .. way, _graph[last].Ordinal]), path.Count - 1)
+        {
+            IsOpen = MayLeadToBivalence(from, label),
+        };
     }
 
     private LastEventMissing? TellMissing(Func<List<int>, Story> tell)

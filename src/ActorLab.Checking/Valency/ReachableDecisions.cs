@@ -121,6 +121,20 @@ internal sealed class ReachableDecisions
 
     public string NameOf(int world) => NameOf(_reachable[world]);
 
+    /// <summary>The name of a valency that the bounds leave open.</summary>
+    private static string Hedged(string name) => name == "none" ? "not known" : $"{name} or bivalent";
+
+    /// <summary>As much as is known of a world's valency.</summary>
+    public string KnownOf(int world) => IsOpen(world) ? Hedged(NameOf(world)) : NameOf(world);
+
+    /// <summary>Like <see cref="Classes"/>, but the open worlds have classes of their own.</summary>
+    public Seq<ValencyClass> KnownClasses(IEnumerable<int> worlds)
+    {
+        var byOpenness = worlds.ToLookup(IsOpen);
+        var open = Classes(byOpenness[true]).Select(one => one with { Name = Hedged(one.Name) });
+        return [.. Classes(byOpenness[false]).Concat(open).OrderBy(one => one.Decisions.Count)];
+    }
+
     /// <summary>Counts worlds by their valency: the undecided ones first, then by decision, the bivalent ones last.</summary>
     public Seq<ValencyClass> Classes(IEnumerable<int> worlds) => Seq.ToSeq(worlds
         .GroupBy(world => _reachable[world])

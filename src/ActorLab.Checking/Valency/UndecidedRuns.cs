@@ -91,7 +91,7 @@ internal sealed class UndecidedRuns(StateGraph graph, ReachableDecisions decisio
 
         return first is not { } best ? null : new WayOut(
             worlds, tell([.. path, .. lasso.Cycle.Take(best.At), .. best.Way], null), path.Count - 1 + best.At,
-            decisions.NameOf(best.World));
+            decisions.KnownOf(best.World));
     }
 
     private (List<int> Way, int World)? LeaveFrom(List<(int World, int Label)> cycle, int at)

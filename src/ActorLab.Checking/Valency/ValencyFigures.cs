@@ -186,12 +186,12 @@ internal sealed class ValencyFigures(ValencyMap map)
             return new Box($"{heading}\nnot explored", Ink.Dim, IsDashed: true);
         }
 
-        var name = map.Decisions.NameOf(configuration.Number);
+        var name = map.Decisions.KnownOf(configuration.Number);
         var isOpen = IsOpen(configuration);
         return DecisionsOf(configuration) switch
         {
-            [] => new Box($"{heading}\n{(isOpen ? "not known" : name)}", Ink.Dim, isOpen),
-            [var only] => new Box($"{heading}\n{name}{(isOpen ? " or bivalent" : "")}", InkOf(only), isOpen),
+            [] => new Box($"{heading}\n{name}", Ink.Dim, isOpen),
+            [var only] => new Box($"{heading}\n{name}", InkOf(only), isOpen),
             _ => new Box($"{heading}\n{name}", Ink.Purple),
         };
     }

@@ -27,7 +27,11 @@ public sealed record Lemma2(Story? Bivalent, AdjacentStarts? Adjacent);
 /// <param name="Event">The event.</param>
 /// <param name="Story">The path from an initial world to the first bivalent world, and on to the second.</param>
 /// <param name="From">The number of steps to the first bivalent world.</param>
-public sealed record LastEvent(string Event, Story Story, int From);
+public sealed record LastEvent(string Event, Story Story, int From)
+{
+    /// <summary>Whether applying the event at once leads to a world that may be bivalent beyond the bounds.</summary>
+    internal bool IsOpen { get; init; }
+}
 
 /// <summary>A counterexample to Lemma 3: a bivalent world and an event that always ends bivalence, whatever steps come before it.</summary>
 /// <param name="Event">The event.</param>
@@ -114,4 +118,10 @@ public sealed record ValencyResult(long Distinct, long Generated, int Depth, boo
     public UndecidedRun? Undecided { get; init; }
 
     public Seq<string> Remarks { get; init; }
+
+    /// <summary><see cref="Worlds"/>, with the <see cref="Open"/> ones in classes of their own.</summary>
+    internal Seq<ValencyClass> KnownWorlds { get; init; }
+
+    /// <summary>The same for <see cref="Starts"/>.</summary>
+    internal Seq<ValencyClass> KnownStarts { get; init; }
 }

@@ -80,6 +80,8 @@ internal sealed class ValencyRun
             Decisions = [.. decisions.Decisions.Order(StringComparer.Ordinal)],
             Worlds = decisions.Classes(Enumerable.Range(0, graph.Count)),
             Starts = decisions.Classes(graph.Starts.Select(start => start.World)),
+            KnownWorlds = decisions.KnownClasses(Enumerable.Range(0, graph.Count)),
+            KnownStarts = decisions.KnownClasses(graph.Starts.Select(start => start.World)),
             Open = decisions.Open,
             Choosing = choosing,
             ChoosingOut = choosingOut,
@@ -111,7 +113,7 @@ internal sealed class ValencyRun
                 if (differs.Count == 1 && decisions.AreOpposed(one, other))
                 {
                     return new Lemma2(null, new AdjacentStarts(
-                        differs[0], decisions.NameOf(one), Tell([oneOrdinal]), decisions.NameOf(other), Tell([otherOrdinal])));
+                        differs[0], decisions.KnownOf(one), Tell([oneOrdinal]), decisions.KnownOf(other), Tell([otherOrdinal])));
                 }
             }
         }

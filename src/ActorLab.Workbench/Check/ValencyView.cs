@@ -24,10 +24,10 @@ internal sealed class ValencyView(IRenderer renderer)
         {
             renderer.Show(new Output.Table(
                 ["valency", "worlds", "starts"],
-                [.. result.Worlds.Select(one => new Cell[]
+                [.. result.KnownWorlds.Select(one => new Cell[]
                 {
                     Cell.Strong(one.Name), Number(one.Count),
-                    Number(result.Starts.FirstOrDefault(start => start.Name == one.Name)?.Count ?? 0),
+                    Number(result.KnownStarts.FirstOrDefault(start => start.Name == one.Name)?.Count ?? 0),
                 })]));
             ShowLemma2(result.Lemma2!, isExact: result.Open == 0);
             ShowLemma3(result.Lemma3);
@@ -136,7 +136,7 @@ internal sealed class ValencyView(IRenderer renderer)
             + (lemma.Unknown > 0 ? $", {Number(lemma.Unknown)} are unknown." : "."));
         if (lemma.Example is { } example)
         {
-            Line($"  The nearest where e at once would end bivalence, e being: {example.Event}");
+            Line($"  The nearest where e at once {(example.IsOpen ? "might" : "would")} end bivalence, e being: {example.Event}");
             ShowSteps(example.Story, example.From, "the world is bivalent; others first, then e:");
         }
 
@@ -176,7 +176,8 @@ internal sealed class ValencyView(IRenderer renderer)
 
         if (run.WayOut is { } way)
         {
-            Title($"Choices lead out: from {way.Worlds} of these worlds the same events with other outcomes reach a univalent world. "
+            var end = result.Open == 0 ? "a univalent world" : "a world that is univalent within the bounds";
+            Title($"Choices lead out: from {way.Worlds} of these worlds the same events with other outcomes reach {end}. "
                 + $"In all, {Number(result.ChoosingOut)} of {Number(result.Choosing)} bivalent worlds with a choice have an outcome that does so alone.");
             ShowSteps(way.Story, way.From, "the cycle is left:");
             Line($"  The world is {way.Valency}.");

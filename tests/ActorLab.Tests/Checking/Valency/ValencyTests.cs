@@ -61,7 +61,11 @@ public sealed class ValencyTests
         var result = ModelChecker.Valency(CoordinatorScenario.Of(new CoordinatorOptions()));
         Assert.Equal("0-valent 9603, 1-valent 9603, bivalent 7746", Text(result.Worlds));
         Assert.Equal("0-valent 1, 1-valent 1, bivalent 6", Text(result.Starts));
+        Assert.Equal("0-valent or bivalent 1, 1-valent or bivalent 1, bivalent 6", Text(result.KnownStarts));
+        var open = result.KnownWorlds.Where(one => one.Name.EndsWith(" or bivalent", StringComparison.Ordinal));
+        Assert.Equal(result.Open, open.Sum(one => one.Count));
         var lemma = result.Lemma3!;
+        Assert.True(lemma.Example!.IsOpen);
         Assert.Equal((36456L, 0L), (lemma.Pairs, lemma.None));
         Assert.True(lemma.Found > lemma.Pairs * 9 / 10);
         Assert.Equal("bivalent 15", Text(result.Undecided!.Cycle));
