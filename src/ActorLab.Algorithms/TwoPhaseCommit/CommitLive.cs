@@ -28,7 +28,7 @@ internal static class CommitLive
         },
         Explain = (property, world) => world.Observed(CommitObserver.Courses).ById
             .Where(one => CommitProperties.BrokenBy(one.Value).Contains(property))
-            .Select(one => $"transaction {one.Key} had {one.Value.Yes.Count} of {one.Value.Participants.Count} Yes votes, and "
+            .Select(one => $"{one.Value.Yes.Count} of {one.Value.Participants.Count} participants had voted Yes to {one.Key}, and "
                 + string.Join(", ", one.Value.Decisions.Select(made => $"{made.Key} had decided {string.Join(" and ", made.Value)}")))
             .FirstOrDefault(),
         Mutants =

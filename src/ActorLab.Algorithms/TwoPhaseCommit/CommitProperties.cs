@@ -45,7 +45,10 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
         OfCourses(AC1, "All processes that reach a decision reach the same one."),
         OfCourses(AC2, "A process cannot reverse its decision after it has reached one."),
         OfCourses(AC3, "The Commit decision can only be reached if all processes voted Yes."),
-        OfCourses(AC4, "If there are no failures and all processes voted Yes, then the decision will be to Commit."),
+        OfCourses(
+            AC4,
+            "If there are no failures and all processes voted Yes, then the decision will be to Commit. "
+            + "Here a failure is only a timeout or crash of the coordinator before it decides."),
     ];
 
     /// <summary>What comes true where every node that crashed starts again.</summary>

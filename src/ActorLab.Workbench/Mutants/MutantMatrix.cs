@@ -243,7 +243,8 @@ public static class MutantMatrix
         var scenario = setting.World.ApplyTo(HistoryJudge.ForChecker(family, arguments));
 
         // A mutant may also break a property that this setting leaves to the simulator.
-        var simulated = family.Promises(arguments).Select(one => one.Name).Except(scenario.Properties.Select(one => one.Name));
+        var simulated = family.Promises(arguments).Select(one => one.Name).Append(Mutant.Isolation)
+            .Except(scenario.Properties.Select(one => one.Name));
         options = options with { Symmetry = setting.Symmetry, Properties = properties.Except(simulated).ToSet() };
         return ModelChecker.Check(scenario, options);
     }

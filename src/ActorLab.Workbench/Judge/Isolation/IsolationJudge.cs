@@ -16,16 +16,26 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
 
     private readonly IsolationOptions _options = new() { Level = guarantee.Level, Initial = guarantee.Initial.Find, TimeLimit = timeLimit ?? TimePerRun };
 
-    /// <summary>Makes the history part of every world, and the level an invariant.</summary>
-    public Scenario Watch(Scenario scenario) => scenario with
+    /// <summary>Makes the history part of every world, and the level an invariant if the workload has something to judge.</summary>
+    public Scenario Watch(Scenario scenario)
     {
-        Observers = scenario.Observers.Add(Transactions),
-        Properties = scenario.Properties.Add(new Property.Always(Property.Name, Property.Claim, world =>
+        scenario = scenario with { Observers = scenario.Observers.Add(Transactions) };
+        if (!scenario.Workload.IsEmpty && scenario.Workload.All(IsLeftOut))
         {
-            var result = IsolationChecker.Check(Translate(world.Observed(Transactions)), _options);
+            return scenario;
+        }
+
+        var invariant = new Property.Always(Property.Name, Property.Claim, world =>
+        {
+            var result = IsolationChecker.Check(TransactionsIn(world), _options);
             return result.Judged == 0 || (result.Holds[guarantee.Level] ?? throw new InvalidOperationException(result.Reason));
-        })),
-    };
+        })
+        {
+            Covers = new("committed write", world => TransactionsIn(world).Operations.Count(IsCommittedWrite)),
+            Explain = world => BreachIn(TransactionsIn(world)),
+        };
+        return scenario with { Properties = scenario.Properties.Add(invariant) };
+    }
 
     public override HistoryJudgement Judge(History history) => Judge(history, isPartial: false);
 
@@ -86,6 +96,21 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         };
         return new Examined(
             verdict, judged, words, IsolationPage.Cycles(new IsolationReport(new FileHistory(transactions, []), result, null), anomaly));
+    }
+
+    private static bool IsCommittedWrite(HistoryOperation operation) =>
+        operation is { Outcome: Outcome.Ok, Command: Txn txn } && txn.Steps.Any(step => step.Kind != TxnStepKind.Read);
+
+    private bool IsLeftOut(PlannedOperation planned) => planned is (var client, Invoke invoke)
+        && TxnOf(new HistoryOperation(client, invoke.Operation, invoke.Command, 0, null, Outcome.Unknown, null)) is null;
+
+    private History TransactionsIn(IWorld world) => Translate(world.Observed(Transactions));
+
+    private string BreachIn(History transactions)
+    {
+        var anomaly = IsolationChecker.Check(transactions, _options).Anomalies.First(one => guarantee.Level.Implies(one.RulesOut));
+        return $"the answers show an anomaly: {anomaly.CommonName ?? anomaly.Name}. {NamesIn(anomaly, transactions)}. "
+            + Explanation(anomaly);
     }
 
     private HistoryJudgement Judge(History history, bool isPartial)
@@ -154,10 +179,12 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
     {
         var (result, at) = Earliest(history, whole, _options, TimeSpan.MaxValue);
         var anomaly = result.Anomalies.First(one => guarantee.Level.Implies(one.RulesOut));
-        var names = IsolationReport.Abridged(
-            anomaly.Transactions, txn => $"{Anomaly.NameOf(txn)} is operation {history.Operations[txn].Number} of {history.Operations[txn].Client}");
-        return new HistoryFault($"{IsolationReport.TitleOf(anomaly)}. {Explanation(anomaly)} {string.Join(", ", names)}.", at);
+        return new HistoryFault($"{IsolationReport.TitleOf(anomaly)}. {Explanation(anomaly)} {NamesIn(anomaly, history)}.", at);
     }
+
+    private static string NamesIn(Anomaly anomaly, History history) => string.Join(", ", IsolationReport.Abridged(
+        anomaly.Transactions,
+        txn => $"{Anomaly.NameOf(txn)} is operation {history.Operations[txn].Number} of {history.Operations[txn].Client}"));
 
     private static string Explanation(Anomaly anomaly) => string.Join(' ', anomaly.Cycles
         .Select((cycle, i) => $"{IsolationReport.CaseOf(anomaly, i)} {string.Join("; ", IsolationReport.StepsOf(cycle))}.".TrimStart())

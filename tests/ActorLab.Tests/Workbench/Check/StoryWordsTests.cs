@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.AtomicCommit;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -36,6 +37,36 @@ public sealed class StoryWordsTests
     [Fact]
     public void A_property_without_words_of_its_own_ends_with_what_it_read() =>
         Assert.Matches("^At the end, .+ = ", Counterexample("lock-naive", "")[^1]);
+
+    [Fact]
+    public void Isolation_is_not_listed_where_no_transaction_is_judged() =>
+        Assert.Throws<ArgumentException>(() => TargetOf("spanner", "case=1").Check(new CheckOptions { Properties = [Mutant.Isolation] }));
+
+    [Theory]
+    [InlineData("Isolation", 1, VerdictKind.NotJudged)]
+    [InlineData("External Consistency", 1, VerdictKind.NotJudged)]
+    [InlineData("Isolation", 3, VerdictKind.Holds)]
+    public void An_invariant_holds_only_if_some_world_has_its_evidence(string name, int ticks, VerdictKind kind)
+    {
+        var result = TargetOf("spanner", $"nodes=1 ranges=1 case=2 skew=0 ticks={ticks}").Check(new CheckOptions { Properties = [name] });
+        Assert.Equal(kind, result.Verdicts.Single(one => one.Property.Name == name).Kind);
+    }
+
+    [Fact]
+    public void A_breach_of_isolation_says_what_the_transactions_did()
+    {
+        var target = TargetOf("spanner:skips-commit-wait", "nodes=1 ranges=1 case=2 skew=0");
+        var verdict = target.Check(new CheckOptions { Properties = [Mutant.Isolation] }).Verdicts.Single(one => one.Story is not null);
+        var ending = StoryWords.For(AlgorithmIndex.Known, "spanner", target).Ending(verdict.Story!, verdict.Property);
+        Assert.Matches("^At the end, .*: stale read.* T1 finished before .* T2 read a.judged = nil", ending);
+    }
+
+    [Fact]
+    public void AC4_says_which_failures_excuse_an_abort()
+    {
+        Assert.Contains("2 of 2 participants had voted Yes", Counterexample("commit:forgets-its-vote", "crashes=1")[^1]);
+        Assert.Contains("only a timeout or crash of the coordinator", CommitProperties.Agreement.Single(one => one.Name == "AC4").Claim);
+    }
 
     [Fact]
     public void The_example_of_Paxos_has_its_phases_in_order() =>
