@@ -21,7 +21,7 @@ internal static class KingFigures
     {
         KingStep.Vote => $"value {message.Value}",
         KingStep.Propose => message.Value is null ? "no proposal" : $"propose {message.Value}",
-        _ => $"the king says {message.Value}",
+        _ => $"king: {message.Value}",
     };
 
     private static Grid Phases(RunSoFar run)
@@ -30,7 +30,7 @@ internal static class KingFigures
         var ends = MeetingForm.TurnsIn<KingState>(run)
             .Where(turn => turn.Before.IsLoyal && (turn.Before.Round, turn.Before.IsDone) != (turn.After.Round, turn.After.IsDone))
             .ToList();
-        var rounds = ends.Select(end => end.Before.Round).Where(round => Realm.StepOf(round) is KingStep.Propose or KingStep.King).ToSet();
+        var rounds = ends.Select(end => end.Before.Round).Where(round => round > 0).ToSet();
         var said = MeetingForm.MessagesIn<KingState, KingMessage>(run).ToList();
         var rows = nodes.Select(node => Seq.Of<Box>(
         [
@@ -42,19 +42,25 @@ internal static class KingFigures
         var outcomes = rounds.Where(round => Realm.StepOf(round) == KingStep.King).Select(Outcome);
         return new Grid(
             "Phases",
-            "The loyal nodes must agree on 0 or 1. A node with enough proposals of its value (n - f) is firm, and keeps it. "
-            + $"Any other node obeys the king of the phase.{string.Concat(outcomes)}",
+            "The loyal nodes must agree on 0 or 1. A node proposes a value with n - f votes, and takes one with over f proposals. "
+            + $"With n - f proposals it is firm, and keeps its value. Any other node obeys the king of the phase.{string.Concat(outcomes)}",
             [["", "input", .. rounds.Select(HeadingOf), "decided"], .. rows]);
 
         Box Deed(NodeId node, int round) => ends.Where(end => end.Node == node && end.Before.Round == round)
             .Select(end => BoxOf(node, end.Before, end.After, nodes.Count)).FirstOrDefault("");
 
-        Box Words(NodeId traitor, int round) =>
-            WordsOf([.. said.Where(one => one.Sent.From.Node == traitor && one.Said.Round == round)]);
+        Box Words(NodeId traitor, int round)
+        {
+            var words = WordsOf([.. said.Where(one => one.Sent.From.Node == traitor && one.Said.Round == round)]);
+            var divides = Realm.StepOf(round) == KingStep.King && KingOf(round) == traitor && ValuesAfter(round).Distinct().Count() > 1;
+            return divides ? new Box($"{words.Text}\nleaves them\nDIVIDED".TrimStart(), Ink.Bad) : words;
+        }
+
+        List<int> ValuesAfter(int round) => [.. ends.Where(end => end.Before.Round == round).Select(end => end.After.X)];
 
         string Outcome(int round)
         {
-            var values = ends.Where(end => end.Before.Round == round).Select(end => end.After.X).ToList();
+            var values = ValuesAfter(round);
             if (values.Count < nodes.Count(node => node.State.IsLoyal))
             {
                 return "";
@@ -68,8 +74,12 @@ internal static class KingFigures
 
     private static NodeId KingOf(int round) => NodeId.Range(Realm.PhaseOf(round))[^1];
 
-    private static Box HeadingOf(int round) =>
-        $"phase {Realm.PhaseOf(round)}\n{(Realm.StepOf(round) == KingStep.King ? $"king {KingOf(round)}" : "proposals")}";
+    private static Box HeadingOf(int round) => $"phase {Realm.PhaseOf(round)}\n" + Realm.StepOf(round) switch
+    {
+        KingStep.Vote => "votes",
+        KingStep.Propose => "proposals",
+        _ => $"king {KingOf(round)}",
+    };
 
     /// <summary>What a traitor has said in one round, with a line for each value.</summary>
     private static Box WordsOf(List<(PastMessage Sent, KingMessage Said)> words)
@@ -81,9 +91,16 @@ internal static class KingFigures
 
     private static Box BoxOf(NodeId node, KingState before, KingState after, int n)
     {
+        if (Realm.StepOf(before.Round) == KingStep.Vote)
+        {
+            var proposal = after.Heard.Find((after.Round, node)) is { } value ? $"proposes {value}" : "no proposal";
+            return $"{before.CountOf(0)} for 0, {before.CountOf(1)} for 1\n{proposal}";
+        }
+
         if (Realm.StepOf(before.Round) == KingStep.Propose)
         {
-            var text = $"holds {after.X}\n{before.CountOf(after.X)} of {n} propose it\n{(after.IsFirm ? "firm" : "not firm")}";
+            var change = before.X == after.X ? "keeps" : $"goes from {before.X} to";
+            var text = $"{change} {after.X}\n{before.CountOf(after.X)} of {n} propose it\n{(after.IsFirm ? "firm" : "not firm")}";
             return new Box(text, Box.InkOf(after.X), IsDashed: !after.IsFirm);
         }
 

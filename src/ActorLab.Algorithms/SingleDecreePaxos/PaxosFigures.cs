@@ -39,6 +39,7 @@ internal static class PaxosFigures
             .ToList();
         var chosen = votes.GroupBy(vote => vote.Proposal).Where(same => same.Count() >= Quorums.Majority(acceptors.Count))
             .Select(same => same.Key).ToSet();
+        var contrary = votes.FindAll(vote => chosen.Any(one => vote.Proposal.Number > one.Number && vote.Proposal.Value != one.Value));
         var ballots = run.Messages.Select(sent => sent.Message).OfType<Prepare>().Select(prepare => prepare.Number)
             .Concat(votes.Select(vote => vote.Proposal.Number)).ToSet().TakeLast(MaxBallots);
         var rows = ballots.Select(ballot =>
@@ -52,6 +53,11 @@ internal static class PaxosFigures
             var accepted = votes.Where(one => one.Node == acceptor && one.Proposal.Number == ballot).Select(one => one.Proposal.Value)
                 .ToList();
             var text = string.Join('\n', promised.Concat(accepted.Select(value => $"accepted {Short(value)}")));
+            if (contrary.Exists(one => one.Node == acceptor && one.Proposal.Number == ballot))
+            {
+                return new Box($"{text}\nnot the chosen value", Ink.Bad);
+            }
+
             return accepted is [var first, ..] ? new Box(text, Box.InkOf(first.Sum(letter => letter))) : new Box(text, IsDashed: true);
         }
 
@@ -66,13 +72,20 @@ internal static class PaxosFigures
                 return "No majority has accepted a value in one ballot, so none is chosen.";
             }
 
+            var majority = $"A majority accepted {Short(chosen[0].Value)} in ballot {chosen[0].Number}.";
+            var other = chosen.Where(one => one.Value != chosen[0].Value).Select(one => $" Yet {Short(one.Value)} was chosen too.")
+                .Concat(contrary.Select(one =>
+                    $" Yet {one.Node} accepted {Short(one.Proposal.Value)} in the higher ballot {one.Proposal.Number}."));
             var meeting = from one in promises
                           where one.Promise.Number > chosen[0].Number && votes.Contains((one.Node, chosen[0]))
-                          select $" Any later majority meets that one: {one.Node} promised {one.Promise.Number}, and reported "
-                              + $"{Short(one.Promise.Highest?.Value ?? "nothing")}.";
-            var other = chosen.Where(one => one.Value != chosen[0].Value).Select(one => $" Yet {Short(one.Value)} was chosen too.");
-            return $"A majority accepted {Short(chosen[0].Value)} in ballot {chosen[0].Number}.{meeting.FirstOrDefault()}"
-                + other.FirstOrDefault();
+                          let reported = one.Promise.Highest
+                          let isKept = reported?.Number >= chosen[0].Number
+                          orderby isKept
+                          select isKept
+                              ? $" Any later majority meets that one: {one.Node} promised {one.Promise.Number}, and reported "
+                                  + $"{Short(reported!.Value.Value)}."
+                              : $" {one.Node} is in that majority, although its promise of {one.Promise.Number} did not report that vote.";
+            return majority + meeting.FirstOrDefault() + other.FirstOrDefault();
         }
     }
 

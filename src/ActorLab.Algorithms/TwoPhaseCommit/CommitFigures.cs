@@ -32,14 +32,13 @@ internal static class CommitFigures
         var inDoubt = participants.Where(one => one.State.Log.IsInDoubt(id)).Select(one => one.Node).ToList();
         var says = inDoubt.Count == 0 ? "Nobody is in doubt."
             : $"In doubt: {string.Join(", ", inDoubt)}. After a Yes, a participant may neither commit nor abort until it is told.";
+
+        // In a ring, no label lies on the arrows of another participant, and the arrows between participants cross no box.
         Seq<Vertex> vertices =
         [
-            new($"{coordinator}", CoordinatorOf(run, id, said)) { Place = (0, participants.Count - 1) },
-            .. participants.Select((one, i) =>
-                new Vertex($"{CommitPlaces.ParticipantOn(one.Node)}", BoxOf($"participant {run.NameOf(one.Node)}", one.State.Log, id))
-                {
-                    Place = (2, 2 * i),
-                }),
+            new($"{coordinator}", CoordinatorOf(run, id, said)),
+            .. participants.Select(one =>
+                new Vertex($"{CommitPlaces.ParticipantOn(one.Node)}", BoxOf($"participant {run.NameOf(one.Node)}", one.State.Log, id))),
         ];
         var arrows = from sent in said
                      group sent by (sent.From, sent.To) into link
@@ -55,7 +54,7 @@ internal static class CommitFigures
         var name = $"coordinator {run.NameOf(id.Coordinator)}";
         var state = run.All<CoordinatorState>().FirstOrDefault(one => one.Node == id.Coordinator).State;
         var told = said.Where(sent => sent.From == CommitPlaces.CoordinatorOf(id)).Select(sent => sent.Message).OfType<Decide>();
-        return state?.Open.Find(id) is { } voting ? $"{name}\nhas {voting.Yes.Count} of {voting.Participants.Count} Yes votes"
+        return state?.Open.Find(id) is { } voting ? $"{name}\nhas received {voting.Yes.Count} of\n{voting.Participants.Count} Yes votes"
             : state?.Disk.Committed.ContainsKey(id) == true ? BoxOf(name, Decision.Commit)
             : told.LastOrDefault() is { } decide ? BoxOf(name, decide.Decision)
             : $"{name}\nhas no record of it";

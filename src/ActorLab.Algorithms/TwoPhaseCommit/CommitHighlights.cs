@@ -12,6 +12,9 @@ internal static class CommitHighlights
                 .Select(one => (TransactionId?)one).FirstOrDefault() is { } decided
                 ? Mark(decided, after.Disk.Committed.ContainsKey(decided) ? Decision.Commit : Decision.Abort)
                 : null,
+        { After: CoordinatorState, Received: CommitMessage.DecisionRequest asked }
+            when turn.Effects.Any(effect => effect is Effect.Send { Message: CommitMessage.Decide { Decision: Decision.Abort } }) =>
+            Highlight.Decision($"presumes Abort of {asked.Transaction}"),
         { Before: ParticipantState before, After: ParticipantState after } when before.Log.Decided != after.Log.Decided =>
             after.Log.Decided.Where(one => !before.Log.Decided.ContainsKey(one.Key))
                 .Select(one => Mark(one.Key, one.Value)).FirstOrDefault(),

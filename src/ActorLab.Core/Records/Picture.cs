@@ -40,6 +40,9 @@ public sealed record Picture
     /// <summary>Whether it has only a few bursts of a long run. They are then drawn event by event, and none is dimmed.</summary>
     internal bool IsExcerpt { get; init; }
 
+    /// <summary>The labels, traitors and lies of a picture that was read from a file.</summary>
+    internal PictureWords? SavedWords { get; init; }
+
     /// <summary>Null where the states are not known.</summary>
     internal Figures.TurnReel? Reel { get; init; }
 

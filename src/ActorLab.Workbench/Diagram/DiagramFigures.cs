@@ -10,33 +10,22 @@ internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)
     /// <summary>A long run has figures for this many of its last events, as many highlights, and as many events in between.</summary>
     private const int MomentsOfEachKind = 60;
 
-    private const int MaxLabelledText = 4_000;
-
     private readonly List<(int Event, Happening Turn)> _turns = [.. reel.Turns];
 
     public JsonObject ToJson()
     {
         var illustration = reel.Illustration;
-        var sends = (from one in _turns from send in one.Turn.Effects.OfType<Effect.Send>() select (one.Event, one.Turn, Send: send))
-            .ToList();
-        var messages = sends.Select(one => one.Send.Message).Distinct(ReferenceEqualityComparer.Instance).OfType<object>().ToList();
-        var operations = _turns.Select(one => one.Turn.Input).OfType<Input.Deliver>().Where(asked => asked.Sender == Address.Outside);
-        var labels = from message in messages.Concat(operations.Select(asked => asked.Message))
-                     let label = illustration.LabelOf(message)
-                     where label is not null
-                     let text = Canonical.Text(message)
-                     where text.Length <= MaxLabelledText
-                     select (text, label);
+        var words = PictureWords.Of(drawing.Picture) ?? new PictureWords([], [], []);
+        var messages = _turns.SelectMany(one => one.Turn.Effects).OfType<Effect.Send>().Select(send => send.Message)
+            .Distinct(ReferenceEqualityComparer.Instance).OfType<object>().ToList();
         var plumbing = TypesOf(messages.Where(illustration.Hides)).Except(TypesOf(messages.Where(one => !illustration.Hides(one))));
-        var traitors = _turns.Where(one => illustration.Betrays(one.Turn.After)).Select(one => one.Turn.Where).Distinct();
-        var lies = sends.Where(one => TraitorNotes.IsLie(one.Turn.Effects, one.Send));
         return new JsonObject
         {
             ["moments"] = Moments(),
-            ["labels"] = new JsonArray([.. labels.Distinct().Select(one => new JsonArray(one.text, one.label))]),
+            ["labels"] = new JsonArray([.. words.Labels.Select(one => new JsonArray(one.Key, one.Value))]),
             ["plumbing"] = new JsonArray([.. plumbing]),
-            ["traitors"] = new JsonArray([.. traitors.Select(address => $"{address}")]),
-            ["lies"] = new JsonArray([.. lies.Select(one => $"{drawing.MarkOf(one.Event)} {one.Send.To}")]),
+            ["traitors"] = new JsonArray([.. words.Traitors]),
+            ["lies"] = new JsonArray([.. words.Lies.Select(lie => $"{drawing.MarkOf(lie.Event)} {lie.To}")]),
         };
     }
 

@@ -27,7 +27,8 @@ internal static class DiagramFile
         file.WriteLine(JsonSerializer.Serialize(
             new Head(
                 Format, Version, picture.Title, picture.Source, picture.Command, picture.Events.Count, picture.LoopsTo,
-                picture.Violation is { } broken ? Broken.Of(broken) : null, [.. picture.Remarks], picture.Explanation),
+                picture.Violation is { } broken ? Broken.Of(broken) : null, [.. picture.Remarks], picture.Explanation,
+                PictureWords.Of(picture)),
             Json));
         foreach (var one in picture.Events)
         {
@@ -56,7 +57,7 @@ internal static class DiagramFile
             throw new BadInput($"{name} is incomplete: it should have {head.Events} events, but has {lines.Count - 1}.");
         }
 
-        if (WhyNot(head) is { } fault)
+        if ((WhyNot(head) ?? WhyNot(head.Words)) is { } fault)
         {
             throw new BadInput($"Line {lines[0].Number} of {name} is not a picture header: {fault}.");
         }
@@ -72,6 +73,7 @@ internal static class DiagramFile
             Violation = head.Violation?.ToViolation(),
             Remarks = Seq.ToSeq(head.Remarks ?? []),
             Explanation = head.Explanation,
+            SavedWords = head.Words,
         };
     }
 
@@ -127,6 +129,8 @@ internal static class DiagramFile
             ? "a fact has what it is of, a path and a value"
         : null;
 
+    private static string? WhyNot(PictureWords? words) => words?.IsWhole() == false ? "its words need labels, traitors and lies" : null;
+
     private static string? Text(JsonNode? node) =>
         node is JsonValue value && value.TryGetValue<string>(out var text) ? text : null;
 
@@ -135,7 +139,8 @@ internal static class DiagramFile
     private sealed record Head(
         string Format, int Version, string? Title, PictureSource Source, string? Command, int Events, int? LoopsTo,
         Broken? Violation, string[]? Remarks,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Explanation = null);
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Explanation = null,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PictureWords? Words = null);
 
     private sealed record Broken(string Property, string Claim, string Reason, int Event, PictureFact[]? Facts)
     {

@@ -14,6 +14,9 @@ internal sealed class DiagramText
     private const int MostUnderWay = 8;
 
     private readonly Drawing _drawing;
+    private readonly PictureWords _words;
+    private readonly ILookup<string, string> _labels;
+    private readonly HashSet<(int Mark, string To)> _lies;
     private readonly int _width;
     private readonly int _column;
     private readonly int _time;
@@ -24,6 +27,9 @@ internal sealed class DiagramText
     private DiagramText(Drawing drawing, int width)
     {
         _drawing = drawing;
+        _words = PictureWords.Of(drawing.Picture) ?? new PictureWords([], [], []);
+        _labels = _words.Labels.ToLookup(label => label.Key, label => label.Value);
+        _lies = [.. _words.Lies.Select(lie => (drawing.MarkOf(lie.Event), lie.To))];
         var lanes = Math.Max(1, drawing.Lanes.Count);
         var source = drawing.Picture.Source;
         _time = drawing.Marks.Select(mark => EventText.Time(source, mark.Event.Trace.At).Length).Append(4).Max();
@@ -47,6 +53,11 @@ internal sealed class DiagramText
     {
         var picture = _drawing.Picture;
         yield return (picture.Title, picture.Violation is null ? Tone.Strong : Tone.Bad);
+        foreach (var traitor in _words.Traitors)
+        {
+            yield return ($"{SafeText.Escape(traitor)} is a traitor.", Tone.Warn);
+        }
+
         foreach (var header in Header())
         {
             yield return (header, Tone.Dim);
@@ -117,7 +128,7 @@ internal sealed class DiagramText
 
         var indent = new string(' ', _time);
         return open.TakeLast(MostUnderWay).Select(letter =>
-                $"{indent} still in flight: {SafeText.Escape(EventText.Carried(letter.Text))} from {NameOf(_drawing.Marks[letter.From].Lane)} to {NameOf(letter.Lane)}")
+                $"{indent} still in flight: {SafeText.Escape(TextOf(letter))} from {NameOf(_drawing.Marks[letter.From].Lane)} to {NameOf(letter.Lane)}")
             .Prepend(open.Count > MostUnderWay ? $"{indent} still in flight: {Counted.Of(open.Count - MostUnderWay, "message")} more" : "")
             .Where(line => line.Length > 0);
 
@@ -154,7 +165,7 @@ internal sealed class DiagramText
 
         foreach (var lane in LanesOf(one, mark))
         {
-            cells[lane * _column] = SignOf(mark);
+            cells[lane * _column] = IsBreach(place) ? '!' : SignOf(mark);
         }
 
         if (one.Kind is TraceKind.Deliver or TraceKind.Drop or TraceKind.Duplicate
@@ -164,7 +175,7 @@ internal sealed class DiagramText
             Arrow(cells, from * _column, to * _column, one.Kind);
         }
 
-        var text = $"{EventText.Time(_drawing.Picture.Source, one.At).PadLeft(_time)} {new string(cells)} {TextOf(mark)}";
+        var text = $"{EventText.Time(_drawing.Picture.Source, one.At).PadLeft(_time)} {new string(cells)} {HighlightAt(place)}{TextOf(mark)}";
         return SafeText.Shorten(text, Math.Max(_width, _time + cells.Length + 30));
     }
 
@@ -172,12 +183,25 @@ internal sealed class DiagramText
     {
         var one = mark.Event.Trace;
         var text = one.Kind is TraceKind.Drop or TraceKind.Duplicate && mark.Letter >= 0
-            ? $"{one.Text}: {EventText.Carried(_drawing.Letters[mark.Letter].Text)}"
-            : mark is { Lane: >= 0, Peer: >= 0 } && one.Kind == TraceKind.Deliver ? EventText.Carried(one.Text)
+            ? $"{one.Text}: {TextOf(_drawing.Letters[mark.Letter])}"
+            : mark is { Lane: >= 0, Peer: >= 0, Letter: >= 0 } && one.Kind == TraceKind.Deliver ? TextOf(_drawing.Letters[mark.Letter])
+            : mark is { Lane: >= 0, Peer: >= 0 } && one.Kind == TraceKind.Deliver ? LabelOf(one.Text)
             : mark.Lane >= 0 ? EventText.Line(one)
             : $"{(one.Where == Address.Outside || one.Kind == TraceKind.Step ? "" : $"{one.Where.Node} ")}{EventText.Line(one)}";
-        return $"{(mark.Event.Highlight is { } highlight ? $"★ {highlight.Text}  " : "")}{SafeText.Escape(text)}";
+        return SafeText.Escape(text);
     }
+
+    private string TextOf(Letter letter) =>
+        (letter.Lane >= 0 && _lies.Contains((letter.From, $"{_drawing.Lanes[letter.Lane]}")) ? "LIE: " : "") + LabelOf(letter.Text);
+
+    private string LabelOf(string message) => _labels[message].FirstOrDefault() ?? EventText.Carried(message);
+
+    /// <summary>Whether this is a highlight, such as a decision, after which the claim is false.</summary>
+    private bool IsBreach(int place) => place == _drawing.ViolationAt && _drawing.Marks[place].Event.Highlight is not null;
+
+    private string HighlightAt(int place) => _drawing.Marks[place].Event.Highlight is not { } highlight ? ""
+        : IsBreach(place) ? $"! {highlight.Text}, which breaks {_drawing.Picture.Violation!.Property}  "
+        : $"★ {highlight.Text}  ";
 
     private void ChangeLives(int place)
     {

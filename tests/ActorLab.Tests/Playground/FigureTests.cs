@@ -39,6 +39,12 @@ public sealed class FigureTests
         Assert.Contains(says, FiguresOf(name)[0]!.Text("says"), StringComparison.Ordinal);
 
     [Theory]
+    [InlineData("goes from 0 to 1")]
+    [InlineData("DIVIDED")]
+    public void The_figure_of_King_shows_where_a_value_changes_and_which_king_divides(string words) =>
+        Assert.Contains(words, $"{FiguresOf("king")[0]!["rows"]}", StringComparison.Ordinal);
+
+    [Theory]
     [MemberData(nameof(WatchingTests.Scenarios), MemberType = typeof(WatchingTests))]
     public void No_figure_throws_under_faults(string name)
     {

@@ -27,9 +27,11 @@ function labels(i) {
 const carried = said => said.replace(/^\d+: /, "");
 // A user's operation says what its command says. A long text has lost its end.
 const commandIn = said => /^Invoke \{ Operation = \d+, Command = (.*?)(?:(?:, Limit = [^ ]+)? \})?$/s.exec(said)?.[1] ?? said;
+// A label and its first word, unless that word says nothing alone.
+const shortened = label => /^(the|an?|I|no|who) /.test(label) ? [label] : [label, label.split(/[ :]/)[0]];
 const gists = new Map();
 function gistsOf(said) {
-  if (!gists.has(said)) gists.set(said, ownLabels.has(said) ? [ownLabels.get(said), ownLabels.get(said).split(/[ :]/)[0]] : gist(commandIn(carried(said))));
+  if (!gists.has(said)) gists.set(said, ownLabels.has(said) ? shortened(ownLabels.get(said)) : gist(commandIn(carried(said))));
   return gists.get(said);
 }
 

@@ -26,6 +26,25 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_text_of_a_saved_picture_marks_the_traitor_his_lie_and_the_wrong_decision()
+    {
+        await Draw("generals", "n=3");
+        var text = string.Join('\n', DiagramText.Lines(TraceFiles.Read([At("a.jsonl")]), 140, 200).Select(line => line.Text));
+        Assert.Matches("(?s)w/general is a traitor.*★ obeys attack.*LIE: retreat, quoting u.*! obeys retreat, which breaks IC2", text);
+        Assert.DoesNotContain("Oral {", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("king", "n=3", "\"king: 0\"")]
+    [InlineData("commit:forgets-its-decision", "crashes=1", "presumes Abort of n1.1.1")]
+    [InlineData("paxos:forgets-its-promise", "crashes=1 learners=0", "did not report that vote. Yet n3 accepted v2 in the higher ballot")]
+    public async Task The_page_of_a_counterexample_tells_what_went_wrong(string name, string values, string words)
+    {
+        await Draw(name, values);
+        Assert.Contains(words, await File.ReadAllTextAsync(At("a.html")), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task What_cannot_be_written_is_a_sentence_and_leaves_nothing()
     {
         var error = new StringWriter();
@@ -53,6 +72,12 @@ public sealed class CommandTests : IDisposable
     [InlineData("a/b-1.json", "a/b-1.json")]
     [InlineData("it's here.json", "'it'\\''s here.json'")]
     public void Paths_are_quoted_as_shells_need_it(string path, string quoted) => Assert.Equal(quoted, DiagramOutputs.Quoted(path));
+
+    private async Task Draw(string name, string values)
+    {
+        Assert.Equal(1, await Run(new StringWriter(), ["check", name, "--set", .. values.Split(' '), "--out", At("found.json")]));
+        Assert.Equal(1, await Run(new StringWriter(), "replay", At("found.json"), "--html", At("a.html"), "--jsonl", At("a.jsonl")));
+    }
 
     private string At(string name) => Path.Combine(_folder.FullName, name);
 

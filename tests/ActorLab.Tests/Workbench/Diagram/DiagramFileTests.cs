@@ -23,7 +23,8 @@ public sealed class DiagramFileTests : IDisposable
         Assert.Equal(picture.Events, read.Events);
 
         // A file has no states of roles, and so no figures.
-        Assert.Equal(picture with { Events = [], Reel = null }, read with { Events = [] });
+        Assert.Equal(picture with { Events = [], Reel = null }, read with { Events = [], SavedWords = null });
+        Assert.Equal(PictureWords.Of(picture)!.Labels, read.SavedWords!.Labels);
     }
 
     /// <summary>A killed process takes its trace along: its node's lane shows what the controller saw.</summary>
@@ -81,6 +82,7 @@ public sealed class DiagramFileTests : IDisposable
             (Regex.Replace(text, "\"of\":\"[^\"]*\"", "\"of\":null"), "a fact has what it is of, a path and a value"),
             (Regex.Replace(text, "\"value\":\"", "\"volume\":\""), "a fact has what it is of, a path and a value"),
             (Regex.Replace(text, "\"event\":[0-9]+", "\"event\":40"), "it has no event 40"),
+            (Text("\"traitors\":[]", "\"traitors\":[null]"), "its words need labels, traitors and lies"),
             ("", "is empty"),
             ("[1]", "is not a JSON object"),
         })

@@ -21,26 +21,26 @@ public sealed class TextTests
                0 │          ○          │          │          │          │           boots
                1 │          │          ■          │          │          │           is asked for Propose { Value = "v1" }
                2 │          │          │          │          ■          │           is asked for Propose { Value = "v2" }
-               3 ●◀─────────┼──────────┤          │          │          │           Prepare { Number = 1.n1 }
-               4 │          │          ├─────────▶●          │          │           Prepare { Number = 1.n1 }
-               5 ●◀─────────┼──────────┼──────────┼──────────┤          │           Prepare { Number = 1.n2 }
-               6 │          │          │          ●◀─────────┤          │           Prepare { Number = 1.n2 }
-               7 ├──────────┼─────────▶●          │          │          │           Promise { Number = 1.n1, Highest = null }
-               8 │          │          ●◀─────────┤          │          │           Promise { Number = 1.n1, Highest = null }
-               9 ├──────────┼──────────┼──────────┼─────────▶●          │           Promise { Number = 1.n2, Highest = null }
-              10 │          │          │          ├─────────▶●          │           Promise { Number = 1.n2, Highest = null }
-              11 ●◀─────────┼──────────┤          │          │          │           Accept { Proposal = Proposal { Number = 1.n1, Value = "v1" } }
-              12 │          │          ├─────────▶●          │          │           Accept { Proposal = Proposal { Number = 1.n1, Value = "v1" } }
-              13 ●◀─────────┼──────────┼──────────┼──────────┤          │           Accept { Proposal = Proposal { Number = 1.n2, Value = "v2" } }
-              14 │          │          │          ●◀─────────┤          │           Accept { Proposal = Proposal { Number = 1.n2, Value = "v2" } }
-                 still in flight: Prepare { Number = 1.n1 } from n1/proposer to n3/acceptor
-                 still in flight: Prepare { Number = 1.n2 } from n2/proposer to n3/acceptor
-                 still in flight: Accept { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n1/proposer to n3/acceptor
-                 still in flight: Accept { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n2/proposer to n3/acceptor
-                 still in flight: Accepted { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n1/acceptor to n1/learner
-                 still in flight: Accepted { Proposal = Proposal { Number = 1.n1, Value = "v1" } } from n2/acceptor to n1/learner
-                 still in flight: Accepted { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n1/acceptor to n1/learner
-                 still in flight: Accepted { Proposal = Proposal { Number = 1.n2, Value = "v2" } } from n2/acceptor to n1/learner
+               3 ●◀─────────┼──────────┤          │          │          │           prepare 1.n1
+               4 │          │          ├─────────▶●          │          │           prepare 1.n1
+               5 ●◀─────────┼──────────┼──────────┼──────────┤          │           prepare 1.n2
+               6 │          │          │          ●◀─────────┤          │           prepare 1.n2
+               7 ├──────────┼─────────▶●          │          │          │           promise 1.n1
+               8 │          │          ●◀─────────┤          │          │           promise 1.n1
+               9 ├──────────┼──────────┼──────────┼─────────▶●          │           promise 1.n2
+              10 │          │          │          ├─────────▶●          │           promise 1.n2
+              11 ●◀─────────┼──────────┤          │          │          │           accept v1 in 1.n1?
+              12 │          │          ├─────────▶●          │          │           accept v1 in 1.n1?
+              13 ●◀─────────┼──────────┼──────────┼──────────┤          │           accept v2 in 1.n2?
+              14 │          │          │          ●◀─────────┤          │           accept v2 in 1.n2?
+                 still in flight: prepare 1.n1 from n1/proposer to n3/acceptor
+                 still in flight: prepare 1.n2 from n2/proposer to n3/acceptor
+                 still in flight: accept v1 in 1.n1? from n1/proposer to n3/acceptor
+                 still in flight: accept v2 in 1.n2? from n2/proposer to n3/acceptor
+                 still in flight: accepted v1 in 1.n1 from n1/acceptor to n1/learner
+                 still in flight: accepted v1 in 1.n1 from n2/acceptor to n1/learner
+                 still in flight: accepted v2 in 1.n2 from n1/acceptor to n1/learner
+                 still in flight: accepted v2 in 1.n2 from n2/acceptor to n1/learner
             Consistency: Only a single value is chosen.
               It does not hold after step 14.
               * acceptances [1.n1]: {"v1": {n1/acceptor, n2/acceptor}}
