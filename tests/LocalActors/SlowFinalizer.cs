@@ -39,7 +39,8 @@ internal sealed class SlowFinalizer(Action<Action> hold, StrongBox<bool> isInsid
             GC.Collect(1);
             for (var turn = 0; turn < 200; turn++)
             {
-                _ = Environment.WorkingSet; // real time, for the finalizer to be the first in the queue
+                // This takes real time, for the finalizer to be the first in the queue.
+                _ = System.Security.Cryptography.SHA256.HashData(new byte[100_000]);
             }
 
             waiter = Task.Run(() => hold(() => Assert.Equal(1, (int)watch.Elapsed.TotalSeconds)));

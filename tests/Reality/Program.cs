@@ -9,7 +9,10 @@ namespace Reality;
 public static class Program
 {
     private static readonly Type[] Subjects =
-        [typeof(Statics), typeof(Threads), typeof(Waits), typeof(Sockets), typeof(Datagrams), typeof(Actors), typeof(Surroundings)];
+    [
+        typeof(Statics), typeof(SharedTables), typeof(Threads), typeof(Waits), typeof(Sockets), typeof(Datagrams), typeof(Actors),
+        typeof(Surroundings),
+    ];
 
     public static async Task<int> Main(string[] args)
     {

@@ -88,6 +88,7 @@ public static class Statics
     {
         RuntimeHelpers.RunClassConstructor(typeof(Requested).TypeHandle);
         RuntimeHelpers.RunModuleConstructor(typeof(Requested).Module.ModuleHandle);
+        typeof(Invoked).TypeInitializer!.Invoke(null, null);
         return $"{Generated.Requests} {_initializers}";
     }
 
@@ -242,6 +243,11 @@ public static class Statics
         private static int _hidden = 7;
 
         public static int Hidden { get => _hidden; set => _hidden = value; }
+    }
+
+    private static class Invoked
+    {
+        static Invoked() => Generated.Requests += 10;
     }
 
     private static class Requested

@@ -39,7 +39,8 @@ internal static class AppFingerprint
         from file in new DirectoryInfo(Path.GetDirectoryName(program)!).GetFiles().OrderBy(one => one.Name, StringComparer.Ordinal)
         let isSettings = file.Name.EndsWith(".runtimeconfig.json", StringComparison.Ordinal)
         where isSettings || (file.Extension == ".dll" && !assemblies.IsUsers(file.FullName))
-        select isSettings ? File.ReadAllText(file.FullName) : $"{file.FullName} {file.Length} {file.LastWriteTimeUtc.Ticks}");
+        let shared = string.Join(',', isSettings ? SharedPackages.For(assemblies) : [])
+        select isSettings ? shared + File.ReadAllText(file.FullName) : $"{file.FullName} {file.Length} {file.LastWriteTimeUtc.Ticks}");
 
     /// <summary>Of an assembly, only the code and its strings: the rest has paths.</summary>
     private static void Append(IncrementalHash hash, string file)

@@ -99,11 +99,12 @@ internal sealed class ProgramCopies(string scratch, Action<string> remark)
             {
                 if (!_copies.TryGetValue((form, folder), out var copies))
                 {
-                    var plan = new CopyPlan(form.IsAfresh ? null : SharedPackages.Names, form.IsTraced ? AkkaProbes.Plan : null)
+                    var program = new ProgramAssemblies(form.Library, form.ExtraFolder);
+                    var plan = new CopyPlan(form.IsAfresh ? null : SharedPackages.For(program), form.IsTraced ? AkkaProbes.Plan : null)
                     {
                         Preempted = form.Preempted.Split(','),
                     };
-                    copies = _copies[(form, folder)] = new(new ProgramAssemblies(form.Library, form.ExtraFolder), plan, folder, remark);
+                    copies = _copies[(form, folder)] = new(program, plan, folder, remark);
                 }
 
                 return work(copies);

@@ -7,15 +7,17 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class SharedPackages
 {
-    /// <summary>See <see cref="CopyPlan.Shared"/>. The manual has this list too, under "Static fields".</summary>
-    public static IReadOnlyList<string> Names { get; } =
+    /// <summary>Akka's SQL journal uses only its caches. A program that uses it directly may have settings in it too.</summary>
+    private const string Linq2Db = "linq2db";
+
+    /// <summary>The manual has this list too, under "Static fields".</summary>
+    private static readonly string[] Always =
     [
         // It keeps the state of a process in that process.
         ProgramAssemblies.Agent,
 
-        // Caches of reflection and of compiled code. Their settings are not shared.
-        "Newtonsoft.Json", "-Newtonsoft.Json.JsonConvert", "-Newtonsoft.Json.Serialization.DefaultSerializationBinder",
-        "Google.Protobuf", "LanguageExt.Core", "linq2db", "Akka.Tools.MatchHandler.CachedMatchCompiler`1",
+        // Constants, and caches of compiled code.
+        "Google.Protobuf", "LanguageExt.Core", "Akka.Tools.MatchHandler.CachedMatchCompiler`1",
 
         // Their fields mirror the native library, of which a worker has one.
         "SQLitePCLRaw.*",
@@ -24,4 +26,11 @@ internal static class SharedPackages
         "xunit.*", "nunit.framework", "MSTest.*", "Microsoft.VisualStudio.TestPlatform.*", "Microsoft.TestPlatform.*",
         "Microsoft.Testing.*",
     ];
+
+    /// <summary>See <see cref="CopyPlan.Shared"/>.</summary>
+    public static IReadOnlyList<string> For(ProgramAssemblies program)
+    {
+        var own = program.Files.Projects.Select(program.OwnPathOf).Append(program.Library).OfType<string>().Where(program.IsUsers);
+        return own.Any(path => AssemblyHeader.Of(path)?.References.Contains(Linq2Db) == true) ? Always : [.. Always, Linq2Db];
+    }
 }

@@ -20,4 +20,7 @@ internal sealed class HookAttribute : Attribute
 
     /// <summary>Whether a hook that <see cref="IsBefore"/> gets <c>this</c> by reference too.</summary>
     public bool ChangesThis { get; init; }
+
+    /// <summary>Whether the hook runs after .NET's own code. It gets any result before the arguments, and returns one.</summary>
+    public bool IsAfter { get; init; }
 }

@@ -14,7 +14,7 @@ internal static class Hooks
         typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ThreadHooks), typeof(ProcessHooks), typeof(EnvironmentHooks),
         typeof(HashHooks), typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks),
         typeof(EscapeHooks), typeof(StaticFieldHooks), typeof(LoadingHooks), typeof(MutexHooks), typeof(RegisteredWaitHooks),
-        typeof(UsageHooks), typeof(DatagramHooks),
+        typeof(UsageHooks), typeof(DatagramHooks), typeof(SharedCacheHooks), typeof(DisguiseHooks),
     ];
 
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
@@ -24,7 +24,7 @@ internal static class Hooks
         from hook in method.GetCustomAttributes<HookAttribute>().OrderBy(one => $"{one.Target}", StringComparer.Ordinal).Index()
         where hook.Item.Target.IsExpectedIn(runtime, isUnix)
         let name = $"{owner.Name}_{method.Name}{hook.Index}"
-        select (method, new HookSite(name, hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis));
+        select (method, new HookSite(name, hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis, hook.Item.IsAfter));
 
     /// <summary>Call it once, at the start of a process that runs on the <see cref="PrivateRuntime"/>.</summary>
     /// <exception cref="CannotSimulate">A private member is missing, or a hook has no effect.</exception>

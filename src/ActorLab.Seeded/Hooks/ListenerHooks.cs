@@ -51,9 +51,33 @@ internal static class ListenerHooks
     public static void CreateEventListener(object listener) =>
         World.Current.Process.ReleaseAtEnd(() => DisposeQuietly((EventListener)listener));
 
+    /// <summary>Every process makes its static sources again. One of an earlier run would keep its name, and still be asked.</summary>
+    [Hook(DotNetInternals.NewEventSource, IsBefore = true)]
+    public static void CreateEventSource(IDisposable source, ref Guid id, ref string name, ref string[]? traits)
+    {
+        if (IsOfProcess())
+        {
+            World.Current.Process.ReleaseAtEnd(() => DisposeQuietly(source));
+        }
+    }
+
+    /// <inheritdoc cref="CreateEventSource"/>
+    [Hook(DotNetInternals.NewMeter, IsBefore = true)]
+    public static void CreateMeter(
+        IDisposable meter, ref string name, ref string? version, ref object? tags, ref object? scope, ref string? url)
+    {
+        if (IsOfProcess())
+        {
+            World.Current.Finished += () => DisposeQuietly(meter);
+        }
+    }
+
     [Hook(DotNetInternals.SubscribeToListeners, IsBefore = true)]
     public static void SubscribeToListeners(object all, ref IObserver<DiagnosticListener> observer) =>
         observer = new OwnObserver(observer, World.Current.Process);
+
+    /// <summary>What the static constructor of a shared type makes must last for all processes.</summary>
+    private static bool IsOfProcess() => World.Current.Process.Assemblies is not null && !HookSwitch.Outside(Caller.IsStaticConstructor);
 
     private static void DisposeQuietly(IDisposable listener)
     {

@@ -1,5 +1,3 @@
-using System.Reflection;
-
 namespace ActorLab.Seeded;
 
 /// <summary>An assembly that a program loads by itself must be rewritten too, or it would look for static fields where they were.</summary>
@@ -14,7 +12,7 @@ internal static class LoadingHooks
     {
         if (Program is { } program)
         {
-            path = program.FileFor(path, isLoadedOnce: context == program);
+            path = program.FileFor(path);
         }
     }
 
@@ -28,7 +26,7 @@ internal static class LoadingHooks
 
         var image = new byte[assembly.Length - assembly.Position];
         assembly.ReadExactly(image);
-        var rewritten = program.Rewritten(image);
+        var rewritten = program.Rewritten(image, isLoadedOnce: context == program);
         assembly = new MemoryStream(rewritten ?? image);
         if (rewritten is not null)
         {
@@ -39,16 +37,10 @@ internal static class LoadingHooks
     [Hook("System.Reflection.Assembly", "Load(Byte[],Byte[])", IsBefore = true)]
     public static void LoadBytes(ref byte[]? image, ref byte[]? symbols)
     {
-        if (image is not null && Program?.Rewritten(image) is { } rewritten)
+        if (image is not null && Program?.Rewritten(image, isLoadedOnce: false) is { } rewritten)
         {
             image = rewritten;
             symbols = null;
         }
     }
-
-    /// <summary>Rewriting adds a reference to this assembly, which a test of a program's layers must not see.</summary>
-    [Hook(DotNetInternals.ReferencedAssemblies)]
-    public static AssemblyName[] References(object assembly) => Array.FindAll(
-        HookSwitch.Outside(((Assembly)assembly).GetReferencedAssemblies),
-        one => one.Name != typeof(World).Assembly.GetName().Name || one.Version != new Version(0, 0, 0, 0));
 }

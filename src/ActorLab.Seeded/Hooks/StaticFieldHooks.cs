@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Reflection;
 using System.Reflection.Emit;
-using System.Runtime.InteropServices;
-using System.Text.RegularExpressions;
 
 namespace ActorLab.Seeded;
 
@@ -11,13 +8,10 @@ namespace ActorLab.Seeded;
 internal static unsafe class StaticFieldHooks
 {
     private const string Helpers = "System.Runtime.CompilerServices.RuntimeHelpers";
-    private const int MaxCompiledRegexes = 2_000;
 
     /// <summary>The numbers by which generated code names a field, and for each number the way to that field.</summary>
     private static readonly ConcurrentDictionary<FieldInfo, int> Numbers = [];
     private static readonly List<FieldAddress> Addresses = [];
-
-    private static readonly ConcurrentDictionary<(string Pattern, RegexOptions, bool, string Culture), object?> CompiledRegexes = [];
 
     private delegate ref byte FieldAddress();
 
@@ -97,36 +91,6 @@ internal static unsafe class StaticFieldHooks
         {
             il.Emit(OpCodes.Ldobj, field.FieldType);
         }
-    }
-
-    /// <summary>.NET takes one resolver for an assembly, and the static constructor of every process offers it.</summary>
-    [Hook("System.Runtime.InteropServices.NativeLibrary", "SetDllImportResolver(Assembly,DllImportResolver)")]
-    public static void SetImportResolver(Assembly assembly, DllImportResolver resolver)
-    {
-        using var outside = new HookSwitch.Off();
-        try
-        {
-            NativeLibrary.SetDllImportResolver(assembly, resolver);
-        }
-        catch (InvalidOperationException)
-        {
-            // The first one stays.
-        }
-    }
-
-    /// <summary>Every process makes its static regular expressions again. Their machine code has no state, so it is made once.</summary>
-    [Hook(DotNetInternals.CompileRegex)]
-    public static object? CompileRegex(string pattern, object tree, RegexOptions options, bool hasTimeout)
-    {
-        var key = (pattern, options, hasTimeout, CultureInfo.CurrentCulture.Name);
-        using var outside = new HookSwitch.Off();
-        if (CompiledRegexes.Count > MaxCompiledRegexes)
-        {
-            CompiledRegexes.Clear();
-        }
-
-        var compile = (MethodInfo)DotNetInternals.Member(DotNetInternals.CompileRegex).Require();
-        return CompiledRegexes.GetOrAdd(key, _ => compile.Invoke(null, [pattern, tree, options, hasTimeout]));
     }
 
     private static ref byte AddressOf(int number) => ref Addresses[number]();

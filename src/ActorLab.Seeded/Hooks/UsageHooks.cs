@@ -27,7 +27,7 @@ internal static class UsageHooks
     {
         if (collects)
         {
-            Own.Collections++;
+            Collect();
             HookSwitch.Outside(() => GC.GetTotalMemory(forceFullCollection: true)); // the program may wait for a weak reference to end
         }
 
@@ -51,7 +51,18 @@ internal static class UsageHooks
     }
 
     [Hook(Collector, "Collect()", IsBefore = true)]
-    public static void Collect() => Own.Collections++;
+    public static void Collect()
+    {
+        Own.Collections++;
+        if (Own.RunsTest)
+        {
+            StaticFields.ForFinalizers = Own.Statics;
+            Own.ReleaseAtEnd(EndFinalizers);
+        }
+    }
+
+    [Hook(Collector, "WaitForPendingFinalizers()", IsAfter = true)]
+    public static void EndFinalizers() => StaticFields.ForFinalizers = null;
 
     [Hook(Collector, "Collect(Int32,GCCollectionMode,Boolean,Boolean)", IsBefore = true)]
     public static void CollectGeneration(ref int generation, ref GCCollectionMode mode, ref bool blocks, ref bool compacts) => Collect();

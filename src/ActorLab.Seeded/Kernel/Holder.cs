@@ -15,6 +15,9 @@ internal sealed class Holder
     /// <summary>The name of the class whose instance says that the module's initializer has run.</summary>
     public const string OfModule = "<ModuleStatics>";
 
+    /// <summary>A static constructor becomes an ordinary method of this name. It stays in its type, which a logger may ask for.</summary>
+    public const string Constructor = "<.cctor>";
+
     /// <summary>The names of a holder's own static members.</summary>
     public const string Accessor = "Current", Slot = "<slot>";
 

@@ -19,11 +19,11 @@ internal interface IUsersAssemblies
     AssemblyLoadContext? ContextOf(Assembly assembly);
 
     /// <summary>The file to load in the place of an assembly. A path that is not an assembly's is left for .NET to refuse.</summary>
-    /// <param name="library">The original.</param>
-    /// <param name="isLoadedOnce">Whether all processes will use the same loaded assembly. If not, its static fields can stay.</param>
-    string FileFor(string library, bool isLoadedOnce = true);
+    string FileFor(string library);
 
     /// <summary>The same for an assembly that a process has in memory.</summary>
+    /// <param name="image">The original.</param>
+    /// <param name="isLoadedOnce">Whether all processes will use the same loaded assembly. If not, its static fields can stay.</param>
     /// <returns>Null if it needs no change.</returns>
-    byte[]? Rewritten(byte[] image);
+    byte[]? Rewritten(byte[] image, bool isLoadedOnce);
 }

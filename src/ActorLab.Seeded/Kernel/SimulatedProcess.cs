@@ -58,6 +58,9 @@ internal sealed class SimulatedProcess
 
     public StaticFields Statics { get; } = new();
 
+    /// <summary>For some objects in the static tables of .NET, the one that this process gets in their place.</summary>
+    public Dictionary<object, object> StandIns => field ??= new(ReferenceEqualityComparer.Instance);
+
     public TimeSpan StartedAt { get; }
 
     /// <summary>How often it has asked for a garbage collection.</summary>

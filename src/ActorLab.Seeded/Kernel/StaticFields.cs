@@ -25,7 +25,7 @@ internal sealed unsafe class StaticFields
     /// <summary>Each class of holders gets a slot when it is first used. No class gets slot 0.</summary>
     private static int _slots;
 
-    /// <summary>The static constructors that are running or have failed, by their slots.</summary>
+    /// <summary>The static constructors that have begun, by their slots.</summary>
     private readonly Dictionary<int, Construction> _constructions = [];
 
     /// <summary>For each thread that waits for a static constructor of another thread, that constructor.</summary>
@@ -36,6 +36,9 @@ internal sealed unsafe class StaticFields
 
     /// <summary>The holders whose static constructors have returned, by their slots.</summary>
     private object?[] _ready = [];
+
+    /// <summary>Those of a test that has asked for a collection, and may count its finalizers; null at other times.</summary>
+    public static StaticFields? ForFinalizers { get; set; }
 
     /// <returns>Null unless the running process has this holder, and its static constructor has returned.</returns>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -59,7 +62,7 @@ internal sealed unsafe class StaticFields
         }
 
         var running = _current;
-        var outside = _outside ??= new StaticFields();
+        var outside = (running is null ? ForFinalizers : null) ?? (_outside ??= new StaticFields());
         outside.Enter();
         try
         {
@@ -67,7 +70,8 @@ internal sealed unsafe class StaticFields
         }
         finally
         {
-            (running ?? outside).Enter();
+            _current = running;
+            _ofThread = null;
         }
     }
 
@@ -75,10 +79,13 @@ internal sealed unsafe class StaticFields
     public static object CreateOfThread(ref int slot, RuntimeTypeHandle holder)
     {
         Assign(ref slot);
-        var threads = (_current ??= _outside ??= new StaticFields())._ofThreads;
-        var own = WithRoomFor(slot, threads.GetValueOrDefault(Thread.CurrentThread) ?? []);
-        _ofThread = threads[Thread.CurrentThread] = own;
-        return own[slot] ??= New(holder);
+        var threads = (_current ?? (_outside ??= new StaticFields()))._ofThreads;
+        lock (threads)
+        {
+            var own = WithRoomFor(slot, threads.GetValueOrDefault(Thread.CurrentThread) ?? []);
+            _ofThread = threads[Thread.CurrentThread] = own;
+            return own[slot] ??= New(holder);
+        }
     }
 
     /// <summary>From now on, the calling thread sees these fields.</summary>
@@ -114,17 +121,31 @@ internal sealed unsafe class StaticFields
 
     private object Construct(int slot, RuntimeTypeHandle holder, nint constructor)
     {
-        if (_constructions.TryGetValue(slot, out var construction))
+        // A finalizer may be here at the same time: see ForFinalizers. An ended construction stays, so that it cannot begin twice.
+        Construction? construction;
+        var isNew = false;
+        lock (_constructions)
         {
-            Await(construction);
+            if (!_constructions.TryGetValue(slot, out construction))
+            {
+                construction = _constructions[slot] = new Construction(New(holder));
+                isNew = true;
+            }
+        }
+
+        if (isNew)
+        {
+            construction.Run(constructor);
         }
         else
         {
-            construction = _constructions[slot] = new Construction(New(holder));
-            construction.Run(constructor);
-            if (construction.Failure is null)
+            Await(construction);
+        }
+
+        if (construction is { Runner: null, Failure: null })
+        {
+            lock (_constructions)
             {
-                _constructions.Remove(slot);
                 _ready = WithRoomFor(slot, _ready);
                 _ready[slot] = construction.Fields;
             }
@@ -136,6 +157,12 @@ internal sealed unsafe class StaticFields
     /// <summary>As in .NET, a thread that would wait for itself goes on, and sees fields that are not set yet.</summary>
     private void Await(Construction construction)
     {
+        // Inside and outside the simulation cannot wait for each other.
+        if (!HookSwitch.IsOn || construction.IsOutside)
+        {
+            return;
+        }
+
         for (var next = construction; next?.Runner is { } runner; next = _awaited.GetValueOrDefault(runner))
         {
             if (runner == Thread.CurrentThread)
@@ -157,6 +184,8 @@ internal sealed unsafe class StaticFields
     private sealed class Construction(object fields)
     {
         public object Fields => fields;
+
+        public bool IsOutside { get; } = !HookSwitch.IsOn;
 
         /// <summary>Null when the constructor has ended.</summary>
         public Thread? Runner { get; private set; } = Thread.CurrentThread;

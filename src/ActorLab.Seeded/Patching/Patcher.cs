@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
 
 namespace ActorLab.Seeded;
 
@@ -29,7 +30,15 @@ internal static class Patcher
             foreach (var hook in hooks)
             {
                 var pointer = AddField(table, hook.Name, core.TypeSystem.IntPtr);
-                Divert(Find(modules[hook.Target.Assembly], hook.Target), isOn, pointer, hook);
+                var method = Find(modules[hook.Target.Assembly], hook.Target);
+                if (hook.IsAfter)
+                {
+                    Append(method, isOn, pointer);
+                }
+                else
+                {
+                    Divert(method, isOn, pointer, hook);
+                }
             }
 
             // The order of immutable sets and maps follows these.
@@ -72,6 +81,39 @@ internal static class Patcher
 
     private static void Fix(MethodDefinition method, Instruction value) =>
         method.Body = new MethodBody(method) { Instructions = { value, Instruction.Create(OpCodes.Ret) } };
+
+    /// <summary>Turns each <c>return result</c> into <c>return IsOn ? pointer(result, this, arguments) : result</c>.</summary>
+    private static void Append(MethodDefinition method, FieldReference isOn, FieldReference pointer)
+    {
+        var il = method.Body.GetILProcessor();
+        var module = method.Module;
+        var site = new CallSite(method.ReturnType);
+        var test = il.Create(OpCodes.Ldsfld, module.ImportReference(isOn));
+        var end = il.Create(OpCodes.Ret);
+        method.Body.SimplifyMacros(); // a short jump may no longer reach
+        foreach (var exit in method.Body.Instructions.Where(one => one.OpCode == OpCodes.Ret))
+        {
+            exit.OpCode = OpCodes.Br;
+            exit.Operand = test;
+        }
+
+        il.Append(test);
+        il.Emit(OpCodes.Brfalse, end);
+        if (method.ReturnType.MetadataType != MetadataType.Void)
+        {
+            site.Parameters.Add(new(method.ReturnType));
+        }
+
+        foreach (var parameter in method.HasThis ? method.Parameters.Prepend(method.Body.ThisParameter) : method.Parameters)
+        {
+            il.Emit(OpCodes.Ldarg, parameter);
+            site.Parameters.Add(new(parameter.ParameterType));
+        }
+
+        il.Emit(OpCodes.Ldsfld, module.ImportReference(pointer));
+        il.Emit(OpCodes.Calli, site);
+        il.Append(end);
+    }
 
     /// <summary>
     /// Puts <c>if (IsOn) return pointer(this, arguments);</c> before the method's code, or for a hook that only runs before it,

@@ -12,7 +12,8 @@ internal static class PrivateRuntime
     private const int Revision = 5;
 
     /// <summary>Optimised code of the other patched libraries would drop the frames by which a sentence names a call.</summary>
-    private static readonly string[] Precompiled = [RuntimeMember.CoreLibrary, "System.Text.RegularExpressions"];
+    private static readonly string[] Precompiled =
+        [RuntimeMember.CoreLibrary, "System.Private.Uri", "System.Text.Json", "System.Text.RegularExpressions"];
 
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
     private static readonly string Core = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());

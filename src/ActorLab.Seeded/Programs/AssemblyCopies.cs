@@ -17,7 +17,7 @@ namespace ActorLab.Seeded;
 internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, string cache, Action<string> remark)
 {
     /// <summary>Raise it when rewriting gives something else for the same assembly and plan.</summary>
-    public const int Revision = 2;
+    public const int Revision = 4;
 
     private readonly Dictionary<string, string> _copies = [];
     private readonly HashSet<string> _underWay = [];
@@ -155,12 +155,6 @@ internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, s
         if (type.Module == rewritten)
         {
             return !isLoadedOnce;
-        }
-
-        // What a process loads for itself has neighbours that it loads for itself too.
-        if (!isLoadedOnce && program.PathOf(new AssemblyName { Name = type.Module.Assembly.Name.Name }) != library)
-        {
-            return true;
         }
 
         if (!_underWay.Contains(library))

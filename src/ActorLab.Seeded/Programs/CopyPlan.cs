@@ -2,8 +2,8 @@ namespace ActorLab.Seeded;
 
 /// <summary>What is changed in the copies of a program's assemblies, beside the <see cref="PreemptionPoints"/> in the user's own.</summary>
 /// <param name="Shared">
-/// What keeps its static fields: assemblies and types by their full names, where a star at the end stands for any rest. A name after
-/// a minus is an exception. Null if everything keeps them.
+/// What keeps its static fields: assemblies and types by their full names, where a star at the end stands for any rest. Null if
+/// everything keeps them.
 /// </param>
 /// <param name="Probes">Null unless the program's runs may be traced.</param>
 internal sealed record CopyPlan(IReadOnlyList<string>? Shared, ProbePlan? Probes = null)
@@ -11,8 +11,7 @@ internal sealed record CopyPlan(IReadOnlyList<string>? Shared, ProbePlan? Probes
     /// <summary>The names of the packages that get <see cref="PreemptionPoints"/> too.</summary>
     public IReadOnlyList<string> Preempted { get; init; } = [];
 
-    public bool Shares(string assembly, string type) =>
-        Shared is null || ((Lists(assembly) || Shared.Contains(type)) && !Shared.Contains($"-{type}"));
+    public bool Shares(string assembly, string type) => Shared is null || Lists(assembly) || Shared.Contains(type);
 
     private bool Lists(string assembly) =>
         Shared!.Any(name => name == assembly || (name[^1] == '*' && assembly.StartsWith(name[..^1], StringComparison.Ordinal)));

@@ -5,7 +5,8 @@ using System.Security.Cryptography;
 namespace ActorLab.Seeded;
 
 /// <summary>Returns the path of an assembly's rewritten copy, or its own if it needs none.</summary>
-/// <inheritdoc cref="IUsersAssemblies.FileFor" path="/param"/>
+/// <param name="library">The original.</param>
+/// <param name="isLoadedOnce">See <see cref="IUsersAssemblies.Rewritten"/>.</param>
 internal delegate string CopyFinder(string library, bool isLoadedOnce);
 
 /// <summary>A user's program and its packages, beside the lab's in one real process. All its simulated processes run this code.</summary>
@@ -90,7 +91,7 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         }
     }
 
-    public string FileFor(string library, bool isLoadedOnce = true)
+    public string FileFor(string library)
     {
         using var outside = new HookSwitch.Off();
         if (!File.Exists(library) || (SharedFrameworks.Contain(library) && ProgramAssemblies.IsOfWorker(Name(library))))
@@ -100,15 +101,11 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
         lock (Loading)
         {
-            if (!isLoadedOnce || !_files.TryGetValue(library, out var file))
+            if (!_files.TryGetValue(library, out var file))
             {
-                file = _copyOf(library, isLoadedOnce);
-                if (isLoadedOnce)
-                {
-                    var isLabs = file == ProgramAssemblies.OfLab.GetValueOrDefault(Name(library));
-                    file = _files[library] = MachineCode.FileFor(file, _scratch, isLabs);
-                }
-
+                var copy = _copyOf(library, isLoadedOnce: true);
+                var isLabs = copy == ProgramAssemblies.OfLab.GetValueOrDefault(Name(library));
+                file = _files[library] = MachineCode.FileFor(copy, _scratch, isLabs);
                 ProcessHooks.Originals[file] = library;
             }
 
@@ -118,14 +115,17 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         static string Name(string path) => Path.GetFileNameWithoutExtension(path);
     }
 
-    public byte[]? Rewritten(byte[] image)
+    public byte[]? Rewritten(byte[] image, bool isLoadedOnce)
     {
         using var outside = new HookSwitch.Off();
         var original = Path.Combine(Directory.CreateDirectory(_scratch).FullName, $"{Convert.ToHexString(SHA256.HashData(image))}.dll");
         File.WriteAllBytes(original, image);
-        var copy = FileFor(original, isLoadedOnce: false);
-        File.Delete(original);
-        return copy == original ? null : File.ReadAllBytes(copy);
+        lock (Loading)
+        {
+            var copy = _copyOf(original, isLoadedOnce);
+            File.Delete(original);
+            return copy == original ? null : File.ReadAllBytes(copy);
+        }
     }
 
     /// <summary>It never falls back to the lab's own packages, which may be of other versions.</summary>

@@ -7,9 +7,6 @@ namespace ActorLab.Seeded;
 /// <summary>Adds the classes of <see cref="Holder"/> to a module, and makes references to them.</summary>
 internal sealed class HolderWriter(ModuleDefinition module)
 {
-    /// <summary>A static constructor becomes an ordinary method of this name. It stays in its type, which a logger may ask for.</summary>
-    private const string Constructor = "<.cctor>";
-
     private readonly HashSet<string> _opened = [];
 
     private TypeReference Object => module.TypeSystem.Object;
@@ -61,7 +58,16 @@ internal sealed class HolderWriter(ModuleDefinition module)
     public void Add(TypeDefinition owner, List<FieldDefinition> fields, MethodReference? initializeModule)
     {
         var ofProcess = Nest(owner, Holder.OfProcess, fields);
-        AddAccessor(ofProcess, owner, TakeConstructor(owner), initializeModule);
+        var constructor = TakeConstructor(owner);
+        AddAccessor(ofProcess, owner, constructor, initializeModule);
+        if (constructor is not null)
+        {
+            // Reflection still finds one, and calling it leads to the holder.
+            var empty = new MethodDefinition(".cctor", constructor.Attributes | MethodAttributes.RTSpecialName, module.TypeSystem.Void);
+            empty.Body.Instructions.Add(Instruction.Create(OpCodes.Ret));
+            owner.Methods.Add(empty);
+        }
+
         if (fields.Exists(field => NameFor(field) == Holder.OfThread))
         {
             var ofThread = Nest(owner, Holder.OfThread, fields);
@@ -107,7 +113,7 @@ internal sealed class HolderWriter(ModuleDefinition module)
         var constructor = owner.Methods.FirstOrDefault(method => method is { IsConstructor: true, IsStatic: true });
         if (constructor is not null)
         {
-            constructor.Name = Constructor;
+            constructor.Name = Holder.Constructor;
             constructor.IsRuntimeSpecialName = false;
         }
 
@@ -192,7 +198,8 @@ internal sealed class HolderWriter(ModuleDefinition module)
         }
         else
         {
-            il.Emit(OpCodes.Ldftn, owner.HasGenericParameters ? Method(Self(owner), Constructor, module.TypeSystem.Void) : constructor);
+            var ofGeneric = Method(Self(owner), Holder.Constructor, module.TypeSystem.Void);
+            il.Emit(OpCodes.Ldftn, owner.HasGenericParameters ? ofGeneric : constructor);
         }
     }
 

@@ -61,9 +61,10 @@ internal sealed class StaticFieldRewriter(
         return true;
     }
 
-    /// <summary>Constants, and arrays of bytes in the file, never change.</summary>
+    /// <summary>Constants, and arrays of bytes in the file, never change. A holder has no fixed address.</summary>
     private static bool CanMove(FieldDefinition field) =>
-        field is { IsStatic: true, IsLiteral: false } && !field.Attributes.HasFlag(FieldAttributes.HasFieldRVA);
+        field is { IsStatic: true, IsLiteral: false } && !field.Attributes.HasFlag(FieldAttributes.HasFieldRVA)
+        && !field.CustomAttributes.Any(one => one.AttributeType.Name == nameof(FixedAddressValueTypeAttribute));
 
     private static bool HasConstructor(TypeDefinition type) =>
         type.Methods.Any(method => method is { IsConstructor: true, IsStatic: true });

@@ -1,5 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 
 namespace ActorLab.Seeded;
 
@@ -11,6 +13,7 @@ internal static partial class DotNetInternals
 {
     private const string WorkQueue = "System.Threading.ThreadPoolWorkQueue";
     private const string Timer = "System.Threading.TimerQueueTimer";
+    private const string Json = "System.Text.Json", JsonOptions = $"{Json}.JsonSerializerOptions";
     private const string MemoryData = "System.GCMemoryInfoData";
     private const string Kestrel = "Microsoft.AspNetCore.Server.Kestrel.Core";
     private const string InCore = $", {RuntimeMember.CoreLibrary}";
@@ -101,7 +104,46 @@ internal static partial class DotNetInternals
     [MemberOf("System.Text.RegularExpressions.Regex", "System.Text.RegularExpressions")]
     public const string CompileRegex = "Compile(String,RegexTree,RegexOptions,Boolean)";
 
-    // Set by hooks.
+    [MemberOf("System.Reflection.RuntimeModule")]
+    public const string TypesOfModule = "GetTypes()";
+
+    [MemberOf("System.Reflection.RuntimeModule")]
+    public const string DefinedTypesOfModule = "GetDefinedTypes()";
+
+    [MemberOf("System.RuntimeType")]
+    public const string NestedTypes = "GetNestedTypes(BindingFlags)";
+
+    [MemberOf("System.RuntimeType")]
+    public const string MethodsOfType = "GetMethods(BindingFlags)";
+
+    [MemberOf("System.RuntimeType")]
+    public const string MembersOfType = "GetMembers(BindingFlags)";
+
+    [MemberOf("System.Diagnostics.Tracing.EventSource")]
+    public const string NewEventSource = "Initialize(Guid,String,String[])";
+
+    [MemberOf("System.Diagnostics.Metrics.Meter", "System.Diagnostics.DiagnosticSource")]
+    public const string NewMeter = "Initialize(String,String,IEnumerable`1,Object,String)";
+
+    [MemberOf(JsonOptions, Json)]
+    public const string JsonCache = "get_CacheContext()";
+
+    [MemberOf(JsonOptions, Json)]
+    public const string JsonRootType = "GetTypeInfoForRootType(Type,Boolean)";
+
+    [MemberOf(JsonOptions, Json)]
+    public const string JsonObjectType = "get_ObjectTypeInfo()";
+
+    // Set or called by hooks.
+
+    [MemberOf($"{JsonOptions}+CachingContext", Json)]
+    public const string NewJsonCache = ".ctor(JsonSerializerOptions,Int32)";
+
+    [MemberOf(JsonOptions, Json)]
+    public const string JsonLastRoot = "_lastTypeInfo";
+
+    [MemberOf(JsonOptions, Json)]
+    public const string JsonLastObject = "_objectTypeInfo";
 
     [MemberOf(MemoryData)]
     public const string HighMemoryLoad = "_highMemoryLoadThresholdBytes";
@@ -222,6 +264,12 @@ internal static partial class DotNetInternals
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = LockOwner)]
     public static extern ref uint OwnerOf(Lock gate);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = JsonLastRoot)]
+    public static extern ref JsonTypeInfo? LastRootOf(JsonSerializerOptions options);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = JsonLastObject)]
+    public static extern ref JsonTypeInfo? LastObjectOf(JsonSerializerOptions options);
 
     [AttributeUsage(AttributeTargets.Field)]
     private sealed class MemberOfAttribute(string type, string assembly = RuntimeMember.CoreLibrary) : Attribute
