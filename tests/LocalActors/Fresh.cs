@@ -21,6 +21,8 @@ public static class Fresh
             await Task.Delay(100);
         }
 
+        Assert.InRange(Environment.ProcessId, 5_000_000, 5_000_100);
+
         // These decide the steps, so they must be the same in each run of a seed.
         await Task.Delay((int)((GC.GetTotalMemory(false) + Environment.WorkingSet + Environment.CpuUsage.TotalTime.Ticks) % 997));
     }

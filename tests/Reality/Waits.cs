@@ -88,7 +88,7 @@ public static class Waits
         [
             GC.CollectionCount(0) > collections, GC.GetTotalMemory(false) > 0, memory.HeapSizeBytes < memory.TotalAvailableMemoryBytes,
             Environment.WorkingSet > 0, Environment.CpuUsage.TotalTime > TimeSpan.Zero, own.WorkingSet64 > 0,
-            own.TotalProcessorTime > TimeSpan.Zero,
+            own.TotalProcessorTime > TimeSpan.Zero, own.Id == Environment.ProcessId, !Process.GetProcessById(own.Id).HasExited,
         ];
         return string.Join(' ', claims);
     }

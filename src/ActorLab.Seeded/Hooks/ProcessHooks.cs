@@ -12,12 +12,15 @@ namespace ActorLab.Seeded;
 internal static class ProcessHooks
 {
     private const string Domain = "System.AppDomain";
+    private const string Processes = "System.Diagnostics.Process";
     private const string Signals = "System.Runtime.InteropServices.PosixSignalRegistration";
 
     /// <summary>For each assembly that was loaded from a copy, the path of its original.</summary>
     public static ConcurrentDictionary<string, string> Originals { get; } = [];
 
     private static SimulatedProcess Own => World.Current.Process;
+
+    private static int RealId => HookSwitch.Outside(() => Environment.ProcessId);
 
     [Hook("System.Environment", "Exit(Int32)")]
     public static void Exit(int code)
@@ -53,7 +56,26 @@ internal static class ProcessHooks
     [Hook("System.Runtime.ExceptionServices.ExceptionHandling", "SetUnhandledExceptionHandler(Func`2)")]
     public static void SetExceptionFilter(Func<Exception, bool> isHandled) => Own.IsHandled = isHandled;
 
-    [Hook("System.Diagnostics.Process", "Kill()", assembly: "System.Diagnostics.Process")]
+    [Hook("System.Environment", "get_ProcessId()", IsAfter = true)]
+    public static int OwnId(int real) => Own.Assemblies is null ? real : Own.Id;
+
+    [Hook(Processes, "get_Id()", Processes, IsAfter = true)]
+    public static int IdOf(int real, object process) => real == RealId ? OwnId(real) : real;
+
+    /// <summary>.NET looks the rest up under the real id.</summary>
+    [Hook(Processes, "GetCurrentProcess()", Processes)]
+    public static Process Current() => HookSwitch.Outside(Process.GetCurrentProcess);
+
+    [Hook(Processes, "GetProcessById(Int32)", Processes, IsBefore = true)]
+    public static void Find(ref int id)
+    {
+        if (id == Own.Id)
+        {
+            id = RealId;
+        }
+    }
+
+    [Hook(Processes, "Kill()", Processes)]
     public static void Kill(object process)
     {
         if (((Process)process).Id != Environment.ProcessId)
@@ -86,6 +108,12 @@ internal static class ProcessHooks
 
     [Hook(Domain, "remove_UnhandledException(UnhandledExceptionEventHandler)")]
     public static void RemoveExceptionHandler(object domain, UnhandledExceptionEventHandler handler) => Own.Unhandled -= handler;
+
+    /// <summary>.NET no longer unloads a domain, and the real event would keep every run alive.</summary>
+    [Hook(Domain, "add_DomainUnload(EventHandler)")]
+    public static void AddUnloadHandler(object domain, EventHandler handler)
+    {
+    }
 
     /// <summary>Nobody presses Ctrl-C in a simulation, and the real event would keep every run alive.</summary>
     [Hook("System.Console", "add_CancelKeyPress(ConsoleCancelEventHandler)", assembly: "System.Console")]

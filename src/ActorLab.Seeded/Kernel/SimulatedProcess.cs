@@ -28,6 +28,7 @@ internal sealed class SimulatedProcess
         _world = world;
         Name = name;
         StartedAt = world.Now;
+        Id = world.NextProcessId();
         world.Finished += Release;
     }
 
@@ -60,6 +61,9 @@ internal sealed class SimulatedProcess
 
     /// <summary>For some objects in the static tables of .NET, the one that this process gets in their place.</summary>
     public Dictionary<object, object> StandIns => field ??= new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>What it reads as its process id.</summary>
+    public int Id { get; }
 
     public TimeSpan StartedAt { get; }
 

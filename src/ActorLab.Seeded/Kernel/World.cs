@@ -20,6 +20,9 @@ internal sealed partial class World
     private readonly ManualResetEventSlim _finished = new();
     private readonly ulong _seed;
     private (long Step, long Draws, long ClockReads, long Spins) _inStep;
+
+    /// <summary>Linux gives no process so high an id, so none of them can be taken for a real one.</summary>
+    private int _lastProcessId = 5_000_000;
     private long _now;
     private long _order;
     private long _constructorDraws;
@@ -111,6 +114,8 @@ internal sealed partial class World
 
     /// <summary>What to do about a call that leaves the simulation, unless there is more specific advice.</summary>
     public string UsualAdvice { get; set; } = Escaped.StandIn;
+
+    public int NextProcessId() => ++_lastProcessId;
 
     /// <summary>New dice for one stream, which draws from the other streams do not disturb.</summary>
     public Dice DiceFor(DiceStream stream) => new(Dice.Scramble(_seed) + (ulong)stream);
