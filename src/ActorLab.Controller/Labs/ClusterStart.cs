@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using ActorLab.Console;
 using Serilog;
 
@@ -179,22 +177,7 @@ internal sealed class ClusterStart(
     private string IfKept(string whereLogsAre) => how.IsTemporary ? "" : $" {whereLogsAre}";
 
     private bool PortTaken(string node) =>
-        !CanBind(setup.Ports[node].RemotingPort) || !CanBind(setup.Ports[node].ControlPort);
-
-    private static bool CanBind(int port)
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
-            socket.Listen();
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
-    }
+        !Ports.CanListen(setup.Ports[node].RemotingPort) || !Ports.CanListen(setup.Ports[node].ControlPort);
 
     private static string SentenceOf(string node, IReadOnlyList<string> lines, string? end) =>
         $"{node} exited during startup ({end}){NodeProcess.ReasonIn(lines)}";

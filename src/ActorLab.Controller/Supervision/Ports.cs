@@ -3,7 +3,11 @@ using System.Net.Sockets;
 
 namespace ActorLab.Lab;
 
-/// <summary>Finds free ports. Another program may take one before its node does: the launcher then tries others.</summary>
+/// <summary>
+/// Finds free TCP ports, and keeps other labs from choosing them. A port is unbound until its node has started, and again while the node is
+/// down. So this process claims it with a UDP socket of the same number, which it never reads. Other programs know nothing of that claim:
+/// if one takes a port, the launcher tries others.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Ports
 {
@@ -12,36 +16,56 @@ public static class Ports
     private const int Last = 32_000;
     private const int Tries = 1_000;
 
-    /// <summary>Ports of loopback that are free now, all different: all are bound together, and let go together.</summary>
+    /// <summary>A process that starts lab after lab, as a test host does, gives up its oldest claims.</summary>
+    private const int MaxClaims = 512;
+
+    private static readonly Queue<Socket> Claims = new();
+
+    /// <summary>Ports of loopback that are free now and that no lab has claimed, all different.</summary>
     /// <exception cref="IOException">Hardly any port is free.</exception>
     public static IReadOnlyList<int> Free(int count)
     {
-        var sockets = new List<Socket>(count);
-        try
+        var ports = new List<int>(count);
+        for (var tries = 0; ports.Count < count && tries < Tries; tries++)
         {
-            for (var tries = 0; sockets.Count < count && tries < Tries; tries++)
+            var port = Random.Shared.Next(First, Last);
+            if (TryClaim(port))
             {
-                var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-                try
-                {
-                    socket.Bind(new IPEndPoint(IPAddress.Loopback, Random.Shared.Next(First, Last)));
-                    socket.Listen(); // until then, Linux lets a second socket bind the same port
-                    sockets.Add(socket);
-                }
-                catch (SocketException)
-                {
-                    socket.Dispose(); // taken: another one may be free
-                }
+                ports.Add(port);
             }
+        }
 
-            return sockets.Count == count
-                ? [.. sockets.Select(socket => ((IPEndPoint)socket.LocalEndPoint!).Port)]
-                : throw new IOException($"No {count} free ports were found between {First} and {Last}.");
-        }
-        finally
+        return ports.Count == count ? ports : throw new IOException($"No {count} free ports were found between {First} and {Last}.");
+    }
+
+    /// <summary>Claims a port, unless a lab has claimed it or a program uses it.</summary>
+    internal static bool TryClaim(int port)
+    {
+        // The claim comes first: the test below would take the port from a node of another lab that is just starting.
+        var claim = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+        if (!TryBind(claim, port) || !CanListen(port))
         {
-            sockets.ForEach(socket => socket.Dispose());
+            claim.Dispose();
+            return false;
         }
+
+        lock (Claims)
+        {
+            Claims.Enqueue(claim);
+            if (Claims.Count > MaxClaims)
+            {
+                Claims.Dequeue().Dispose();
+            }
+        }
+
+        return true;
+    }
+
+    /// <summary>Whether a node could listen on a port of loopback now.</summary>
+    internal static bool CanListen(int port)
+    {
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        return TryBind(socket, port);
     }
 
     /// <summary>Whether something accepts connections on a port of loopback.</summary>
@@ -57,5 +81,18 @@ public static class Ports
         }
 
         return attempt.SocketError == SocketError.Success;
+    }
+
+    private static bool TryBind(Socket socket, int port)
+    {
+        try
+        {
+            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
     }
 }
