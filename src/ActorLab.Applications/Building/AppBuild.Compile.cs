@@ -1,4 +1,3 @@
-using System.Security;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Lab;
@@ -12,42 +11,40 @@ internal sealed partial record AppBuild
     /// <param name="shown">How the user has named it.</param>
     /// <param name="description">The text of a single file that is a description; otherwise null.</param>
     /// <param name="compilesAll">Whether projects that seem to be up to date are compiled too.</param>
+    /// <param name="compiler">See <see cref="AppRequest.Compiler"/>.</param>
     /// <param name="progress">Told that it goes on.</param>
     /// <param name="stopped">Ends the build.</param>
     /// <returns>The paths of its dll and of its <c>project.assets.json</c>.</returns>
     private static async Task<(string Library, string Assets)> Compile(
-        string file, string shown, string? description, bool compilesAll, Action<string> progress, CancellationToken stopped)
+        string file, string shown, string? description, bool compilesAll, string? compiler, Action<string> progress,
+        CancellationToken stopped)
     {
-        var extras = Directory.CreateTempSubdirectory("actorlab-build-");
-        try
-        {
-            // From its own folder, so that its global.json and Directory.Build.props are found even if the path has a symbolic link.
-            var name = Path.Combine(".", Path.GetFileName(file));
-            var build = Dotnet("build", name, "-t:Build", "-getProperty:TargetPath,ProjectAssetsFile", "--disable-build-servers");
-            build.WorkingDirectory = Path.GetDirectoryName(file);
-            build.Environment.TryAdd("DOTNET_TieredPGO", "0"); // profiling costs a short-lived compiler more than it gains
-            if (compilesAll)
-            {
-                build.Environment["NonExistentFile"] = "never/made"; // MSBuild counts it among the compiler's outputs
-            }
+        // From its own folder, so that its global.json and Directory.Build.props are found even if the path has a symbolic link.
+        var name = Path.Combine(".", Path.GetFileName(file));
+        var build = Dotnet("build", name, "-t:Build", "-getProperty:TargetPath,ProjectAssetsFile");
+        build.WorkingDirectory = Path.GetDirectoryName(file);
+        CompilerServer.Tune(build);
 
-            if (description is not null)
-            {
-                var hasAgent = description.Contains("#:package ActorLab", StringComparison.Ordinal);
-                build.Environment["CustomAfterMicrosoftCommonProps"] = WriteExtras(extras.FullName, hasAgent);
-            }
-
-            var (exit, lines) = await Run(build, BuildLimit, took => progress($"building {shown}{took}"), stopped).ConfigureAwait(false);
-            return exit != 0
-                ? throw new BadInput($"{shown} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(shown)} shows all.")
-                : PropertyIn(lines, "TargetPath") is var library && library.EndsWith(".dll", StringComparison.Ordinal)
-                    ? (library, PropertyIn(lines, "ProjectAssetsFile"))
-                : throw new BadInput($"{shown} has several target frameworks: build it, and name the dll of one.");
-        }
-        finally
+        // As before a debugger starts, analyzers are left out unless warnings are errors. The user's next own build runs them.
+        build.Environment.TryAdd("IsImplicitlyTriggeredBuild", "true");
+        CompilerServer.AddSwitches(build, compiler);
+        if (compilesAll)
         {
-            extras.Delete(recursive: true);
+            build.Environment["NonExistentFile"] = "never/made"; // MSBuild counts it among the compiler's outputs
         }
+
+        if (description is not null)
+        {
+            var hasAgent = description.Contains("#:package ActorLab", StringComparison.Ordinal);
+            build.Environment["CustomAfterMicrosoftCommonProps"] = DescriptionProps.PathOf(hasAgent, Builds);
+        }
+
+        var (exit, lines) = await Run(build, BuildLimit, took => progress($"building {shown}{took}"), stopped).ConfigureAwait(false);
+        return exit != 0
+            ? throw new BadInput($"{shown} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(shown)} shows all.")
+            : PropertyIn(lines, "TargetPath") is var library && library.EndsWith(".dll", StringComparison.Ordinal)
+                ? (library, PropertyIn(lines, "ProjectAssetsFile"))
+            : throw new BadInput($"{shown} has several target frameworks: build it, and name the dll of one.");
     }
 
     /// <summary>A build prints its properties as JSON, one on each line, among whatever else its targets print.</summary>
@@ -55,36 +52,5 @@ internal sealed partial record AppBuild
     {
         var line = lines.Select(one => one.Trim()).LastOrDefault(one => one.StartsWith($"\"{name}\":", StringComparison.Ordinal));
         return line is null ? "" : $"{JsonNode.Parse($"{{{line.TrimEnd(',')}}}")![name]}";
-    }
-
-    /// <summary>
-    /// A single file gets what it would otherwise have to say itself: the agent's types, a Main that nobody calls, and a name that
-    /// differs from its program's. It is built for the agent's .NET, whatever its repository sets for all projects.
-    /// </summary>
-    private static string WriteExtras(string folder, bool hasAgent)
-    {
-        var (main, props) = (Path.Combine(folder, "Main.cs"), Path.Combine(folder, "ActorLab.props"));
-        File.WriteAllText(main, "// <auto-generated />\nfile static class Entry { static void Main() { } }\n");
-        using (var copy = File.Create(Path.Combine(folder, "Programs.targets")))
-        {
-            typeof(AppBuild).Assembly.GetManifestResourceStream("Programs.targets")!.CopyTo(copy);
-        }
-
-        File.WriteAllText(props, $"""
-            <Project>
-              <Import Project="Programs.targets" Condition="'$(FileBasedProgram)' == 'true'" />
-              <PropertyGroup Condition="'$(FileBasedProgram)' == 'true'">
-                <AssemblyName>$(AssemblyName).Description</AssemblyName>
-                <PublishAot>false</PublishAot>
-                <TargetFramework>net{Environment.Version.Major}.0</TargetFramework>
-                <TargetFrameworks></TargetFrameworks>
-              </PropertyGroup>
-              <ItemGroup Condition="'$(FileBasedProgram)' == 'true'">
-                <Compile Include="{SecurityElement.Escape(main)}" />
-                <Reference Include="{SecurityElement.Escape(AgentLibrary)}" Condition="{!hasAgent}" ExternallyResolved="true" />
-              </ItemGroup>
-            </Project>
-            """);
-        return props;
     }
 }

@@ -28,8 +28,9 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
     private static string Builds => Path.Combine(RuntimeCache.Usual, "builds");
 
     /// <exception cref="BadInput">It is not there, or does not build into a program.</exception>
-    public static Task<AppBuild> Of(string path, Action<string> progress, CancellationToken stopped, bool isTest = false) =>
-        Build(path, progress, isTest, RequireProgram, stopped);
+    public static Task<AppBuild> Of(
+        string path, Action<string> progress, CancellationToken stopped, bool isTest = false, string? compiler = null) =>
+        Build(path, progress, isTest, compiler, RequireProgram, stopped);
 
     /// <summary>The files on which the build of this path depends. For a built program, those are the files beside it.</summary>
     public static List<FileInfo> InputsOf(string path)
@@ -48,7 +49,7 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
             || Path.GetExtension(path).ToLowerInvariant() is ".csproj" or ".fsproj" or ".vbproj" or ".dll";
         return !Path.Exists(path) || !isProject
             ? throw new BadInput($"There is no project {shown}: --tests needs one test project, its folder or its built dll.")
-            : Build(path, progress, isTest: true, Require, stopped);
+            : Build(path, progress, isTest: true, compiler: null, Require, stopped);
 
         string Require(string library) =>
             IsProgram(library) ? library : throw new BadInput($"{shown} has no tests that dotnet test could run: name a test project.");
@@ -56,7 +57,7 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
 
     /// <summary>Its last function returns the built dll, or refuses it.</summary>
     private static async Task<AppBuild> Build(
-        string path, Action<string> progress, bool isTest, Func<string, string> require, CancellationToken stopped)
+        string path, Action<string> progress, bool isTest, string? compiler, Func<string, string> require, CancellationToken stopped)
     {
         var file = Directory.Exists(path) ? ProjectIn(path) : File.Exists(path) ? Path.GetFullPath(path)
             : throw new BadInput(path.Length == 0 ? Needs : $"There is no {SafeText.Shorten(path, 200)}: {Needs}");
@@ -91,7 +92,7 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
         else
         {
             var description = isDescription ? source : null;
-            (library, var assets) = await Compile(file, path, description, memory.HasBackdatedSource(), progress, stopped)
+            (library, var assets) = await Compile(file, path, description, memory.HasBackdatedSource(), compiler, progress, stopped)
                 .ConfigureAwait(false);
             memory.Remember(library, assets);
         }

@@ -49,6 +49,10 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>What every database of that server begins with; null for nothing.</summary>
     public string? SqlFile { get; init; }
 
+    /// <summary>The name of the <see cref="CompilerServer"/> that builds it; null for none.</summary>
+    [JsonIgnore]
+    public string? Compiler { get; init; }
+
     [JsonIgnore]
     public Subject Subject
     {

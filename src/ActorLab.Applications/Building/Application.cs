@@ -43,9 +43,6 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>Whether Cluster Bootstrap may form its cluster in a simulation.</summary>
     public bool HasDiscovery { get; init; }
 
-    /// <summary>Whether a worker loads it with probes, so that stories can follow causes and name lines.</summary>
-    public bool IsTraced { get; init; }
-
     /// <summary>Builds what needs building, and reads the description if there is one.</summary>
     /// <param name="request">What to build.</param>
     /// <param name="nodes">What <c>--nodes</c> says; null if it is not given.</param>
@@ -63,7 +60,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             {
                 Subject.Tests { Source: TestSource.Project } => AppBuild.OfTests(path, progress, stopped),
                 Subject.Tests => AppBuild.Of(path, progress, stopped, isTest: true),
-                _ => AppBuild.Of(path, progress, stopped, isTest: false),
+                _ => AppBuild.Of(path, progress, stopped, isTest: false, request.Compiler),
             };
             var built = await building.ConfigureAwait(false);
             if (request.Subject is Subject.Tests || (type is null && !built.IsDescription))

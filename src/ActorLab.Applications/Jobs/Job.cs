@@ -69,6 +69,9 @@ internal enum Inspection
 /// <param name="Command">The command that makes the same run again.</param>
 internal sealed record ReportOrder(string Folder, string Command)
 {
+    /// <summary>Whether the story of a storm listens to the probes, and so can follow causes and name lines of code.</summary>
+    public bool NamesLines { get; init; } = true;
+
     /// <summary>Of a storm; null if it was not looked for.</summary>
     public NoReturn? NoReturn { get; init; }
 

@@ -23,11 +23,34 @@ internal sealed partial class SeedSearch
         // A run that left the simulation, or did not repeat, is not run again for its report.
         if (worst.Verdict == RunVerdict.Holds || worst.WasJudged())
         {
-            worst = (await pool.Do(Reported(worst.Seed), stopped).ConfigureAwait(false)).Record;
+            worst = await Report(worst.Seed).ConfigureAwait(false);
         }
 
         _records[worst.Seed] = WithLogs(worst);
         view.Show(_records[worst.Seed]);
+    }
+
+    /// <summary>Writes the report of a run that has not failed. In a search of one seed, this is also the run that repeats it.</summary>
+    private async Task<TestRecord> Report(long seed)
+    {
+        var job = Reported(seed);
+        job = job with { Report = job.Report! with { NamesLines = false }, Inspection = Inspection.Repeatability };
+        var reported = await pool.Do(job, stopped).ConfigureAwait(false);
+        if (_unrepeated is null || Repeatability.Difference(_unrepeated, reported) is not { } difference)
+        {
+            return reported.Record;
+        }
+
+        DeleteReport(reported.Record);
+        return Repeatability.Undecided(_unrepeated.Record with { Command = request.CommandFor(seed) }, difference);
+    }
+
+    private static void DeleteReport(TestRecord record)
+    {
+        if (record.Folder is { } folder)
+        {
+            Directory.Delete(folder, recursive: true);
+        }
     }
 
     private async Task ExplainFailure(TestRecord first)
@@ -117,40 +140,42 @@ internal sealed partial class SeedSearch
         new(seed, OptionsOf(seed)) { Report = new(FolderFor(seed), request.CommandFor(seed)) { Doubt = _doubt } };
 
     /// <summary>
-    /// Runs a failure again in a worker with probes. If the steps differ, earlier runs may have left something in a static field of .NET
-    /// itself. The failure then counts if two fresh workers agree.
+    /// Runs a failure again in another worker. If the steps differ, earlier runs may have left something in a static field of .NET itself.
+    /// The failure then counts if a fresh worker repeats it, or two fresh workers agree.
     /// </summary>
     /// <param name="found">The failure.</param>
     /// <param name="job">The same run, with a report.</param>
     private async Task<StormOutcome> Confirm(StormOutcome found, StormJob job)
     {
         var compared = job with { Inspection = Inspection.Repeatability };
-        var fresh = await pool.DoTraced(compared, stopped).ConfigureAwait(false);
-        var difference = Repeatability.Difference(found, fresh);
-        if (difference is not null)
+        var again = await pool.DoApartFrom(found, compared, stopped).ConfigureAwait(false);
+        var difference = Repeatability.Difference(found, again);
+        if (difference is not null && again.HadEarlierRuns)
         {
-            // The probes should change nothing. If they have, a story without lines of code is better than a lost failure.
-            fresh = await pool.DoFresh(compared, stopped, isTraced: false).ConfigureAwait(false);
-            difference = Repeatability.Difference(found, fresh);
+            again = await pool.DoFresh(compared, stopped).ConfigureAwait(false);
+            difference = Repeatability.Difference(found, again);
         }
 
-        if (difference is not null && fresh.Record.Verdict == RunVerdict.Broken)
+        if (difference is not null)
+        {
+            // Listening to the probes should change nothing. If it has, a story without lines of code is better than a lost failure.
+            again = await pool.DoFresh(compared with { Report = job.Report! with { NamesLines = false } }, stopped).ConfigureAwait(false);
+            difference = Repeatability.Difference(found, again);
+        }
+
+        if (difference is not null && again.Record.Verdict == RunVerdict.Broken)
         {
             view.Remark(difference);
-            var again = await pool.DoFresh(job with { Report = null }, stopped, isTraced: false).ConfigureAwait(false);
-            difference = Repeatability.Difference(fresh, again);
+            var last = await pool.DoFresh(job with { Report = null }, stopped).ConfigureAwait(false);
+            difference = Repeatability.Difference(again, last);
         }
 
         if (difference is null)
         {
-            return fresh;
+            return again;
         }
 
-        if (fresh.Record.Folder is { } folder)
-        {
-            Directory.Delete(folder, recursive: true);
-        }
-
+        DeleteReport(again.Record);
         var why = $"A failure ({found.Record.Sentence}) was not confirmed. {difference}";
         return new(Repeatability.Undecided(found.Record with { Command = job.Report!.Command }, why));
     }

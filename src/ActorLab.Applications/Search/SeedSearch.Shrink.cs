@@ -81,9 +81,9 @@ internal sealed partial class SeedSearch
             return (await pool.Do(fork, stopped).ConfigureAwait(false)).Record.Failure == confirmed.Record.Failure;
         });
         var noReturn = await search.Among([.. confirmed.Rows.Select(row => row.At)], request.Threads, over.Token).ConfigureAwait(false);
-        var again = noReturn is null ? null : await pool.DoTraced(job with { Report = null }, stopped).ConfigureAwait(false);
+        var again = noReturn is null ? null : await pool.Do(job with { Report = null }, stopped).ConfigureAwait(false);
         return again?.Record.TraceHash == confirmed.Record.TraceHash
-            ? await pool.DoTraced(job with { Report = job.Report! with { NoReturn = noReturn } }, stopped).ConfigureAwait(false)
+            ? await pool.Do(job with { Report = job.Report! with { NoReturn = noReturn } }, stopped).ConfigureAwait(false)
             : confirmed;
     }
 }

@@ -32,6 +32,9 @@ internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request
     /// <summary>Why runs that all held are undecided together; null if they are not.</summary>
     private string? _doubt;
 
+    /// <summary>The only run of a search, if it held. The run that writes its report repeats it.</summary>
+    private StormOutcome? _unrepeated;
+
     public IReadOnlyList<TestRecord> Records => [.. _records.Values];
 
     private Application Application => pool.Source.Application;
@@ -48,12 +51,20 @@ internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request
 
     async Task<bool> ISeedWork.RunHere(long seed)
     {
-        var outcome = await _repeats.Do(new StormJob(seed, request.Options), job => pool.Do(job, stopped)).ConfigureAwait(false);
+        var job = new StormJob(seed, request.Options);
+        var isOnly = request is { Runs: 1, Explains: true };
+        var outcome = isOnly
+            ? await pool.Do(job with { Inspection = Inspection.Repeatability }, stopped).ConfigureAwait(false)
+            : await _repeats.Do(job, one => pool.Do(one, stopped)).ConfigureAwait(false);
         lock (_gate)
         {
             if (outcome.Record.Verdict == RunVerdict.Broken && _failures.Count < MaxKeptFailures)
             {
                 _failures[seed] = outcome;
+            }
+            else if (outcome.Record.Verdict == RunVerdict.Holds && isOnly)
+            {
+                _unrepeated = outcome;
             }
             else if (outcome.Steps is { } steps)
             {

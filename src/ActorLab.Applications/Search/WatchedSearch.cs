@@ -10,6 +10,7 @@ internal sealed class WatchedSearch(ClusterRequest request, ISearchView view, Ca
     private const int Schedules = 4;
 
     private readonly SourceWatch _sources = new(request.App, request.Root);
+    private CompilerServer? _compiler;
     private WorkerLauncher? _launcher;
     private WorkerPool? _pool;
 
@@ -57,6 +58,12 @@ internal sealed class WatchedSearch(ClusterRequest request, ISearchView view, Ca
 
     public void Dispose()
     {
+        EndWorkers();
+        _compiler?.Dispose();
+    }
+
+    private void EndWorkers()
+    {
         _pool?.Dispose();
         _launcher?.Dispose();
         _pool = null;
@@ -67,8 +74,10 @@ internal sealed class WatchedSearch(ClusterRequest request, ISearchView view, Ca
     {
         if (_launcher is null || !await _launcher.TryReload(_pool!, request.Nodes, stopped).ConfigureAwait(false))
         {
-            Dispose();
-            _launcher = await WorkerLauncher.Prepare(request.App, request.Nodes, view.Remark, stopped).ConfigureAwait(false);
+            EndWorkers();
+            _compiler ??= await CompilerServer.Start(Environment.CurrentDirectory, stopped).ConfigureAwait(false);
+            var app = request.App with { Compiler = _compiler?.Name };
+            _launcher = await WorkerLauncher.Prepare(app, request.Nodes, view.Remark, stopped).ConfigureAwait(false);
             _pool = new WorkerPool(_launcher);
         }
 

@@ -20,7 +20,11 @@ internal sealed class SimulatedHosts
         Folder = folder;
         Directory.CreateDirectory(folder);
         _shared = [new(folder, folder), .. NamedPaths.Of(application.Request, Scratch)];
-        World = new World(seed, scheduling) { Confine = Confinement.TrapSockets };
+        World = new World(seed, scheduling)
+        {
+            Confine = Confinement.TrapSockets,
+            RepeatsStackTraces = application.Request.Subject is Subject.Cluster, // a test may assert what a stack trace says
+        };
     }
 
     public Application Application { get; }

@@ -31,7 +31,6 @@ internal interface IWorkerSource
     string Build { get; }
 
     /// <summary>Starts a new worker, which the caller disposes of.</summary>
-    /// <param name="isTraced">See <see cref="Application.IsTraced"/>.</param>
     /// <param name="isDebugged">Whether a debugger may attach.</param>
-    IWorker Start(bool isTraced = false, bool isDebugged = false);
+    IWorker Start(bool isDebugged = false);
 }

@@ -68,7 +68,7 @@ internal sealed class JobRunner(WorkerSetup setup)
     public SimulatedRun Prepare(RunJob job, Application application, Scheduling scheduling, TestRequest request)
     {
         var hosts = NewHosts(application, job.Seed, scheduling);
-        if (application.IsTraced && (job.Report is not null || job.Breakpoint is Breakpoint.Debug))
+        if (job is StormJob and ({ Report.NamesLines: true } or { Breakpoint: Breakpoint.Debug }))
         {
             hosts.World.Acts = new ActLog();
         }

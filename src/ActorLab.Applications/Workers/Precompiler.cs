@@ -20,7 +20,7 @@ internal sealed class Precompiler(string compiler, string cache, Action? compili
     private static readonly string[] Worthwhile =
     [
         "Akka", "DotNetty.", "Google.Protobuf", "Newtonsoft.Json", "linq2db", "Microsoft.EntityFrameworkCore", "Npgsql",
-        ProgramAssemblies.Agent,
+        "Microsoft.Data.Sqlite", "System.Configuration.ConfigurationManager", ProgramAssemblies.Agent,
     ];
 
     private static readonly TimeSpan CompileLimit = TimeSpan.FromMinutes(3);

@@ -44,5 +44,5 @@ internal static class Repeatability
 
     /// <summary>The record of a failure that has not been confirmed, and so does not count.</summary>
     public static TestRecord Unconfirmed(TestRecord failure) =>
-        Undecided(failure, "") with { Sentence = $"It failed ({failure.Sentence}), but was not confirmed in a fresh process." };
+        Undecided(failure, "") with { Sentence = $"It failed ({failure.Sentence}), but was not confirmed in another process." };
 }

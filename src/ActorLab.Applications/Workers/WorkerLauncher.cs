@@ -99,11 +99,9 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
         return true;
     }
 
-    public IWorker Start(bool isTraced = false, bool isDebugged = false)
+    public IWorker Start(bool isDebugged = false)
     {
-        var older = Application.Older is null ? null : Application.Older with { IsTraced = isTraced };
-        var application = Application with { IsTraced = isTraced, Older = older };
-        var setup = new WorkerSetup(application, _scratch.Path, Postgres?.Data, Images);
+        var setup = new WorkerSetup(Application, _scratch.Path, Postgres?.Data, Images);
         return new WorkerProcess(_dotnet, setup, _copies, RemarkOnce, isDebugged);
     }
 

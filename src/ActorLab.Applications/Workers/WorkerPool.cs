@@ -21,13 +21,13 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
 
     /// <summary>Runs a job in a worker that has made no other run.</summary>
     /// <inheritdoc cref="IWorker.Do(StormJob, CancellationToken)" path="/exception"/>
-    public Task<StormOutcome> DoFresh(StormJob job, CancellationToken stopped, bool isTraced = true) =>
-        Use(Start(isTraced, isDebugged: job.Breakpoint is Breakpoint.Debug), worker => worker.Do(job, stopped));
+    public Task<StormOutcome> DoFresh(StormJob job, CancellationToken stopped) =>
+        Use(Start(isDebugged: job.Breakpoint is Breakpoint.Debug), worker => worker.Do(job, stopped));
 
-    /// <summary>Runs a job in a worker whose stories name lines of code, and which may have made other runs.</summary>
+    /// <summary>Runs a job in another worker than the one that made a run.</summary>
     /// <inheritdoc cref="IWorker.Do(StormJob, CancellationToken)" path="/exception"/>
-    public Task<StormOutcome> DoTraced(StormJob job, CancellationToken stopped) =>
-        TakeWarmest(onlyTraced: true) is { } member ? Use(member, worker => worker.Do(job, stopped)) : DoFresh(job, stopped);
+    public Task<StormOutcome> DoApartFrom(RunOutcome run, StormJob job, CancellationToken stopped) =>
+        Use(TakeWarmest(except: run.Worker) ?? Start(), worker => worker.Do(job, stopped));
 
     /// <summary>Call it while no job is under way.</summary>
     public void ForEach(Action<IWorker> tell)
@@ -52,14 +52,14 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
         }
     }
 
-    private Member Start(bool isTraced = false, bool isDebugged = false) => new(source.Start(isTraced, isDebugged), isTraced, Jobs: 0);
+    private Member Start(bool isDebugged = false) => new(source.Start(isDebugged), Jobs: 0);
 
     /// <summary>The idle worker that has made the most runs has compiled the most code. Null if none is idle.</summary>
-    private Member? TakeWarmest(bool onlyTraced = false)
+    private Member? TakeWarmest(IWorker? except = null)
     {
         lock (_idle)
         {
-            var warmest = _idle.Where(member => member.IsTraced || !onlyTraced).MaxBy(member => member.Jobs);
+            var warmest = _idle.Where(member => member.Worker != except).MaxBy(member => member.Jobs);
             _idle.RemoveAll(member => member == warmest);
             return warmest;
         }
@@ -70,7 +70,8 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
     {
         try
         {
-            return await run(member.Worker).ConfigureAwait(false);
+            var outcome = await run(member.Worker).ConfigureAwait(false);
+            return outcome with { Worker = member.Worker, HadEarlierRuns = member.Jobs > 0 };
         }
         finally
         {
@@ -95,5 +96,5 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
         }
     }
 
-    private sealed record Member(IWorker Worker, bool IsTraced, int Jobs);
+    private sealed record Member(IWorker Worker, int Jobs);
 }

@@ -27,7 +27,6 @@ internal sealed class WorkerProcess : IWorker
     private readonly ProgramCopies _copies;
     private readonly Action<string> _remark;
     private readonly string _scratch;
-    private readonly bool _isTraced;
 
     /// <param name="dotnet">See <see cref="PrivateRuntime.Require"/>.</param>
     /// <param name="setup">What it runs.</param>
@@ -38,7 +37,6 @@ internal sealed class WorkerProcess : IWorker
     {
         var start = WorkerStart.Of(dotnet, setup, isDebugged);
         _scratch = setup.Scratch;
-        _isTraced = setup.Application.IsTraced;
         _copies = copies;
         _remark = remark;
         _process = ChildProcesses.Start(start);
@@ -51,7 +49,7 @@ internal sealed class WorkerProcess : IWorker
     public bool IsSpent { get; private set; }
 
     /// <summary>Has an idle worker load a new build. One that cannot says so at its next job.</summary>
-    public void Reload(Application application) => Send<Job>(new ReloadJob(application with { IsTraced = _isTraced }));
+    public void Reload(Application application) => Send<Job>(new ReloadJob(application));
 
     public Task<StormOutcome> Do(StormJob job, CancellationToken stopped) => Run<StormOutcome>(job, stopped);
 

@@ -14,7 +14,7 @@ internal static class Hooks
         typeof(TimeHooks), typeof(WaitHooks), typeof(LockHooks), typeof(ThreadHooks), typeof(ProcessHooks), typeof(EnvironmentHooks),
         typeof(HashHooks), typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks),
         typeof(EscapeHooks), typeof(StaticFieldHooks), typeof(LoadingHooks), typeof(MutexHooks), typeof(RegisteredWaitHooks),
-        typeof(UsageHooks), typeof(DatagramHooks), typeof(SharedCacheHooks), typeof(DisguiseHooks),
+        typeof(UsageHooks), typeof(DatagramHooks), typeof(SharedCacheHooks), typeof(DisguiseHooks), typeof(StackTraceHooks),
     ];
 
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>

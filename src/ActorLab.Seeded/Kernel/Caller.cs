@@ -46,6 +46,9 @@ internal static partial class Caller
     public static bool HasUsersCode(StackTrace stack) =>
         stack.GetFrames().Any(frame => frame.GetMethod()?.DeclaringType is { } type && IsUsers(type));
 
+    public static bool IsUsers(Type type) =>
+        AssemblyLoadContext.GetLoadContext(type.Assembly) is IUsersAssemblies context && context.IsUsers(type.Assembly);
+
     public static bool IsStaticConstructor() => HasStaticConstructor(new StackTrace());
 
     public static bool HasStaticConstructor(StackTrace stack) => stack.GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor");
@@ -74,9 +77,6 @@ internal static partial class Caller
         frame.GetFileName() is { } file ? $"{FileName(file)}, line {frame.GetFileLineNumber()}" : null;
 
     private static Type TypeOf(StackFrame frame) => frame.GetMethod()!.DeclaringType!;
-
-    private static bool IsUsers(Type type) =>
-        AssemblyLoadContext.GetLoadContext(type.Assembly) is IUsersAssemblies context && context.IsUsers(type.Assembly);
 
     private static bool IsOf(Type type, string prefix) => type.Assembly.GetName().Name!.StartsWith(prefix, StringComparison.Ordinal);
 

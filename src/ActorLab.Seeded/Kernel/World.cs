@@ -106,6 +106,9 @@ internal sealed partial class World
     /// <summary>Runs first on the run's first thread, from which all its other threads descend.</summary>
     public Action? Confine { get; set; }
 
+    /// <summary>Whether the text of a stack trace leaves out the frames that may not repeat: see <see cref="StackTraceHooks"/>.</summary>
+    public bool RepeatsStackTraces { get; init; }
+
     /// <summary>Whether a call that would leave the simulation only throws, and does not end the run.</summary>
     public bool SurvivesEscapes { get; set; }
 

@@ -44,6 +44,9 @@ internal static partial class DotNetInternals
     [MemberOf("System.Diagnostics.DebugProvider")]
     public const string FailAssertion = "FailCore(String,String,String,String)";
 
+    [MemberOf("System.Diagnostics.StackTrace")]
+    public const string ShowsFrame = "ShowInStackTrace(MethodBase)";
+
     [MemberOf("System.Reflection.RuntimeAssembly")]
     public const string AssemblyLocation = "get_Location()";
 

@@ -82,7 +82,11 @@ public static class MutantMatrix
     /// <param name="cancellation">Ends it.</param>
     /// <exception cref="OperationCanceledException">It was interrupted.</exception>
     public static MatrixRow Row(
-        Mutant mutant, IReadOnlyList<Instrument> instruments, int seeds, bool any, CancellationToken cancellation)
+        Mutant mutant, IReadOnlyList<Instrument> instruments, int seeds, bool any, CancellationToken cancellation) =>
+        Row(mutant, instruments, new SeedBudget(seeds), any, cancellation);
+
+    internal static MatrixRow Row(
+        Mutant mutant, IReadOnlyList<Instrument> instruments, SeedBudget budget, bool any, CancellationToken cancellation)
     {
         var catches = new Dictionary<Instrument, Catch>();
         foreach (var instrument in instruments)
@@ -90,8 +94,8 @@ public static class MutantMatrix
             var found = instrument switch
             {
                 Instrument.Checker => ByChecker(mutant, cancellation),
-                Instrument.Simulator => BySimulator(mutant, seeds, cancellation),
-                _ => ByJudge(mutant, seeds, cancellation),
+                Instrument.Simulator => BySimulator(mutant, budget, cancellation),
+                _ => ByJudge(mutant, budget, cancellation),
             };
             if (found is not null)
             {
@@ -128,23 +132,30 @@ public static class MutantMatrix
     }
 
     /// <summary>Looks for a mutant by the simulator, with the properties of states and the promises.</summary>
-    public static Catch BySimulator(Mutant mutant, int seeds, CancellationToken cancellation)
+    public static Catch BySimulator(Mutant mutant, int seeds, CancellationToken cancellation) =>
+        BySimulator(mutant, new SeedBudget(seeds), cancellation);
+
+    private static Catch BySimulator(Mutant mutant, SeedBudget budget, CancellationToken cancellation)
     {
         var (scenario, options) = RunsOf(mutant.Family, mutant.Simulate);
+        var isExpected = mutant.Breaks.Any(name => name is not (Mutant.Linearizability or Mutant.Isolation));
         return Simulate(
             scenario, options with { Properties = Seq.ToSeq(options.Properties!.Value.Where(property => property is not Property.OfHistory)) },
-            mutant.Breaks, mutant.Breaks.Any(name => name is not (Mutant.Linearizability or Mutant.Isolation)) ? seeds : Math.Min(seeds, SeedsForOthers), cancellation);
+            mutant.Breaks, isExpected ? budget : budget.AtMost(SeedsForOthers), cancellation);
     }
 
     /// <summary>Looks for a mutant by the histories of its clients alone; null where there are no clients.</summary>
-    public static Catch? ByJudge(Mutant mutant, int seeds, CancellationToken cancellation)
+    public static Catch? ByJudge(Mutant mutant, int seeds, CancellationToken cancellation) =>
+        ByJudge(mutant, new SeedBudget(seeds), cancellation);
+
+    private static Catch? ByJudge(Mutant mutant, SeedBudget budget, CancellationToken cancellation)
     {
         var (scenario, options) = RunsOf(mutant.Family, mutant.Simulate);
         var claims = options.Properties!.Value.Where(property => property is Property.OfHistory).ToList();
         return claims.Count == 0
             ? null
             : Simulate(scenario, options with { Properties = Seq.ToSeq(claims) }, [.. claims.Select(claim => claim.Name)],
-                claims.Any(claim => mutant.Breaks.Contains(claim.Name)) ? seeds : Math.Min(seeds, SeedsForOthers), cancellation);
+                claims.Any(claim => mutant.Breaks.Contains(claim.Name)) ? budget : budget.AtMost(SeedsForOthers), cancellation);
     }
 
     /// <summary>A family in the runs of a setting, with its promises and its users.</summary>
@@ -160,14 +171,15 @@ public static class MutantMatrix
     /// shortest story counts.
     /// </summary>
     private static Catch Simulate(
-        Scenario scenario, SimulationOptions options, Seq<string> wanted, int seeds, CancellationToken cancellation)
+        Scenario scenario, SimulationOptions options, Seq<string> wanted, SeedBudget budget, CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();
         var caught = new List<SimulationResult>();
         var others = new List<Violation>();
         var doubts = new SortedDictionary<long, string>(); // by seed
-        var last = seeds;
-        for (var first = 1; first <= last && caught.Count < Stories; first += Batch)
+        var last = budget.Seeds;
+        var shrinks = budget.ShrinkTime > TimeSpan.Zero;
+        for (var first = 1; first <= last && caught.Count < (shrinks ? Stories : 1); first += Batch)
         {
             var results = new SimulationResult?[Math.Min(Batch, last - first + 1)];
             Parallel.For(0, results.Length, i => results[i] = Simulator.Run(scenario, options with { Seed = first + i }, cancellation));
@@ -194,6 +206,12 @@ public static class MutantMatrix
             }
         }
 
+        if (!shrinks && caught is [var earliest, ..])
+        {
+            var broken = earliest.Verdicts.First(verdict => verdict.Finding == Finding.Violated && wanted.Contains(verdict.Property));
+            return new Catch(broken.Property, Steps: 0, $"seed {earliest.Seed}", watch.Elapsed, IsShortest: false);
+        }
+
         var shrunk = caught.OrderBy(result => result.Violation!.At).Take(Stories).Select(result => Shrink(result.Seed)).ToList();
         cancellation.ThrowIfCancellationRequested();
         if (shrunk.Count > 0)
@@ -206,7 +224,7 @@ public static class MutantMatrix
         var known = (options.Properties ?? scenario.Properties).Select(property => property.Name).ToHashSet();
         var errors = others.FindAll(violation => !known.Contains(violation.Property));
         return new Catch(
-            others.Find(violation => known.Contains(violation.Property))?.Property, 0, $"{seeds} seeds", watch.Elapsed,
+            others.Find(violation => known.Contains(violation.Property))?.Property, 0, $"{budget.Seeds} seeds", watch.Elapsed,
             Stopped: errors.Count, StoppedBy: errors.FirstOrDefault()?.Reason)
         {
             Doubt = doubts.Count == 0 ? null
@@ -216,7 +234,7 @@ public static class MutantMatrix
         // Where several are broken at once, the story is one of a property that should be.
         ShrinkResult Shrink(long seed) => Shrinker.Shrink(scenario, options with { Seed = seed, Properties = Wanted() }, new ShrinkOptions
         {
-            Limit = TimeSpan.FromSeconds(10),
+            Limit = budget.ShrinkTime,
             Threads = Environment.ProcessorCount,
             Cancellation = cancellation,
         }) ?? throw new OperationCanceledException(cancellation);

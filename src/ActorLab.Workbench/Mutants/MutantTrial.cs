@@ -3,11 +3,11 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>One row of the kill matrix: see <see cref="MutantMatrix.Row"/>.</summary>
-internal sealed record MutantTrial(string Name, IReadOnlyList<Instrument> Instruments, int Seeds, bool Any)
+/// <summary>One row of the kill matrix: see <see cref="MutantMatrix"/>.</summary>
+internal sealed record MutantTrial(string Name, IReadOnlyList<Instrument> Instruments, SeedBudget Budget, bool Any)
 {
     public IReadOnlyDictionary<Instrument, Catch> Run(AlgorithmSet algorithms, CancellationToken stopped) => MutantMatrix.Row(
         algorithms.Mutants.FirstOrDefault(mutant => mutant.Family.Name == Name)
             ?? throw new BadInput($"There is no mutant {SafeText.Shorten(Name, 100)}."),
-        Instruments, Seeds, Any, stopped).Catches;
+        Instruments, Budget, Any, stopped).Catches;
 }

@@ -14,6 +14,8 @@ internal static class MutantsCommand
     private static readonly Option<string[]> By = new("--by") { Description = "checker, simulator or judge; all if not given; repeatable", HelpName = "NAME" };
     private static readonly Option<int> Seeds = Switches.Number("--seeds", "How many seeds the simulator may try", 1_000, 1, 100_000);
     private static readonly Option<bool> Any = Switches.Flag("--any", "For each mutant, stop at the first tool that catches it");
+    private static readonly Option<string> ShrinkTime =
+        RunSwitches.ShrinkTime("shrinking each run that catches a mutant", $"{SeedBudget.UsualShrinkSeconds}s");
     private static readonly Option<bool> Json = Switches.Flag("--json", "One line of JSON for each mutant instead");
 
     public static Command Build(AlgorithmSet algorithms, SpreadSwitch<MutantTrial, Catches> spread, PbmIo? io = null)
@@ -23,7 +25,7 @@ internal static class MutantsCommand
             "Break algorithms on purpose and see what catches it: every mutant against the checker, the simulator and the judge.\n"
             + "Exit code: 0 all are caught by a property that should; 1 one survives; 2 bad input; 3 interrupted, or an uncaught mutant was not fully judged.");
         command.Arguments.Add(Algorithm);
-        foreach (var option in (Option[])[By, Seeds, Any, Json, .. spread.Options])
+        foreach (var option in (Option[])[By, Seeds, Any, ShrinkTime, Json, .. spread.Options])
         {
             command.Options.Add(option);
         }
@@ -38,7 +40,9 @@ internal static class MutantsCommand
         var instruments = Instruments(parsed.GetValue(By) ?? []);
         using var signals = new StopSignals();
         var view = new MutantsView(Renderers.For(io, json: false), parsed.GetRequiredValue(Json));
-        var trials = mutants.Select(mutant => new MutantTrial(mutant.Family.Name, instruments, parsed.GetRequiredValue(Seeds), parsed.GetRequiredValue(Any))).ToList();
+        var budget = new SeedBudget(parsed.GetRequiredValue(Seeds)) { ShrinkTime = parsed.TimeOrZero(ShrinkTime) };
+        var trials = mutants.Select(mutant => new MutantTrial(mutant.Family.Name, instruments, budget, parsed.GetRequiredValue(Any)))
+            .ToList();
         var rows = spread.Read(parsed, null) is { } share
             ? TrySpread(mutants, trials, view, share, signals.Token)
             : TryHere(algorithms, mutants, trials, view, signals.Token);

@@ -44,7 +44,7 @@ internal sealed class FakeWorkers : IWorkerSource, IDisposable
 
     public static TestRecord Failed(RunJob job, string hash = "same") => RecordOf(job, RunVerdict.Broken, hash) with { Failure = "Judge" };
 
-    public IWorker Start(bool isTraced = false, bool isDebugged = false) => new Worker(this, Interlocked.Increment(ref _started));
+    public IWorker Start(bool isDebugged = false) => new Worker(this, Interlocked.Increment(ref _started));
 
     public void Dispose() => _folder.Delete(recursive: true);
 

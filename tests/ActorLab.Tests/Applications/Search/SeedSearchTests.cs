@@ -64,6 +64,34 @@ public sealed class SeedSearchTests : IDisposable
     }
 
     [Fact]
+    public async Task One_seed_takes_two_runs_of_which_the_second_writes_the_report()
+    {
+        var reports = new List<bool>();
+        _workers.OnStorm = (job, _) =>
+        {
+            reports.Add(job.Report is not null);
+            return new(Held(job));
+        };
+        Assert.Equal(RunVerdict.Holds, Assert.Single((await Search(runs: 1)).Records).Verdict);
+        Assert.Equal([false, true], reports);
+    }
+
+    [Fact]
+    public async Task One_seed_is_undecided_if_the_run_for_its_report_takes_other_steps()
+    {
+        _workers.OnStorm = (job, worker) => new(Held(job, hash: $"{worker.EarlierRuns}"));
+        var only = Assert.Single((await Search(runs: 1)).Records);
+        Assert.Equal((RunVerdict.Undecided, false), (only.Verdict, only.WasJudged()));
+    }
+
+    [Fact]
+    public async Task A_failure_whose_steps_change_when_lines_are_named_is_told_without_them()
+    {
+        _workers.OnStorm = (job, _) => job.Report is { NamesLines: true } ? new(Held(job, hash: "other")) : Failing(job);
+        Assert.Equal(RunVerdict.Broken, Assert.Single((await Search(runs: 10)).Records).Verdict);
+    }
+
+    [Fact]
     public async Task A_failure_that_needs_earlier_runs_in_its_worker_is_undecided()
     {
         _workers.OnStorm = (job, worker) => worker.EarlierRuns >= 4 ? Failing(job, hash: "late") : new(Held(job));

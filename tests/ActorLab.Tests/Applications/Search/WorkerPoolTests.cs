@@ -14,15 +14,24 @@ public sealed class WorkerPoolTests : IDisposable
     public void Dispose() => _workers.Dispose();
 
     [Fact]
-    public async Task A_job_goes_to_the_worker_with_the_most_runs_unless_it_needs_a_fresh_or_a_traced_one()
+    public async Task A_job_goes_to_the_worker_with_the_most_runs_unless_it_needs_a_fresh_one()
     {
         using var pool = new WorkerPool(_workers);
         StormOutcome[] outcomes =
         [
             await pool.Do(Job, default), await pool.Do(Job, default), await pool.DoFresh(Job, default), await pool.Do(Job, default),
-            await pool.DoTraced(Job, default),
         ];
-        Assert.Equal(["worker 1", "worker 1", "worker 2", "worker 1", "worker 2"], outcomes.Select(one => one.Record.TraceHash));
+        Assert.Equal(["worker 1", "worker 1", "worker 2", "worker 1"], outcomes.Select(one => one.Record.TraceHash));
+    }
+
+    [Fact]
+    public async Task A_run_is_checked_in_another_worker_which_is_started_only_if_none_is_idle()
+    {
+        using var pool = new WorkerPool(_workers);
+        var first = await pool.Do(Job, default);
+        var second = await pool.DoApartFrom(first, Job, default);
+        var third = await pool.DoApartFrom(second, Job, default);
+        Assert.Equal(["worker 1", "worker 2", "worker 1"], new[] { first, second, third }.Select(one => one.Record.TraceHash));
     }
 
     [Fact]

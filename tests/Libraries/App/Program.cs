@@ -1,0 +1,23 @@
+using Libraries;
+using Npgsql;
+
+var builder = WebApplication.CreateBuilder(args);
+builder.Logging.SetMinimumLevel(LogLevel.Warning);
+var database = builder.Configuration.GetConnectionString("Mail") ?? "";
+builder.Services.AddSingleton(_ => NpgsqlDataSource.Create(database)).AddSingleton<Mailer>();
+switch (builder.Configuration["LIBRARY"])
+{
+    case "Hangfire":
+        HangfireQueue.AddTo(builder.Services, database);
+        break;
+    case "Quartz":
+        QuartzQueue.AddTo(builder.Services, database);
+        break;
+    default:
+        Tally.AddSilo(builder);
+        break;
+}
+
+var app = builder.Build();
+app.MapGet("/usage", () => $"{GC.GetTotalMemory(false)} {Environment.WorkingSet} {Environment.CpuUsage.TotalTime}");
+app.Run();
