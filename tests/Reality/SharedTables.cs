@@ -6,6 +6,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Transactions;
 
 namespace Reality;
 
@@ -27,6 +28,16 @@ public static class SharedTables
     {
         static void Register() => UriParser.Register(new GenericUriParser(GenericUriParserOptions.Default), "reality", 7);
         return $"{Program.Try(Register)} {new Uri("reality://host").Port} {Program.Try(Register)}";
+    }
+
+    public static async Task<string> A_transaction_times_out_although_an_earlier_process_has_left_one_open()
+    {
+        _ = new CommittableTransaction(TimeSpan.FromMinutes(9));
+        using var brief = new CommittableTransaction(TimeSpan.FromMilliseconds(100));
+        var ended = new TaskCompletionSource();
+        brief.TransactionCompleted += (_, _) => ended.SetResult();
+        await Task.WhenAny(ended.Task, Task.Delay(TimeSpan.FromMinutes(1)));
+        return $"{brief.TransactionInformation.Status}";
     }
 
     public static string A_static_source_of_events_is_heard()

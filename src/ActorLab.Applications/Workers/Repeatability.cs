@@ -6,7 +6,7 @@ namespace ActorLab.Applications;
 internal static class Repeatability
 {
     public const string UsualCauses =
-        "Look there for a thread's id, a stack trace, a finalizer, native code, or a static field of .NET itself.";
+        "Look there for a thread's id, a stack trace, a finalizer, a weak reference, native code, or a static field of .NET itself.";
 
     private const int HashLetters = 17;
 

@@ -102,6 +102,10 @@ internal static class EnvironmentHooks
     [Hook(DotNetInternals.TransactionTable)]
     public static object Transactions() => Own.TransactionTable ??= DotNetInternals.NewTransactionTable();
 
+    /// <summary>That table refers weakly to its buckets, and would stop its timer whenever the real collector has taken the last.</summary>
+    [Hook(DotNetInternals.NewTransactionBucket, IsBefore = true)]
+    public static void KeepTransactionBucket(object bucket, ref object table, ref long timeout) => Own.TransactionBuckets.Add(bucket);
+
     [Hook(Cultures, "get_CurrentCulture()")]
     public static CultureInfo Culture() => OfThread(() => CultureInfo.CurrentCulture) ?? Own.DefaultCulture ?? Own.Culture;
 

@@ -24,6 +24,9 @@ internal sealed class ProcessEnvironment
     /// <summary>The table whose timer ends its instances of <c>TransactionScope</c> that take too long.</summary>
     public object? TransactionTable { get; set; }
 
+    /// <summary>Keeps the parts of that table from being collected.</summary>
+    public List<object> TransactionBuckets { get; } = [];
+
     public string? Directory { get; set; }
 
     public Assembly? EntryAssembly { get; set; }

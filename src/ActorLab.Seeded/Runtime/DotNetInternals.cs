@@ -104,6 +104,9 @@ internal static partial class DotNetInternals
     [MemberOf("System.Transactions.TransactionManager", "System.Transactions.Local")]
     public const string TransactionTable = "get_TransactionTable()";
 
+    [MemberOf("System.Transactions.BucketSet", "System.Transactions.Local")]
+    public const string NewTransactionBucket = ".ctor(TransactionTable,Int64)";
+
     [MemberOf("System.Text.RegularExpressions.Regex", "System.Text.RegularExpressions")]
     public const string CompileRegex = "Compile(String,RegexTree,RegexOptions,Boolean)";
 
