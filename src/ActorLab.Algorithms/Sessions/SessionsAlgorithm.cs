@@ -23,6 +23,7 @@ public static class SessionsAlgorithm
         Reads = store.Reads,
         Answer = store.Answer,
         Status = store.Status,
+        Test = new TestForm { KeptAs = QuorumProperties.Linearizable },
         Live = new LiveForm
         {
             Legend = store.Live.Legend,

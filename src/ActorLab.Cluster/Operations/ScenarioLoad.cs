@@ -21,8 +21,12 @@ internal sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnl
 
     public Seq<PlannedOperation> Planned => scenario.Workload;
 
-    /// <summary>Null if it guarantees nothing about histories.</summary>
-    public JudgedForm? Judged { get; } = form.Test.GuaranteeOf(parameters) is { } guarantee ? JudgedForm.Of(guarantee) : null;
+    /// <summary>Null if its history is kept as text.</summary>
+    public JudgedForm? Judged { get; } =
+        (form.Test.GuaranteeOf(parameters) ?? form.Test.KeptAs) is { } guarantee ? JudgedForm.Of(guarantee) : null;
+
+    /// <summary>What the history, as it is kept, is judged by; null if the scenario guarantees nothing about histories.</summary>
+    public HistoryGuarantee? Guarantee => form.Test.GuaranteeOf(parameters) is null ? null : Judged!.Guarantee;
 
     /// <exception cref="FormatException">The workload has no such operation.</exception>
     public object MessageOf(NodeId node, Draw draw) => (draw.Seed, new Address(node, draw.Role)) switch

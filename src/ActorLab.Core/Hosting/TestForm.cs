@@ -12,6 +12,12 @@ public sealed record TestForm
     /// <summary>Replaces the family's load, for a form whose roles take other operations than the family's.</summary>
     public Func<Scenario, ClientLoad?>? Load { get; init; }
 
+    /// <summary>
+    /// For a family without a <see cref="ScenarioFamily.Guarantee"/>: a guarantee in whose terms the history keeps commands and replies,
+    /// so that <c>lab judge</c> can read the file. The test does not judge it. If null, they are kept as text.
+    /// </summary>
+    public HistoryGuarantee? KeptAs { get; init; }
+
     /// <summary>How many nodes a test starts unless <c>--nodes</c> is given.</summary>
     public int Nodes { get; init; } = 3;
 

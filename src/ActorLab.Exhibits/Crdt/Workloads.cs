@@ -19,7 +19,7 @@ internal static class Workloads
         }
 
         var load = new ScenarioLoad(form, scenario, plan.Parameters);
-        return (new RoleWorkload(plan.Name, load), HistoryJudge.Of(load.Judged?.Guarantee) is { } judge
+        return (new RoleWorkload(plan.Name, load), HistoryJudge.Of(load.Guarantee) is { } judge
             ? [(history, stopped) => RunFinding.Of(judge.Property.Name, judge.Examine(history, stopped))]
             : []);
     }
