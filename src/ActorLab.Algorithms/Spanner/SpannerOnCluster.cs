@@ -81,7 +81,8 @@ internal static class SpannerOnCluster
 
     private static Seq<Fact> Inspect(string group, ReplicaState state)
     {
-        Seq<Fact> raft = [new("term", state.Raft.CurrentTerm), new("commit", state.Raft.CommitIndex)];
+        var voters = string.Join(" ", state.Raft.Voters);
+        Seq<Fact> raft = [new("term", state.Raft.CurrentTerm), new("commit", state.Raft.CommitIndex), new("voters", voters)];
         if (state.Leader?.Tablet?.State is not { Range.Disk: var range } tablet)
         {
             return raft;
@@ -92,7 +93,6 @@ internal static class SpannerOnCluster
         [
             .. raft,
             new("keys", $"{tablet.Map.KeysOf(group)?.ToString() ?? "spare"}{frozen}"),
-            new("members", string.Join(",", state.Raft.Voters)),
             new("versions", range.Versions.Values.Sum(versions => versions.Count)),
             new("locks", range.Locks.Count),
             new("votes", range.Prepared.Count),
@@ -126,7 +126,7 @@ internal static class SpannerOnCluster
             }
 
             var numbers = figures.Select(name => (Cell)NumberOf(facts[name]));
-            return [Cell.Strong(group), $"{facts["keys"]}", leader.Node, $"{facts["members"]}", .. numbers];
+            return [Cell.Strong(group), $"{facts["keys"]}", leader.Node, $"{facts["voters"]}".Replace(' ', ','), .. numbers];
         }
     }
 

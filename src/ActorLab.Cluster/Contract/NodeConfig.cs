@@ -97,6 +97,14 @@ public sealed record NodeConfig
     [JsonIgnore]
     public NodeId Id => new(Name);
 
+    /// <summary>
+    /// The incarnation in which the lab last saw the node; 0 if it may start with an empty disk. A node whose whole folder is gone has
+    /// no other way to know that it ran before.
+    /// </summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal long LastIncarnation { get; init; }
+
     /// <exception cref="NodeRefusal">There is no such file, or it holds no node's configuration.</exception>
     public static NodeConfig Read(string path)
     {

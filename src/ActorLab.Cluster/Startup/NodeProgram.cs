@@ -46,15 +46,16 @@ public static class NodeProgram
             var limits = NodeLimits.From(hocon);
             RequirePorts(config, NodeSystem.HasTls(hocon));
             using var folder = NodeFolder.Open(config);
+            var incarnation = folder.Incarnation > 0 ? folder.Incarnation : config.LastIncarnation;
             if (config.Store == StoreKind.Sqlite)
             {
                 SqliteStore.Check(
-                    folder.Path, new JournalOwner(config.LabId, config.Name), folder.Incarnation,
+                    folder.Path, new JournalOwner(config.LabId, config.Name), incarnation,
                     LostDisk.Advice(config.Name, $"lab up --without {config.Name} if the lab is down", scenarios));
             }
             else if (config.Store == StoreKind.Postgres)
             {
-                PostgresStore.Open(NodeSystem.ConnectionOf(config), PostgresStore.SchemaOf(config.LabId, config.Name), folder.Incarnation);
+                PostgresStore.Open(NodeSystem.ConnectionOf(config), PostgresStore.SchemaOf(config.LabId, config.Name), incarnation);
             }
 
             var sink = new EventLogSink();

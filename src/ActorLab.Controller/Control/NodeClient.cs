@@ -50,12 +50,20 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     /// <summary>Whether a scenario's time was held at some moment of the last so long. Operations are then waited for beyond their limit.</summary>
     internal Func<TimeSpan, bool> WasTimeHeld { get; set; } = _ => false;
 
+    /// <summary>Told of each status that a node gives.</summary>
+    internal Action<string, NodeStatus>? HearsStatus { get; set; }
+
     /// <summary>Answers for nodes that have no control port; null where they have one. To all other questions such nodes are silent.</summary>
     internal IPipedNodes? Piped { get; init; }
 
     public void Dispose() => _http.Dispose();
 
-    public Task<NodeStatus> Status(string node, CancellationToken stopped) => Get<NodeStatus>(node, "status", stopped);
+    public async Task<NodeStatus> Status(string node, CancellationToken stopped)
+    {
+        var status = await Get<NodeStatus>(node, "status", stopped).ConfigureAwait(false);
+        HearsStatus?.Invoke(node, status);
+        return status;
+    }
 
     public async Task<IReadOnlyList<LinkStatus>> Links(string node, CancellationToken stopped) =>
         Piped?.Links(node) ?? await Get<List<LinkStatus>>(node, "links", stopped).ConfigureAwait(false);

@@ -51,6 +51,11 @@ public sealed class ScenarioBoard
     /// <summary>Null for a scenario without leaders, and for a variant of one.</summary>
     internal Leading? LeadingOf(string name) => Catalogue.FindOrNull(name)?.Leading;
 
+    /// <summary>The roles of a scenario that keep a disk on a node.</summary>
+    /// <exception cref="BadInput">This program cannot build the scenario.</exception>
+    internal IEnumerable<string> RolesWithDisks(ScenarioPlan plan, string node) => RequireBuilds(plan.Name, plan.Parameters).Placements
+        .Where(at => at.Address.Node.Name == node && at.Role.DiskType != typeof(NoDisk)).Select(at => at.Address.Role);
+
     public bool Runs(string name) => Current.Scenarios.Any(plan => plan.Name == name);
 
     /// <exception cref="CommandFailed">It does not run; the sentence says how to start it.</exception>

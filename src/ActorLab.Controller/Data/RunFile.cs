@@ -84,6 +84,11 @@ public sealed record RunFile
     /// <summary>The scenarios that ever ran here, each as its newest disks were made.</summary>
     public IReadOnlyList<ScenarioPlan> Disks { get; init; } = [];
 
+    /// <summary>The incarnation in which each node was last seen: see <see cref="DiskWatch"/>. Null until a node has been seen.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, long>? Incarnations { get; init; }
+
     /// <summary>The first file of a new lab.</summary>
     public static RunFile For(LabShape shape) => new() { Lab = Mark, Format = 2, LabId = Guid.NewGuid().ToString("n"), Shape = shape };
 

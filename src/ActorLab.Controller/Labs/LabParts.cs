@@ -51,6 +51,13 @@ internal sealed class LabParts : IAsyncDisposable
         Striker = new FaultStriker(Supervisor, Faults);
         Player = new FaultPlayer(Striker, log);
         Survey = new NodeSurvey(Supervisor, Nodes, Board, Faults);
+        Disks = new DiskWatch(folder, Board, Survey);
+        if (options is { Programs: null, Piped: null, Shape.Store: not "memory" })
+        {
+            Nodes.HearsStatus = (node, status) => Disks.See(node, status.Incarnation);
+            Setup.LastIncarnationOf = Disks.LastIncarnationOf;
+        }
+
         Machines = new LabMachines(folder, Options, Setup, Supervisor, Board, Faults, token.Text);
         Supervisor.Elsewhere = Machines.Start;
         Nodes.ClockOffset = node => Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
@@ -104,6 +111,8 @@ internal sealed class LabParts : IAsyncDisposable
     public FaultDiary Diary { get; }
 
     public NodeSurvey Survey { get; }
+
+    public DiskWatch Disks { get; }
 
     public LabMachines Machines { get; }
 

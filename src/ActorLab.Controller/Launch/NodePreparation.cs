@@ -20,6 +20,9 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
     /// <summary>Where the nodes of a spread lab reach each other; null on one machine.</summary>
     internal IReadOnlyDictionary<string, IPEndPoint>? Remoting { get; set; }
 
+    /// <summary>Gives each node its <see cref="NodeConfig.LastIncarnation"/>.</summary>
+    internal Func<string, long> LastIncarnationOf { get; set; } = _ => 0;
+
     /// <summary>Finds free ports for all nodes.</summary>
     public void TakePorts(IReadOnlyList<string> nodes)
     {
@@ -101,6 +104,7 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
             TokenFile = tokenFile,
             Certificate = folder.Certificate,
             LabId = folder.Run.LabId,
+            LastIncarnation = LastIncarnationOf(node),
             ParentPid = Environment.ProcessId,
             FaultPlan = FaultPlanJson.Of(plan),
             MayFoundCluster = mayFound,

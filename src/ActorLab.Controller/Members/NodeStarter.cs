@@ -6,7 +6,7 @@ namespace ActorLab.Lab;
 
 /// <summary>Starts a node that runs Akka, and waits until it is ready.</summary>
 internal sealed class NodeStarter(
-    Supervisor supervisor, NodeClient client, DataFolder folder, LabShape shape, Func<NodeInfo, string> whyNotStarted)
+    Supervisor supervisor, NodeClient client, DataFolder folder, LabShape shape, DiskWatch disks, Func<NodeInfo, string> whyNotStarted)
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -21,6 +21,7 @@ internal sealed class NodeStarter(
                 + "the others promised. Start a lab with --store sqlite to see restarts.");
         }
 
+        await disks.ReleaseIfRemoved(node).ConfigureAwait(false);
         await start(node).ConfigureAwait(false);
         c.Progress($"{node} starts");
         var deadline = DateTimeOffset.Now + StartLimit;

@@ -9,7 +9,7 @@ internal abstract class AkkaLab(LabParts parts, Func<LiveLab, FrameSource> frame
 {
     protected const string ProbeFootnote = "Probes take up to two seconds to see a change.";
 
-    protected NodeStarter Starter => new(Parts.Supervisor, Parts.Nodes, Parts.Folder, Parts.Options.Shape, WhyNotStarted);
+    protected NodeStarter Starter => new(Parts.Supervisor, Parts.Nodes, Parts.Folder, Parts.Options.Shape, Parts.Disks, WhyNotStarted);
 
     protected MachineCommands Machines => new(Parts.Machines, Parts.Folder);
 
@@ -25,7 +25,7 @@ internal abstract class AkkaLab(LabParts parts, Func<LiveLab, FrameSource> frame
 
     protected Palette ClusterPalette()
     {
-        var leaders = new LeaderWatch(Parts.Supervisor, Parts.Survey, Parts.Board, Parts.Faults);
+        var leaders = new LeaderWatch(Parts.Supervisor, Parts.Survey, Parts.Board, Parts.Faults, Parts.Diary);
         var departure = new MemberDeparture(Parts.Supervisor, Parts.Survey, Parts.Nodes);
         var members = new MemberCommands(Parts.Survey, Parts.Nodes, Parts.Setup, Akka, departure);
         return new ClusterPalette(Parts.Supervisor, Parts.Survey, Akka, leaders, members).Palette;

@@ -161,8 +161,12 @@ public sealed class ProcessSpecs
 
         await using var lab = await LabProcess.StartOn(before.Folder, "--nodes=3", "--without=n2");
         Assert.Equal(2, (await lab.NodePids()).Count);
-        await Succeeds(lab, "raft remove n2");
         Directory.Move(data, $"{data}.lost");
+        var early = await lab.Pbm("node start n2");
+        Assert.Equal(ExitCode.Failed, early.Exit);
+        Assert.Contains("but n2 ran before", early.Output, StringComparison.Ordinal);
+
+        await Succeeds(lab, "raft remove n2");
         await Succeeds(lab, "node start n2");
         await Succeeds(lab, "raft add n2");
         await Succeeds(lab, "node kill n3");

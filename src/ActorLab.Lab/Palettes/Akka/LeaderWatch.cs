@@ -1,11 +1,15 @@
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
 /// <summary>Reports changes of leader that nobody asked for, and the fault that explains each.</summary>
-internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, ScenarioBoard board, FaultPlans faults)
+internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, ScenarioBoard board, FaultPlans faults, FaultDiary diary)
 {
+    /// <summary>A fault can cause an election after its end: links reconnect slowly, and a node may return with a higher term.</summary>
+    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(30);
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     public Command Command => new("watch", "Reports each unrequested change of leader and its cause, as the prompt does.")
@@ -26,6 +30,27 @@ internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, Scen
             : leader.Life == NodeLife.Unreachable ? $"the machine of {id} stopped answering"
             : cut.Count * 2 >= nodes.Count ? $"{id} was cut off from {string.Join(", ", cut)}"
             : null;
+    }
+
+    /// <summary>Explains a change of leader by a recent fault. Only if there was none is the machine suspected.</summary>
+    /// <param name="node">The old leader.</param>
+    /// <param name="struck">All faults so far.</param>
+    /// <param name="now">See <see cref="TraceRing.Now"/>.</param>
+    internal static string Guess(string node, IReadOnlyList<DatedFault> struck, long now)
+    {
+        var last = FaultDiary.Bands(struck, now - (long)Aftermath.TotalMicroseconds).MaxBy(band => band.To ?? long.MinValue);
+        var fault = last?.Text switch
+        {
+            "cut" or "flapping" => "a partition",
+            "rules" or "rates" => "a fault of the links",
+            var other => $"a fault ({other})",
+        };
+        return $"{node} was not heard in time; " + last switch
+        {
+            null => "there was no recent fault, so the machine may be busy",
+            { To: { } end } => $"{fault} ended {Math.Max(1, (int)TimeSpan.FromMicroseconds(now - end).TotalSeconds)} s ago",
+            _ => $"{fault} is in force",
+        };
     }
 
     private async Task Watch(CommandContext c, CancellationToken stopped)
@@ -74,8 +99,7 @@ internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, Scen
     /// <summary>For a change that no fault explains; null if a user asked for it.</summary>
     private string? Guess(string scenario, string node) =>
         survey.KnownLeaders.IsChangeExpected(scenario) ? null
-        : faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true }
-            ? $"{node} was not heard in time; no fault affects it now, so the machine may be busy"
+        : faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true } ? Guess(node, diary.All(), TraceRing.Now)
         : $"{node} was not heard in time; cuts or link rules are in force (fault show)";
 
     private sealed record Tenure(LeaderInTerm Leader, long? Run, int Starts, string? Cause = null);

@@ -34,6 +34,22 @@ public sealed class ExplanationTests
             new NodeInfo(leader, life, null, null, 1, null), NodeId.Range(3), OneCut.WithCuts(OneCut.Cuts.Add(Link.Parse("n1>n3")))));
 
     [Theory]
+    [InlineData(103, "a partition ended 3 s ago")]
+    [InlineData(99, "a partition is in force")]
+    [InlineData(200, "there was no recent fault, so the machine may be busy")]
+    public void The_machine_is_suspected_only_without_a_recent_fault(int now, string why)
+    {
+        const long Second = 1_000_000;
+        DatedFault[] faults =
+        [
+            new(10 * Second, FaultDiary.Cuts, new FaultAction.Cut(OneCut.Cuts)),
+            new(100 * Second, FaultDiary.Cuts, new FaultAction.Heal()),
+        ];
+        var guess = LeaderWatch.Guess("n1", [.. faults.Where(fault => fault.At <= now * Second)], now * Second);
+        Assert.Equal($"n1 was not heard in time; {why}", guess);
+    }
+
+    [Theory]
     [InlineData("n1 n2 n3", null)]
     [InlineData("n1 n2", "waiting for a majority: n1 cannot reach n2, n3")]
     public void Cuts_and_dead_nodes_add_up_to_a_missing_majority(string running, string? reason) =>
