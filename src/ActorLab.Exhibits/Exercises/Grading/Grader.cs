@@ -60,7 +60,8 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
             var forThree = new Lazy<string?>(() => ThreeNodeProbe.EvidenceOf(watched, late));
             return submission.Misfit() is { } misfit ? blank.As(RunVerdict.Broken, misfit) : AllScenarios(part, scenario => scenario switch
             {
-                { Size: not null } when forThree.Value is { } evidence => LeftOut(blank, evidence),
+                { Size: not null } when forThree.Value is { } evidence =>
+                    ModelCheckGrader.GradeExceptions(algorithms, watched.For(scenario), scenario, blank, late) ?? LeftOut(blank, evidence),
                 Part.Simulated simulated => SimulationGrader.Grade(algorithms, watched.For(scenario), simulated, blank, Shrinks, late),
                 _ => ModelCheckGrader.Grade(algorithms, watched.For(scenario), scenario, blank, late),
             });
@@ -76,7 +77,7 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
     }
 
     private static PartGrade LeftOut(PartGrade blank, string evidence) =>
-        blank.As(RunVerdict.Holds, "Not run, because this solution is written for exactly three nodes.") with
+        blank.As(RunVerdict.Holds, "Not judged, because this solution is written for exactly three nodes.") with
         {
             Caveat = $"Graded on three nodes only, because the solution {evidence}. Mistakes that need more nodes were not looked for.",
         };

@@ -13,6 +13,27 @@ internal static class ModelCheckGrader
     /// <summary>A task has several further scenarios, and a solution whose worlds never end must still be graded in time.</summary>
     public const int MaxFurtherWorlds = 250_000;
 
+    /// <summary>For a search that only looks for exceptions. Those that a size causes show within a few exchanges.</summary>
+    private const int MaxUnjudgedWorlds = 20_000;
+
+    /// <summary>Explores a scenario without judging its properties.</summary>
+    /// <returns>Null if the solution does not throw there.</returns>
+    public static PartGrade? GradeExceptions(
+        AlgorithmSet algorithms, Submission submission, Part part, PartGrade blank, CancellationToken late)
+    {
+        var name = submission.NameOf(part);
+        var target = CheckFamily.Of(algorithms.Family(name)).With(new Dictionary<string, int>(), new CheckWorld());
+        var only = ModelChecker.DeadlockFreedom.Name;
+        var result = target.Check(new CheckOptions { MaxStates = MaxUnjudgedWorlds, Properties = [only], Cancellation = late });
+        if (result.Failure is { } failure)
+        {
+            blank = blank with { Again = $"check {name} --max-states {MaxUnjudgedWorlds} --property {only}" };
+            return WithStory(blank.As(RunVerdict.Broken, SentenceOf(failure)), new StoryWords(name, target, []), failure.Story, null);
+        }
+
+        return !result.Complete && late.IsCancellationRequested ? blank.As(RunVerdict.Undecided, Grader.OutOfTime) : null;
+    }
+
     public static PartGrade Grade(AlgorithmSet algorithms, Submission submission, Part part, PartGrade blank, CancellationToken late)
     {
         var name = submission.NameOf(part);
@@ -23,9 +44,7 @@ internal static class ModelCheckGrader
         blank = blank with { Again = $"check {name} --max-states {maxWorlds}" };
         if (result.Failure is { } failure)
         {
-            return WithStory(
-                blank.As(RunVerdict.Broken, failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}"),
-                failure.Story, null);
+            return WithStory(blank.As(RunVerdict.Broken, SentenceOf(failure)), words, failure.Story, null);
         }
 
         if (result.Verdicts.Where(one => one is { Kind: VerdictKind.Violated, Story: not null }).MinBy(one => one.Story!.Steps.Count)
@@ -36,7 +55,8 @@ internal static class ModelCheckGrader
             var clause = violated.Error ?? target.Replay(story.Ordinals, story.LoopsTo)
                 .InTheEnd(isStuck ? submission.Referee.Unanswered : ((Property.Always)violated.Property).Explain!);
             return WithStory(
-                blank.As(RunVerdict.Broken, $"{property} is violated: {clause}.") with { Property = property }, story, violated.Property);
+                blank.As(RunVerdict.Broken, $"{property} is violated: {clause}.") with { Property = property },
+                words, story, violated.Property);
         }
 
         var worlds = Counted.Of(result.Distinct, "world");
@@ -48,10 +68,13 @@ internal static class ModelCheckGrader
             : blank.As(RunVerdict.Holds, result.Complete
                 ? $"No violation in any of the {worlds}."
                 : $"No violation in the first {worlds}, which cover all runs of fewer than {result.Depth} steps.");
-
-        PartGrade WithStory(PartGrade grade, Story? told, Property? property) => told is null ? grade
-            : grade with { Steps = told.Steps.Count, Story = [.. words.Steps(told, property)] };
     }
+
+    private static string SentenceOf(Failure failure) =>
+        failure.Story is null ? failure.Message : $"{failure.Where} failed: {failure.Message}";
+
+    private static PartGrade WithStory(PartGrade grade, StoryWords words, Story? told, Property? property) =>
+        told is null ? grade : grade with { Steps = told.Steps.Count, Story = [.. words.Steps(told, property)] };
 
     private static string BoundsOf(Part.Checked part) => string.Concat(
         part.Timeouts is { } timeouts ? $", with at most {Counted.Of(timeouts, "timeout")}" : "",

@@ -16,40 +16,28 @@ internal sealed class ThreeNodeProbe(Submission submission, Part.Checked pair, C
     public static string? EvidenceOf(Submission submission, CancellationToken late) =>
         submission.Task.PairAlone is { } pair ? new ThreeNodeProbe(submission, pair, late).Evidence() : null;
 
-    private string? Evidence()
-    {
-        // A solution that adds up the replies to several attempts also gets there among many, but later.
-        if (Run(Many, partner: 2).Steps is { } steps && steps <= Run(3, partner: 2).Steps)
-        {
-            return "takes two nodes for a majority even among nine";
-        }
-
-        if (Run(4, partner: 4).Throws && Run(5, partner: 5).Throws && Run(3, partner: 3).Steps is not null)
-        {
-            return "throws among four and among five nodes in an exchange between two that succeeds among three";
-        }
-
-        return null;
-    }
+    /// <summary>A solution that adds up the replies to several attempts also gets there among many, but later.</summary>
+    private string? Evidence() =>
+        StepsAmong(Many) is { } steps && steps <= StepsAmong(3) ? "takes two nodes for a majority even among nine" : null;
 
     /// <returns>The length of the shortest run to the goal, if there is one and nothing threw.</returns>
-    private (int? Steps, bool Throws) Run(int size, int partner)
+    private int? StepsAmong(int size)
     {
         var nodes = Enumerable.Range(1, size);
         var part = pair with
         {
             Size = size,
-            Apart = [.. from one in nodes from other in nodes where one < other && (one, other) != (1, partner) select (one, other)],
+            Apart = [.. from one in nodes from other in nodes where one < other && (one, other) != (1, 2) select (one, other)],
         };
         var options = new CheckOptions { MaxStates = ModelCheckGrader.MaxFurtherWorlds, Cancellation = late, Properties = [.. part.Goals] };
         try
         {
             var result = ModelChecker.Check(submission.For(part).FamilyOf(part).With(), options);
-            return result.Failure is null ? (result[part.Goals[0]].Story?.Steps.Count, false) : (null, true);
+            return result.Failure is null ? result[part.Goals[0]].Story?.Steps.Count : null;
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            return (null, true); // The roles could not be built.
+            return null; // The roles could not be built.
         }
     }
 }

@@ -61,33 +61,43 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     /// <summary>The solution takes half of the nodes for a majority, which is right among three.</summary>
     [Theory]
-    [InlineData("nodes.Count > 5", "Linearizability is violated", null)]
-    [InlineData("nodes.Count == 4", "The solution threw InvalidOperationException: oops", null)]
-    [InlineData("nodes.Count != 3", "Scenario four: Not run", "Graded on three nodes only, because the solution throws among four")]
+    [InlineData("nodes.Count > 5", "Linearizability is violated")]
+    [InlineData("nodes.Count == 4", "The solution threw InvalidOperationException: oops")]
+    [InlineData("nodes.Count != 3", "The solution threw InvalidOperationException: oops")]
     [Trait("Length", "Long")]
-    public void An_exception_spares_other_sizes_only_if_it_shows_that_the_solution_needs_three(string when, string says, string? caveat)
+    public void An_exception_spares_no_size(string when, string says)
     {
         var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", "(nodes.Count - 1) / 2", StringComparison.Ordinal);
         var grade = GradeOfPart("quorum-register", Throwing(text, when), "writers");
+        Assert.Contains(says, grade.Sentence, StringComparison.Ordinal);
+        Assert.Equal(RunVerdict.Broken, grade.Verdict);
+    }
+
+    /// <summary>Each takes two nodes for a majority. The second also has a table of three.</summary>
+    [Theory]
+    [InlineData("1", "Scenario four: Not judged", "Graded on three nodes only")]
+    [InlineData("1 + (new int[3])[nodes.ToList().IndexOf(sender)]", "IndexOutOfRangeException", null)]
+    [Trait("Length", "Long")]
+    public void A_solution_for_three_nodes_must_not_throw_among_more(string half, string says, string? caveat)
+    {
+        const string Right = "if (job.Heard.Count <= nodes.Count / 2)";
+        var text = Solutions.ReferenceOf("quorum-register");
+        Assert.Contains(Right, text, StringComparison.Ordinal);
+        text = text.Replace(Right, $"if (job.Heard.Count <= {half})", StringComparison.Ordinal);
+        var grade = GradeOfPart("quorum-register", text, "writers");
         Assert.Contains(says, grade.Sentence, StringComparison.Ordinal);
         Assert.Equal(caveat is null ? RunVerdict.Broken : RunVerdict.Holds, grade.Verdict);
         Assert.Equal(caveat, grade.Caveat?[..caveat!.Length]);
     }
 
-    [Theory]
-    [InlineData("quorum-register", "if (job.Heard.Count <= nodes.Count / 2)",
-        "if (job.Heard.Count > 2 ? throw new InvalidOperationException() : job.Heard.Count <= nodes.Count / 2)", false)]
-    [InlineData("quorum-register", "if (job.Heard.Count <= nodes.Count / 2)",
-        "if (job.Heard.Count <= nodes.Count / 2 + (new int[3])[nodes.ToList().IndexOf(sender)])", true)]
-    [InlineData("raft-log", "nodes.Count / 2", "1", false)]
+    [Fact]
     [Trait("Length", "Long")]
-    public void A_table_of_three_is_evidence_but_not_a_later_exception_or_in_a_newer_task(
-        string task, string right, string wrong, bool isSpared)
+    public void A_newer_task_takes_no_solution_for_three_nodes()
     {
-        var text = Solutions.ReferenceOf(task);
-        Assert.Contains(right, text, StringComparison.Ordinal);
-        var solution = Compile(task, text.Replace(right, wrong, StringComparison.Ordinal));
-        Assert.Equal(isSpared, ThreeNodeProbe.EvidenceOf(solution, CancellationToken.None) is not null);
+        var text = Solutions.ReferenceOf("raft-log");
+        Assert.Contains("nodes.Count / 2", text, StringComparison.Ordinal);
+        var solution = Compile("raft-log", text.Replace("nodes.Count / 2", "1", StringComparison.Ordinal));
+        Assert.Null(ThreeNodeProbe.EvidenceOf(solution, CancellationToken.None));
     }
 
     [Theory]
