@@ -149,9 +149,11 @@ function drawHighlights(w, crowded) {
     ctx.beginPath(); ctx.arc(sx, sy, 8, 0, 7); ctx.stroke();
     const words = (i === brokenAt ? "✗ " : MOMENT[kind]) + text(said), long = ctx.measureText(words).width;
     if (sx < lastX[lane]) continue;
-    ctx.fillStyle = ink.card; ctx.globalAlpha = .82; ctx.fillRect(sx - 2, sy - 22, long + 4, 12); ctx.globalAlpha = 1;
-    ctx.fillStyle = color; ctx.fillText(words, sx, sy - 12);
-    lastX[lane] = sx + long + 6;
+    // At the right edge the words move left, as far as the lane's previous ones let them.
+    const left = Math.min(sx, Math.max(w - long - 4, lastX[lane], GUTTER));
+    ctx.fillStyle = ink.card; ctx.globalAlpha = .82; ctx.fillRect(left - 2, sy - 22, long + 4, 12); ctx.globalAlpha = 1;
+    ctx.fillStyle = color; ctx.fillText(words, left, sy - 12);
+    lastX[lane] = left + long + 6;
   }
 }
 
