@@ -18,4 +18,10 @@ internal static class InvariantCoverage
     };
 
     public static Scenario AboutAnswers(this Scenario scenario) => scenario.About(Coverage.Answers);
+
+    /// <summary>A scenario without a workload does only what users ask of it, like a cluster. The checker has no users.</summary>
+    /// <param name="scenario">With its workload.</param>
+    /// <param name="names">The invariants that need some work to be done; none for all.</param>
+    public static Scenario AboutAnswersIfIdle(this Scenario scenario, params Set<string> names) =>
+        scenario.Workload.IsEmpty ? scenario.About(Coverage.Answers, names) : scenario;
 }

@@ -24,7 +24,8 @@ public enum VerdictKind
     Skipped,
 
     /// <summary>
-    /// The exploration was complete but had nothing to judge: no initial world, or no fair behaviour within the constraint.
+    /// The exploration was complete but had nothing to judge: no initial world, no fair behaviour within the constraint, or none of the
+    /// events that an invariant <see cref="Property.Always.Covers"/>.
     /// </summary>
     NotJudged,
 }

@@ -50,13 +50,14 @@ public static class CampScenario
             throw new FormatException(sentence);
         }
 
-        return scenario with
+        scenario = scenario with
         {
             Workload = workload,
             Properties = workload.IsEmpty ? scenario.Properties : scenario.Properties.Add(new Property.Sometimes(
                 "Is Fought", "A battle is over, and all generals have reported on it.",
                 world => world.All<CampState>().Any(camp => camp.State.Last is { Missing.IsEmpty: true }))),
         };
+        return scenario.AboutAnswersIfIdle();
     }
 
     private static Scenario Of(Seq<NodeId> generals, Drill drill, Func<Seat, Drill, Camp>? camp = null)

@@ -39,7 +39,7 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
             Properties = given["entries"] < 2 ? Properties : Properties.AddRange(Witnesses),
             Network = new Network(FifoPerLink: NeedsFifo && given.IsOn("fifo")),
         };
-        return given["lossy"] == 1 ? scenario.OverReliableLinks() : scenario;
+        return (given["lossy"] == 1 ? scenario.OverReliableLinks() : scenario).AboutAnswersIfIdle();
     }
 
     private Scenario Of(Set<NodeId> nodes, Func<MutexOptions, MutexProcess> process)

@@ -85,7 +85,7 @@ public static class QuorumScenario
         var level = LevelOf(ring, given) with { WriteBack = given.IsOn("writeback"), Sloppy = given.IsOn("sloppy") };
         var (puts, gets, readers, retries) = (given["puts"], given["gets"], given["readers"], Math.Max(given["retries"], given["sloppy"]));
         properties = puts > 0 && gets > 0 ? properties.Add(QuorumProperties.ReadMeetsWrite) : properties;
-        return Of(ring, level, given.IsOn(Repair.Name)) with
+        var planned = Of(ring, level, given.IsOn(Repair.Name)) with
         {
             Workload =
             [
@@ -98,6 +98,7 @@ public static class QuorumScenario
             Constraint = world => QuorumProperties.Requests(world).All(request => request.Retries <= retries)
                 && QuorumProperties.Requests(world).Count(request => !request.IsWrite && request.Phase != RequestPhase.Repair) <= readers,
         };
+        return planned.AboutAnswersIfIdle();
     }
 
     /// <summary>Users on all nodes who read and write a few keys. Each write has its own value, so that a judge can tell them apart.</summary>

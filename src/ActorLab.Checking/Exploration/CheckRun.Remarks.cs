@@ -25,11 +25,9 @@ internal sealed partial class CheckRun
         {
             _remarks.Add($"There is no initial world{(_space.Constraint is null ? "" : " within the constraint")}: nothing was judged.");
         }
-        else if (verdicts.Any(verdict => verdict.Kind == VerdictKind.NotJudged))
+        else
         {
-            _remarks.Add(
-                "Every fair behaviour leaves the constraint, so any temporal property would hold: none was judged. Widen the constraint, "
-                + "or bound the values in the steps instead.");
+            RemarkOnUnjudged([.. verdicts.Where(verdict => verdict.Kind == VerdictKind.NotJudged).Select(verdict => verdict.Property)]);
         }
 
         if (_space.Properties.Where(property => property is Property.OfRuns).Select(property => property.Name).ToList() is { Count: > 0 } odds)
@@ -63,6 +61,21 @@ internal sealed partial class CheckRun
         {
             _remarks.Add(
                 $"Worlds are counted modulo the {_space.Renamings} renamings of interchangeable nodes.");
+        }
+    }
+
+    private void RemarkOnUnjudged(List<Property> unjudged)
+    {
+        foreach (var invariant in unjudged.OfType<Property.Always>())
+        {
+            _remarks.Add($"{invariant.Name} was not judged, because no world has any {invariant.Covers!.Noun}.");
+        }
+
+        if (unjudged.Exists(property => property is Property.Temporal))
+        {
+            _remarks.Add(
+                "Every fair behaviour leaves the constraint, so any temporal property would hold: none was judged. Widen the constraint, "
+                + "or bound the values in the steps instead.");
         }
     }
 }

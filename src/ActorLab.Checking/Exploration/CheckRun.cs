@@ -183,7 +183,7 @@ internal sealed partial class CheckRun
         var kind = (decided, complete) switch
         {
             (not null, _) => broken ? VerdictKind.Violated : VerdictKind.Reached,
-            (null, true) when explorer.Distinct == 0 => VerdictKind.NotJudged,
+            (null, true) when explorer.Distinct == 0 || explorer.LacksEvidenceFor(property) => VerdictKind.NotJudged,
             (null, true) => broken ? VerdictKind.Holds : VerdictKind.NeverReached,
             (null, false) => VerdictKind.Undecided,
         };

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorLab.Core;
 
 namespace ActorLab.Checking.Kernel;
 
@@ -140,6 +141,10 @@ internal sealed partial class Explorer : IDisposable
 
         _clock.Stop();
     }
+
+    /// <summary>Whether no explored world or step has an event that this property is about. It must have been asked for.</summary>
+    public bool LacksEvidenceFor(Property property) =>
+        property is Property.Always { Covers: { } covers } && Array.TrueForAll(_workers, worker => worker.Verifier.Evidence.Lacks(covers));
 
     /// <summary>The ordinals of the steps that lead to a world, that of the start first.</summary>
     public List<int> PathTo(long world)

@@ -39,6 +39,7 @@ internal sealed class Shard(bool keeps) : IDisposable
             if (inside)
             {
                 Judge(world, verifier, alreadyDecided);
+                verifier.Evidence.See(world);
                 Frontier.Add(Worlds.Count, world);
             }
 

@@ -10,6 +10,7 @@ internal sealed partial class Successors(StateSpace space)
 {
     private readonly StateSpace _space = space;
     private readonly TailKind _tail = space.Tail;
+    private readonly List<int> _answers = [];
     private int[] _world = new int[64];
     private int _length;
     private Fingerprint _fingerprint;
@@ -37,6 +38,9 @@ internal sealed partial class Successors(StateSpace space)
     /// <summary>The steps that fail or change the world, in order.</summary>
     public ReadOnlySpan<int> Moves => _moves.AsSpan(0, _moveCount);
 
+    /// <summary>The steps that give a successful answer to a user.</summary>
+    public IReadOnlyList<int> Answers => _answers;
+
     /// <summary>The world that the steps lead out of.</summary>
     public ReadOnlySpan<int> World => _world.AsSpan(0, _length);
 
@@ -53,6 +57,7 @@ internal sealed partial class Successors(StateSpace space)
         _fingerprint = fingerprint;
         _used = 0;
         _moveCount = 0;
+        _answers.Clear();
         Count = 0;
     }
 
@@ -82,6 +87,9 @@ internal sealed partial class Successors(StateSpace space)
         _tailChanges = 0;
         NewEntry(label, detail);
     }
+
+    /// <summary>The step gives a successful answer to a user.</summary>
+    public void Answer() => _answers.Add(Count);
 
     /// <summary>The value of a slot after what the step wrote so far.</summary>
     public int Read(int slot)

@@ -53,6 +53,7 @@ internal sealed class Verifier
         _name = space.Name;
         _constraint = space.Constraint is { } constraint ? new RememberedPredicate($"The constraint of {_name}", constraint, view) : null;
         _validEnd = space.ValidEnd is { } isValid ? new RememberedPredicate($"The valid end of {_name}", isValid, view) : null;
+        Evidence = new EvidenceSearch(space, isAsked);
         _isAlways = [.. space.Properties.Select(property => property is Property.Always)];
         _properties =
         [
@@ -67,7 +68,9 @@ internal sealed class Verifier
 
     public int Properties => _properties.Length;
 
-    public long Bytes => (_constraint?.Bytes ?? 0) + _properties.Sum(property => property?.Bytes ?? 0);
+    public EvidenceSearch Evidence { get; }
+
+    public long Bytes => (_constraint?.Bytes ?? 0) + Evidence.Bytes + _properties.Sum(property => property?.Bytes ?? 0);
 
     /// <exception cref="ArgumentException">The constraint throws.</exception>
     public bool IsInside(ReadOnlySpan<int> world) => _constraint is null || Ask(_constraint, "constraint", world);

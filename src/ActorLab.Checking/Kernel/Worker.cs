@@ -92,6 +92,11 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
             Candidates.End(chunk, parent);
         }
 
+        if (Verifier.Evidence.SeeksAnswer)
+        {
+            SeekAnswer(successors);
+        }
+
         // A step back to the world itself needs no look-up. Starts have no such world, and representatives have other fingerprints.
         var movesOnly = known is not null && _representative is null;
         var moves = successors.Moves;
@@ -121,5 +126,19 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
         }
 
         return count;
+    }
+
+    /// <summary>An answer that leads outside the constraint is no evidence, because the world after it is not judged.</summary>
+    private void SeekAnswer(Successors successors)
+    {
+        for (var i = 0; i < successors.Answers.Count; i++)
+        {
+            var step = successors.Answers[i];
+            if (Verifier.IsInside(_representative is null ? successors.Build(step) : _representative.WorldAt(step)))
+            {
+                Verifier.Evidence.SeeAnswer();
+                return;
+            }
+        }
     }
 }

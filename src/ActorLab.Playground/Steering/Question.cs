@@ -50,7 +50,7 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
         }
 
         var isPartial = all.Any(property => property is Property.Temporal) && !isAtStart;
-        return Unfinished(result, "no property broke") ?? new Answer(true, isPartial
+        return Unfinished(result, "no property broke") ?? (isAtStart ? Unjudged(result) : null) ?? new Answer(true, isPartial
             ? $"No safety property can break: {Explored(result)}. What must happen eventually is searched only from the start."
             : $"No property can break: {Explored(result)}.");
     }
@@ -93,10 +93,22 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
         { Distinct: 0 } => new Answer(null, "This world is beyond the bounds within which the checker explores: go back, or raise them."),
         { Complete: false } => new Answer(
             null, $"The checker did not finish. In the nearest {Counted.Of(result.Distinct, "world")}, {soFar}; there are more."),
-        _ when result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.NotJudged) is { } open =>
-            new Answer(null, $"No property broke, but {open.Property.Name} was not judged: no fair run stays within the bounds."),
         _ => null,
     };
+
+    /// <summary>Only for a search from the start: a later one does not see the evidence that lies on the way to its first world.</summary>
+    private static Answer? Unjudged(CheckResult result)
+    {
+        if (result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.NotJudged) is not { Property: var property })
+        {
+            return null;
+        }
+
+        var why = property is Property.Always { Covers: { } covers }
+            ? $"no world has any {covers.Noun}"
+            : "no fair run stays within the bounds";
+        return new Answer(null, $"No property broke, but {property.Name} was not judged: {why}.");
+    }
 
     /// <param name="isGoal">Sees each decided value, as text. The search ends at the first for which it is true.</param>
     private (CheckResult Result, List<string> Way) SearchDecisions(Func<string, bool> isGoal)

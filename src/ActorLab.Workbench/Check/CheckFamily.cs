@@ -79,10 +79,9 @@ public sealed record CheckFamily(
         family.Name, family.Summary, family.Paper, family.Parameters, HasRoles: true, (arguments, world) =>
         {
             var scenario = world.ApplyTo(HistoryJudge.ForChecker(family, arguments));
-            var hasTransactions = family.Guarantee?.Invoke(arguments) is HistoryGuarantee.Isolated;
             return new CheckTarget(
                 scenario.Properties.Add(ModelChecker.DeadlockFreedom),
-                options => hasTransactions ? EvidenceCheck.Run(scenario, options) : ModelChecker.Check(scenario, options),
+                options => ModelChecker.Check(scenario, options),
                 (ordinals, loopsTo) => ModelChecker.Replay(scenario, ordinals, loopsTo))
             {
                 Valency = scenario.Decision is null ? null : options => ModelChecker.Valency(scenario, options),

@@ -127,8 +127,19 @@ public static class MutantMatrix
             broken?.Property.Name ?? result.Failure?.Message, story?.Steps.Count ?? 0,
             FormattableString.Invariant($"{result.Distinct:N0} worlds"), result.Elapsed + result.TemporalElapsed)
         {
-            Doubt = broken is null && result.Failure is null && !result.Complete ? $"The checker did not see all worlds: {result.StoppedBecause}." : null,
+            Doubt = broken is null && result.Failure is null ? DoubtOf(result) : null,
         };
+
+        static string? DoubtOf(CheckResult result)
+        {
+            if (!result.Complete)
+            {
+                return $"The checker did not see all worlds: {result.StoppedBecause}.";
+            }
+
+            var unjudged = result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.NotJudged);
+            return unjudged is null ? null : $"The checker had nothing to judge {unjudged.Property.Name} on.";
+        }
     }
 
     /// <summary>Looks for a mutant by the simulator, with the properties of states and the promises.</summary>

@@ -105,6 +105,15 @@ public sealed class SteeringTests
     }
 
     [Fact]
+    public void A_search_without_any_answer_is_undecided()
+    {
+        var checker = CheckerSetup.Of(Page.Algorithms, new Setup("primary-backup", true, new() { ["writes"] = 0, ["reads"] = 0 }));
+        var answer = new Question(checker, [], _ => { }).CanItBreak();
+        Assert.Null(answer.Holds);
+        Assert.EndsWith("was not judged: no world has any answer.", answer.Sentence, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_node_crashes_only_if_the_settings_allow_it()
     {
         var refusal = Page.Steer("paxos", """{"world": {"crashes": 0}}""").Ask("command", ("line", "node kill n1"));

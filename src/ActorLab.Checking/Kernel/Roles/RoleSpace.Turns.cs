@@ -139,6 +139,11 @@ internal sealed partial class RoleSpace
             into.Write(outcome.Place, outcome.After);
         }
 
+        if (outcome.Answers)
+        {
+            into.Answer();
+        }
+
         if (outcome.Counts)
         {
             for (var observer = 0; observer < _scenario.Observers.Count; observer++)

@@ -97,6 +97,7 @@ internal sealed partial class Turns(Scenario scenario)
                 Before = whole.Before,
                 Sends = Numbers(whole.Place, one.Effects),
                 Shift = null,
+                Answers = false, // The crash loses the turn's reports.
             }))];
         }
 
@@ -239,6 +240,7 @@ internal sealed partial class Turns(Scenario scenario)
             TouchesTimers = step.Effects.Any(effect => effect is Effect.StartTimer or Effect.CancelTimer),
             Shown = _clock.Shown,
             TouchesWorks = input is Input.Deliver { Message: IWork } || step.Effects.Any(effect => effect is Effect.StartWork or Effect.CancelWork),
+            Answers = step.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Core.Outcome.Ok } }),
             IsNoOp = after == before && step.Effects.All(effect => effect is Effect.Note),
         };
     }

@@ -11,12 +11,20 @@ public sealed class PrimaryBackupTests
     [Theory]
     [InlineData("", 0, 46_744)]
     [InlineData("reads=0", 1, 13_870)]
-    [InlineData("writes=0 reads=0 views=3 beats=2", 0, 47_598)]
     public void Every_property_holds_in_every_world(string values, int crashes, int distinct)
     {
         var result = ModelChecker.Check(With(values) with { Faults = new FaultBudget(crashes) });
         Assert.True(result.Passed, string.Join(", ", result.Verdicts.Select(verdict => $"{verdict.Property.Name}: {verdict.Kind}")));
         Assert.Equal(distinct, result.Distinct);
+    }
+
+    /// <summary>Without operations, more views fit into a search. It could find a split brain, but no answer makes it a verdict.</summary>
+    [Fact]
+    public void Three_views_without_clients_break_nothing()
+    {
+        var result = ModelChecker.Check(With("writes=0 reads=0 views=3 beats=2"));
+        Assert.Equal((true, 47_598, null), (result.Complete, result.Distinct, result.Counterexample));
+        Assert.Equal(VerdictKind.NotJudged, result["No Split Brain"].Kind);
     }
 
     [Theory]

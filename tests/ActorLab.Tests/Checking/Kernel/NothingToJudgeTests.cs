@@ -42,6 +42,42 @@ public sealed class NothingToJudgeTests
         Assert.Contains("There is no initial world: nothing was judged.", result.Remarks);
     }
 
+    [Theory]
+    [InlineData("primary-backup", "writes=0 reads=0", "One Copy", "answer")]
+    [InlineData("chain-replication", "writes=0 reads=0", "One Copy", "answer")]
+    [InlineData("tickets", "takes=0", "No Ticket Twice", "answer")]
+    [InlineData("snapshot", "snapshots=0", "Recorded Total", "recent snapshot")]
+    [InlineData("campaign", "orders=0", "IC1", "answer")]
+    [InlineData("chain", "payments=0 blocks=1", "Only Owners Spend", "answer")]
+    [InlineData("commit", "transfers=0", "AC1", "answer")]
+    [InlineData("three-phase", "transfers=0", "Agreement", "answer")]
+    [InlineData("crdt", "updates=0", "Counters Count", "answer")]
+    [InlineData("mutex", "entries=0", "Mutual Exclusion", "answer")]
+    [InlineData("quorum-handoff", "puts=0", "Writes Are Durable", "answer")]
+    public void An_invariant_about_events_that_never_happen_is_not_judged(string name, string values, string property, string noun)
+    {
+        var result = ModelChecker.Check(AlgorithmIndex.Known.Family(name).With(ScenarioArguments.Read(values)));
+        Assert.Equal((VerdictKind.NotJudged, false), (result[property].Kind, result.Passed));
+        Assert.Contains($"{property} was not judged, because no world has any {noun}.", result.Remarks);
+        Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void Only_an_answer_within_the_constraint_is_evidence(int threads)
+    {
+        var answers = new Observer<int>("answers", 0, (count, turn) =>
+            count + turn.Effects.Count(effect => effect is Effect.Report { Event: HistoryEvent.Completed }));
+        var store = AlgorithmIndex.Known.Family("chain-replication").With(("servers", 1));
+        store = store with { Observers = store.Observers.Add(answers) };
+        var options = new CheckOptions { Threads = threads, Properties = ["One Copy"] };
+
+        Assert.Equal(VerdictKind.Holds, ModelChecker.Check(store, options)["One Copy"].Kind);
+        var silent = store with { Constraint = world => store.Constraint?.Invoke(world) != false && world.Observed(answers) == 0 };
+        Assert.Equal(VerdictKind.NotJudged, ModelChecker.Check(silent, options)["One Copy"].Kind);
+    }
+
     /// <param name="limit">Where it goes no further; null for a counter that grows for ever.</param>
     /// <param name="fair">Whether it must go on.</param>
     private static Model Counter(int? limit, bool fair = true)
