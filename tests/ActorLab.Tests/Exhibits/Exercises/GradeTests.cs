@@ -80,10 +80,8 @@ public sealed class GradeTests(ITestOutputHelper output)
     [Trait("Length", "Long")]
     public void A_solution_for_three_nodes_must_not_throw_among_more(string half, string says, string? caveat)
     {
-        const string Right = "if (job.Heard.Count <= nodes.Count / 2)";
-        var text = Solutions.ReferenceOf("quorum-register");
-        Assert.Contains(Right, text, StringComparison.Ordinal);
-        text = text.Replace(Right, $"if (job.Heard.Count <= {half})", StringComparison.Ordinal);
+        var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", half, StringComparison.Ordinal);
+        Assert.NotNull(ThreeNodeProbe.EvidenceOf(Compile("quorum-register", text), CancellationToken.None));
         var grade = GradeOfPart("quorum-register", text, "writers");
         Assert.Contains(says, grade.Sentence, StringComparison.Ordinal);
         Assert.Equal(caveat is null ? RunVerdict.Broken : RunVerdict.Holds, grade.Verdict);
