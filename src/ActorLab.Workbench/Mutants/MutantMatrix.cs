@@ -74,6 +74,9 @@ public static class MutantMatrix
     /// <summary>Seeds side by side: the same on every machine, for which seeds are looked at depends on it.</summary>
     private const int Batch = 16;
 
+    /// <summary>If any catch will do, the checker lets the other instruments try once it has seen so many worlds.</summary>
+    private const long WorldsAtFirst = 1_000_000;
+
     /// <summary>A mutant against some instruments.</summary>
     /// <param name="mutant">The mutant.</param>
     /// <param name="instruments">In the order in which they try.</param>
@@ -89,11 +92,12 @@ public static class MutantMatrix
         Mutant mutant, IReadOnlyList<Instrument> instruments, SeedBudget budget, bool any, CancellationToken cancellation)
     {
         var catches = new Dictionary<Instrument, Catch>();
+        var isHurried = any && instruments.Count > 1;
         foreach (var instrument in instruments)
         {
             var found = instrument switch
             {
-                Instrument.Checker => ByChecker(mutant, cancellation),
+                Instrument.Checker => ByChecker(mutant, isHurried ? WorldsAtFirst : long.MaxValue, cancellation),
                 Instrument.Simulator => BySimulator(mutant, budget, cancellation),
                 _ => ByJudge(mutant, budget, cancellation),
             };
@@ -104,22 +108,30 @@ public static class MutantMatrix
 
             if (any && !new MatrixRow(mutant, catches).Survives)
             {
-                break;
+                return new MatrixRow(mutant, catches);
             }
+        }
+
+        if (isHurried && catches.GetValueOrDefault(Instrument.Checker) is { Doubt: not null })
+        {
+            catches[Instrument.Checker] = ByChecker(mutant, cancellation)!;
         }
 
         return new MatrixRow(mutant, catches);
     }
 
     /// <summary>Looks for a mutant by the checker; null where it has too many worlds for that.</summary>
-    public static Catch? ByChecker(Mutant mutant, CancellationToken cancellation)
+    public static Catch? ByChecker(Mutant mutant, CancellationToken cancellation) => ByChecker(mutant, long.MaxValue, cancellation);
+
+    private static Catch? ByChecker(Mutant mutant, long maxWorlds, CancellationToken cancellation)
     {
         if (mutant.Check is not { } setting)
         {
             return null;
         }
 
-        var result = Explore(mutant.Family, setting, new CheckOptions { Cancellation = cancellation }, mutant.Breaks);
+        var options = new CheckOptions { MaxStates = maxWorlds, Cancellation = cancellation };
+        var result = Explore(mutant.Family, setting, options, mutant.Breaks);
         cancellation.ThrowIfCancellationRequested();
         var broken = result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.Violated);
         var story = broken?.Story ?? result.Failure?.Story;
