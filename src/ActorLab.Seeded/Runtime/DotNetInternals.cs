@@ -45,7 +45,7 @@ internal static partial class DotNetInternals
     public const string FailAssertion = "FailCore(String,String,String,String)";
 
     [MemberOf("System.Diagnostics.StackTrace")]
-    public const string ShowsFrame = "ShowInStackTrace(MethodBase)";
+    public const string WriteStackTrace = "ToString(TraceFormat,StringBuilder)";
 
     [MemberOf("System.Reflection.RuntimeAssembly")]
     public const string AssemblyLocation = "get_Location()";

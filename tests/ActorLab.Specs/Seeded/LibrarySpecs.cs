@@ -10,13 +10,12 @@ public sealed class LibrarySpecs : IDisposable
     private const string Repeats = "(?s)seed 1: holds.*trace ";
 
     private static readonly string Description = Apps.Source("Libraries/libraries.cs");
-    private static readonly string[] Short = ["--faults=slow", "--time=4s"];
 
     private readonly Workplace _here = new();
 
     [Fact]
     public async Task Three_silos_of_Orleans_hold_and_repeat_with_their_numbers_of_memory() =>
-        Assert.Matches(Repeats, await _here.Lab(0, ["simulate", "--app", $"{Description}#Silos", .. Short]));
+        Assert.Matches(Repeats, await _here.Lab(0, ["simulate", "--app", $"{Description}#Silos", "--faults=slow", "--time=4s"]));
 
     [Fact]
     public async Task A_test_cluster_of_Orleans_runs()
@@ -36,6 +35,7 @@ public sealed class LibrarySpecs : IDisposable
     private async Task SendsEveryMail(string library)
     {
         string[] mails = ["--app", $"{Description}#Mails", $"--env=LIBRARY={library}", "--store=postgres"];
-        Assert.Matches(Repeats, await _here.Lab(0, ["simulate", .. mails, "--sql", Apps.Source("Libraries/mail.sql"), .. Short]));
+        string[] storm = ["--sql", Apps.Source("Libraries/mail.sql"), "--faults=database.slow=2s", "--time=4s"];
+        Assert.Matches(Repeats, await _here.Lab(0, ["simulate", .. mails, .. storm]));
     }
 }

@@ -6,7 +6,7 @@ public sealed class QuartzQueue(ISchedulerFactory schedulers) : IMailQueue
 {
     public static void AddTo(IServiceCollection services, string database)
     {
-        services.AddSingleton<IMailQueue, QuartzQueue>().AddQuartzHostedService();
+        services.AddSingleton<IMailQueue, QuartzQueue>();
         services.AddQuartz(quartz =>
         {
             quartz.SchedulerId = "AUTO";
@@ -18,6 +18,7 @@ public sealed class QuartzQueue(ISchedulerFactory schedulers) : IMailQueue
                 store.UseClustering(cluster => cluster.CheckinInterval = TimeSpan.FromSeconds(3));
             });
         });
+        services.AddQuartzHostedService();
     }
 
     public async Task<string> Order(long number)
