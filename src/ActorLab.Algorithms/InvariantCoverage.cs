@@ -17,6 +17,13 @@ internal static class InvariantCoverage
                 : property)],
     };
 
+    /// <summary>For a workload that lacks a kind of event: these invariants are then judged only if users bring one about.</summary>
+    public static Scenario Requiring(this Scenario scenario, Coverage coverage, params Set<string> names) => scenario with
+    {
+        Properties = [.. scenario.Properties.Select(property =>
+            property is Property.Always always && names.Contains(always.Name) ? always with { Covers = coverage } : property)],
+    };
+
     public static Scenario AboutAnswers(this Scenario scenario) => scenario.About(Coverage.Answers);
 
     /// <summary>A scenario without a workload does only what users ask of it, like a cluster. The checker has no users.</summary>

@@ -30,6 +30,10 @@ internal static class BroadcastProperties
         Never(Deliveries.Total, "All processes deliver the same messages in the same order, although some may lag."),
     ];
 
+    /// <summary>An order shows only in what a process delivers after its first message.</summary>
+    public static Coverage LaterDelivery { get; } =
+        new("later delivery", world => world.All<BroadcastState>().Sum(one => Math.Max(0, one.State.Disk.Delivered - 1)));
+
     public static Property AllDeliver { get; } = new Property.Sometimes(
         "All Deliver", "Every process delivers something.", world => world.All<BroadcastState>().All(one => one.State.Disk.Delivered > 0));
 

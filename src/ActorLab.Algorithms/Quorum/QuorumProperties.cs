@@ -85,6 +85,12 @@ public static class QuorumProperties
         },
     });
 
+    internal static Coverage KeysWritten { get; } =
+        new("written key", world => world.Observed(Observer).Keys.Values.Count(key => key.Written.IsAfter(VersionTag.Zero)));
+
+    internal static Coverage KeysRead { get; } =
+        new("read key", world => world.Observed(Observer).Keys.Values.Count(key => key.Read.IsAfter(VersionTag.Zero)));
+
     internal static IEnumerable<QuorumRequest> Requests(IWorld world) => world.Running<CoordinatorState>().SelectMany(one => one.State.Open.Values);
 
     private static IEnumerable<Address> Owed(IWorld world) =>

@@ -98,7 +98,17 @@ public static class QuorumScenario
             Constraint = world => QuorumProperties.Requests(world).All(request => request.Retries <= retries)
                 && QuorumProperties.Requests(world).Count(request => !request.IsWrite && request.Phase != RequestPhase.Repair) <= readers,
         };
-        return planned.AboutAnswersIfIdle();
+        if (gets == 0)
+        {
+            planned = planned.Requiring(QuorumProperties.KeysRead, QuorumProperties.NoStaleRead, QuorumProperties.ReadsNeverGoBack);
+        }
+
+        if (puts == 0)
+        {
+            planned = planned.Requiring(QuorumProperties.KeysWritten, [.. properties.Select(property => property.Name)]);
+        }
+
+        return planned;
     }
 
     /// <summary>Users on all nodes who read and write a few keys. Each write has its own value, so that a judge can tell them apart.</summary>

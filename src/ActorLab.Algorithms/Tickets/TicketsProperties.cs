@@ -36,6 +36,10 @@ public static class TicketsProperties
         EveryRequestIsAnswered, "Once the faults have ended, no user waits forever.",
         Formula.AlwaysEventually(new Formula.Now("nobody waits", world => world.Running<TicketClientState>().All(client => client.State.Open.IsEmpty))));
 
+    /// <summary>The first ticket of a dispenser cannot be a duplicate.</summary>
+    internal static Coverage LaterTickets { get; } =
+        new("later ticket", world => world.Observed(Observer).Taken.Values.Sum(tickets => Math.Max(0, tickets.Count - 1)));
+
     private static Property.Always Never(string name, string claim, Func<Answers, bool> isBroken) =>
         new(name, claim, world => !isBroken(world.Observed(Observer))) { Covers = Coverage.Answers };
 

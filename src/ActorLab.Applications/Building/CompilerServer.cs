@@ -15,7 +15,7 @@ internal sealed class CompilerServer : IDisposable
     private CompilerServer(string program)
     {
         _program = program;
-        _process = ChildProcesses.Start(Tune(Command("-timeout:-1")));
+        _process = ChildProcesses.Start(Tune(Command("-timeout:0"))); // it never ends for being idle
         _ = ChildOutput.Ends(_process.StandardOutput, ChildOutput.MaxLineBytes);
         _ = ChildOutput.Ends(_process.StandardError, ChildOutput.MaxLineBytes);
     }
@@ -49,8 +49,9 @@ internal sealed class CompilerServer : IDisposable
             return;
         }
 
-        build.ArgumentList.Add("-nodeReuse:false");
-        build.ArgumentList.Add("-p:UseRazorBuildServer=false");
+        // As variables, because the build of a single file refuses MSBuild's switches.
+        build.Environment["MSBUILDDISABLENODEREUSE"] = "1";
+        build.Environment["UseRazorBuildServer"] = "false";
         build.Environment["SharedCompilationId"] = name;
     }
 

@@ -82,9 +82,10 @@ internal sealed partial class SimulatedCluster
         Reports.Judges.Hear(node.Name, new AgentEvent(TraceRing.Now, AgentEventKind.Ending, "", ""));
         Reports.Judges.Ended(node.Name, TraceRing.Now);
         var cause = uncaught?.GetBaseException();
+        var where = _isUp && cause is not null ? Caller.WhereThrown(cause) : ""; // at the start, the advice has the line
         var how = cause is null
             ? $"exited with code {code}{LastWords(node)}"
-            : $"threw {cause.GetType().Name}: {SafeText.Shorten(cause.Message.TrimEnd('.'), 400)}";
+            : $"threw {cause.GetType().Name}{where}: {SafeText.Shorten(cause.Message.TrimEnd('.'), 400)}";
         Recording.Print(_world.Driver, uncaught?.ToString(), node.Name);
         Recording.Note(node.Name, code == 0 ? TraceKind.Stop : TraceKind.Crash, node switch
         {

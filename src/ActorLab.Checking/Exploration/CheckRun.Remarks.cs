@@ -27,7 +27,8 @@ internal sealed partial class CheckRun
         }
         else
         {
-            RemarkOnUnjudged([.. verdicts.Where(verdict => verdict.Kind == VerdictKind.NotJudged).Select(verdict => verdict.Property)]);
+            var unjudged = verdicts.Where(verdict => verdict.Kind == VerdictKind.NotJudged).Select(verdict => verdict.Property);
+            RemarkOnUnjudged([.. unjudged], StandsStill(explorer));
         }
 
         if (_space.Properties.Where(property => property is Property.OfRuns).Select(property => property.Name).ToList() is { Count: > 0 } odds)
@@ -64,7 +65,7 @@ internal sealed partial class CheckRun
         }
     }
 
-    private void RemarkOnUnjudged(List<Property> unjudged)
+    private void RemarkOnUnjudged(List<Property> unjudged, bool standsStill)
     {
         foreach (var invariant in unjudged.OfType<Property.Always>())
         {
@@ -73,9 +74,10 @@ internal sealed partial class CheckRun
 
         if (unjudged.Exists(property => property is Property.Temporal))
         {
-            _remarks.Add(
-                "Every fair behaviour leaves the constraint, so any temporal property would hold: none was judged. Widen the constraint, "
-                + "or bound the values in the steps instead.");
+            _remarks.Add(standsStill
+                ? "Nothing happens after the first world, so no temporal property was judged."
+                : "Every fair behaviour leaves the constraint, so any temporal property would hold: none was judged. Widen the constraint, "
+                    + "or bound the values in the steps instead.");
         }
     }
 }

@@ -15,7 +15,8 @@ internal sealed partial class CheckRun
         try
         {
             var graph = new StateGraph(_space, explorer.AllShards, _options.Cancellation);
-            JudgeTemporal(graph, new Lazy<bool>(() => graph.Count > 0 && (!explorer.LeavesConstraint || HasFairBehaviour(graph))), verdicts);
+            var hasWorlds = graph.Count > 0 && !StandsStill(explorer);
+            JudgeTemporal(graph, new Lazy<bool>(() => hasWorlds && (!explorer.LeavesConstraint || HasFairBehaviour(graph))), verdicts);
         }
         catch (OperationCanceledException)
         {
@@ -24,6 +25,9 @@ internal sealed partial class CheckRun
 
         return verdicts;
     }
+
+    /// <summary>Whether these are roles that never take a step, because nobody asks them anything.</summary>
+    private bool StandsStill(Explorer explorer) => _space is RoleSpace && explorer is { Distinct: 1, LeavesConstraint: false };
 
     /// <summary>Whether a fair behaviour stays within the constraint. Without one every formula holds, and so does its opposite.</summary>
     private bool HasFairBehaviour(StateGraph graph) =>

@@ -14,6 +14,10 @@ internal static partial class Caller
     /// <summary>Like <see cref="Here"/>, without the method that is called.</summary>
     public static string InUsersCode() => CallIn(new StackTrace(fNeedFileInfo: true)).Own is { } own ? In(own) : "";
 
+    /// <summary>Like <see cref="InUsersCode"/>, for the place that an exception came from.</summary>
+    public static string WhereThrown(Exception thrown) =>
+        HookSwitch.Outside(() => CallIn(new StackTrace(thrown, fNeedFileInfo: true)).Own is { } own ? In(own) : "");
+
     /// <summary>Names the user's innermost method, or else a package's, and the method of another assembly that it called.</summary>
     public static string In(StackTrace stack)
     {

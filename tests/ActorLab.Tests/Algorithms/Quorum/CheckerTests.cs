@@ -11,11 +11,20 @@ public sealed class CheckerTests
 
     [Theory]
     [InlineData("", 0, 266_665)]
-    [InlineData("puts=2 gets=0", 0, 75_001)]
     [InlineData("nodes=2 read=1 puts=2 gets=1", 0, 23_499)]
     [InlineData("nodes=2 read=1 gets=1 repair=1 retries=1", 1, 60_923)]
     public void Overlapping_quorums_with_write_back_keep_every_promise(string values, int crashes, int distinct) =>
         Passes(QuorumScenario.Family.With(ScenarioArguments.Read(values)) with { Faults = new FaultBudget(crashes) }, distinct);
+
+    [Fact]
+    public void Two_writes_keep_every_promise_that_needs_no_read()
+    {
+        var result = ModelChecker.Check(QuorumScenario.Family.With(("puts", 2), ("gets", 0)), Bounded);
+        Assert.Equal(
+            [(NoStaleRead, VerdictKind.NotJudged), (ReadsNeverGoBack, VerdictKind.NotJudged)],
+            result.Verdicts.Where(verdict => verdict.Kind != VerdictKind.Holds).Select(verdict => (verdict.Property.Name, verdict.Kind)));
+        Assert.Equal(75_001, result.Distinct);
+    }
 
     [Fact]
     public void Hinted_handoff_loses_no_write() => Passes(QuorumScenario.Handoff.With(), 17_070);

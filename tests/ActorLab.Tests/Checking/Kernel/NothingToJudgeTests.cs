@@ -45,7 +45,10 @@ public sealed class NothingToJudgeTests
     [Theory]
     [InlineData("primary-backup", "writes=0 reads=0", "One Copy", "answer")]
     [InlineData("chain-replication", "writes=0 reads=0", "One Copy", "answer")]
-    [InlineData("tickets", "takes=0", "No Ticket Twice", "answer")]
+    [InlineData("tickets", "takes=0", "No Stale Answer", "answer")]
+    [InlineData("tickets", "takes=1", "No Ticket Twice", "later ticket")]
+    [InlineData("broadcasts", "rung=3 messages=1", "FIFO Order", "later delivery")]
+    [InlineData("quorum", "gets=0", "No Stale Read", "read key")]
     [InlineData("snapshot", "snapshots=0", "Recorded Total", "recent snapshot")]
     [InlineData("campaign", "orders=0", "IC1", "answer")]
     [InlineData("chain", "payments=0 blocks=1", "Only Owners Spend", "answer")]
@@ -53,13 +56,21 @@ public sealed class NothingToJudgeTests
     [InlineData("three-phase", "transfers=0", "Agreement", "answer")]
     [InlineData("crdt", "updates=0", "Counters Count", "answer")]
     [InlineData("mutex", "entries=0", "Mutual Exclusion", "answer")]
-    [InlineData("quorum-handoff", "puts=0", "Writes Are Durable", "answer")]
+    [InlineData("quorum-handoff", "puts=0", "Writes Are Durable", "written key")]
     public void An_invariant_about_events_that_never_happen_is_not_judged(string name, string values, string property, string noun)
     {
         var result = ModelChecker.Check(AlgorithmIndex.Known.Family(name).With(ScenarioArguments.Read(values)));
         Assert.Equal((VerdictKind.NotJudged, false), (result[property].Kind, result.Passed));
         Assert.Contains($"{property} was not judged, because no world has any {noun}.", result.Remarks);
         Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Roles_that_never_take_a_step_show_no_liveness()
+    {
+        var result = ModelChecker.Check(AlgorithmIndex.Known.Family("mutex").With(("entries", 0)));
+        Assert.Equal(VerdictKind.NotJudged, result["No Starvation"].Kind);
+        Assert.Contains(result.Remarks, remark => remark.StartsWith("Nothing happens", StringComparison.Ordinal));
     }
 
     [Theory]
