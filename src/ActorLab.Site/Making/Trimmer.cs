@@ -8,6 +8,9 @@ internal sealed record SiteFile(string Name, byte[] Bytes);
 /// <summary>Runs .NET's own trimmer.</summary>
 internal static class Trimmer
 {
+    /// <summary>It is not a root, but most of it stays, and nothing reads its attributes.</summary>
+    private const string Checker = "ActorLab.Checking";
+
     private static readonly string[] FeaturesLeftOut =
     [
         "System.Diagnostics.Tracing.EventSource.IsSupported", "System.Diagnostics.Debugger.IsSupported",
@@ -25,9 +28,9 @@ internal static class Trimmer
             var given = folder.CreateSubdirectory("given").FullName;
             var trimmed = folder.CreateSubdirectory("trimmed").FullName;
             assemblies.ForEach(file => File.WriteAllBytes(Path.Combine(given, file.Name), file.Bytes));
-            foreach (var root in roots)
+            foreach (var name in roots.Append(Checker))
             {
-                CompilerMetadata.RemoveFrom(Path.Combine(given, $"{root}.dll"));
+                CompilerMetadata.RemoveFrom(Path.Combine(given, $"{name}.dll"));
             }
 
             Run(inputs.Trimmer,
