@@ -16,9 +16,9 @@ internal abstract record RunOutcome([property: JsonConverter(typeof(RecordJson))
     /// <summary>Whether the worker is stuck or worn out, and must be replaced.</summary>
     public bool IsLast { get; init; }
 
-    /// <summary>The pool's worker that made this run; null if it was made outside the pool.</summary>
+    /// <summary>The pool's number for the worker that made this run, from 1; 0 if it was made outside the pool.</summary>
     [JsonIgnore]
-    public IWorker? Worker { get; init; }
+    public int Worker { get; init; }
 
     /// <summary>Whether that worker had made other runs before.</summary>
     [JsonIgnore]

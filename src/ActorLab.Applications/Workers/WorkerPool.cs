@@ -5,6 +5,7 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
 {
     private readonly List<Member> _idle = [];
     private bool _isDisposed;
+    private int _started;
 
     public IWorkerSource Source => source;
 
@@ -52,14 +53,14 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
         }
     }
 
-    private Member Start(bool isDebugged = false) => new(source.Start(isDebugged), Jobs: 0);
+    private Member Start(bool isDebugged = false) => new(source.Start(isDebugged), Interlocked.Increment(ref _started), Jobs: 0);
 
     /// <summary>The idle worker that has made the most runs has compiled the most code. Null if none is idle.</summary>
-    private Member? TakeWarmest(IWorker? except = null)
+    private Member? TakeWarmest(int? except = null)
     {
         lock (_idle)
         {
-            var warmest = _idle.Where(member => member.Worker != except).MaxBy(member => member.Jobs);
+            var warmest = _idle.Where(member => member.Number != except).MaxBy(member => member.Jobs);
             _idle.RemoveAll(member => member == warmest);
             return warmest;
         }
@@ -71,7 +72,7 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
         try
         {
             var outcome = await run(member.Worker).ConfigureAwait(false);
-            return outcome with { Worker = member.Worker, HadEarlierRuns = member.Jobs > 0 };
+            return outcome with { Worker = member.Number, HadEarlierRuns = member.Jobs > 0 };
         }
         finally
         {
@@ -96,5 +97,5 @@ internal sealed class WorkerPool(IWorkerSource source) : IDisposable
         }
     }
 
-    private sealed record Member(IWorker Worker, int Jobs);
+    private sealed record Member(IWorker Worker, int Number, int Jobs);
 }
