@@ -43,8 +43,9 @@ public sealed class NothingToJudgeTests
     }
 
     [Theory]
-    [InlineData("primary-backup", "writes=0 reads=0", "One Copy", "answer")]
-    [InlineData("chain-replication", "writes=0 reads=0", "One Copy", "answer")]
+    [InlineData("primary-backup", "writes=0 reads=0", "No Split Brain", "answer")]
+    [InlineData("primary-backup", "writes=0", "One Copy", "write")]
+    [InlineData("chain-replication", "writes=0", "One Copy", "write")]
     [InlineData("tickets", "takes=0", "No Stale Answer", "answer")]
     [InlineData("tickets", "takes=1", "No Ticket Twice", "later ticket")]
     [InlineData("broadcasts", "rung=3 messages=1", "FIFO Order", "later delivery")]
