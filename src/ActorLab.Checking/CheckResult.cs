@@ -35,7 +35,11 @@ public enum VerdictKind
 /// <param name="Kind">What the checker concluded.</param>
 /// <param name="Story">A shortest path to the world that violates or reaches the property; null for other verdicts.</param>
 /// <param name="Error">The exception that the property itself threw in that world, as text; normally null.</param>
-public sealed record Verdict(Property Property, VerdictKind Kind, Story? Story, string? Error);
+public sealed record Verdict(Property Property, VerdictKind Kind, Story? Story, string? Error)
+{
+    /// <summary>Whether a goal that was never reached may lie beyond a bound of the search, or need events that the setting lacks.</summary>
+    internal bool IsInconclusive { get; init; }
+}
 
 /// <summary>A step that threw an exception: a violated <see cref="Invariant"/>, or a bug in the role or model.</summary>
 /// <param name="Where">The address or process that took the step.</param>

@@ -9,6 +9,8 @@ public static class TerminationProperties
 
     public const string EndIsDetected = "The End Is Detected";
 
+    internal const string WorkOnItsWay = "Work Is Found On Its Way";
+
     public static Seq<Property> All { get; } =
     [
         new Property.Always(
@@ -28,7 +30,7 @@ public static class TerminationProperties
                     || world.All<WorkerState>().All(worker =>
                         worker.State is { Watchers.IsEmpty: true, Disk.Watch: not { Found: null } })))),
         new Property.Sometimes(
-            "Work Is Found On Its Way", "A snapshot finds all processes passive, and work in a channel.",
+            WorkOnItsWay, "A snapshot finds all processes passive, and work in a channel.",
             world => world.All<WorkerState>().Any(worker => worker.State.Disk.Account.Collected.Values.Any(one =>
                 one.Parts.Count == world.Addresses.Count && one is { InAccounts: 0, InFlight: > 0 }))),
         new Property.Sometimes(

@@ -55,8 +55,11 @@ public static class TerminationScenario
         var scenario = Of(given["nodes"], given["tasks"], process);
         Seq<WorkCommand> wishes = given["more"] == 0 ? [new Detect()]
             : [new Detect(), new Work(given["more"]), new Detect()];
+        var hasWork = given["tasks"] + given["more"] > 0;
         scenario = scenario with
         {
+            Properties = [.. scenario.Properties.Where(property => hasWork || property.Name != TerminationProperties.WorkOnItsWay)],
+
             // By another than the one that has the work.
             Workload = [.. wishes.Select((wish, i) => new PlannedOperation(Account.At(scenario.Nodes[1]), new Invoke(i + 1, wish)))],
             Network = new Network(FifoPerLink: given["fifo"] == 1),

@@ -25,9 +25,6 @@ internal sealed record TxGraph
     /// <summary>How many transactions have committed, by the number of their level.</summary>
     public Map<int, long> Commits { get; init; }
 
-    /// <summary>How many transactions have read all accounts from one snapshot.</summary>
-    public long Audits { get; init; }
-
     /// <summary>How many commits, from read committed up, depend on forgotten ones.</summary>
     public long TooOld { get; init; }
 
@@ -48,7 +45,7 @@ internal sealed record TxGraph
             return this with { Reading = Reading.RemoveAll(Reading.Keys.Where(id => id.Coordinator == turn.Where.Node)) };
         }
 
-        var graph = TxLedger.ReadIn(turn, before) is var (reader, keys, rows) ? Read(reader, keys, rows) : this;
+        var graph = TxLedger.ReadIn(turn, before) is var (reader, keys, _) ? Read(reader, keys) : this;
         foreach (var ended in before.Sessions.Values.Where(session => !after.Sessions.ContainsKey(session.Id)))
         {
             var (stamps, reads) = (after.Disk.Stamps.Find(ended.Id), graph.Reading.Find(ended.Id));
@@ -70,10 +67,9 @@ internal sealed record TxGraph
         _ => null,
     } is { Summary: TxCoordinator.Committed } said && said.Transaction == id);
 
-    private TxGraph Read(Session reader, KeySpan keys, Seq<Row> rows) => this with
+    private TxGraph Read(Session reader, KeySpan keys) => this with
     {
         Reading = Reading.Set(reader.Id, Reading.Find(reader.Id).Add(new SnapshotRead(keys, reader.Snapshot, reader.Writes.Keys.Where(keys.Contains).ToSet()))),
-        Audits = Audits + (TxLedger.EndsAudit(reader) && reader.Call!.Rows.Concat(rows).Any(Bank.IsAccount) ? 1 : 0),
     };
 
     private TxGraph Commit(CommittedTx newest)

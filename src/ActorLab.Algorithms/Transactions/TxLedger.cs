@@ -26,6 +26,9 @@ public sealed record TxLedger
     /// <summary>The first evidence against each property.</summary>
     public Map<string, string> Breaches { get; init; }
 
+    /// <summary>How many transactions have read all accounts from one snapshot, and found some.</summary>
+    internal long Audits { get; init; }
+
     public TxLedger After(Happening turn)
     {
         if (turn is not { Before: TxState before, After: TxState after })
@@ -61,10 +64,6 @@ public sealed record TxLedger
             ? (reader, read.Keys, found.Rows)
             : null;
 
-    /// <summary>Whether a session's read is the last part of an audit.</summary>
-    internal static bool EndsAudit(Session reader) =>
-        reader is { Level: >= TxLevel.SnapshotIsolation, Writes.IsEmpty: true, Call: { Parts.Count: 1, Started: 1 } call } && call.Statements[0] == Bank.Audit;
-
     /// <summary>
     /// A range serves no snapshot that is more than <see cref="KeyRange.MaxOldEntries"/> versions old. The answer to an open session may
     /// have been under way for longer, so what its snapshot holds stays too.
@@ -77,6 +76,10 @@ public sealed record TxLedger
         Seq<(long At, string? Value)> Needed(Seq<(long At, string? Value)> commits) =>
             Math.Min(commits.Count - KeyRange.MaxOldEntries - 1, commits.Count(commit => commit.At <= oldest) - 1) is > 0 and var old ? [.. commits.Skip(old)] : commits;
     }
+
+    /// <summary>Whether a session's read is the last part of an audit.</summary>
+    private static bool EndsAudit(Session reader) =>
+        reader is { Level: >= TxLevel.SnapshotIsolation, Writes.IsEmpty: true, Call: { Parts.Count: 1, Started: 1 } call } && call.Statements[0] == Bank.Audit;
 
     private TxLedger Read(Session reader, KeySpan keys, Seq<Row> rows)
     {
@@ -92,9 +95,13 @@ public sealed record TxLedger
             }
         }
 
-        if (EndsAudit(reader) && !Bank.IsBalanced(reader.Call!.Rows.AddRange(rows)))
+        if (EndsAudit(reader) && reader.Call!.Rows.AddRange(rows) is var audited && audited.Any(Bank.IsAccount))
         {
-            ledger = ledger.Breach(MoneyIsConserved, $"the accounts that {reader.Id} read do not add up to 0");
+            ledger = ledger with { Audits = Audits + 1 };
+            if (!Bank.IsBalanced(audited))
+            {
+                ledger = ledger.Breach(MoneyIsConserved, $"the accounts that {reader.Id} read do not add up to 0");
+            }
         }
 
         return ledger with { Reads = Reads.Set(keys, Math.Max(Reads.Find(keys), reader.Snapshot)) };

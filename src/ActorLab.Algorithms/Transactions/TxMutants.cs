@@ -18,7 +18,7 @@ public static class TxMutants
         OfRange(
             "A read waits for a transaction that prepared with an earlier timestamp.", [SnapshotReads, MoneyIsConserved], "level=3 case=3",
             nodes => new ReadsHalfATransaction(nodes)),
-        OfRange("An uncommitted value is visible only to its writer.", [NoDirtyReads, SnapshotReads, MoneyIsConserved], "level=2 case=4", nodes => new ReadsUncommitted(nodes)),
+        OfRange("An uncommitted value is visible only to its writer.", [NoDirtyReads, SnapshotReads, MoneyIsConserved], "level=3 case=4", nodes => new ReadsUncommitted(nodes)),
         OfRange("Of two concurrent writers of a key, only the first commits.", [FirstCommitterWins, Mutant.Isolation], "level=3 case=2", nodes => new LastCommitterWins(nodes)),
         OfRange("A lock ends with its transaction.", [LocksAreReleased], "", nodes => new KeepsLocksAfterAbort(nodes)),
         Of<IgnoresEpochs>(

@@ -24,13 +24,17 @@ public static class TxProperties
 
     internal static Observer<TxGraph> Graph { get; } = new("dependencies", new TxGraph(), (graph, turn) => graph.After(turn));
 
+    private static readonly Coverage Audits = new("audit", world => world.Observed(Ledger).Audits);
+    private static readonly Coverage Reads = new("read from a snapshot", world => world.Observed(Ledger).Reads.Count);
+    private static readonly Coverage Writes = new("committed write", world => world.Observed(Ledger).Commits.Count);
+
     public static Seq<Property> All { get; } =
     [
-        Unbroken(NoDirtyReads, "From read committed up, nobody reads another transaction's uncommitted value."),
-        Unbroken(MoneyIsConserved, "From snapshot isolation up, every audit finds that the accounts add up to 0."),
-        Unbroken(SnapshotReads, "From read committed up, a read sees exactly the commits up to its timestamp, and its own writes."),
-        Unbroken(FirstCommitterWins, "From snapshot isolation up, two concurrent transactions never both write the same key."),
-        Unbroken(ExternalConsistency, "A strict-serializable transaction sees every one that finished before it began."),
+        Unbroken(NoDirtyReads, "From read committed up, nobody reads another transaction's uncommitted value.", Reads),
+        Unbroken(MoneyIsConserved, "From snapshot isolation up, every audit finds that the accounts add up to 0.", Audits),
+        Unbroken(SnapshotReads, "From read committed up, a read sees exactly the commits up to its timestamp, and its own writes.", Reads),
+        Unbroken(FirstCommitterWins, "From snapshot isolation up, two concurrent transactions never both write the same key.", Writes),
+        Unbroken(ExternalConsistency, "A strict-serializable transaction sees every one that finished before it began.", Writes),
         new Property.Always(
             LocksAreReleased, "A range holds no lock for a transaction that it knows to have ended.",
             world => Ranges(world).All(range => !range.Disk.Locks.Values.Any(held => range.Disk.HasEnded(held.Holder)))),
@@ -49,6 +53,15 @@ public static class TxProperties
 
     public static HistoryGuarantee GuaranteeOf(TxLevel level) =>
         new HistoryGuarantee.Isolated(IsolationLevel.All.Single(known => known.Name == level.Name())) { TxnOf = TxnOf };
+
+    /// <summary>The invariants that say something about transactions of this level.</summary>
+    internal static IEnumerable<Property> PromisedAt(TxLevel level) => All.Where(property => level >= property.Name switch
+    {
+        NoDirtyReads or SnapshotReads => TxLevel.ReadCommitted,
+        MoneyIsConserved or FirstCommitterWins => TxLevel.SnapshotIsolation,
+        ExternalConsistency => TxLevel.StrictSerializable,
+        _ => TxLevel.None,
+    });
 
     /// <summary>For a cluster, whose users send any statements at any level. Each verdict says how many transactions it rests on.</summary>
     internal static Scenario JudgingAll(Scenario scenario) => scenario with
@@ -80,7 +93,7 @@ public static class TxProperties
         NoDirtyReads or SnapshotReads => CommitsFrom(TxLevel.ReadCommitted),
         FirstCommitterWins => CommitsFrom(TxLevel.SnapshotIsolation),
         ExternalConsistency => CommitsFrom(TxLevel.StrictSerializable),
-        MoneyIsConserved => new("audit", world => world.Observed(Graph).Audits),
+        MoneyIsConserved => Audits,
         _ => Coverage.Answers,
     };
 
@@ -117,8 +130,8 @@ public static class TxProperties
         _ => false,
     };
 
-    private static Property.Always Unbroken(string name, string claim) =>
-        new(name, claim, world => !world.Observed(Ledger).Breaches.ContainsKey(name)) { Covers = Coverage.Answers };
+    private static Property.Always Unbroken(string name, string claim, Coverage coverage) =>
+        new(name, claim, world => !world.Observed(Ledger).Breaches.ContainsKey(name)) { Covers = coverage };
 
     private static IEnumerable<RangeState> Ranges(IWorld world) => world.Running<RegionState<RangeState, RangeDisk, TxMessage>>()
         .SelectMany(region => region.State.Slots.Values).Select(slot => slot.Resident?.State).OfType<RangeState>();

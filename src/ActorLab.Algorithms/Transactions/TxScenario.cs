@@ -10,6 +10,8 @@ public static class TxScenario
     public const string Name = "tx";
     public const string Summary = "A transactional store with versions and six isolation levels, on sharded entities.";
 
+    private const int LostUpdate = 2, Transfer = 3, TwoWritesAndARead = 5, TwoWrites = 6;
+
     /// <summary>The transactions that the checker interleaves. The keys that begin with a and z are in different ranges.</summary>
     private static readonly Seq<Seq<string>> Cases =
     [
@@ -37,7 +39,7 @@ public static class TxScenario
         Paper = "Berenson et al., A Critique of ANSI SQL Isolation Levels, 1995; Wang et al., the serial safety net, 2017; Corbett et al., Spanner, 2012",
         Load = LoadOf,
         Guarantee = given => TxProperties.GuaranteeOf((TxLevel)given["level"]),
-        Promises = _ => [TxProperties.Progress],
+        Promises = given => [.. PromisedBy(given).Where(property => !IsTested(property, given)), TxProperties.Progress],
     };
 
     /// <summary>For the cluster: the same coordinators and ranges, placed by Akka, and the bank.</summary>
@@ -56,7 +58,7 @@ public static class TxScenario
         var (nodes, ranges, level, timeouts) = (NodeId.Range(given["nodes"]), KeySpan.Split(given["ranges"]), (TxLevel)given["level"], given["timeouts"]);
         var expired = new Observer<int>("timeouts", 0, (count, turn) =>
             turn.Input is Input.Expire(var timer) && !timer.Name.StartsWith(TxCoordinator.CommitWait, StringComparison.Ordinal) ? Math.Min(count, timeouts) + 1 : count);
-        var mustWait = given["case"] == 2 || level >= TxLevel.Serializable;
+        var mustWait = given["case"] == LostUpdate || level >= TxLevel.Serializable;
         return Coordinators(nodes, coordinator?.Invoke(ranges) ?? new(ranges)).WithEntities(KeyRange.Kind, range?.Invoke(nodes) ?? new(nodes), nodes[0]) with
         {
             Workload =
@@ -65,7 +67,12 @@ public static class TxScenario
                 .. Enumerable.Range(1, given["moves"]).Select(i => Planned(i, KeyRange.Kind.RegionRole, new MoveHere(ranges.Keys.First()))),
             ],
             Observers = [TxProperties.Ledger, expired],
-            Properties = [.. TxProperties.All, TxProperties.Commits, .. mustWait ? [TxProperties.Waits] : Seq<Property>.Empty],
+            Properties =
+            [
+                .. PromisedBy(given).Where(property => IsTested(property, given)),
+                TxProperties.Commits,
+                .. mustWait ? [TxProperties.Waits] : Seq<Property>.Empty,
+            ],
             Network = new Network(OneCopy: true),
             Clocks = level == TxLevel.StrictSerializable ? new PhysicalClocks(Ticks: 6, Error: 1, Off: given["skew"]) { Tick = TimeSpan.FromMilliseconds(20) } : null,
             Constraint = world => world.Observed(expired) <= timeouts,
@@ -89,6 +96,17 @@ public static class TxScenario
             _ => TxScript.Parse($"read {one}{judged}; read {other}{judged}; write {one}{judged} {unique}"),
         };
     }
+
+    private static IEnumerable<Property> PromisedBy(ScenarioArguments given) => TxProperties.PromisedAt((TxLevel)given["level"]);
+
+    /// <summary>Whether the checker's case can break a property. The others are judged only under the simulator's load.</summary>
+    private static bool IsTested(Property property, ScenarioArguments given) => property.Name switch
+    {
+        TxProperties.MoneyIsConserved => given["case"] == Transfer,
+        TxProperties.NoDirtyReads or TxProperties.SnapshotReads => given["case"] != TwoWrites,
+        TxProperties.FirstCommitterWins => given["case"] is LostUpdate or TwoWritesAndARead or TwoWrites,
+        _ => true,
+    };
 
     private static Scenario Coordinators(Set<NodeId> nodes, TxCoordinator coordinator) => new()
     {

@@ -104,7 +104,8 @@ public static class CommitScenario
                 ? scenario.Fairness
                 : [.. scenario.Fairness.Where(one => one != Fairness.EveryRestart)],
         };
-        return scenario.AboutAnswersIfIdle();
+        var paysItself = given["legs"] == 1 && given["accounts"] == 1; // Such a transfer is refused.
+        return paysItself ? scenario.AboutAnswers() : scenario.AboutAnswersIfIdle();
     }
 
     private static Scenario Of(Set<NodeId> coordinators, Set<NodeId> participants, CommitOptions options, CommitRoles roles) =>

@@ -5,7 +5,7 @@ namespace ActorLab.Checking.Kernel;
 /// <content>What a reader of the verdicts must know.</content>
 internal sealed partial class CheckRun
 {
-    private void Remark(Explorer explorer, IEnumerable<Verdict> verdicts)
+    private void Remark(Explorer explorer, Seq<Verdict> verdicts)
     {
         _remarks.AddRange(explorer.Warnings);
         if (_space is RoleSpace { Clocks: { } clocks })
@@ -27,8 +27,7 @@ internal sealed partial class CheckRun
         }
         else
         {
-            var unjudged = verdicts.Where(verdict => verdict.Kind == VerdictKind.NotJudged).Select(verdict => verdict.Property);
-            RemarkOnUnjudged([.. unjudged], StandsStill(explorer));
+            RemarkOnUnjudged(verdicts, StandsStill(explorer));
         }
 
         if (_space.Properties.Where(property => property is Property.OfRuns).Select(property => property.Name).ToList() is { Count: > 0 } odds)
@@ -65,19 +64,37 @@ internal sealed partial class CheckRun
         }
     }
 
-    private void RemarkOnUnjudged(List<Property> unjudged, bool standsStill)
+    private void RemarkOnUnjudged(Seq<Verdict> verdicts, bool standsStill)
     {
+        var unjudged = verdicts.Where(verdict => verdict.Kind == VerdictKind.NotJudged).Select(verdict => verdict.Property).ToList();
         foreach (var invariant in unjudged.OfType<Property.Always>())
         {
             _remarks.Add($"{invariant.Name} was not judged, because no world has any {invariant.Covers!.Noun}.");
         }
 
-        if (unjudged.Exists(property => property is Property.Temporal))
+        foreach (var goal in verdicts.Where(verdict => verdict.IsInconclusive))
         {
-            _remarks.Add(standsStill
-                ? "Nothing happens after the first world, so no temporal property was judged."
-                : "Every fair behaviour leaves the constraint, so any temporal property would hold: none was judged. Widen the constraint, "
-                    + "or bound the values in the steps instead.");
+            _remarks.Add($"{goal.Property.Name} was not reached, but the setting may be too small for it: that decides nothing.");
+        }
+
+        if (!unjudged.Exists(property => property is Property.Temporal))
+        {
+            return;
+        }
+
+        if (standsStill)
+        {
+            _remarks.Add("Nothing happens after the first world, so no temporal property was judged.");
+        }
+        else if (IsIdle(verdicts))
+        {
+            _remarks.Add("Nothing happens that an invariant is about, so no temporal property was judged either.");
+        }
+        else
+        {
+            _remarks.Add(
+                "Every fair behaviour leaves the constraint, so any temporal property would hold: none was judged. Widen the constraint, "
+                + "or bound the values in the steps instead.");
         }
     }
 }

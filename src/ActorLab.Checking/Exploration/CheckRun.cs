@@ -76,6 +76,7 @@ internal sealed partial class CheckRun
         var verdicts = Seq.ToSeq(_space.Properties.Select((property, i) =>
             temporal.GetValueOrDefault(i) ?? VerdictOn(i, property, explorer, first)));
         verdicts = DeadlockOf(explorer, first, verdicts) is { } deadlock ? verdicts.Add(deadlock) : verdicts;
+        verdicts = Weighed(verdicts, explorer);
         Remark(explorer, verdicts);
         return new CheckResult(
             explorer.Distinct, explorer.Generated, explorer.Depth, stopped is null, explorer.Elapsed, _space.Calls, verdicts, failure, stopped)
@@ -191,6 +192,24 @@ internal sealed partial class CheckRun
             property, kind,
             decided is { } found ? Tell(first.Broken.GetValueOrDefault(index) ?? explorer.PathTo(found.World)) : null,
             decided?.Error);
+    }
+
+    /// <summary>Whether nothing that the invariants are about ever happens.</summary>
+    private static bool IsIdle(IEnumerable<Verdict> verdicts) =>
+        verdicts.Where(verdict => verdict is { Property: Property.Always, Kind: not VerdictKind.Skipped }).ToList() is { Count: > 0 } asked
+        && asked.TrueForAll(verdict => verdict.Kind == VerdictKind.NotJudged);
+
+    /// <summary>A setting that is too small shows neither that a goal is out of reach, nor that anything makes progress.</summary>
+    private Seq<Verdict> Weighed(Seq<Verdict> verdicts, Explorer explorer)
+    {
+        var isIdle = IsIdle(verdicts);
+        var isBounded = explorer.LeavesConstraint || _space is RoleSpace { Clocks: not null };
+        return Seq.ToSeq(verdicts.Select(verdict => verdict switch
+        {
+            { Kind: VerdictKind.NeverReached } when isIdle || isBounded => verdict with { IsInconclusive = true },
+            { Kind: VerdictKind.Holds, Property: Property.Temporal } when isIdle => verdict with { Kind = VerdictKind.NotJudged },
+            _ => verdict,
+        }));
     }
 
     private Story Tell(List<int> path, int? loopsTo = null) =>

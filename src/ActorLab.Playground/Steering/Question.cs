@@ -106,7 +106,7 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
 
         var why = property is Property.Always { Covers: { } covers }
             ? $"no world has any {covers.Noun}"
-            : "no fair run stays within the bounds";
+            : "no fair run within the bounds gets anything done";
         return new Answer(null, $"No property broke, but {property.Name} was not judged: {why}.");
     }
 

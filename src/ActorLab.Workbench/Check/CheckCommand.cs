@@ -169,7 +169,7 @@ internal static class CheckCommand
     public static RunVerdict VerdictOf(CheckResult result)
     {
         var ofSearch = result.Failure is not null ? RunVerdict.Broken : result.Complete ? RunVerdict.Holds : RunVerdict.Undecided;
-        return result.Verdicts.Select(verdict => verdict.Kind.ToVerdict()).Append(ofSearch).Worst();
+        return result.Verdicts.Select(verdict => verdict.ToVerdict()).Append(ofSearch).Worst();
     }
 
     private static T Refused<T>(Func<T> check)

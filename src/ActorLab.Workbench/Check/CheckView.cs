@@ -214,7 +214,7 @@ internal sealed class CheckView(IRenderer renderer, bool json)
 
     private static string WordOf(Verdict verdict) => WordOf(verdict.Property is Property.OfRuns ? VerdictKind.NotJudged : verdict.Kind);
 
-    private static Cell CellOf(Verdict verdict) => new(WordOf(verdict), verdict.Kind.ToVerdict().ToTone());
+    private static Cell CellOf(Verdict verdict) => new(WordOf(verdict), verdict.ToVerdict().ToTone());
 
     private static string Number(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 

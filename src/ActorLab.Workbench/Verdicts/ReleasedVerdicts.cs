@@ -6,9 +6,10 @@ namespace ActorLab.Lab;
 /// <summary>The checker, the simulator and the judges were released with enums of their own. This is where each is converted.</summary>
 internal static class ReleasedVerdicts
 {
-    /// <summary>A complete search that never reaches a goal has proved that it cannot be reached.</summary>
-    public static RunVerdict ToVerdict(this VerdictKind kind) => kind switch
+    /// <summary>A complete search that never reaches a goal has proved that it cannot be reached, unless a bound cut it off.</summary>
+    public static RunVerdict ToVerdict(this Checking.Verdict verdict) => verdict.Kind switch
     {
+        VerdictKind.NeverReached when verdict.IsInconclusive => RunVerdict.Undecided,
         VerdictKind.Holds or VerdictKind.Reached => RunVerdict.Holds,
         VerdictKind.Violated or VerdictKind.NeverReached => RunVerdict.Broken,
         VerdictKind.Skipped => RunVerdict.NotReached,

@@ -69,7 +69,7 @@ internal sealed class LocksView(IRenderer renderer)
     {
         var word = CheckView.WordOf(verdict.Kind);
         return verdict.Kind is VerdictKind.Undecided || row.IsClaimed(verdict)
-            ? new Cell(word, verdict.Kind.ToVerdict().ToTone())
+            ? new Cell(word, verdict.ToVerdict().ToTone())
             : Cell.Bad($"{word}, unexpected");
     }
 

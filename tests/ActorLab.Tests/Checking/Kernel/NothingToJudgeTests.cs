@@ -66,6 +66,43 @@ public sealed class NothingToJudgeTests
         Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("snapshot", "snapshots=0")]
+    [InlineData("commit", "legs=1")]
+    [InlineData("commit-wait", "ticks=1")]
+    [InlineData("stake", "slots=1")]
+    public void A_setting_that_is_too_small_for_a_goal_is_undecided(string name, string values)
+    {
+        var result = ModelChecker.Check(AlgorithmIndex.Known.Family(name).With(ScenarioArguments.Read(values)));
+        Assert.Contains(result.Verdicts, verdict => verdict.Kind == VerdictKind.NeverReached);
+        Assert.Equal(RunVerdict.Undecided, CheckCommand.VerdictOf(result));
+    }
+
+    [Fact]
+    public void A_goal_that_no_bound_hides_is_out_of_reach()
+    {
+        var m = new ModelBuilder("counter");
+        var x = m.Variable("x", 0);
+        m.Step("tick", s => x[s] = Math.Min(3, x[s] + 1));
+        m.Sometimes("reaches 4", "false of the system", s => x[s] == 4);
+        Assert.Equal(RunVerdict.Broken, CheckCommand.VerdictOf(ModelChecker.Check(m.Build())));
+    }
+
+    [Fact]
+    public void Without_a_snapshot_none_is_said_to_complete() => Assert.Equal(
+        VerdictKind.NotJudged, ModelChecker.Check(AlgorithmIndex.Known.Family("snapshot").With(("snapshots", 0)))["Snapshots Complete"].Kind);
+
+    [Theory]
+    [InlineData("case=6", "First Committer Wins")]
+    [InlineData("level=2 case=3", "No Dirty Reads, Snapshot Reads")]
+    [InlineData("level=3 case=3", "No Dirty Reads, Money Is Conserved, Snapshot Reads")]
+    public void Transactions_claim_only_what_their_level_promises_and_their_case_tries(string values, string claims)
+    {
+        var result = ModelChecker.Check(AlgorithmIndex.Known.Family("tx").With(ScenarioArguments.Read(values)));
+        var held = result.Verdicts.Where(verdict => verdict.Kind == VerdictKind.Holds).Select(verdict => verdict.Property.Name);
+        Assert.Equal($"{claims}, Locks Are Released", string.Join(", ", held));
+    }
+
     [Fact]
     public void Roles_that_never_take_a_step_show_no_liveness()
     {
