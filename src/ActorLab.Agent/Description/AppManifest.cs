@@ -14,6 +14,8 @@ internal sealed record AppManifest(string Type, ProgramManifest[] Programs, Work
 
     public bool NeedsPostgres { get; init; }
 
+    public RedisUse Redis { get; init; }
+
     /// <summary>Whether it calls <see cref="ClusterApp.SetUpDatabase"/>.</summary>
     public bool HasSetUp { get; init; }
 

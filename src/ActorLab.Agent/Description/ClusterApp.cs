@@ -125,6 +125,7 @@ public abstract partial class ClusterApp
         {
             Services = [.. Services.Select(service => service.Host)],
             NeedsPostgres = _needsPostgres,
+            Redis = _redis,
             HasSetUp = _setUps.Count > 0,
             Demands = _demands with { Scenario = [.. _scenario?.Steps ?? []] },
         };

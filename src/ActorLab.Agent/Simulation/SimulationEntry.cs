@@ -42,7 +42,7 @@ internal static class SimulationEntry
         }
     }
 
-    /// <summary>Runs the program's Main, and ends its process as .NET would.</summary>
+    /// <summary>Runs the program as a node.</summary>
     public static void Start(AgentChannel channel)
     {
         var config = AgentJson.Read<AgentConfig>(channel.ConfigJson);
@@ -52,6 +52,12 @@ internal static class SimulationEntry
         }
 
         StartAgent(channel, config);
+        RunMain(channel);
+    }
+
+    /// <summary>Runs the program's Main, and ends its process as .NET would.</summary>
+    public static void RunMain(AgentChannel channel)
+    {
         var main = Context.Program.EntryPoint!;
         object[] arguments = main.GetParameters().Length == 0 ? [] : [channel.Process.Environment.Arguments];
         channel.Process.RunMain(() => main.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null) as int? ?? 0);

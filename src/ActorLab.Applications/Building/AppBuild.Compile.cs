@@ -7,6 +7,11 @@ namespace ActorLab.Applications;
 /// <content>The call of <c>dotnet build</c> itself.</content>
 internal sealed partial record AppBuild
 {
+    /// <summary>Builds a project of the lab's own, and remembers nothing of it.</summary>
+    /// <returns>The path of its dll.</returns>
+    public static async Task<string> Once(string project, string shown, CancellationToken stopped) =>
+        (await Compile(project, shown, description: null, compilesAll: false, compiler: null, _ => { }, stopped).ConfigureAwait(false)).Library;
+
     /// <param name="file">The full path of a project or a single file.</param>
     /// <param name="shown">How the user has named it.</param>
     /// <param name="description">The text of a single file that is a description; otherwise null.</param>

@@ -10,6 +10,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     public const string AsConfigured = "as-configured";
     public const string LoadAfresh = "--load-afresh";
     public const string Preempt = "--preempt";
+    public const string Redis = "--redis";
     public const string FailOnAkkaGaps = "--fail-on-akka-gaps";
 
     /// <summary>For the command line of every node.</summary>
@@ -46,7 +47,11 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>Whether the lab starts a PostgreSQL of its own for the application.</summary>
     public bool UsesPostgres { get; init; }
 
-    /// <summary>What every database of that server begins with; null for nothing.</summary>
+    /// <summary>Whether a simulation has a Redis of its own, even if no description asks for one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool UsesRedis { get; init; }
+
+    /// <summary>What every database of the lab's PostgreSQL begins with; null for nothing.</summary>
     public string? SqlFile { get; init; }
 
     /// <summary>The name of the <see cref="CompilerServer"/> that builds it; null for none.</summary>
@@ -101,6 +106,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. RefusesConnections ? new[] { "--refuse-connections" } : [],
         .. UsesPostgres ? new[] { "--store", "postgres" } : [],
         .. SqlFile is null ? [] : new[] { "--sql", SqlFile },
+        .. UsesRedis ? new[] { Redis } : [],
         .. LoadsAfresh ? new[] { LoadAfresh } : [],
         .. Preempted is null ? [] : new[] { Preempt, string.Join(',', Preempted) },
     ];

@@ -26,6 +26,11 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>The hosts of the description's services.</summary>
     public IReadOnlyList<string> Services { get; init; } = [];
 
+    public RedisUse RedisUse { get; init; }
+
+    /// <summary>The program of its private Redis, once a simulation has made that; otherwise null.</summary>
+    public ProgramManifest? Redis { get; init; }
+
     /// <summary>False for a description whose programs do not use Akka.NET.</summary>
     public bool HasCluster { get; init; } = true;
 
@@ -97,6 +102,9 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
             Services = described?.Manifest.Services ?? [],
+            RedisUse = described?.Manifest.Redis is { } use and not RedisUse.None ? use
+                : request.UsesRedis ? RedisUse.Replicated
+                : RedisUse.None,
             HasSetUp = described?.Manifest.HasSetUp == true,
             HasCluster = described is null
                 || programs.Exists(one => Has(one, "Akka")),
@@ -125,6 +133,11 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         }
 
         var application = await Of(request, nodes, progress, stopped).ConfigureAwait(false);
+        if (application.RedisUse != RedisUse.None)
+        {
+            throw new BadInput($"{application.Name} needs the lab's own Redis, which only a simulation has: use lab simulate.");
+        }
+
         return application.Services is [var host, ..]
             ? throw new BadInput(
                 $"{application.Name} has the service {host}, and real processes would reach the real one: use lab simulate.")

@@ -63,6 +63,11 @@ internal sealed partial class StartAdvice(Application application, string node, 
                 : " It needs PostgreSQL: use --store postgres, and give it Postgres(\"name\") as its connection string in a description.";
         }
 
+        if (IsSimulated && application.RedisUse == RedisUse.None && Refused.Any(RedisAddress.IsUsual))
+        {
+            return $" It needs Redis: add {AppRequest.Redis}.";
+        }
+
         if (request.UsesPostgres && MissingObject().IsMatch(lastWords))
         {
             return request.SqlFile is null

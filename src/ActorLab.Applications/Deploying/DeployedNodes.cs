@@ -141,6 +141,7 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
         IEnumerable<FaultAction> onHosts = action switch
         {
             FaultAction.Crash crash => hosts.Take(1).Select(host => crash with { Node = host }),
+            FaultAction.HostFault { Trouble: not HostTrouble.Resets } fault => hosts.Take(1).Select(host => fault with { Node = host }),
             FaultAction.Stop => hosts.Take(1).Select(host => new FaultAction.Stop(host)),
             FaultAction.Pause => hosts.Take(1).Select(host => new FaultAction.Pause(host)),
             FaultAction.Restart => hosts.Select(host => new FaultAction.Restart(host)),

@@ -98,6 +98,11 @@ internal static class AppFaults
     {
         Require(plan, NodeId.Range(application.Nodes.Count).ToSet(), FaultHosts.SimulatedApplication, application.Request.UsesPostgres);
         RequireOlder(plan, application);
+        if (application.RedisUse == RedisUse.None && plan.Schedule.Any(fault => fault.Action is FaultAction.RedisFault))
+        {
+            throw new BadInput($"The fault plan {MachineFaults.NeedsOwnRedis}");
+        }
+
         var services = plan.Schedule.Select(fault => fault.Action).OfType<FaultAction.Service>();
         if (services.FirstOrDefault(one => !application.Services.Contains(one.Host)) is { } unknown)
         {

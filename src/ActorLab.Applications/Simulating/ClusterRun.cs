@@ -42,6 +42,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
 
     private async Task Play()
     {
+        run.Hosts.MayLosePower = storm.LosesPower();
         var cluster = _cluster = new SimulatedCluster(run.Hosts, run.Recording);
         var nodes = new SimulatedRunNodes(cluster);
         nodes.Began += () =>

@@ -57,6 +57,8 @@ internal sealed class LoadedProgram
 
     public void Start(AgentChannel channel) => Call(nameof(SimulationEntry.Start), channel);
 
+    public void RunMain(AgentChannel channel) => Call(nameof(SimulationEntry.RunMain), channel);
+
     public Task Serve(AgentChannel channel, string description) => (Task)Call(nameof(SimulationEntry.Serve), channel, description)!;
 
     public Task<string?> SetUpDatabase(string description) => (Task<string?>)Call(nameof(SimulationEntry.SetUpDatabase), description)!;

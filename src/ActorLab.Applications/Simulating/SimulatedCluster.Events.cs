@@ -31,6 +31,18 @@ internal sealed partial class SimulatedCluster
     public Dictionary<string, string?> Look(string route) =>
         Nodes.ToDictionary(node => node.Name, node => node.Peek("GET", route)?.ToJsonString());
 
+    /// <summary>A correct program may give up if a server fails it while it starts. Call this whenever that may have begun.</summary>
+    public void ExcuseTroubledStarts()
+    {
+        if (Redis?.HasTrouble == true || Nodes.Any(node => Network.HostNamed(node.Name).IsResetting))
+        {
+            foreach (var node in Nodes)
+            {
+                _ = node.ExcuseStart(StartLimit);
+            }
+        }
+    }
+
     private static string LastWords(SimulatedNode node) =>
         node.LastLine.Length == 0 ? "" : $" after printing \"{SafeText.Shorten(node.LastLine, 300)}\"";
 
@@ -99,7 +111,8 @@ internal sealed partial class SimulatedCluster
         }
         else if (!node.IsOrdered)
         {
-            Mishap ??= node.Cause is not null || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true ? null
+            var isExcused = node.Cause is not null || node.HasTroubledStart || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true;
+            Mishap ??= isExcused ? null
                 : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
             var (startedAt, backoff) = _restarts[node.Name];
             _world.After(backoff.Ended(_world.Now, node.Cause is null ? _world.Now - startedAt : TimeSpan.MaxValue), _world.Driver, () =>

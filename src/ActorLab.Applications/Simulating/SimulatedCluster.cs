@@ -38,6 +38,7 @@ internal sealed partial class SimulatedCluster
             host => host, host => new ServiceChannel { Handled = clause => recording.Serves(host, clause) });
         recording.Follow(Reports);
         Database = hosts.Postgres is null ? null : new SimulatedDatabase(hosts.Postgres, recording.Begins);
+        Redis = Application.Redis is null ? null : new SimulatedRedis(hosts, recording);
     }
 
     /// <summary>A process is about to take its first step.</summary>
@@ -63,6 +64,9 @@ internal sealed partial class SimulatedCluster
     /// <summary>Null without <c>--store postgres</c>.</summary>
     public SimulatedDatabase? Database { get; }
 
+    /// <summary>Null unless the application has asked for one.</summary>
+    public SimulatedRedis? Redis { get; }
+
     /// <summary>The last process of each node.</summary>
     public IEnumerable<SimulatedNode> Nodes => _nodes.Values;
 
@@ -83,6 +87,7 @@ internal sealed partial class SimulatedCluster
     /// <returns>How long a cut must last before this cluster gives up on a node.</returns>
     public async Task<TimeSpan> Start()
     {
+        await (Redis?.Start() ?? Task.CompletedTask).ConfigureAwait(false);
         foreach (var host in Services.Keys)
         {
             await StartService(host).ConfigureAwait(false);
@@ -145,6 +150,7 @@ internal sealed partial class SimulatedCluster
         var node = _nodes[name] = new SimulatedNode(channel, incarnation, Application.HasCluster) { Build = build };
         _restarts[name] = (_world.Now, last is { IsOrdered: false, Cause: null } ? _restarts[name].Backoff : new());
         Discovery.Set(name, isListed: true);
+        Network.HostNamed(name).IsGone = false;
         process.Environment.Arguments = [.. program.Arguments, .. Application.Request.Arguments];
         process.Print = line => Recording.Print(process, node.LastLine = line);
         process.Ended += (code, uncaught) => Ended(node, code, uncaught);
@@ -154,6 +160,7 @@ internal sealed partial class SimulatedCluster
             _ = WatchStart(node, Database.Bridge.Faults);
         }
 
+        ExcuseTroubledStarts();
         if (_isUp)
         {
             Recording.Note(name, TraceKind.Restart, $"{name} starts{(last is { IsRetired: false } ? " again" : BuildOf(node))}");

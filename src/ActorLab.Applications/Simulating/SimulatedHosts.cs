@@ -36,6 +36,9 @@ internal sealed class SimulatedHosts
     /// <summary>Null without <c>--store postgres</c>.</summary>
     public LockStepServer? Postgres { get; init; }
 
+    /// <summary>Whether the disks of new hosts remember what has been synced, which costs a copy of each file.</summary>
+    public bool MayLosePower { get; set; }
+
     private string Scratch => Path.GetDirectoryName(Folder)!;
 
     /// <summary>Runs the world, with a PostgreSQL if it has one: see <see cref="LockStepServer.Serve"/>.</summary>
@@ -47,7 +50,12 @@ internal sealed class SimulatedHosts
     /// <param name="title">See <see cref="SimulatedProcess.Title"/>.</param>
     public SimulatedProcess NewProcess(string host, IEnumerable<KeyValuePair<string, string>> variables, string? title = null)
     {
-        _disks.TryAdd(host, new VirtualDisk(Path.Combine(Folder, $"{host}-{_processes++}.disk"), _shared));
+        var folder = Path.Combine(Folder, $"{host}-{_processes++}.disk");
+        if (!_disks.ContainsKey(host))
+        {
+            _disks[host] = new VirtualDisk(folder, _shared) { Unsynced = MayLosePower && UnsyncedFiles.IsSupported ? new(World) : null };
+        }
+
         var process = new SimulatedProcess(World, host)
         {
             Title = title ?? host,

@@ -54,6 +54,9 @@ internal sealed class SimulatedNode
     /// <summary>Whether it has been seen in a cluster.</summary>
     public bool HasJoined { get; set; }
 
+    /// <summary>Whether a fault has met its start, and it is not ready yet.</summary>
+    public bool HasTroubledStart { get; private set; }
+
     /// <summary>The last line that it has printed, but for those of a stack trace.</summary>
     public string LastLine
     {
@@ -144,6 +147,17 @@ internal sealed class SimulatedNode
         }
 
         return false;
+    }
+
+    /// <summary>Sets <see cref="HasTroubledStart"/> until it is ready, or the time has run out.</summary>
+    public async Task ExcuseStart(TimeSpan limit)
+    {
+        if (!HasTroubledStart && !Process.IsDead && (bool?)Peek("GET", "ready") != true)
+        {
+            HasTroubledStart = true;
+            await AwaitReady(limit).ConfigureAwait(false);
+            HasTroubledStart = false;
+        }
     }
 
     /// <summary>Calls a route that answers at once, without a step, so also during a pause.</summary>

@@ -31,7 +31,7 @@ internal sealed partial class SimulatedRunNodes
         {
             var faults = AppFaults.For(node, _names, _plan);
             _cluster.Nodes.FirstOrDefault(one => one.Name == node)?.Peek("PUT", "faults", ForAgent(faults));
-            foreach (var peer in _names)
+            foreach (var peer in _names.Where(peer => peer != node))
             {
                 var route = _cluster.Network.RouteOf(node, peer);
                 var delays = faults.Rules.Where(rule => rule.To == peer && !rule.Drops).ToList();
@@ -39,6 +39,38 @@ internal sealed partial class SimulatedRunNodes
                 route.Delay = delays.Count == 0 ? null : () => DelayBy(delays);
             }
         }
+    }
+
+    /// <summary>
+    /// The nodes of a program without a cluster may never call each other. So a slow one is slow to its servers too, and to the clients,
+    /// which reach it through its loopback.
+    /// </summary>
+    private void SlowServersWithNodes()
+    {
+        var network = _cluster.Network;
+        foreach (var node in _names)
+        {
+            List<string> ends = Application.HasCluster ? [] : [node, SimulatedDatabase.HostName, RedisAddress.Host, .. Application.Services];
+            foreach (var end in ends)
+            {
+                network.RouteOf(node, end).Delay = network.RouteOf(end, node).Delay = () => SlownessOf(node);
+            }
+
+            if (_cluster.Redis is { } redis)
+            {
+                var route = network.RouteOf(node, redis.Host.Name);
+                var ofNode = route.Delay;
+                route.Delay = () => redis.DelayOfPacket() + (ofNode?.Invoke() ?? TimeSpan.Zero);
+            }
+        }
+    }
+
+    private TimeSpan SlownessOf(string node)
+    {
+        var id = FaultsInForce.SlowId(new NodeId(Twins.PlaceOf(node)));
+        return _plan.Links.FirstOrDefault(rule => rule.Id == id) is LinkRule.Delay slow
+            ? DelayBy([new PacketRule(id, node, slow.Probability, slow.Limit, false, slow.By, slow.Jitter)])
+            : TimeSpan.Zero;
     }
 
     private TimeSpan DelayBy(List<PacketRule> rules)

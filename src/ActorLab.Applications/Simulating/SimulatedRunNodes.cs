@@ -23,6 +23,7 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
         _cluster = cluster;
         _names = cluster.Application.Hosts();
         cluster.FaultsFor = node => ForAgent(AppFaults.For(node.Name, _names, _plan));
+        SlowServersWithNodes();
         cluster.Starting += node => Skew(_clocks.GetValueOrDefault(new NodeId(Twins.PlaceOf(node.Name))), node);
     }
 
@@ -100,7 +101,7 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
             hits = hits.Set(NodeFacts.ServiceAt(host), service.Struck + _cluster.Network.HostNamed(host).Refused);
         }
 
-        hits = DatabaseFaults?.AddHits(hits) ?? hits;
+        hits = AddHitsOfHosts(DatabaseFaults?.AddHits(hits) ?? hits);
         return Task.FromResult(new NodeFacts(Ids.Where(node => _cluster[node].IsRunning).ToSet(), null, hits));
     }
 
@@ -156,6 +157,14 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
             case FaultAction.Service service:
                 SetHealth(service);
                 break;
+            case FaultAction.HostFault host:
+                StrikeHost(host);
+                _cluster.ExcuseTroubledStarts();
+                break;
+            case FaultAction.RedisFault redis:
+                _cluster.Redis!.Strike(redis);
+                _cluster.ExcuseTroubledStarts();
+                break;
             default:
                 _lastCut = action is FaultAction.Cut or FaultAction.Heal ? action : _lastCut;
                 Change(With(action));
@@ -169,7 +178,9 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
     public Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
     {
         _cluster.Recording.Heals(_plan != FaultPlan.None with { Version = _plan.Version }
-            || _cluster.Nodes.Any(node => !node.IsRunning && !node.IsRetired) || DatabaseFaults?.AreInForce == true);
+            || _cluster.Nodes.Any(node => !node.IsRunning && !node.IsRetired) || DatabaseFaults?.AreInForce == true
+            || _cluster.Redis?.HasTrouble == true);
+        HealHosts();
         DatabaseFaults?.Clear();
         _lastCut = null;
         Change(FaultPlan.None);

@@ -106,6 +106,7 @@ internal static unsafe class SimulatedSqlite
                 // What the user's last run has left in a write-ahead log belongs to the database.
                 FileHooks.ForWriting($"{path}-wal");
                 path = FileHooks.ForWriting(Path.GetFullPath(path));
+                World.Current.Process.Disk?.Unsynced?.Ignore(path);
             }
 
             fixed (byte* mapped = Encoding.UTF8.GetBytes($"{path}\0"))

@@ -26,6 +26,8 @@ internal sealed record Storm(long Seed, TimeSpan Time, FaultPlan Plan, Seq<Aimed
     /// <summary>Whether it may start a spare host.</summary>
     public bool Deploys() => AddsFreshNode || Plan.Schedule.Any(fault => fault.Action is FaultAction.Deploy);
 
+    public bool LosesPower() => Plan.Schedule.Any(fault => fault.Action is FaultAction.HostFault { Trouble: HostTrouble.LosesPower });
+
     public int CountFaults() => FaultSpans.FaultsOf(Plan).Count + Aims.Count;
 
     /// <summary>Such as "2 faults and 5 operations".</summary>

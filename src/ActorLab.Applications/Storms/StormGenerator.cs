@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
@@ -44,6 +45,11 @@ internal static class StormGenerator
             throw new BadInput($"The fault {stray.Fault.Name} needs a service: give the description one with Service(host, handler).");
         }
 
+        if (application.RedisUse == RedisUse.None && faults.Named.FirstOrDefault(one => one.Fault.NeedsRedis) is { } idle)
+        {
+            throw new BadInput($"The fault {idle.Fault.Name} {MachineFaults.NeedsOwnRedis}");
+        }
+
         var swarm = faults.HasAll ? Swarm(ref dice, UsualTime(patience), application) : [];
         var timed = faults.Named.Where(one => one != clock && one != aimed).Concat(swarm).DistinctBy(one => one.Fault.Name);
 
@@ -55,11 +61,8 @@ internal static class StormGenerator
         var later = plan.Schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At + Opening } : fault)
             .Where(fault => fault.At < time).ToList();
 
-        // A fault of a journal, a service or the database does nothing unless something is written meanwhile.
-        var writes = later.Where(
-            fault => fault.Action is FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service or FaultAction.Database
-                or FaultAction.Plugin && !FaultSpans.IsRepair(fault.Action))
-            .SelectMany(WritesDuring).Where(at => at < time).Prepend(TimeSpan.Zero);
+        var writes = later.Where(fault => !FaultSpans.IsRepair(fault.Action)).SelectMany(WritesFor)
+            .Where(at => at > TimeSpan.Zero && at < time).Prepend(TimeSpan.Zero);
         var skews = hasSkews ? Skews(ref dice, clock?.Rate?.Time ?? UsualClockOffset, nodes) : [];
         return new Storm(
             seed, time, plan with { Schedule = [.. skews, .. later] },
@@ -71,11 +74,22 @@ internal static class StormGenerator
     public static IEnumerable<Fault> PossibleFor(Application application) => FaultTable.All.Where(fault => fault.StormWeight > 0)
         .Where(fault => !fault.StrikesServices || application.Services.Count > 0)
         .Where(fault => !fault.NeedsDatabase || application.Request.UsesPostgres)
+        .Where(fault => !fault.NeedsRedis || application.RedisUse != RedisUse.None)
+        .Where(fault => !fault.LosesWritesOfRedis || application.RedisUse != RedisUse.KeepsAllWrites)
         .Where(fault => !fault.NeedsJournal || application is { HasCluster: true, MayHaveJournal: true });
 
-    /// <summary>What goes wrong in a database mostly takes several transactions at once.</summary>
-    private static IEnumerable<TimeSpan> WritesDuring(ScriptedFault fault) =>
-        Enumerable.Range(1, fault.Action is FaultAction.Database ? 3 : 1).Select(nth => fault.At + TimeSpan.FromMilliseconds(100 * nth));
+    /// <summary>The faults of stores and connections do nothing unless something is written meanwhile, or just before.</summary>
+    private static IEnumerable<TimeSpan> WritesFor(ScriptedFault fault)
+    {
+        int[] millis = fault.Action switch
+        {
+            FaultAction.HostFault { Trouble: HostTrouble.LosesPower } or FaultAction.RedisFault { Trouble: RedisTrouble.Failover } => [-100],
+            FaultAction.Database or FaultAction.HostFault { Trouble: HostTrouble.Resets } => [100, 200, 300], // several at once
+            FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service or FaultAction.Plugin or FaultAction.RedisFault => [100],
+            _ => [],
+        };
+        return millis.Select(after => fault.At + TimeSpan.FromMilliseconds(after));
+    }
 
     /// <summary>Picks a few kinds of fault, with rates that give about five faults in a period.</summary>
     private static List<NamedFault> Swarm(ref Dice dice, TimeSpan period, Application application)
@@ -108,13 +122,13 @@ internal static class StormGenerator
     /// Leaves out each fault of a member or a link that comes before the cluster has got over the last. Akka's resolver promises nothing
     /// if the picture changes while it decides, and a search that stops at that would hide the application's own mistakes.
     /// </summary>
-    private static FaultPlan OneAtATime(FaultPlan plan, TimeSpan patience)
+    public static FaultPlan OneAtATime(FaultPlan plan, TimeSpan patience)
     {
         var kept = new List<ScriptedFault>();
         var calmAt = TimeSpan.Zero;
         foreach (var fault in FaultSpans.FaultsOf(plan))
         {
-            if (fault.Action is FaultAction.Journal or FaultAction.Service or FaultAction.Database
+            if (fault.Action is FaultAction.Journal or FaultAction.Service or FaultAction.Database or FaultAction.RedisFault
                 or FaultAction.Slow or FaultAction.Messages or FaultAction.Plugin or FaultAction.Deploy)
             {
                 kept.Add(fault);

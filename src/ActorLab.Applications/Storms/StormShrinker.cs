@@ -123,7 +123,8 @@ internal sealed partial class StormShrinker(Storm storm, TestRecord failed, Func
         }
     }
 
-    private static bool LeavesMembers(FaultAction action) => action is FaultAction.Journal or FaultAction.Plugin or FaultAction.Service;
+    private static bool LeavesMembers(FaultAction action) =>
+        action is FaultAction.Journal or FaultAction.Plugin or FaultAction.Service or FaultAction.RedisFault;
 
     /// <summary>
     /// Takes the last node away while no fault names it. Three stay if the faults can split them or end one, because a smaller cluster

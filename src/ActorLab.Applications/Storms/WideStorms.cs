@@ -11,7 +11,13 @@ internal static class WideStorms
 {
     private const double BusyRate = 4;
 
-    private static readonly Kind[] Turns = [Kind.Mixed, Kind.Planned, Kind.Stores, Kind.Troubled, Kind.Stores, Kind.Mixed, Kind.Troubled];
+    private static readonly Kind[] TurnsOfCluster =
+    [
+        Kind.Mixed, Kind.Planned, Kind.Stores, Kind.Troubled, Kind.Stores, Kind.Mixed, Kind.Troubled,
+        Kind.Mixed, Kind.Planned, Kind.Stores, Kind.Troubled, Kind.Stores, Kind.Hosts, Kind.Troubled,
+    ];
+
+    private static readonly Kind[] TurnsWithoutCluster = [Kind.Mixed, Kind.Mixed, Kind.Hosts];
 
     private enum Kind
     {
@@ -26,27 +32,38 @@ internal static class WideStorms
 
         /// <summary>Deployments, which may be hasty, under the faults of <c>all</c>.</summary>
         Troubled,
+
+        /// <summary>Resets of connections, and hosts that vanish or lose power.</summary>
+        Hosts,
     }
 
     /// <inheritdoc cref="StormGenerator.Draw"/>
     public static Storm Draw(FaultList faults, Application application, long seed, TimeSpan time, TimeSpan patience, double? rate)
     {
         var dice = StormDice.ForWideStorm(seed);
-        var kind = application.HasCluster ? Turns[(ulong)(seed - 1) % (ulong)Turns.Length] : Kind.Mixed;
+        var turns = application.HasCluster ? TurnsOfCluster : TurnsWithoutCluster;
+        var kind = turns[(ulong)(seed - 1) % (ulong)turns.Length];
         var possible = StormGenerator.PossibleFor(application).ToList();
-        var ofStores = possible.Where(fault => fault is { NeedsJournal: true } or { NeedsDatabase: true } or { StrikesServices: true });
+        var ofStores = possible.Where(fault => fault.NeedsJournal || fault.NeedsDatabase || fault.NeedsRedis || fault.StrikesServices);
         kind = kind == Kind.Stores && !ofStores.Any() ? Kind.Troubled : kind;
         var more = kind switch
         {
             Kind.Stores => Some(ofStores.Where(fault => fault.Name != "crash.write"), Math.Max(2, ofStores.Count() / 3))
                 .Select(fault => Every(fault, patience / 2)),
             Kind.Mixed => Some(ofStores.Where(fault => !fault.IsInAll(faults.Host)), 1).Select(fault => Every(fault, 3 * patience)),
+            Kind.Hosts => possible.Where(fault => fault.StrikesHosts)
+                .Select(fault => Every(fault, (fault.Name == MachineFaults.ResetName ? 1.5 : 3) * patience)),
             _ => [],
         };
         var hasAll = faults.HasAll || kind is Kind.Mixed or Kind.Troubled;
         var list = new FaultList(faults.Host, [.. faults.Named, .. more], hasAll ? 0 : null);
         var storm = StormGenerator.Draw(list, application, seed, time, patience, rate ?? (kind == Kind.Planned ? BusyRate : null));
-        if (kind is Kind.Mixed or Kind.Stores || application.Older is not null)
+        if (kind == Kind.Hosts && application.HasCluster && faults.Named.Count == 0)
+        {
+            return storm with { Plan = StormGenerator.OneAtATime(storm.Plan, patience) };
+        }
+
+        if (kind is Kind.Mixed or Kind.Stores or Kind.Hosts || application.Older is not null)
         {
             return storm;
         }

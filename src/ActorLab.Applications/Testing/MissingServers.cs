@@ -33,7 +33,8 @@ internal static class MissingServers
         var firstFault = result.Faults.Where(fault => fault.DidBite).Min(fault => (long?)fault.From);
         var hasWorked = result.History.Operations.Any(one => one.Outcome == Outcome.Ok && !IsOfMembership(one));
         var isUnavailable = result.History.Operations.Any(one => !IsOfMembership(one)) && !hasWorked;
-        var lacks = $"The application may only lack {string.Join(" and ", needed.Take(3))}, which is not part of the lab.";
+        var lacks = $"The application may only lack {string.Join(" and ", needed.Take(3))}, which is not part of the lab."
+            + (needed.Exists(RedisAddress.IsUsual) ? $" lab simulate {AppRequest.Redis} gives it a Redis." : "");
         var doubted = result with { Findings = [.. result.Findings.Select(Doubt)] };
         return doubted.Verdict == RunVerdict.Undecided && result.CutShort is null && (result.Failure is not null || isUnavailable)
             ? doubted with { CutShort = $"{lacks} {result.Sentence}" }

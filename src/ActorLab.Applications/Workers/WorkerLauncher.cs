@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Seeded;
 
@@ -60,6 +61,11 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
                     + $".NET {Environment.Version.Major}: build it for that one, or use lab test --app.");
             }
 
+            if (application.RedisUse != RedisUse.None)
+            {
+                application = application with { Redis = await RedisProgram.Require(remark, stopped).ConfigureAwait(false) };
+            }
+
             var runtime = await dotnet.ConfigureAwait(false);
             var postgres = request.UsesPostgres
                 ? await PostgresTemplate.Create(request.SqlFile, isSimulated: true, stopped).ConfigureAwait(false)
@@ -86,16 +92,16 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
         }
 
         var application = await Application.Of(Application.Request, nodes, _remark, stopped).ConfigureAwait(false);
-        if (AppFingerprint.OfPackages(application) != _packages)
+        if (AppFingerprint.OfPackages(application) != _packages || application.RedisUse != Application.RedisUse)
         {
             return false;
         }
 
         AppRuns.RequireClients(application);
-        Application = application;
+        Application = application with { Redis = Application.Redis };
         _build = null;
         _copies.Forget();
-        pool.ForEach(worker => ((WorkerProcess)worker).Reload(application));
+        pool.ForEach(worker => ((WorkerProcess)worker).Reload(Application));
         return true;
     }
 

@@ -36,6 +36,8 @@ internal static class FaultWords
         FaultAction.Service { Delay.Ticks: 0 } service => $"{service.Host} is healthy",
         FaultAction.Service service => $"{service.Host} is slow by {Durations.Format(service.Delay)}",
         FaultAction.Plugin plugin => OfPlugin(plugin),
+        FaultAction.HostFault host => OfHost(host),
+        FaultAction.RedisFault redis => OfRedis(redis),
         FaultAction.Deploy { Grace: { } grace } deploy => $"{OfDeployment(deploy)}, with {Durations.Format(grace)} to stop",
         FaultAction.Deploy deploy => OfDeployment(deploy),
         IOfNode fault => $"{action.GetType().Name} {fault.Node}",
@@ -52,6 +54,23 @@ internal static class FaultWords
         DeployStep.Form => $"the cluster forms, and {deploy.Node} starts first",
         DeployStep.Upgrade => "the new build is rolled out",
         _ => "the old build is rolled out again",
+    };
+
+    private static string OfHost(FaultAction.HostFault fault) => fault.Trouble switch
+    {
+        HostTrouble.Resets => $"the connections of {fault.Node} {(fault.IsOver ? "hold again" : "are reset at random")}",
+        HostTrouble.Vanishes => $"the host of {fault.Node} vanishes",
+        _ => $"the host of {fault.Node} loses power",
+    };
+
+    private static string OfRedis(FaultAction.RedisFault fault) => (fault.Trouble, fault.IsOver) switch
+    {
+        (RedisTrouble.Slow, false) => $"Redis is slow by {Durations.Format(fault.Delay)}",
+        (RedisTrouble.Slow, true) => "Redis is fast again",
+        (RedisTrouble.Restart, false) => "Redis shuts down",
+        (RedisTrouble.Restart, true) => "Redis is up again",
+        (_, false) => "Redis fails, and its replica lacks the last writes",
+        (_, true) => "the replica of Redis takes over",
     };
 
     private static string OfPlugin(FaultAction.Plugin fault)

@@ -102,6 +102,11 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
                 ("database fault", $"struck a connection {Counted.Of(times, "time")}", times > 0),
             FaultAction.Plugin plugin when hits.FindOr(NodeFacts.OfPlugin(plugin.Trouble), 0) is var calls =>
                 ("plug-in fault", $"met {Counted.Of(calls, "call")}", calls > 0),
+            FaultAction.HostFault { Trouble: HostTrouble.Resets } host when hits.FindOr(NodeFacts.ResetsOf(host.Node), 0) is var resets =>
+                ("reset", $"reset {Counted.Of(resets, "connection")}", resets > 0),
+            FaultAction.HostFault host => Stopping("crash", "killed", host.Node),
+            FaultAction.RedisFault when hits.FindOr(NodeFacts.OfRedis, 0) is var times =>
+                ("Redis fault", $"struck a connection {Counted.Of(times, "time")}", times > 0),
             FaultAction.Deploy when hits.FindOr(NodeFacts.Deployed, 0) is var changes =>
                 ("deployment", $"nodes were started or stopped {Counted.Of(changes, "time")} before the healing", changes > 0),
             FaultAction.Clock clock => Skewing(clock.Node),

@@ -10,17 +10,20 @@ internal static class FaultSpans
         is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 } or Duplicate { Probability: 0 }
         or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 }
         or Journal { Delay.Ticks: 0, Fails: false } or Service { Delay.Ticks: 0, IsDown: false, LosesAnswers: false }
-        or Database { IsOver: true } or Plugin { IsOver: true };
+        or Database { IsOver: true } or Plugin { IsOver: true } or HostFault { IsOver: true } or RedisFault { IsOver: true };
 
     public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
     {
-        (Crash, RestartAll) or (PowerCut, Restart or RestartAll) or (Pause, PowerCut) or (Cut or Flap, Cut or Flap or Heal) => true,
+        (Crash or HostFault { Trouble: not HostTrouble.Resets }, RestartAll) => true,
+        (PowerCut, Restart or RestartAll) or (Pause, PowerCut) or (Cut or Flap, Cut or Flap or Heal) => true,
         (Pause pause, Resume resume) => pause.Node == resume.Node,
         (Pause pause, Crash crash) => pause.Node == crash.Node,
         (Slow, Slow) or (Journal, Journal) or (Clock, Clock) => ((IOfNode)fault).Node == ((IOfNode)later).Node,
         (Service service, Service next) => service.Host == next.Host,
         (Database database, Database next) => database.Trouble == next.Trouble && database.Node == next.Node,
         (Plugin plugin, Plugin next) => plugin.Trouble == next.Trouble && plugin.Node == next.Node,
+        (HostFault { Trouble: HostTrouble.Resets } host, _) => later is HostFault { Trouble: HostTrouble.Resets } next && host.Node == next.Node,
+        (RedisFault redis, RedisFault next) => redis.Trouble == next.Trouble,
 
         // These outlast a restart of their node. Every other fault of a node ends there.
         (Slow or Journal or Clock or BitRot or Pause or Plugin or Deploy, _) => false,

@@ -35,6 +35,12 @@ internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string
     /// <summary>The key in <see cref="Hits"/> for the nodes that deployments have started or stopped.</summary>
     public const string Deployed = "deployed";
 
+    /// <summary>The key for the connections and packets that the faults of Redis have met.</summary>
+    public const string OfRedis = "redis";
+
+    /// <summary>The key for the connections of a node that were reset.</summary>
+    public static string ResetsOf(NodeId node) => $"resets {node}";
+
     public static string OfPlugin(PluginTrouble trouble) => $"plugin {trouble}";
 
     /// <summary>The key in <see cref="Hits"/> for the calls to a node's journal that were struck.</summary>

@@ -29,6 +29,8 @@ namespace ActorLab.Core;
 [MemoryPackUnion(21, typeof(Database))]
 [MemoryPackUnion(22, typeof(Plugin))]
 [MemoryPackUnion(23, typeof(Deploy))]
+[MemoryPackUnion(24, typeof(HostFault))]
+[MemoryPackUnion(25, typeof(RedisFault))]
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(Crash), "crash")]
 [JsonDerivedType(typeof(PowerCut), "powerCut")]
@@ -54,6 +56,8 @@ namespace ActorLab.Core;
 [JsonDerivedType(typeof(Database), "database")]
 [JsonDerivedType(typeof(Plugin), "plugin")]
 [JsonDerivedType(typeof(Deploy), "deploy")]
+[JsonDerivedType(typeof(HostFault), "host")]
+[JsonDerivedType(typeof(RedisFault), "redis")]
 public abstract partial record FaultAction
 {
     private FaultAction()
@@ -190,6 +194,20 @@ public abstract partial record FaultAction
     /// <param name="Grace">How long a node may take to stop before it is killed; null for 35 s.</param>
     [MemoryPackable]
     public sealed partial record Deploy(DeployStep Step, NodeId Node, TimeSpan? Grace = null) : FaultAction, IOfNode;
+
+    /// <summary>Begins or ends a fault of the host on which a node of a simulated application runs.</summary>
+    /// <param name="Trouble">What happens.</param>
+    /// <param name="Node">The node on that host.</param>
+    /// <param name="IsOver">Whether it ends the resets. A <see cref="Restart"/> ends the other troubles.</param>
+    [MemoryPackable]
+    internal sealed partial record HostFault(HostTrouble Trouble, NodeId Node, bool IsOver = false) : FaultAction, IOfNode;
+
+    /// <summary>Begins or ends a fault of the lab's own Redis.</summary>
+    /// <param name="Trouble">What happens.</param>
+    /// <param name="Delay">How late, for a slow one.</param>
+    /// <param name="IsOver">Whether it ends the fault with the same trouble.</param>
+    [MemoryPackable]
+    internal sealed partial record RedisFault(RedisTrouble Trouble, TimeSpan Delay = default, bool IsOver = false) : FaultAction;
 }
 
 /// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>

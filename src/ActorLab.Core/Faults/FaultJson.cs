@@ -198,6 +198,15 @@ public static class FaultJson
         { Action: FaultAction.Plugin { Trouble: not PluginTrouble.RejectedWrites, IsOver: false } plugin }
             when plugin.Delay <= TimeSpan.Zero || plugin.Delay > LinkRule.LongestDelay =>
             $"a plug-in is late by {plugin.Delay}: write a delay above 0 and up to {LinkRule.LongestDelay}.",
+        { Action: FaultAction.HostFault host } when !Enum.IsDefined(host.Trouble) =>
+            "a fault of a host has no trouble: write one such as \"trouble\": \"resets\".",
+        { Action: FaultAction.HostFault { Trouble: not HostTrouble.Resets, IsOver: true } } =>
+            "only a restart brings a host back: write \"do\": \"restart\".",
+        { Action: FaultAction.RedisFault redis } when !Enum.IsDefined(redis.Trouble) =>
+            "a fault of Redis has no trouble: write one such as \"trouble\": \"failover\".",
+        { Action: FaultAction.RedisFault { Trouble: RedisTrouble.Slow, IsOver: false } redis }
+            when redis.Delay <= TimeSpan.Zero || redis.Delay > LinkRule.LongestDelay =>
+            $"Redis is late by {redis.Delay}: write a delay above 0 and up to {LinkRule.LongestDelay}.",
         { Action: FaultAction.Deploy deploy } when !Enum.IsDefined(deploy.Step) =>
             "a deployment has no step: write one such as \"step\": \"roll\".",
         { Action: FaultAction.Deploy { Grace.TotalMinutes: < 0 or > 10 } deploy } =>

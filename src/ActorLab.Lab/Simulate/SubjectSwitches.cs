@@ -27,6 +27,9 @@ internal static class SubjectSwitches
     private static Option<string> Store { get; } = Switches.Choice(
         "--store", "The application's database: SQLite for its journal, or a private PostgreSQL for all", "sqlite", "sqlite", Postgres);
 
+    private static Option<bool> Redis { get; } =
+        Switches.Flag(AppRequest.Redis, "Give each run a private Redis, in the place of any that the application names");
+
     private static Option<string> UpgradeFrom { get; } = Switches.Text(
         "--upgrade-from", "Start with this older build of the application, roll the new one out under load, and roll back", "PATH", "none");
 
@@ -34,7 +37,7 @@ internal static class SubjectSwitches
     public static IEnumerable<Option> OfCluster =>
     [
         AppSwitches.Arg, AppSwitches.Env, AppSwitches.SeedNodes, AppSwitches.Settings, Nodes, LoadAfresh, Preempt, Store,
-        AppSwitches.Sql, UpgradeFrom, AppSwitches.FailOnAkkaGaps,
+        AppSwitches.Sql, Redis, UpgradeFrom, AppSwitches.FailOnAkkaGaps,
     ];
 
     /// <summary>For a command that takes a cluster or a method.</summary>
@@ -90,6 +93,11 @@ internal static class SubjectSwitches
             return cluster;
         }
 
+        if (cluster.App.UsesRedis)
+        {
+            throw new BadInput(DoesNotApply(Redis, Test.Name));
+        }
+
         return cluster.App.UsesPostgres ? throw new BadInput(DoesNotApply(Store, Test.Name)) : (ReadMethod(parsed, apps), null);
     }
 
@@ -108,7 +116,8 @@ internal static class SubjectSwitches
 
         var app = AppSwitches.RequestFor(parsed.GetRequiredValue(AppSwitches.App), parsed, settings)
             .WithPostgres(parsed, isOwn: parsed.GetRequiredValue(Store) == Postgres);
-        return (WithLoading(app, parsed) with { UpgradeFrom = parsed.Given(UpgradeFrom) }, parsed.GetValue(Nodes));
+        app = app with { UpgradeFrom = parsed.Given(UpgradeFrom), UsesRedis = parsed.GetValue(Redis) };
+        return (WithLoading(app, parsed), parsed.GetValue(Nodes));
     }
 
     /// <summary>Reads <see cref="Test"/>, for a method of this project or file.</summary>

@@ -2,10 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace ActorLab.Seeded;
 
-/// <summary>The calls of the C library that confinement needs. No hook sees them. All numbers here are those of Linux on x64.</summary>
+/// <summary>The calls of the C library that confinement and simulated disks need. No hook sees them. All numbers here are those of Linux on x64.</summary>
 internal static unsafe partial class LibC
 {
-    public const int OnlyPath = 0x20_0000, NoFollow = 0x2_0000, CloseOnExec = 0x8_0000;
+    public const int ReadWrite = 2, OnlyPath = 0x20_0000, NoFollow = 0x2_0000, CloseOnExec = 0x8_0000;
 
     /// <returns>Where a path leads once all links are resolved; null if nothing is there.</returns>
     public static string? Resolve(string path, bool followsLastLink = true)
@@ -20,6 +20,15 @@ internal static unsafe partial class LibC
         var length = readlink($"/proc/self/fd/{descriptor}", target, 4_096);
         _ = close(descriptor);
         return length < 0 ? null : Marshal.PtrToStringUTF8((nint)target, (int)length);
+    }
+
+    /// <returns>Null unless the path leads to a regular file.</returns>
+    public static ulong? InodeOfFile(string path)
+    {
+        const int currentFolder = -100, typeAndInode = 0x101, modeAt = 28, inodeAt = 32, typeBits = 0xF000, regular = 0x8000;
+        var status = stackalloc byte[256];
+        var isFile = statx(currentFolder, path, 0, typeAndInode, status) == 0 && (*(ushort*)(status + modeAt) & typeBits) == regular;
+        return isFile ? *(ulong*)(status + inodeAt) : null;
     }
 
     [LibraryImport("libc", SetLastError = true)]
@@ -48,4 +57,7 @@ internal static unsafe partial class LibC
 
     [LibraryImport("libc", StringMarshalling = StringMarshalling.Utf8)]
     private static partial nint readlink(string path, byte* buffer, nint size);
+
+    [LibraryImport("libc", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int statx(int folder, string path, int flags, int wanted, byte* status);
 }

@@ -21,6 +21,9 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
     private readonly HashSet<string> _changed = [];
     private long _copiedBytes;
 
+    /// <summary>Null unless the host may lose power in this run.</summary>
+    public UnsyncedFiles? Unsynced { get; init; }
+
     /// <summary>Whether a path is this file or folder, or lies below it.</summary>
     public static bool IsWithin(string path, string root) =>
         path.StartsWith(root, StringComparison.Ordinal) && (path.Length == root.Length || path[root.Length] == '/');

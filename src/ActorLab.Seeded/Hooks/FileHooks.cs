@@ -40,6 +40,11 @@ internal static class FileHooks
         var file = new OpenFile(path, IsReal: ForReading(path) == path, options.HasFlag(FileOptions.DeleteOnClose));
         options &= ~FileOptions.DeleteOnClose;
         OpenFiles.AddOrUpdate(handle, file);
+        if (access != FileAccess.Read && Own.Disk is { Unsynced: { } unsynced } disk && disk.IsCopy(ForReading(path)))
+        {
+            unsynced.Opened(handle, writesThrough: options.HasFlag(FileOptions.WriteThrough));
+        }
+
         if (access != FileAccess.Read || !file.IsReal)
         {
             Own.ReleaseAtEnd(handle.Dispose);
@@ -56,12 +61,20 @@ internal static class FileHooks
         if (Own is { IsDead: false, Disk: not null } && OpenFiles.TryGetValue((SafeHandle)handle, out var file))
         {
             Dated(file.Path);
+            Own.Disk.Unsynced?.Closing((SafeHandle)handle);
             if (file.IsTemporary)
             {
                 File.Delete(file.Path);
             }
         }
     }
+
+    [Hook(DotNetInternals.SyncFile, IsBefore = true)]
+    public static void Sync(ref SafeFileHandle handle) => Own.Disk?.Unsynced?.Synced(handle);
+
+    /// <summary>The call does not say which file is mapped, so it counts for all.</summary>
+    [Hook(DotNetInternals.SyncMapping, IsBefore = true)]
+    public static void SyncMapping(ref nint address, ref ulong length, ref int flags) => Own.Disk?.Unsynced?.SyncAll();
 
     /// <summary>Even a handle for reading can change its file's mode and dates, so such a call gets one of the copy.</summary>
     [Hook(DotNetInternals.SetModeOfHandle, IsBefore = true)]

@@ -229,13 +229,24 @@ internal static unsafe class SocketHooks
         return Ok;
     }
 
-    /// <summary>These tune keep-alive and the like, which the simulation does not have.</summary>
     [Hook(DotNetInternals.SetOptionBytes)]
-    public static SocketError SetOptionBytes(SafeSocketHandle handle, SocketOptionLevel level, SocketOptionName name, byte[] value) => Ok;
+    public static SocketError SetOptionBytes(SafeSocketHandle handle, SocketOptionLevel level, SocketOptionName name, byte[] value) =>
+        value?.Length == sizeof(int) ? SetOption(handle, level, name, BitConverter.ToInt32(value)) : Ok;
 
-    /// <inheritdoc cref="SetOptionBytes"/>
+    /// <summary>Of the options that a program names by Linux's numbers, only those of keep-alive have an effect.</summary>
     [Hook(DotNetInternals.SetRawOption)]
-    public static SocketError SetRawOption(SafeSocketHandle handle, int level, int name, ReadOnlySpan<byte> value) => Ok;
+    public static SocketError SetRawOption(SafeSocketHandle handle, int level, int name, ReadOnlySpan<byte> value)
+    {
+        (SocketOptionLevel Level, SocketOptionName Name)? option = (level, name) switch
+        {
+            (1, 9) => (SocketOptionLevel.Socket, SocketOptionName.KeepAlive),
+            (6, 4) => (SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime),
+            (6, 5) => (SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval),
+            (6, 6) => (SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount),
+            _ => null,
+        };
+        return option is { } known ? SetOptionBytes(handle, known.Level, known.Name, value.ToArray()) : Ok;
+    }
 
     [Hook(DotNetInternals.GetOption)]
     public static SocketError GetOption(SafeSocketHandle handle, SocketOptionLevel level, SocketOptionName name, out int value)

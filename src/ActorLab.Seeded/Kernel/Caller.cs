@@ -47,6 +47,12 @@ internal static partial class Caller
     /// <summary>The last part of a path, whichever system compiled the file.</summary>
     public static string FileName(string path) => path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
 
+    /// <summary>The name of the assembly that is calling a socket; null if only .NET is on the stack.</summary>
+    public static string? OfSocket() => new StackTrace().GetFrames()
+        .Select(frame => Path.GetFileNameWithoutExtension(frame.GetMethod()?.Module.Name ?? ""))
+        .FirstOrDefault(name => name is not ("System.Net.Sockets" or "System.Private.CoreLib")
+            && !name.StartsWith("ActorLab.", StringComparison.Ordinal));
+
     public static bool HasUsersCode(StackTrace stack) =>
         stack.GetFrames().Any(frame => frame.GetMethod()?.DeclaringType is { } type && IsUsers(type));
 

@@ -22,4 +22,7 @@ internal enum DiceStream
 
     /// <summary>The memory that a process seems to use.</summary>
     Usage = 12,
+
+    /// <summary>Which connections a fault resets, and when.</summary>
+    Resets = 13,
 }

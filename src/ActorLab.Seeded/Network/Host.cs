@@ -28,6 +28,18 @@ internal sealed class Host(string name, int number)
     /// <summary>The attempts to connect that met it while it was down.</summary>
     public long Refused { get; set; }
 
+    /// <summary>Whether it has vanished, and answers no packet. A new process on it ends that.</summary>
+    public bool IsGone { get; set; }
+
+    /// <summary>Whether its connections to other hosts are being reset.</summary>
+    public bool IsResetting { get; set; }
+
+    /// <summary>How many connections that has struck.</summary>
+    public long Resets { get; set; }
+
+    /// <summary>Its ends of the connections to other hosts.</summary>
+    public List<TcpSocket> Connections => [.. Sockets.OfType<TcpSocket>().Where(socket => socket.LeadsOutOfHost)];
+
     public bool Owns(IPAddress address) => address.GetAddressBytes() is [10, 0, var third, _] && third == number;
 
     public int FreePort()
@@ -38,6 +50,16 @@ internal sealed class Host(string name, int number)
         }
         while (Sockets.Exists(socket => socket.Local?.Port == _lastPort));
         return _lastPort;
+    }
+
+    /// <summary>Call it just before its process is killed, which then tells no peer.</summary>
+    public void Vanish()
+    {
+        IsGone = true;
+        foreach (var socket in Connections)
+        {
+            socket.Vanish();
+        }
     }
 
     /// <summary>Going down resets its connections. Its listeners serve again when it is back.</summary>

@@ -27,11 +27,13 @@ internal sealed class SimulatedNetwork
     private readonly OrderedDictionary<(Host? Loopback, string Name, int Port), string> _refused = [];
     private readonly TimeSpan _latency;
     private Dice _dice;
+    private Dice _resets;
 
     private SimulatedNetwork(World world)
     {
         World = world;
         _dice = world.DiceFor(DiceStream.NetworkLatency);
+        _resets = world.DiceFor(DiceStream.Resets);
         _latency = TimeSpan.FromMicroseconds(200 << (int)_dice.Below(6));
     }
 
@@ -40,8 +42,8 @@ internal sealed class SimulatedNetwork
 
     public World World { get; }
 
-    /// <summary>May name a host of the run for a connection that nothing else would serve. The connecting code is on the stack.</summary>
-    public Func<IPEndPoint, IPEndPoint?>? Forward { get; set; }
+    /// <summary>Each may name a host of the run for a connection that nothing would serve. The connecting code is on the stack.</summary>
+    public List<Func<IPEndPoint, IPEndPoint?>> Forwards { get; } = [];
 
     public IEnumerable<Route> Routes => _routes.Values;
 
@@ -60,6 +62,34 @@ internal sealed class SimulatedNetwork
         IPAddress.IsLoopback(address) || SimulatedSocket.IsAny(address) ? asker : _hosts.Values.FirstOrDefault(host => host.Owns(address));
 
     public Route RouteOf(string from, string to) => _routes.GetValueOrDefault((from, to)) ?? (_routes[(from, to)] = new Route());
+
+    public bool IsCutBetween(Host one, Host other) => RouteOf(one.Name, other.Name).IsCut || RouteOf(other.Name, one.Name).IsCut;
+
+    /// <summary>When resets begin, they take half of a host's connections. After that, each packet may take its own.</summary>
+    public void SetResetting(string name, bool isResetting)
+    {
+        var host = HostNamed(name);
+        host.IsResetting = isResetting;
+        foreach (var socket in host.Connections.Where(_ => isResetting && _resets.Chance(0.5)))
+        {
+            host.Resets++;
+            socket.ResetBothEnds();
+        }
+    }
+
+    /// <summary>Draws whether a packet is lost, and resets its connection instead.</summary>
+    public bool TryReset(TcpSocket from, Host to)
+    {
+        var struck = from.Host.IsResetting ? from.Host : to;
+        if (!struck.IsResetting || !from.LeadsOutOfHost || !_resets.Chance(0.25))
+        {
+            return false;
+        }
+
+        struck.Resets++;
+        from.ResetBothEnds();
+        return true;
+    }
 
     /// <summary>Every name has an address. Those outside the simulation get one of the range for tests, where nothing listens.</summary>
     public IPAddress Resolve(string name)
@@ -103,7 +133,8 @@ internal sealed class SimulatedNetwork
     }
 
     /// <summary>Where a connection to an address really goes.</summary>
-    public IPEndPoint DestinationOf(Host from, IPEndPoint to) => (IsServed(from, to) ? null : Forward?.Invoke(to)) ?? to;
+    public IPEndPoint DestinationOf(Host from, IPEndPoint to) =>
+        IsServed(from, to) ? to : Forwards.Select(forward => forward(to)).FirstOrDefault(other => other is not null) ?? to;
 
     /// <summary>Notes an attempt to connect, unless it is for another host of the simulation.</summary>
     public void NoteAttempt(Host from, IPEndPoint to)

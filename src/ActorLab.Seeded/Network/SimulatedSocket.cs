@@ -81,6 +81,9 @@ internal abstract class SimulatedSocket
         (SocketOptionLevel.Socket, SocketOptionName.Type) => (int)Type,
         (SocketOptionLevel.Socket, SocketOptionName.SendBuffer or SocketOptionName.ReceiveBuffer) =>
             Math.Max(MinBuffer, _options.GetValueOrDefault((level, name), UsualBuffer)),
+        (SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime) => _options.GetValueOrDefault((level, name), 7_200),
+        (SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval) => _options.GetValueOrDefault((level, name), 75),
+        (SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount) => _options.GetValueOrDefault((level, name), 9),
         _ => _options.GetValueOrDefault((level, name)),
     };
 

@@ -38,6 +38,9 @@ internal sealed partial class TcpSocket
         Remote = to;
         var peer = new TcpSocket(Network, listener.Owner, listener.Family) { Local = to, Remote = Local };
         peer.CopyOptionsOf(listener);
+        peer._peer = this;
+        _peer = peer;
+        peer.LastHeardAt = LastHeardAt = World.Now;
         peer._inbound = _outbound = new Wire(Network, this, peer);
         peer._outbound = _inbound = new Wire(Network, peer, this);
         listener._backlog.Enqueue(peer);
@@ -55,9 +58,9 @@ internal sealed partial class TcpSocket
             {
                 Finish(SocketError.TimedOut);
             }
-            else if (target is not null && (RouteOf(client.Host, target).IsCut || RouteOf(target, client.Host).IsCut))
+            else if (target is not null && (target.IsGone || client.Network.IsCutBetween(client.Host, target)))
             {
-                RouteOf(client.Host, target).Stalled++;
+                client.Network.RouteOf(client.Host.Name, target.Name).Stalled += target.IsGone ? 0 : 1;
                 client.World.Schedule(TimeSpan.FromSeconds(1 << _attempts++), this);
             }
             else if (target is { IsDown: false } && target.Sockets.OfType<TcpSocket>().FirstOrDefault(Listens) is { } listener)
@@ -71,8 +74,6 @@ internal sealed partial class TcpSocket
                 Finish(SocketError.ConnectionRefused);
             }
         }
-
-        private Route RouteOf(Host from, Host other) => client.Network.RouteOf(from.Name, other.Name);
 
         private bool Listens(TcpSocket socket) =>
             socket.IsListening && socket.Local!.Port == to.Port && socket.Hears(socket.Local.Address, to.Address);

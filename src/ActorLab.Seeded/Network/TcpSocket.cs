@@ -124,8 +124,12 @@ internal sealed partial class TcpSocket(SimulatedNetwork network, SimulatedProce
 
     public void Arrive(Packet packet)
     {
+        LastHeardAt = World.Now;
         switch (packet.Kind)
         {
+            case PacketKind.Data or PacketKind.End when _remains is not null:
+                _remains.Swallow();
+                break;
             case PacketKind.Data when IsClosed:
                 SendReset();
                 break;
@@ -133,16 +137,12 @@ internal sealed partial class TcpSocket(SimulatedNetwork network, SimulatedProce
                 _inbox.Enqueue(packet.Bytes);
                 Available += packet.Bytes.Length;
                 break;
-            case PacketKind.End:
+            case PacketKind.End when !_isBroken || !HasError:
                 _isAtEnd = true;
                 break;
-            case PacketKind.Reset when !_isBroken:
-                // If unread data is lost, the end must not look like an orderly one.
-                _isAtEnd &= Available == 0;
-                Error = _isAtEnd ? SocketError.Shutdown : SocketError.ConnectionReset;
-                _isBroken = true;
-                Take(Available);
-                break;
+            case PacketKind.Reset:
+                Break(SocketError.ConnectionReset);
+                return;
             default:
                 break; // the connection is gone
         }

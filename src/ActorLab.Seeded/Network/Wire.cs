@@ -72,7 +72,10 @@ internal sealed class Wire(SimulatedNetwork network, TcpSocket from, TcpSocket t
 
             _packets.Dequeue();
             Unsent -= next.Packet.Bytes.Length;
-            to.Arrive(next.Packet);
+            if (!network.TryReset(from, to.Host))
+            {
+                to.Arrive(next.Packet);
+            }
         }
 
         from.Changed();

@@ -72,6 +72,12 @@ internal static partial class DotNetInternals
     public const string CloseFile = "ReleaseHandle()";
 
     [MemberOf(Unix, IsUnixOnly = true)]
+    public const string SyncFile = "FSync(SafeFileHandle)";
+
+    [MemberOf(Unix, "System.IO.MemoryMappedFiles", IsUnixOnly = true)]
+    public const string SyncMapping = "MSync(IntPtr,UInt64,MemoryMappedSyncFlags)";
+
+    [MemberOf(Unix, IsUnixOnly = true)]
     public const string SetModeOfHandle = "FChMod(SafeFileHandle,Int32)";
 
     [MemberOf(Unix, IsUnixOnly = true)]

@@ -50,6 +50,15 @@ internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
     /// <summary>Whether it strikes the lab's own PostgreSQL, so that only a run with one has it.</summary>
     public bool NeedsDatabase { get; init; }
 
+    /// <summary>Whether it strikes the lab's own Redis, so that only a run with one has it.</summary>
+    public bool NeedsRedis { get; init; }
+
+    /// <summary>Whether storms leave it out for a Redis that keeps all writes.</summary>
+    public bool LosesWritesOfRedis { get; init; }
+
+    /// <summary>Whether it strikes the connections or the disk of a simulated host.</summary>
+    public bool StrikesHosts { get; init; }
+
     /// <summary>Whether it changes which nodes there are, so that only a program with a cluster has it.</summary>
     public bool IsDeployment { get; init; }
 

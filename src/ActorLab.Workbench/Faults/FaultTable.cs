@@ -138,7 +138,8 @@ internal static class FaultTable
             with { Owns = action => action is Clock, WhyNotElsewhere = "they share this machine's clock" },
         new(AimedName, SimulatedApplication, "heals, kills or cuts just as the resolver decides, a member changes or a singleton starts"),
         .. WideFaults.All,
-        new(WideName, SimulatedApplication, "all, and also deployments and the faults of plug-ins; the default"),
+        .. MachineFaults.All,
+        new(WideName, SimulatedApplication, "all, and also deployments and the faults of plug-ins, hosts and Redis; the default"),
     ];
 
     public static IEnumerable<Fault> Of(FaultHosts hosts) => All.Where(fault => (fault.Hosts & hosts) != None);

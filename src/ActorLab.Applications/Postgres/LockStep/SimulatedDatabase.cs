@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
@@ -34,10 +33,16 @@ internal sealed class SimulatedDatabase
         _process = new SimulatedProcess(_world, HostName);
         _process.Ended += (_, uncaught) => _world.End(uncaught);
         Bridge = new DatabaseBridge(Connect, GiveUp) { Tls = server.Tls, Began = began };
-        network.Forward = to => to.Port == Port || HookSwitch.Outside(IsNpgsqlCalling) ? address : null;
+        network.Forwards.Add(to => to.Port == Port || HookSwitch.Outside(Caller.OfSocket) == "Npgsql" ? address : null);
         _world.As(_process, () =>
         {
             var listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+
+            // As a server in production is tuned to, it ends the sessions of a vanished host, and so frees their locks.
+            listener.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+            listener.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 5);
+            listener.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 1);
+            listener.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, 5);
             listener.Bind(address);
             listener.Listen();
             _ = Bridge.Serve(listener, client => network.NameOf(((IPEndPoint)client.RemoteEndPoint!).Address) ?? "");
@@ -49,11 +54,6 @@ internal sealed class SimulatedDatabase
     public bool HasBackends => _backends.Count > 0;
 
     public void Strike(FaultAction.Database fault) => _world.As(_process, () => Bridge.Strike(fault));
-
-    private static bool IsNpgsqlCalling() =>
-        new StackTrace().GetFrames().Select(frame => frame.GetMethod()?.Module.Name ?? "")
-            .FirstOrDefault(module => module is not ("System.Net.Sockets.dll" or "System.Private.CoreLib.dll")
-                && !module.StartsWith("ActorLab.", StringComparison.Ordinal)) == "Npgsql.dll";
 
     private void GiveUp(string sentence) => _world.End(new CannotSimulate(sentence));
 

@@ -1,0 +1,92 @@
+using System.Security.Cryptography;
+using System.Text;
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// Makes the program of the private Redis: a few lines around Microsoft's Garnet. It is built once, in the user's cache, so the lab's own
+/// packages do not contain Garnet, and only those who need it download it.
+/// </summary>
+internal static class RedisProgram
+{
+    private const string Garnet = "Microsoft.Garnet", GarnetVersion = "2.2.13";
+    private const string Name = "Redis";
+
+    private static string Project => $"""
+        <Project Sdk="Microsoft.NET.Sdk">
+          <PropertyGroup>
+            <OutputType>Exe</OutputType>
+            <TargetFramework>net{Environment.Version.Major}.0</TargetFramework>
+            <ImplicitUsings>enable</ImplicitUsings>
+            <NuGetAudit>false</NuGetAudit>
+            <Optimize>true</Optimize>
+            <UseAppHost>false</UseAppHost>
+            <DebugType>none</DebugType>
+          </PropertyGroup>
+          <ItemGroup>
+            <PackageReference Include="{Garnet}" Version="[{GarnetVersion}]" />
+          </ItemGroup>
+        </Project>
+        """;
+
+    /// <exception cref="CannotSimulate">It cannot be built, as when NuGet is out of reach.</exception>
+    public static async Task<ProgramManifest> Require(Action<string> progress, CancellationToken stopped)
+    {
+        using var source = new StreamReader(typeof(RedisProgram).Assembly.GetManifestResourceStream("Redis.cs")!);
+        var files = new Dictionary<string, string>
+        {
+            [$"{Name}.csproj"] = Project,
+            ["Program.cs"] = await source.ReadToEndAsync(stopped).ConfigureAwait(false),
+
+            // These keep the settings of the folders above the cache out.
+            ["Directory.Build.props"] = "<Project />",
+            ["Directory.Build.targets"] = "<Project />",
+            ["Directory.Packages.props"] = "<Project />",
+        };
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(files.Values))))[..16];
+        var folder = Path.Combine(RuntimeCache.Usual, "redis", hash);
+        var library = Path.Combine(folder, $"{Name}.dll");
+        try
+        {
+            if (!File.Exists(library))
+            {
+                progress($"fetching {Garnet} {GarnetVersion} from NuGet for the private Redis, once");
+                await Build(files, folder, stopped).ConfigureAwait(false);
+            }
+        }
+        catch (Exception e) when (e is BadInput or IOException or UnauthorizedAccessException)
+        {
+            var why = e.Message.Split(". dotnet build")[0].TrimEnd('.');
+            throw new CannotSimulate($"The private Redis needs the package {Garnet} {GarnetVersion}, and room in {folder}: {why}.");
+        }
+
+        return new(library, 1, [], [$"{RedisAddress.Port}", $"{RedisAddress.TlsPort}", SimulatedNetwork.TrustedSubject], []);
+    }
+
+    /// <summary>The folder gets its name only when it is whole, so several labs may do this at once.</summary>
+    private static async Task Build(Dictionary<string, string> files, string folder, CancellationToken stopped)
+    {
+        var draft = Directory.CreateDirectory(RuntimeCache.DraftOf(folder));
+        try
+        {
+            foreach (var (name, text) in files)
+            {
+                await File.WriteAllTextAsync(Path.Combine(draft.FullName, name), text, stopped).ConfigureAwait(false);
+            }
+
+            var built = await AppBuild.Once(Path.Combine(draft.FullName, $"{Name}.csproj"), "it", stopped).ConfigureAwait(false);
+            Directory.Move(Path.GetDirectoryName(built)!, folder);
+        }
+        catch (IOException) when (File.Exists(Path.Combine(folder, $"{Name}.dll")))
+        {
+            // Another lab was faster, and made the same.
+        }
+        finally
+        {
+            draft.Delete(recursive: true);
+        }
+    }
+}

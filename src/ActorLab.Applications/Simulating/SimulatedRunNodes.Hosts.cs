@@ -1,0 +1,57 @@
+using ActorLab.Agent;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+// The faults of a node's host and of Redis.
+internal sealed partial class SimulatedRunNodes
+{
+    private void StrikeHost(FaultAction.HostFault fault)
+    {
+        if (fault.Trouble == HostTrouble.Resets)
+        {
+            foreach (var name in _names.Where(name => Twins.PlaceOf(name) == fault.Node.Name))
+            {
+                _cluster.Network.SetResetting(name, !fault.IsOver);
+            }
+        }
+        else if (_cluster[fault.Node] is { Process.IsDead: false } node)
+        {
+            if (fault.Trouble == HostTrouble.LosesPower && node.Process.Disk!.Unsynced?.LosePower() is { Count: > 0 } files)
+            {
+                _cluster.Recording.Note(node.Name, TraceKind.Note, $"{node.Name} loses what it had not synced of {NamesOf(files)}");
+            }
+
+            _cluster.Network.HostNamed(node.Name).Vanish();
+            node.Kill();
+        }
+    }
+
+    private static string NamesOf(List<string> files)
+    {
+        const int maxNamed = 3;
+        var names = string.Join(", ", files.Take(maxNamed).Select(file => SafeText.Shorten(file, 80)));
+        return files.Count > maxNamed ? $"{names} and {Counted.Of(files.Count - maxNamed, "other file")}" : names;
+    }
+
+    private Map<string, long> AddHitsOfHosts(Map<string, long> hits)
+    {
+        foreach (var place in _names.GroupBy(Twins.PlaceOf))
+        {
+            hits = hits.Set(NodeFacts.ResetsOf(new NodeId(place.Key)), place.Sum(name => _cluster.Network.HostNamed(name).Resets));
+        }
+
+        return hits.Set(NodeFacts.OfRedis, _cluster.Redis?.Struck ?? 0);
+    }
+
+    private void HealHosts()
+    {
+        _cluster.Redis?.Heal();
+        foreach (var name in _names)
+        {
+            _cluster.Network.SetResetting(name, isResetting: false);
+        }
+    }
+}
