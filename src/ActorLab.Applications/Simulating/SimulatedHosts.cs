@@ -53,7 +53,7 @@ internal sealed class SimulatedHosts
         var folder = Path.Combine(Folder, $"{host}-{_processes++}.disk");
         if (!_disks.ContainsKey(host))
         {
-            _disks[host] = new VirtualDisk(folder, _shared) { Unsynced = MayLosePower && UnsyncedFiles.IsSupported ? new(World) : null };
+            _disks[host] = new VirtualDisk(folder, _shared) { Unsynced = MayLosePower && UnsyncedFiles.IsSupported ? NewUnsynced() : null };
         }
 
         var process = new SimulatedProcess(World, host)
@@ -87,4 +87,11 @@ internal sealed class SimulatedHosts
 
     /// <summary>The host is gone, with its files.</summary>
     public void Remove(string host) => _disks.Remove(host);
+
+    private UnsyncedFiles NewUnsynced()
+    {
+        var files = new UnsyncedFiles((delay, work) => World.After(delay, World.Driver, work));
+        World.Finished += files.Dispose;
+        return files;
+    }
 }

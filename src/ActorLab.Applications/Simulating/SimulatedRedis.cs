@@ -12,7 +12,7 @@ internal sealed class SimulatedRedis
     private const string Ready = "ready";
 
     private static readonly string[] Clients =
-        ["StackExchange.Redis", "Pipelines.Sockets.Unofficial", "ServiceStack.Redis", "FreeRedis", "CSRedisCore", "Garnet.client"];
+        ["StackExchange.Redis", "RESPite", "Pipelines.Sockets.Unofficial", "ServiceStack.Redis", "FreeRedis", "CSRedisCore"];
 
     private readonly World _world = World.Current;
     private readonly SimulatedHosts _hosts;
@@ -27,10 +27,8 @@ internal sealed class SimulatedRedis
         _recording = recording;
         var network = SimulatedNetwork.Current;
         Host = network.HostNamed(RedisAddress.Host);
-        network.Forwards.Add(to =>
-            to.Port is RedisAddress.Port or RedisAddress.TlsPort ? new IPEndPoint(Host.Address, to.Port)
-            : Clients.Contains(HookSwitch.Outside(Caller.OfSocket)) ? new IPEndPoint(Host.Address, RedisAddress.Port)
-            : null);
+        network.Forwards.Add(new(new IPEndPoint(Host.Address, RedisAddress.Port), Clients));
+        network.Forwards.Add(new(new IPEndPoint(Host.Address, RedisAddress.TlsPort)));
     }
 
     public Host Host { get; }

@@ -7,22 +7,22 @@ namespace ActorLab.Seeded;
 /// Remembers what a loss of power would leave of the files that one host writes: their contents at the last sync. Names need no sync,
 /// because .NET has no call that syncs a folder. So a file that is renamed before it is synced keeps its new name, and loses its data.
 /// </summary>
-internal sealed class UnsyncedFiles : IKernelEvent
+internal sealed class UnsyncedFiles : IDisposable
 {
     /// <summary>A larger file counts as synced.</summary>
     private const long MaxFileBytes = 64 << 20;
 
     /// <summary>Linux writes data back by itself when it is this old.</summary>
-    private static readonly TimeSpan WriteBack = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WriteBackEvery = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<ulong, WrittenFile> _byInode = [];
-    private readonly World _world;
+    private readonly Action<TimeSpan, Action> _after;
 
-    public UnsyncedFiles(World world)
+    /// <param name="after">Does something after a virtual time.</param>
+    public UnsyncedFiles(Action<TimeSpan, Action> after)
     {
-        _world = world;
-        world.Schedule(WriteBack, this);
-        world.Finished += () => Forget(_ => true);
+        _after = after;
+        after(WriteBackEvery, WriteBack);
     }
 
     public static bool IsSupported => OperatingSystem.IsLinux();
@@ -114,17 +114,19 @@ internal sealed class UnsyncedFiles : IKernelEvent
         return [.. changed.Order(StringComparer.Ordinal)];
     }
 
-    void IKernelEvent.Happen()
-    {
-        SyncAll();
-        _world.Schedule(WriteBack, this);
-    }
+    public void Dispose() => Forget(_ => true);
 
     private static string PathOf(SafeHandle handle) => $"/proc/self/fd/{handle.DangerousGetHandle()}";
 
     /// <returns>Null if that name has been deleted.</returns>
     private static string? NameOf(SafeHandle handle) =>
         new FileInfo(PathOf(handle)).LinkTarget is { } path && File.Exists(path) ? Path.GetFileName(path) : null;
+
+    private void WriteBack()
+    {
+        SyncAll();
+        _after(WriteBackEvery, WriteBack);
+    }
 
     private void Forget(Func<WrittenFile, bool> isDone)
     {

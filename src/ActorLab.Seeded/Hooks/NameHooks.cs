@@ -66,6 +66,14 @@ internal static class NameHooks
         }
     }
 
+    /// <summary>The library that connects to a name is on the stack here, but no longer once the name is resolved.</summary>
+    [Hook("System.Net.Sockets.Socket", "ConnectAsync(SocketAsyncEventArgs)", "System.Net.Sockets", IsBefore = true)]
+    public static void ConnectByEvent(object socket, ref SocketAsyncEventArgs? call) => Network.NoteClient(call?.RemoteEndPoint);
+
+    /// <inheritdoc cref="ConnectByEvent"/>
+    [Hook("System.Net.Sockets.Socket", "ConnectAsync(EndPoint,CancellationToken)", "System.Net.Sockets", IsBefore = true)]
+    public static void ConnectByTask(object socket, ref EndPoint? to, ref CancellationToken stopped) => Network.NoteClient(to);
+
     [Hook($"{Cards}.NetworkInterface", "GetAllNetworkInterfaces()", Cards)]
     public static NetworkInterface[] Interfaces() =>
         [new SimulatedInterface(IPAddress.Loopback), new SimulatedInterface(Network.HostNamed(HostName()).Address)];

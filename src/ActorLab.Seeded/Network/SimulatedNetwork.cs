@@ -24,6 +24,7 @@ internal sealed class SimulatedNetwork
     private readonly HashSet<SafeSocketHandle> _borrowed = [];
     private readonly List<string> _outsideNames = [];
     private readonly Dictionary<string, string> _callers = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string?> _clients = new(StringComparer.OrdinalIgnoreCase);
     private readonly OrderedDictionary<(Host? Loopback, string Name, int Port), string> _refused = [];
     private readonly TimeSpan _latency;
     private Dice _dice;
@@ -42,8 +43,8 @@ internal sealed class SimulatedNetwork
 
     public World World { get; }
 
-    /// <summary>Each may name a host of the run for a connection that nothing would serve. The connecting code is on the stack.</summary>
-    public List<Func<IPEndPoint, IPEndPoint?>> Forwards { get; } = [];
+    /// <summary>The servers that take connections which nothing else would serve.</summary>
+    public List<Forward> Forwards { get; } = [];
 
     public IEnumerable<Route> Routes => _routes.Values;
 
@@ -132,9 +133,32 @@ internal sealed class SimulatedNetwork
         }
     }
 
+    /// <summary>Notes which library connects to a name, in case a <see cref="Forward"/> is for its connections.</summary>
+    public void NoteClient(EndPoint? to)
+    {
+        if (Forwards.Count > 0 && to is DnsEndPoint { Host: var name, Port: var port } && _clients.Count < MaxOutside)
+        {
+            var key = $"{name.TrimEnd('.')}:{port}";
+            _clients[key] = _clients.GetValueOrDefault(key) ?? HookSwitch.Outside(Caller.OfSocket);
+        }
+    }
+
     /// <summary>Where a connection to an address really goes.</summary>
-    public IPEndPoint DestinationOf(Host from, IPEndPoint to) =>
-        IsServed(from, to) ? to : Forwards.Select(forward => forward(to)).FirstOrDefault(other => other is not null) ?? to;
+    public IPEndPoint DestinationOf(Host from, IPEndPoint to)
+    {
+        if (Forwards.Count == 0 || IsServed(from, to))
+        {
+            return to;
+        }
+
+        if (Forwards.Find(forward => forward.To.Port == to.Port) is { } byPort)
+        {
+            return byPort.To;
+        }
+
+        var client = _clients.GetValueOrDefault($"{NameOf(to.Address)}:{to.Port}") ?? HookSwitch.Outside(Caller.OfSocket);
+        return Forwards.Find(forward => forward.Clients.Contains(client))?.To ?? to;
+    }
 
     /// <summary>Notes an attempt to connect, unless it is for another host of the simulation.</summary>
     public void NoteAttempt(Host from, IPEndPoint to)

@@ -56,6 +56,86 @@ public sealed class SimulatedTcpTests(PatchedRuntime runtime)
     });
 
     [Fact]
+    public Task A_reset_strikes_both_ends_and_leaves_other_hosts_alone() => runtime.Run(static async world =>
+    {
+        var calm = new Server(world, "n2");
+        var struck = new Server(world);
+        var other = await calm.Connect();
+        var client = await struck.Connect();
+        var reading = client.ReceiveAsync(new byte[1]);
+        SimulatedNetwork.Current.SetResetting("n1", isResetting: true);
+        await Task.Delay(50);
+        for (var write = 0; write < 100 && !reading.IsCompleted; write++)
+        {
+            client.Send([1], SocketFlags.None, out _);
+            other.Send([2]);
+            await Task.Delay(50);
+        }
+
+        Assert.Equal(SocketError.ConnectionReset, await ErrorOf(reading));
+        Assert.EndsWith("ConnectionReset", await struck.ReadAfter(10), StringComparison.Ordinal);
+        Assert.Matches("^(2 ?)*$", await calm.ReadAfter(0));
+        Assert.Equal(1, SimulatedNetwork.Current.HostNamed("n1").Resets);
+    });
+
+    [Fact]
+    public Task A_vanished_host_is_not_noticed_until_data_reaches_it_after_its_return() => runtime.Run(static async world =>
+    {
+        var server = new Server(world);
+        var client = await server.Connect();
+        var reading = client.ReceiveAsync(new byte[1]);
+        server.Vanish();
+        await Task.Delay(TimeSpan.FromHours(3));
+        SimulatedNetwork.Current.HostNamed("n1").IsGone = false;
+        await Task.Delay(TimeSpan.FromHours(3));
+        Assert.False(reading.IsCompleted);
+        client.Send([1]);
+        Assert.Equal(SocketError.ConnectionReset, await ErrorOf(reading.WaitAsync(TimeSpan.FromSeconds(1))));
+    });
+
+    /// <summary>The figure of tcp_retries2 in Linux's ip-sysctl documentation is 924.6 s.</summary>
+    [Fact]
+    public Task Data_for_a_vanished_host_times_out_as_on_Linux() => runtime.Run(static async world =>
+    {
+        var server = new Server(world);
+        var client = await server.Connect();
+        server.Vanish();
+        client.Send([1]);
+        Assert.Equal(SocketError.TimedOut, await ErrorOf(client.ReceiveAsync(new byte[1])));
+        Assert.InRange(world.Now.TotalSeconds, 924.6, 924.8);
+        Assert.Equal(SocketError.TimedOut, await ErrorOf(server.Connect()));
+    });
+
+    [Fact]
+    public Task Keep_alive_gives_up_on_a_vanished_host_after_its_idle_time_and_its_probes() => runtime.Run(static async world =>
+    {
+        var server = new Server(world);
+        var client = await server.Connect();
+        client.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+        client.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 10);
+        client.SetRawSocketOption(6, 5, BitConverter.GetBytes(2)); // TCP_KEEPINTVL
+        await Task.Delay(4_000);
+        server.Vanish();
+        Assert.Equal(SocketError.TimedOut, await ErrorOf(client.ReceiveAsync(new byte[1])));
+        Assert.InRange(world.Now.TotalSeconds, 10 + (9 * 2), 28.1);
+    });
+
+    [Fact]
+    public Task A_forward_takes_its_port_on_any_host_and_leaves_other_clients_alone() => runtime.Run(static async world =>
+    {
+        var server = new Server(world);
+        var network = SimulatedNetwork.Current;
+        var address = new IPEndPoint(network.HostNamed("n1").Address, Port);
+        network.Forwards.Add(new(address, "StackExchange.Redis"));
+        using var byPort = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var stranger = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await byPort.ConnectAsync("cache.example", Port);
+        byPort.Send([1]);
+        Assert.Equal("1", await server.ReadAfter(100));
+        Assert.Equal(SocketError.ConnectionRefused, await ErrorOf(stranger.ConnectAsync("cache.example", Port + 1)));
+    });
+
+    [Fact]
     public Task A_delayed_packet_holds_up_later_ones() => runtime.Run(static async world =>
     {
         var server = new Server(world);
@@ -145,6 +225,12 @@ public sealed class SimulatedTcpTests(PatchedRuntime runtime)
             var client = new Socket(SocketType.Stream, ProtocolType.Tcp);
             await client.ConnectAsync(Process.Name, Port);
             return client;
+        }
+
+        public void Vanish()
+        {
+            SimulatedNetwork.Current.HostNamed(Process.Name).Vanish();
+            Process.Exit(SimulatedProcess.Killed);
         }
 
         public async Task<string> ReadAfter(int virtualMillis)

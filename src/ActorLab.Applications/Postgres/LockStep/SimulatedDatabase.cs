@@ -33,7 +33,7 @@ internal sealed class SimulatedDatabase
         _process = new SimulatedProcess(_world, HostName);
         _process.Ended += (_, uncaught) => _world.End(uncaught);
         Bridge = new DatabaseBridge(Connect, GiveUp) { Tls = server.Tls, Began = began };
-        network.Forwards.Add(to => to.Port == Port || HookSwitch.Outside(Caller.OfSocket) == "Npgsql" ? address : null);
+        network.Forwards.Add(new(address, "Npgsql"));
         _world.As(_process, () =>
         {
             var listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

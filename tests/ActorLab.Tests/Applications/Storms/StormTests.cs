@@ -35,7 +35,35 @@ public sealed class StormTests
     [Fact]
     public void All_has_nothing_that_only_wide_has() => Assert.DoesNotContain(
         Enumerable.Range(1, 50).SelectMany(seed => Draw(seed).Plan.Schedule),
-        one => one.Action is FaultAction.Deploy or FaultAction.Plugin);
+        one => one.Action is FaultAction.Deploy or FaultAction.Plugin or FaultAction.HostFault);
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Wide_storms_have_every_fault_of_a_host(bool hasCluster) => Assert.Equal(
+        Enum.GetValues<HostTrouble>(),
+        WideActions(Shop with { HasCluster = hasCluster }).OfType<FaultAction.HostFault>().Select(one => one.Trouble).Distinct().Order());
+
+    [Fact]
+    public void Wide_storms_strike_a_Redis_only_as_its_description_allows()
+    {
+        static IEnumerable<RedisTrouble> TroublesOf(RedisUse use) =>
+            WideActions(Shop with { RedisUse = use }).OfType<FaultAction.RedisFault>().Select(one => one.Trouble).Distinct().Order();
+
+        Assert.Empty(TroublesOf(RedisUse.None));
+        Assert.Equal(Enum.GetValues<RedisTrouble>(), TroublesOf(RedisUse.Replicated));
+        Assert.Equal([RedisTrouble.Slow, RedisTrouble.Restart], TroublesOf(RedisUse.KeepsAllWrites));
+    }
+
+    [Fact]
+    public void A_fault_of_Redis_is_refused_without_one()
+    {
+        var plan = FaultPlan.None with { Schedule = [new(TimeSpan.Zero, new FaultAction.RedisFault(RedisTrouble.Failover))] };
+        foreach (var options in new[] { new StormOptions("redis"), new StormOptions("none") { Plan = plan } })
+        {
+            Assert.Contains("add --redis", Assert.Throws<ActorLab.Console.BadInput>(() => options.StormOf(1, Shop, Patience)).Message);
+        }
+    }
 
     [Fact]
     public void A_seed_has_one_storm_which_survives_its_file()
@@ -225,6 +253,11 @@ public sealed class StormTests
             File.Delete(path);
         }
     }
+
+    private static IEnumerable<FaultAction> WideActions(Application application) =>
+        from seed in Enumerable.Range(1, 100)
+        from fault in new StormOptions(FaultTable.WideName).StormOf(seed, application, Patience).Plan.Schedule
+        select fault.Action;
 
     private static Storm Draw(long seed, string faults = "all") =>
         StormGenerator.Draw(FaultList.Parse(faults, FaultHosts.SimulatedApplication), Shop, seed, Time, Patience, null);

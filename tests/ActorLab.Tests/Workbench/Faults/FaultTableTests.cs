@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -142,11 +143,12 @@ public sealed class FaultTableTests
         var hasDatabase = names.StartsWith("database", StringComparison.Ordinal);
         if (host == FaultHosts.SimulatedApplication)
         {
-            var program = new ActorLab.Agent.ProgramManifest("shop.dll", Nodes.Count, [], [], []);
+            var program = new ProgramManifest("shop.dll", Nodes.Count, [], [], []);
             var request = new AppRequest(["shop"]) { UsesPostgres = hasDatabase };
             var application = new Application("shop", request, [.. Nodes.Select(_ => program)])
             {
                 Services = names.StartsWith("service", StringComparison.Ordinal) ? ["payments.example"] : [],
+                RedisUse = names.StartsWith("redis", StringComparison.Ordinal) ? RedisUse.Replicated : RedisUse.None,
             };
             return new StormOptions(names) { Time = Time }.StormOf(seed, application, patience);
         }
