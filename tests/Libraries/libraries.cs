@@ -30,3 +30,15 @@ public sealed class Mails : ClusterApp
         });
     }
 }
+
+/// <summary>It names a hosted server, as an application's own settings would.</summary>
+public sealed class Counters : ClusterApp
+{
+    public Counters()
+    {
+        Nodes<Mailer>(2).WithEnvironment("LIBRARY", "Redis").WithEnvironment("ConnectionStrings__Hits", "cache.example:7001,password=any");
+        Counter("hits", keys: 2,
+            add: (node, key, amount) => node.Service<Hits>().Add(key, amount),
+            read: (node, key) => node.Service<Hits>().Read(key));
+    }
+}

@@ -61,7 +61,7 @@ internal static class StormGenerator
         var later = plan.Schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At + Opening } : fault)
             .Where(fault => fault.At < time).ToList();
 
-        var writes = later.Where(fault => !FaultSpans.IsRepair(fault.Action)).SelectMany(WritesFor)
+        var writes = later.Where(fault => !FaultSpans.IsRepair(fault.Action)).SelectMany(fault => WritesFor(fault, application))
             .Where(at => at > TimeSpan.Zero && at < time).Prepend(TimeSpan.Zero);
         var skews = hasSkews ? Skews(ref dice, clock?.Rate?.Time ?? UsualClockOffset, nodes) : [];
         return new Storm(
@@ -79,12 +79,13 @@ internal static class StormGenerator
         .Where(fault => !fault.NeedsJournal || application is { HasCluster: true, MayHaveJournal: true });
 
     /// <summary>The faults of stores and connections do nothing unless something is written meanwhile, or just before.</summary>
-    private static IEnumerable<TimeSpan> WritesFor(ScriptedFault fault)
+    private static IEnumerable<TimeSpan> WritesFor(ScriptedFault fault, Application application)
     {
         int[] millis = fault.Action switch
         {
             FaultAction.HostFault { Trouble: HostTrouble.LosesPower } or FaultAction.RedisFault { Trouble: RedisTrouble.Failover } => [-100],
             FaultAction.Database or FaultAction.HostFault { Trouble: HostTrouble.Resets } => [100, 200, 300], // several at once
+            FaultAction.Slow when !application.HasCluster => [100, 200, 300], // no gossip meets it
             FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service or FaultAction.Plugin or FaultAction.RedisFault => [100],
             _ => [],
         };

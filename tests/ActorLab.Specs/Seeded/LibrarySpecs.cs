@@ -30,6 +30,14 @@ public sealed class LibrarySpecs : IDisposable
     [PostgresFact]
     public Task Clustered_Quartz_sends_every_mail_and_repeats() => SendsEveryMail("Quartz");
 
+    [Fact]
+    public async Task Counters_in_Redis_survive_resets_and_restarts_but_not_a_failover()
+    {
+        string[] counters = ["simulate", "--app", $"{Description}#Counters", "--redis", "--threads=1", "--shrink-time=0s"];
+        Assert.Matches(Repeats, await _here.Lab(0, [.. counters, "--faults=reset,vanish=15s,redis.restart=15s"]));
+        Assert.Contains("its replica lacks the last writes", await _here.Lab(1, [.. counters, "--faults=redis.failover"]), StringComparison.Ordinal);
+    }
+
     public void Dispose() => _here.Dispose();
 
     private async Task SendsEveryMail(string library)

@@ -13,6 +13,9 @@ switch (builder.Configuration["LIBRARY"])
     case "Quartz":
         QuartzQueue.AddTo(builder.Services, database);
         break;
+    case "Redis":
+        builder.Services.AddSingleton(new Hits(builder.Configuration.GetConnectionString("Hits")!));
+        break;
     default:
         Tally.AddSilo(builder);
         break;
