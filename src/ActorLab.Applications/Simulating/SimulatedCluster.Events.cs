@@ -38,7 +38,7 @@ internal sealed partial class SimulatedCluster
         {
             foreach (var node in Nodes)
             {
-                _ = node.ExcuseStart(StartLimit);
+                _ = node.ExcuseStart(StartLimit, needsHost: _placesWithHost.Contains(Twins.PlaceOf(node.Name)));
             }
         }
     }

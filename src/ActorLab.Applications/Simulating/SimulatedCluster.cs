@@ -24,6 +24,7 @@ internal sealed partial class SimulatedCluster
     private readonly Dictionary<string, (TimeSpan StartedAt, RestartBackoff Backoff)> _restarts = [];
     private readonly Dictionary<string, int> _ports;
     private readonly Dictionary<string, string> _subnets;
+    private readonly HashSet<string> _placesWithHost = [];
     private readonly SimulatedHosts _hosts;
     private bool _isUp;
 
@@ -111,6 +112,7 @@ internal sealed partial class SimulatedCluster
         }
 
         _isUp = true;
+        _placesWithHost.UnionWith(Nodes.Where(node => node.HasHost).Select(node => node.Name));
         if (!Application.HasCluster)
         {
             return PatienceWithoutCluster;

@@ -54,6 +54,9 @@ internal sealed class SimulatedNode
     /// <summary>Whether it has been seen in a cluster.</summary>
     public bool HasJoined { get; set; }
 
+    /// <summary>Whether its program has built a generic host.</summary>
+    public bool HasHost => (bool?)Peek("GET", "has-host") == true;
+
     /// <summary>Whether a fault has met its start, and it is not ready yet.</summary>
     public bool HasTroubledStart { get; private set; }
 
@@ -150,14 +153,23 @@ internal sealed class SimulatedNode
     }
 
     /// <summary>Sets <see cref="HasTroubledStart"/> until it is ready, or the time has run out.</summary>
-    public async Task ExcuseStart(TimeSpan limit)
+    /// <param name="limit">How long a start may take.</param>
+    /// <param name="needsHost">Whether its program builds a generic host, and so is still starting while it has none.</param>
+    public async Task ExcuseStart(TimeSpan limit, bool needsHost)
     {
-        if (!HasTroubledStart && !Process.IsDead && (bool?)Peek("GET", "ready") != true)
+        if (HasTroubledStart)
+        {
+            return;
+        }
+
+        while (!Process.IsDead && _world.Now < Process.StartedAt + limit
+            && ((bool?)Peek("GET", "ready") != true || (needsHost && !HasHost)))
         {
             HasTroubledStart = true;
-            await AwaitReady(limit).ConfigureAwait(false);
-            HasTroubledStart = false;
+            await Task.Delay(250).ConfigureAwait(false);
         }
+
+        HasTroubledStart = false;
     }
 
     /// <summary>Calls a route that answers at once, without a step, so also during a pause.</summary>

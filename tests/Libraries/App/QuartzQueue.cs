@@ -1,3 +1,4 @@
+using Npgsql;
 using Quartz;
 
 namespace Libraries;
@@ -31,6 +32,16 @@ public sealed class QuartzQueue(ISchedulerFactory schedulers) : IMailQueue
 
     public sealed class SendJob(Mailer mailer) : IJob
     {
-        public Task Execute(IJobExecutionContext context) => mailer.Send(long.Parse(context.JobDetail.Key.Name));
+        public async Task Execute(IJobExecutionContext context)
+        {
+            try
+            {
+                await mailer.Send(long.Parse(context.JobDetail.Key.Name));
+            }
+            catch (NpgsqlException e)
+            {
+                throw new JobExecutionException(e, refireImmediately: true); // Quartz repeats no job that merely throws
+            }
+        }
     }
 }

@@ -33,6 +33,7 @@ internal sealed class AgentRoutes(NodeAgent node)
                 await _operations.Run(AgentJson.Read<OperationOrder>(body)).ConfigureAwait(false),
             ("POST", ["model"]) => (200, _operations.Description.Step(AgentJson.Read<ModelQuery>(body))),
             ("GET", ["ready"]) => (200, node.IsReady),
+            ("GET", ["has-host"]) => (200, node.Services is not null),
             _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
             ("GET", ["status"]) => (200, node.Status()),
             ("GET", ["links"]) => (200, links.Select(link => link.Status())),
