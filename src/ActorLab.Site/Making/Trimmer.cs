@@ -8,8 +8,8 @@ internal sealed record SiteFile(string Name, byte[] Bytes);
 /// <summary>Runs .NET's own trimmer.</summary>
 internal static class Trimmer
 {
-    /// <summary>It is not a root, but most of it stays, and nothing reads its attributes.</summary>
-    private const string Checker = "ActorLab.Checking";
+    /// <summary>These are not roots, but much of them stays, and nothing reads their attributes.</summary>
+    private static readonly string[] Tools = ["ActorLab.Checking", "ActorLab.Workbench", "ActorLab.Console"];
 
     private static readonly string[] FeaturesLeftOut =
     [
@@ -28,7 +28,7 @@ internal static class Trimmer
             var given = folder.CreateSubdirectory("given").FullName;
             var trimmed = folder.CreateSubdirectory("trimmed").FullName;
             assemblies.ForEach(file => File.WriteAllBytes(Path.Combine(given, file.Name), file.Bytes));
-            foreach (var name in roots.Append(Checker))
+            foreach (var name in roots.Concat(Tools))
             {
                 CompilerMetadata.RemoveFrom(Path.Combine(given, $"{name}.dll"));
             }
