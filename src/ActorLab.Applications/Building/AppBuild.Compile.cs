@@ -9,8 +9,11 @@ internal sealed partial record AppBuild
 {
     /// <summary>Builds a project of the lab's own, and remembers nothing of it.</summary>
     /// <returns>The path of its dll.</returns>
-    public static async Task<string> Once(string project, string shown, CancellationToken stopped) =>
-        (await Compile(project, shown, description: null, compilesAll: false, compiler: null, _ => { }, stopped).ConfigureAwait(false)).Library;
+    public static async Task<string> Once(string project, string shown, CancellationToken stopped)
+    {
+        var built = Compile(project, shown, description: null, compilesAll: false, compiler: null, _ => { }, stopped);
+        return (await built.ConfigureAwait(false)).Library;
+    }
 
     /// <param name="file">The full path of a project or a single file.</param>
     /// <param name="shown">How the user has named it.</param>

@@ -111,7 +111,8 @@ internal sealed partial class SimulatedCluster
         }
         else if (!node.IsOrdered)
         {
-            var isExcused = node.Cause is not null || node.HasTroubledStart || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true;
+            var isExcused = node.Cause is not null || node.HasTroubledStart
+                || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true;
             Mishap ??= isExcused ? null
                 : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
             var (startedAt, backoff) = _restarts[node.Name];

@@ -5,7 +5,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>The private Redis as a host of one run. Its server is a simulated process like any other: see <see cref="RedisProgram"/>.</summary>
+/// <summary>The private Redis as a host of one run. Its server is a simulated process: see <see cref="RedisProgram"/>.</summary>
 internal sealed class SimulatedRedis
 {
     /// <summary>What the server prints when it listens.</summary>

@@ -50,8 +50,8 @@ internal sealed partial class SimulatedRunNodes
         var network = _cluster.Network;
         foreach (var node in _names)
         {
-            List<string> ends = Application.HasCluster ? [] : [node, SimulatedDatabase.HostName, RedisAddress.Host, .. Application.Services];
-            foreach (var end in ends)
+            string[] ends = [node, SimulatedDatabase.HostName, RedisAddress.Host, .. Application.Services];
+            foreach (var end in Application.HasCluster ? [] : ends)
             {
                 network.RouteOf(node, end).Delay = network.RouteOf(end, node).Delay = () => SlownessOf(node);
             }

@@ -83,7 +83,8 @@ internal static class StormGenerator
     {
         int[] millis = fault.Action switch
         {
-            FaultAction.HostFault { Trouble: HostTrouble.LosesPower } or FaultAction.RedisFault { Trouble: RedisTrouble.Failover } => [-100],
+            FaultAction.HostFault { Trouble: HostTrouble.LosesPower } => [-100],
+            FaultAction.RedisFault { Trouble: RedisTrouble.Failover } => [-100],
             FaultAction.Database or FaultAction.HostFault { Trouble: HostTrouble.Resets } => [100, 200, 300], // several at once
             FaultAction.Slow when !application.HasCluster => [100, 200, 300], // no gossip meets it
             FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Service or FaultAction.Plugin or FaultAction.RedisFault => [100],

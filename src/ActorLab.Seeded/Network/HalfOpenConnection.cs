@@ -84,7 +84,8 @@ internal sealed class HalfOpenConnection
 
     private TimeSpan SecondsOf(SocketOptionName name) => TimeSpan.FromSeconds(_survivor.Option(SocketOptionLevel.Tcp, name));
 
-    private void After(TimeSpan delay, Action work) => _network.World.Schedule(delay > TimeSpan.Zero ? delay : TimeSpan.Zero, new Due(work));
+    private void After(TimeSpan delay, Action work) =>
+        _network.World.Schedule(delay > TimeSpan.Zero ? delay : TimeSpan.Zero, new Due(work));
 
     private sealed class Due(Action work) : IKernelEvent
     {

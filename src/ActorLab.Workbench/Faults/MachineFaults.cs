@@ -16,8 +16,8 @@ internal static class MachineFaults
     [
         OfHost(ResetName, "a live node's connections are reset, some between a request and its answer", HostTrouble.Resets) with
         {
-            Episode = (node, _, _) =>
-                new(new HostFault(HostTrouble.Resets, node), new HostFault(HostTrouble.Resets, node, IsOver: true), Wait.Millis(500, 2_000)),
+            Episode = (node, _, _) => new(
+                new HostFault(HostTrouble.Resets, node), new HostFault(HostTrouble.Resets, node, IsOver: true), Wait.Millis(500, 2_000)),
         },
         OfHost("vanish", "a node's host goes without a word, and leaves its connections half open", HostTrouble.Vanishes),
         OfHost("power.loss", "the same, and its files lose what was not synced", HostTrouble.LosesPower),

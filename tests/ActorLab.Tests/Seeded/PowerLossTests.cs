@@ -98,8 +98,9 @@ public sealed class PowerLossTests(PatchedRuntime runtime) : IDisposable
         file.Flush(flushToDisk: true);
     }
 
-    private Task Run(Func<World, Task> test) =>
-        OperatingSystem.IsLinux() ? runtime.Run(test, seed: 1, _root.CreateSubdirectory("users").FullName, _root.FullName) : Task.CompletedTask;
+    private Task Run(Func<World, Task> test) => UnsyncedFiles.IsSupported
+        ? runtime.Run(test, seed: 1, _root.CreateSubdirectory("users").FullName, _root.FullName)
+        : Task.CompletedTask;
 
     /// <summary>A host whose process works in the user's folder, which is the driver's first argument.</summary>
     private sealed class Machine
