@@ -17,6 +17,8 @@ internal sealed class ActTracer : IProbeListener
     private readonly RemoteMessages _remote;
     private readonly TracedMessages _messages;
     private readonly TracedStreams _streams;
+    private readonly TracedCode _code;
+    private readonly TracedRequests _requests;
     private readonly List<TracedActor> _actors = [];
 
     /// <summary>Where the code has made the <c>Props</c> of each class of actor.</summary>
@@ -28,6 +30,8 @@ internal sealed class ActTracer : IProbeListener
         _remote = new(log, node.NameOf);
         _messages = new(_remote, log, type => IsUsers(type.Assembly));
         _streams = new(log, IsUsers);
+        _code = new(log, new ValueText(IsUsers));
+        _requests = new(log, IsUsers);
     }
 
     private TracedActor? Running => ActorOf(InternalCurrentActorCellKeeper.Current);
@@ -54,8 +58,11 @@ internal sealed class ActTracer : IProbeListener
             case (AkkaProbes.StreamStarts, [{ } graph, ..]):
                 _streams.Starts(graph);
                 break;
-            case (AkkaProbes.StageFails or AkkaProbes.StreamFails, [{ } part, .., Exception thrown]):
+            case (AkkaProbes.StageFails or AkkaProbes.StreamFails or CallProbes.ObserverFails, [{ } part, .., Exception thrown]):
                 _streams.Fails(part, thrown);
+                break;
+            case (CallProbes.RedisAsks or CallProbes.RedisWaits, [_, { } command, ..]):
+                TracedCode.SendsToRedis(command);
                 break;
             case (AkkaProbes.Starts, [ActorCell { Props.Type: { } type } cell]) when IsUsers(type.Assembly):
                 Starts(cell, _props.GetValueOrDefault(type.Name));
@@ -85,28 +92,27 @@ internal sealed class ActTracer : IProbeListener
         return breaks;
     }
 
-    public void Calls(string method, SourceLine line)
+    public ProbeFollower? Reaches(ProbeSite site)
     {
         var actor = Running;
-        if (method.Split('<', '>') is [var name, var type, _] && name.Contains("Props", StringComparison.Ordinal))
+        if (site.Callee.Split('<', '>') is ["Props.Create" or "DependencyResolver.Props" or "IDependencyResolver.Props", .. var rest])
         {
-            _props[type] = line;
+            _props[rest.FirstOrDefault("")] = site.Line;
+            return null;
         }
-        else if (actor is not null && method.StartsWith("Eventsourced.Persist", StringComparison.Ordinal))
+
+        if (actor is not null && site.Callee.StartsWith("Eventsourced.Persist", StringComparison.Ordinal))
         {
-            EventsOf(actor).Persists(line);
+            EventsOf(actor).Persists(site.Line);
+            return null;
         }
-        else if ((actor?.Turn ?? _world.Cause) is { } cause)
-        {
-            _log.Add(new Act(ActKind.Call, $"calls {method.Split('<')[0].Replace("IActorContext", "Context", StringComparison.Ordinal)}")
-            {
-                Actor = actor?.Name ?? "",
-                Source = line,
-                CalledFrom = UsersLines().Take(2).FirstOrDefault(outer => outer.File != line.File),
-                Cause = cause,
-            });
-        }
+
+        return _code.Reaches(site, actor);
     }
+
+    public void Sends(HttpRequestMessage request) => _requests.Sends(request);
+
+    public void HasSent(HttpRequestMessage request, Task<HttpResponseMessage> answer) => _requests.HasSent(request, answer);
 
     /// <inheritdoc cref="TracedEvents.Stores"/>
     public void Stores(string[] ids, Task storing)
@@ -264,8 +270,6 @@ internal sealed class ActTracer : IProbeListener
     private bool IsWithin(string space, StackTrace stack) => stack.GetFrames().Select(frame => frame.GetMethod()?.DeclaringType)
         .OfType<Type>().TakeWhile(type => !IsUsers(type.Assembly))
         .Any(type => type.Namespace?.StartsWith(space, StringComparison.Ordinal) == true);
-
-    private IEnumerable<SourceLine> UsersLines() => Caller.LinesIn(new StackTrace(fNeedFileInfo: true), IsUsers);
 
     private TracedEvents EventsOf(TracedActor actor) => actor.Events ??= new TracedEvents(actor, _node.Journal);
 

@@ -4,7 +4,10 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>The acts that bear on a failure: all that the culprits caused, the lives of the actors they met, and failed streams.</summary>
+/// <summary>
+/// The acts that bear on a failure: all that the culprits caused, the lives of the actors they met, the news of background code, and
+/// streams and services that have ended.
+/// </summary>
 internal sealed class ActSelection
 {
     /// <summary>An actor that gets more messages than this from no operation has a timer, which would fill the story.</summary>
@@ -46,14 +49,27 @@ internal sealed class ActSelection
         caused.UnionWith(others[true]);
         caused.UnionWith(others[false].GroupBy(act => act.Actor).Where(same => same.Count() <= MaxUncaused).SelectMany(same => same));
 
-        // No operation leads to a stream, and one that has failed before the storm is missing in it too.
-        Told = [.. all.Where(act => caused.Contains(act) || (act.Actor == TracedStreams.Name && TimeOf(act) <= until))];
+        caused.UnionWith(CodeSelection.News(all, act => act.At >= began && TimeOf(act) <= until));
+
+        // No operation need lead to a stream or a service, and one that has ended before the storm is missing in it too.
+        var ends = all.Where(act => IsEndForGood(act) && TimeOf(act) <= until).ToList();
+        caused.UnionWith(ends.Concat(ends.Select(end => end.Cause).OfType<Act>()));
+        CodeSelection.RemoveSingleRequests(caused);
+        List<Act> told = [.. all.Where(caused.Contains)];
+        Repeats = CodeSelection.RemoveRepeats(told);
+        Told = told;
     }
+
+    /// <summary>For each act that is told in the place of others, how many those are.</summary>
+    public IReadOnlyDictionary<Act, int> Repeats { get; }
 
     public IReadOnlyList<Act> All { get; }
 
     /// <summary>In their order.</summary>
     public IReadOnlyList<Act> Told { get; }
+
+    /// <summary>Whether it is the failure of a stream, or the return of a background service after an exception.</summary>
+    public static bool IsEndForGood(Act act) => act is { Kind: ActKind.Life, Actor: "" or TracedStreams.Name };
 
     /// <summary>In microseconds from the start of the storm.</summary>
     public long TimeOf(Act act) => (act.At - _began).Ticks / TimeSpan.TicksPerMicrosecond;

@@ -1,4 +1,3 @@
-using ActorLab.Agent;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -28,7 +27,7 @@ internal sealed class ActWords(ActSelection acts)
         ActDetail.Stored stored => $"hears that it is stored as event {stored.EventNumber}",
         ActDetail.WriteFailed failed => $"hears that the write has failed ({failed.Exception})",
         ActDetail.WriteRejected rejected => $"hears that the write was rejected ({rejected.Exception})",
-        _ => act.Text,
+        _ => act.Call is { } call ? CallWords.Of(act.Text, call) : act.Text,
     };
 
     public List<StoryRow> Rows()
@@ -47,31 +46,36 @@ internal sealed class ActWords(ActSelection acts)
                 continue;
             }
 
-            var isOfTurn = act.Kind is ActKind.Send or ActKind.Persist or ActKind.Call && act.Cause == turn && act.Actor == turn?.Actor;
+            var isOfTurn = act.Kind is ActKind.Send or ActKind.Persist or ActKind.Call or ActKind.Failure
+                && act.Cause == turn && act.Actor == turn?.Actor;
             if (!isOfTurn)
             {
                 turn = act.Kind is ActKind.Receive or ActKind.Confirmation ? act : null;
             }
 
-            var subject = isOfTurn ? InTurn : $"{Indent}{(act.Actor.Length == 0 ? "code" : act.Actor)} on {act.Node} ";
+            var subject = isOfTurn ? InTurn : $"{Indent}{SubjectOf(act)} on {act.Node} ";
             SourceLine[] sources = [.. new[] { SourceOf(act), act.CalledFrom }.OfType<SourceLine>()];
             var source = sources.Length == 0 ? "" : $" ({string.Join<SourceLine>(", from ", sources)})";
             var mishap = MishapOf(act);
-            var shape = $"{subject}{act.Kind} {TypeOf(TextOf(act))} {source} {mishap}";
+            var remark = mishap ?? (act.Call is null ? null : CallWords.RemarkOn(act.Call));
+            var shape = $"{subject}{act.Kind} {(act.Call is null ? TypeOf(TextOf(act)) : TextOf(act))} {source} {remark}";
             if (rows is [.., var last] && last.Shape == shape && acts.TimeOf(act) - last.Row.At < SoonMicros)
             {
-                rows[^1] = last with { Repeats = last.Repeats + 1 };
+                rows[^1] = last with { Repeats = last.Repeats + 1 + acts.Repeats.GetValueOrDefault(act) };
                 continue;
             }
 
-            var text = $"{subject}{PredicateOf(act)}{source}{(mishap is null ? "" : $"; {mishap}")}";
-            var isMishap = mishap is not null || act.Actor == TracedStreams.Name
+            var text = $"{subject}{PredicateOf(act)}{source}{(remark is null ? "" : $"; {remark}")}";
+            var isMishap = mishap is not null || ActSelection.IsEndForGood(act) || (act.Call is { } call && CallWords.HasGoneWrong(call))
                 || act.Detail is ActDetail.Threw or ActDetail.WriteFailed or ActDetail.WriteRejected;
-            rows.Add((new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap }, shape, 0));
+            var row = new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap };
+            rows.Add((row, shape, acts.Repeats.GetValueOrDefault(act)));
         }
 
         return rows.ConvertAll(one => one.Repeats == 0 ? one.Row : one.Row with { Text = $"{one.Row.Text}; {one.Repeats} more like it" });
     }
+
+    private static string SubjectOf(Act act) => act.Actor.Length > 0 ? act.Actor : act.Method.Length > 0 ? act.Method : "code";
 
     private static string TextOf(ActDetail.Recovered recovery)
     {

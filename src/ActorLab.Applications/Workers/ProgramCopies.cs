@@ -80,7 +80,7 @@ internal sealed class ProgramCopies(string scratch, Action<string> remark)
                 if (!_copies.TryGetValue((form, folder), out var copies))
                 {
                     var program = new ProgramAssemblies(form.Library, form.ExtraFolder);
-                    var plan = new CopyPlan(form.IsAfresh ? null : SharedPackages.For(program), form.IsTraced ? AkkaProbes.Plan : null)
+                    var plan = new CopyPlan(form.IsAfresh ? null : SharedPackages.For(program), form.IsTraced ? CallProbes.Plan : null)
                     {
                         Preempted = form.Preempted.Split(','),
                     };

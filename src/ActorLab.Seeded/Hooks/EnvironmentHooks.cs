@@ -71,7 +71,7 @@ internal static class EnvironmentHooks
     public static Assembly? EntryAssembly() => Own.EntryAssembly ?? HookSwitch.Outside(Assembly.GetEntryAssembly);
 
     [Hook("System.AppContext", "GetData(String)")]
-    public static object? Data(string name) => Probes.IsOne(name) ? Probes.Hear(name, null)
+    public static object? Data(string name) => Probes.IsOne(name) ? Probes.Reach(name)
         : HasOwn(name) ? Own.AppData.GetValueOrDefault(name) : HookSwitch.Outside(() => AppContext.GetData(name));
 
     [Hook("System.AppContext", "SetData(String,Object)")]
@@ -79,7 +79,7 @@ internal static class EnvironmentHooks
     {
         if (Probes.IsOne(name))
         {
-            Probes.Hear(name, (object?[]?)value);
+            Probes.Hear(name, (object?[])value!);
         }
         else
         {

@@ -15,6 +15,7 @@ internal static class Hooks
         typeof(HashHooks), typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks),
         typeof(EscapeHooks), typeof(StaticFieldHooks), typeof(LoadingHooks), typeof(MutexHooks), typeof(RegisteredWaitHooks),
         typeof(UsageHooks), typeof(DatagramHooks), typeof(SharedCacheHooks), typeof(DisguiseHooks), typeof(StackTraceHooks),
+        typeof(RequestHooks),
     ];
 
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>

@@ -16,6 +16,12 @@ internal enum ActKind
     /// <summary>The user's code calls a library.</summary>
     Call,
 
+    /// <summary>A call has led to a method of the user's, such as an endpoint or a grain's.</summary>
+    Entry,
+
+    /// <summary>Code outside the actors catches an exception, or ends with one.</summary>
+    Failure,
+
     /// <summary>An actor starts, recovers, throws or stops.</summary>
     Life,
 }
@@ -46,6 +52,12 @@ internal sealed class Act(ActKind kind, string text)
 
     /// <summary>The same on all nodes, such as <c>Basket basket-1</c>. Empty for code outside the actors.</summary>
     public string Actor { get; init; } = "";
+
+    /// <summary>Of code outside the actors: the user's method, such as <c>Hits.Add</c>. Empty if it is not known.</summary>
+    public string Method { get; init; } = "";
+
+    /// <summary>Of a call or an entry: its values. The act's text is then the name of what is called.</summary>
+    public CallValues? Call { get; init; }
 
     /// <summary>Null if no code of the user's was running.</summary>
     public SourceLine? Source { get; init; }

@@ -56,12 +56,29 @@ internal static partial class Caller
     public static bool HasUsersCode(StackTrace stack) =>
         stack.GetFrames().Any(frame => frame.GetMethod()?.DeclaringType is { } type && IsUsers(type));
 
-    public static bool IsUsers(Type type) =>
-        AssemblyLoadContext.GetLoadContext(type.Assembly) is IUsersAssemblies context && context.IsUsers(type.Assembly);
+    public static bool IsUsers(Type type) => IsUsers(type.Assembly);
+
+    public static bool IsUsers(Assembly assembly) =>
+        AssemblyLoadContext.GetLoadContext(assembly) is IUsersAssemblies context && context.IsUsers(assembly);
 
     public static bool IsStaticConstructor() => HasStaticConstructor(new StackTrace());
 
     public static bool HasStaticConstructor(StackTrace stack) => stack.GetFrames().Any(frame => frame.GetMethod()?.Name == ".cctor");
+
+    /// <summary>Lambdas and asynchronous methods get the name of the method that they are written in.</summary>
+    /// <param name="method">As it was compiled.</param>
+    /// <param name="types">The name of its type, and then those of the types around that.</param>
+    public static string NameOf(string method, IReadOnlyList<string> types)
+    {
+        var name = Written().Match($"{method} {types[0]}") is { Success: true } written ? written.Groups[1].Value : method;
+        var type = types.FirstOrDefault(one => !one.StartsWith('<'), types[^1]);
+        return name switch
+        {
+            ".ctor" => $"new {type}",
+            ".cctor" => $"static {type}",
+            _ => $"{type}.{name}",
+        };
+    }
 
     private static (StackFrame? Own, MethodBase? Called) CallIn(StackTrace stack)
     {
@@ -90,22 +107,15 @@ internal static partial class Caller
 
     private static bool IsOf(Type type, string prefix) => type.Assembly.GetName().Name!.StartsWith(prefix, StringComparison.Ordinal);
 
-    /// <summary>Lambdas and asynchronous methods get the name of the method that they are written in.</summary>
     private static string NameOf(MethodBase method)
     {
-        var type = method.DeclaringType!;
-        var name = Written().Match($"{method.Name} {type.Name}") is { Success: true } written ? written.Groups[1].Value : method.Name;
-        while (type.Name.StartsWith('<') && type.DeclaringType is { } outer)
+        var types = new List<string>();
+        for (var type = method.DeclaringType; type is not null; type = type.DeclaringType)
         {
-            type = outer;
+            types.Add(type.Name);
         }
 
-        return name switch
-        {
-            ".ctor" => $"new {type.Name}",
-            ".cctor" => $"static {type.Name}",
-            _ => $"{type.Name}.{name}",
-        };
+        return NameOf(method.Name, types);
     }
 
     [GeneratedRegex(@"<([\w.]+)>")]

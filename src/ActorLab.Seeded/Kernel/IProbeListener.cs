@@ -12,6 +12,13 @@ internal interface IProbeListener
     /// <returns>Whether it should stop in the debugger.</returns>
     bool Enters(SourceLine line);
 
-    /// <summary>The user's code is about to call a probed method, such as <c>HttpClient.SendAsync</c>.</summary>
-    void Calls(string method, SourceLine line);
+    /// <summary>The user's code is at a probe.</summary>
+    /// <returns>Null if the values there are of no interest.</returns>
+    ProbeFollower? Reaches(ProbeSite site);
+
+    /// <summary>An HTTP request has passed all handlers, such as those that retry, and is about to go to the network.</summary>
+    void Sends(HttpRequestMessage request);
+
+    /// <summary>That request is under way.</summary>
+    void HasSent(HttpRequestMessage request, Task<HttpResponseMessage> answer);
 }

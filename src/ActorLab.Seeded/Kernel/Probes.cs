@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace ActorLab.Seeded;
 
 /// <summary>
@@ -8,37 +6,55 @@ namespace ActorLab.Seeded;
 /// </summary>
 internal static class Probes
 {
+    /// <summary>The names under which a <see cref="ProbeFollower"/> is set, in an array with its values.</summary>
+    public const string Values = "\u001e values", Result = "\u001e result";
+
     private const char Mark = '\u001e';
 
-    /// <param name="method">Empty for the start of a method of the user's.</param>
-    /// <param name="line">Null for the start of a library's method.</param>
-    public static string NameOf(string method, SourceLine? line) =>
-        line is null ? $"{Mark}{method}" : string.Create(CultureInfo.InvariantCulture, $"{Mark}{method}{Mark}{line.Line}{Mark}{line.File}");
+    /// <summary>That of the running process; null unless it is traced.</summary>
+    public static IProbeListener? Listener => World.Current.Process is { IsDead: false } process ? process.ProbeListener : null;
+
+    /// <summary>For the start of a library's method.</summary>
+    public static string NameOf(string method) => $"{Mark}{method}";
+
+    public static string NameOf(ProbeSite site) => $"{Mark}{site}";
 
     public static bool IsOne(string? name) => name is [Mark, ..];
 
-    /// <returns>Not null if the probed method should stop in the debugger.</returns>
-    public static object? Hear(string name, object?[]? arguments)
+    /// <summary>The user's code has reached a <see cref="ProbeSite"/>.</summary>
+    /// <returns>A <see cref="ProbeFollower"/>, null for none, or a string if the method should stop in the debugger.</returns>
+    public static object? Reach(string name)
     {
-        if (World.Current.Process is not { ProbeListener: { } listener, IsDead: false })
+        if (Listener is not { } listener)
         {
             return null;
         }
 
         using var outside = new HookSwitch.Off();
-        if (name.Split(Mark) is not [_, var method, var number, var file])
+        var site = ProbeSite.Parse(name[1..]);
+        return site.Kind == ProbeKind.Entry && listener.Enters(site.Line) ? name : listener.Reaches(site);
+    }
+
+    /// <summary>A library's method has begun, or the user's code has collected the values for a follower.</summary>
+    public static void Hear(string name, object?[] values)
+    {
+        if (Listener is not { } listener)
         {
-            listener.Enters(name[1..], arguments!);
-            return null;
+            return;
         }
 
-        var line = new SourceLine(file, int.Parse(number, CultureInfo.InvariantCulture));
-        if (method.Length == 0)
+        using var outside = new HookSwitch.Off();
+        switch (name)
         {
-            return listener.Enters(line) ? name : null;
+            case Values:
+                (values[0] as ProbeFollower)?.Hears(values[1..]);
+                break;
+            case Result:
+                (values[0] as ProbeFollower)?.Returns?.Invoke(values[1]);
+                break;
+            default:
+                listener.Enters(name[1..], values);
+                break;
         }
-
-        listener.Calls(method, line);
-        return null;
     }
 }

@@ -32,7 +32,7 @@ internal sealed class HolderWriter(ModuleDefinition module)
         field.CustomAttributes.Any(one => one.AttributeType.Name == nameof(ThreadStaticAttribute)) ? Holder.OfThread : Holder.OfProcess;
 
     /// <summary>A type with its own parameters as arguments, as its own code names it.</summary>
-    public static TypeReference Self(TypeDefinition type) => WithArguments(type, type.GenericParameters);
+    public static TypeReference Self(TypeDefinition type) => type.WithArguments(type.GenericParameters);
 
     /// <summary>Makes a holder for the module's initializer, if it has one.</summary>
     /// <returns>The method that runs the initializer once in each process.</returns>
@@ -71,7 +71,7 @@ internal sealed class HolderWriter(ModuleDefinition module)
         if (fields.Exists(field => NameFor(field) == Holder.OfThread))
         {
             var ofThread = Nest(owner, Holder.OfThread, fields);
-            AddAccessor(ofThread, owner, constructor: null, before: AccessorOf(WithArguments(ofProcess, ofThread.GenericParameters)));
+            AddAccessor(ofThread, owner, constructor: null, before: AccessorOf(ofProcess.WithArguments(ofThread.GenericParameters)));
         }
     }
 
@@ -91,22 +91,11 @@ internal sealed class HolderWriter(ModuleDefinition module)
             holder = new TypeReference("", name, module, owner.Scope) { DeclaringType = owner.GetElementType() };
         }
 
-        return owner is GenericInstanceType generic ? WithArguments(holder, generic.GenericArguments) : holder;
+        return owner is GenericInstanceType generic ? holder.WithArguments(generic.GenericArguments) : holder;
     }
 
     public MethodReference AccessorOf(TypeReference holder) =>
         holder is TypeDefinition own && own.Methods.Count > 0 ? own.Methods[0] : new MethodReference(Holder.Accessor, Object, holder);
-
-    private static TypeReference WithArguments(TypeReference type, IEnumerable<TypeReference> arguments)
-    {
-        var generic = new GenericInstanceType(type);
-        foreach (var argument in arguments)
-        {
-            generic.GenericArguments.Add(argument);
-        }
-
-        return generic.HasGenericArguments ? generic : type;
-    }
 
     private static MethodDefinition? TakeConstructor(TypeDefinition owner)
     {

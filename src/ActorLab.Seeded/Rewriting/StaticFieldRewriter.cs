@@ -81,32 +81,6 @@ internal sealed class StaticFieldRewriter(
         || type.Name.StartsWith("<PrivateImplementationDetails>", StringComparison.Ordinal)
         || type.Name == "<Module>" || type.Namespace == "System.Text.RegularExpressions.Generated";
 
-    /// <summary>Puts the arguments of a generic type in the place of its parameters, in the type of one of its fields.</summary>
-    private static TypeReference Substitute(TypeReference type, IList<TypeReference> arguments)
-    {
-        switch (type)
-        {
-            case GenericParameter parameter:
-                return arguments[parameter.Position];
-            case IModifierType modified:
-                return Substitute(modified.ElementType, arguments);
-            case PointerType pointer:
-                return new PointerType(Substitute(pointer.ElementType, arguments));
-            case ArrayType array:
-                return new ArrayType(Substitute(array.ElementType, arguments), array.Rank);
-            case GenericInstanceType generic:
-                var closed = new GenericInstanceType(generic.ElementType);
-                foreach (var argument in generic.GenericArguments)
-                {
-                    closed.GenericArguments.Add(Substitute(argument, arguments));
-                }
-
-                return closed;
-            default:
-                return type;
-        }
-    }
-
     /// <summary>A call of native code has no body in which the constructor could be run, so such a type is left as it is.</summary>
     private bool HasHolder(TypeDefinition type)
     {
@@ -188,7 +162,7 @@ internal sealed class StaticFieldRewriter(
     /// <summary>Keeps a value while its holder is fetched. One local serves all references, since a method may set thousands.</summary>
     private VariableDefinition LocalFor(FieldReference field, MethodBody body, ref VariableDefinition? ofReferences)
     {
-        var type = Substitute(field.FieldType, (field.DeclaringType as GenericInstanceType)?.GenericArguments ?? []);
+        var type = field.FieldType.AsSeenIn(field);
         if (type is { IsValueType: false, IsGenericParameter: false, IsPointer: false, IsFunctionPointer: false })
         {
             return ofReferences ??= Add(module.TypeSystem.Object);

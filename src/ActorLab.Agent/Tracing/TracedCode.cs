@@ -1,0 +1,182 @@
+using System.Diagnostics;
+using ActorLab.Seeded;
+
+namespace ActorLab.Agent;
+
+/// <summary>
+/// Follows an operation through the user's methods in one process: the calls that they make, the methods that those calls lead to, and
+/// the exceptions that they catch or end with. A call is the cause of all that it sets off.
+/// </summary>
+internal sealed class TracedCode(ActLog log, ValueText text)
+{
+    private const int MaxCommands = 4;
+
+    private readonly World _world = World.Current;
+    private readonly List<(Exception Thrown, Act Failure)> _failures = [];
+
+    /// <summary>The methods whose last act was to catch an exception.</summary>
+    private readonly Dictionary<string, Act> _caught = [];
+
+    /// <summary>The last step in which the user's code has run.</summary>
+    private long _step = -1;
+
+    /// <summary>The call that has just returned, and that the next <c>await</c> is for.</summary>
+    private Act? _awaited;
+
+    /// <summary>StackExchange.Redis sends a command, for the user's code or for a package that the user's code has called.</summary>
+    public static void SendsToRedis(object command)
+    {
+        if (World.Current.Cause is { Kind: ActKind.Call, Call: { Commands.Count: < MaxCommands, Took: null } call }
+            && command.GetType().GetProperty("Command")?.GetValue(command) is Enum name)
+        {
+            call.Commands.Add($"{name}");
+        }
+    }
+
+    /// <param name="site">Where the code is.</param>
+    /// <param name="actor">The actor that it runs in; null for none.</param>
+    public ProbeFollower? Reaches(ProbeSite site, TracedActor? actor)
+    {
+        var isFirstOfStep = EntersStep();
+        switch (site.Kind)
+        {
+            case ProbeKind.Entry when isFirstOfStep && actor is null && _world.Cause is { Kind: ActKind.Call, Call: not null }:
+                return new(values => _world.Cause = Add(ActKind.Entry, "", site, null, new(text.Arguments(site.Parameters, values))));
+            case ProbeKind.Call when actor is not { Turn: null } || _world.Cause is not null:
+                return Calls(site, actor);
+            case ProbeKind.Await or ProbeKind.AwaitItem:
+                return Awaits(site);
+            case ProbeKind.Catch:
+                return new(values => Catches(site, actor, values[0] as Exception));
+            case ProbeKind.Failure when actor is null:
+                return new(values => Fails(site, values[0] as Exception));
+            case ProbeKind.ServiceEnd when _caught.Remove(site.Method, out var caught):
+                log.Add(new Act(ActKind.Life, "returns, and nothing starts it again") { Method = site.Method, Cause = caught });
+                return null;
+            default:
+                return null; // a method that the user's own code calls, or one that no operation has led to
+        }
+    }
+
+    /// <summary>A cancellation is how a host stops its services. A time-out of <c>HttpClient</c> only looks like one.</summary>
+    private static bool IsStop(Exception thrown) => thrown is OperationCanceledException { InnerException: not TimeoutException };
+
+    /// <summary>Of a call in a helper. Below a continuation, the stack has the code that has finished, and not the caller.</summary>
+    private static SourceLine? CallerOf(SourceLine line)
+    {
+        var frames = new StackTrace(fNeedFileInfo: true).GetFrames()
+            .TakeWhile(frame => frame.GetMethod()?.DeclaringType is var type && type != typeof(ExecutionContext) && type != typeof(Task));
+        return Caller.LinesIn(new StackTrace(frames), Caller.IsUsers).Take(2).FirstOrDefault(outer => outer.File != line.File);
+    }
+
+    /// <returns>Whether no code of the user's has run in this step yet.</returns>
+    private bool EntersStep()
+    {
+        var isFirst = _step != _world.Log.Count;
+        _step = _world.Log.Count;
+        return isFirst;
+    }
+
+    private Act Add(ActKind kind, string what, ProbeSite site, TracedActor? actor, CallValues? call = null) => log.Add(new Act(kind, what)
+    {
+        Actor = actor?.Name ?? "",
+        Method = site.Method,
+        Source = site.Line,
+        CalledFrom = kind == ActKind.Call ? CallerOf(site.Line) : null,
+        Cause = actor?.Turn ?? _world.Cause,
+        Call = call,
+    });
+
+    private ProbeFollower Calls(ProbeSite site, TracedActor? actor)
+    {
+        var cause = _world.Cause;
+        Act? act = null;
+        return new(Begins, Returns);
+
+        void Begins(object?[] values)
+        {
+            var target = ValueText.TargetOf(values[0]);
+            if (values[0] is Stream or TextWriter && target is null)
+            {
+                return; // not a file
+            }
+
+            var arguments = text.Arguments(site.Parameters, values.Skip(1));
+            var call = new CallValues(arguments) { Target = target, IsDropped = site.Use == TaskUse.Dropped };
+            _world.Cause = act = Add(ActKind.Call, site.Callee.Split('<')[0], site, actor, call);
+            _caught.Remove(site.Method);
+        }
+
+        void Returns(object? result)
+        {
+            EntersStep();
+            _world.Cause = cause;
+            _awaited = site.Use == TaskUse.Awaited ? act : null;
+            act?.Call!.End = text.EndOf(result);
+            if (act is { Call: { } call } && site.Use == TaskUse.NoTask)
+            {
+                call.Took = _world.Now - act.At;
+            }
+        }
+    }
+
+    /// <summary>
+    /// A library may answer the calls of many operations in one step, so the code goes on with the cause that it had. An item of a stream
+    /// brings its own cause, and so does a method of the user's that has just finished.
+    /// </summary>
+    private ProbeFollower Awaits(ProbeSite site)
+    {
+        var cause = _world.Cause;
+        var awaited = _awaited;
+        _awaited = null;
+        return new(_ =>
+        {
+            if (EntersStep() && site.Kind == ProbeKind.Await)
+            {
+                _world.Cause = cause;
+            }
+
+            if (awaited is { Call: { End: { } ask } call })
+            {
+                var end = ask(); // the code may change the result
+                call.End = () => end;
+                call.Took = _world.Now - awaited.At;
+            }
+        });
+    }
+
+    private void Catches(ProbeSite site, TracedActor? actor, Exception? thrown)
+    {
+        if (thrown is not null && (!IsStop(thrown) || _world.Cause is not null))
+        {
+            var act = Add(ActKind.Failure, $"catches {Exceptions.Describe(thrown)}", site, actor);
+            if (!IsStop(thrown))
+            {
+                _caught[site.Method] = act;
+            }
+        }
+    }
+
+    /// <summary>An exception is told once, with the methods that it ends.</summary>
+    private void Fails(ProbeSite site, Exception? thrown)
+    {
+        if (thrown is null || (IsStop(thrown) && _world.Cause is null))
+        {
+            return;
+        }
+
+        if (_failures.FindLast(one => one.Thrown == thrown).Failure is { } told && told.Operation == _world.Cause?.Operation)
+        {
+            if (site.Method.Length > 0 && site.Method != told.Method && !told.Text.EndsWith(site.Method, StringComparison.Ordinal))
+            {
+                told.Text += $", and so does {site.Method}";
+            }
+
+            return;
+        }
+
+        var line = Caller.LinesIn(new StackTrace(thrown, fNeedFileInfo: true), Caller.IsUsers).FirstOrDefault();
+        var act = Add(ActKind.Failure, $"ends with {Exceptions.Describe(thrown)}", site with { Line = line ?? site.Line }, null);
+        TracedMessages.Keep(_failures, (thrown, act));
+    }
+}

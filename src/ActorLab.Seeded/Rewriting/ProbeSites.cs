@@ -1,0 +1,181 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace ActorLab.Seeded;
+
+/// <summary>Finds the places for probes in one method of the user's.</summary>
+/// <param name="method">It has code.</param>
+/// <param name="isProbedCall">See <see cref="ProbePlan.IsProbedCall"/>.</param>
+internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isProbedCall)
+{
+    private readonly IDictionary<Instruction, SequencePoint> _points = method.DebugInformation.GetSequencePointMapping();
+    private readonly List<(Instruction At, ProbeSite Site)> _sites = [];
+    private readonly string _name = NameOf(method);
+
+    /// <summary>The fields in which C# keeps the arguments of an asynchronous method.</summary>
+    public static IEnumerable<FieldDefinition> ArgumentsKeptBy(TypeDefinition machine) =>
+        machine.Fields.Where(field => !field.IsStatic && !field.Name.Contains('<'));
+
+    /// <summary>Whether it is the body of an asynchronous method or an iterator of C#.</summary>
+    public static bool IsOfStateMachine(MethodDefinition method) =>
+        method.Name == "MoveNext" && method.DeclaringType.Fields.Any(field => field.Name == "<>1__state");
+
+    /// <summary>Of several probes at one instruction, the one that should run first comes last.</summary>
+    public List<(Instruction At, ProbeSite Site)> All()
+    {
+        var visible = _points.Where(one => !one.Value.IsHidden).OrderBy(one => one.Key.Offset).ToList();
+        if (visible.Count == 0 || IsGenerated(visible[0].Value.Document.Url))
+        {
+            return [];
+        }
+
+        AddCallsAndAwaits();
+        AddHandlers(LineOf(visible[0].Value));
+        if (MayHandle())
+        {
+            var names = IsOfStateMachine(method)
+                ? ArgumentsKeptBy(method.DeclaringType).Select(field => field.Name)
+                : method.Parameters.Select(parameter => parameter.Name);
+            _sites.Add((visible[0].Key, new(ProbeKind.Entry, _name, LineOf(visible[0].Value)) { Parameters = [.. names] }));
+        }
+
+        return _sites;
+    }
+
+    /// <summary>Such as the serializers of Orleans, and the messages of gRPC.</summary>
+    private static bool IsGenerated(string file) => file.EndsWith(".g.cs", StringComparison.Ordinal)
+        || file.Replace('\\', '/').Contains("/obj/", StringComparison.Ordinal);
+
+    private static SourceLine LineOf(SequencePoint point) => new(point.Document.Url, point.StartLine);
+
+    private static string NameOf(MethodDefinition method)
+    {
+        var types = new List<string>();
+        for (var type = method.DeclaringType; type is not null; type = type.DeclaringType)
+        {
+            types.Add(PlainName(type));
+        }
+
+        return Caller.NameOf(method.Name, types) is var name and not "Program.Main" ? name : "";
+    }
+
+    private static string PlainName(TypeReference type) => type.Name.Split('`')[0];
+
+    private static MethodReference? CalledBy(Instruction? one) =>
+        one?.OpCode.Code is Code.Call or Code.Callvirt ? (MethodReference)one.Operand : null;
+
+    private static bool IsOfGrpc(TypeReference type) =>
+        type.Namespace == "Grpc.Core" && PlainName(type).EndsWith("Call", StringComparison.Ordinal);
+
+    private static bool BeginsAwait(MethodReference called) =>
+        called.Name == "get_IsCompleted" && PlainName(called.DeclaringType).EndsWith("Awaiter", StringComparison.Ordinal);
+
+    private static bool IsPartOfAwait(MethodReference called) => called.Name is "GetAwaiter" or "ConfigureAwait";
+
+    private static bool GivesItem(MethodReference? called) => called is not null && (called.Name == "MoveNextAsync"
+        || PlainName(called.DeclaringType) is "ChannelReader" or "IAsyncStreamReader" or "AsyncStreamReaderExtensions");
+
+    /// <summary>Only the method's definition has their names, and its assembly may be missing.</summary>
+    private static IList<ParameterDefinition> ParametersOf(MethodReference called) =>
+        (MetadataResolver.GetMethod(called.DeclaringType.Resolve().Methods, called.GetElementMethod()) ?? called).Parameters;
+
+    private static TaskUse UseOf(Instruction call)
+    {
+        // A task that is a struct goes through a variable first, and ConfigureAwait has an argument.
+        var next = call.Next;
+        for (var skipped = 0; skipped < 3 && next is { OpCode.FlowControl: FlowControl.Next } && next.OpCode != OpCodes.Pop; skipped++)
+        {
+            next = next.Next;
+        }
+
+        return call.Next.OpCode == OpCodes.Pop ? TaskUse.Dropped
+            : CalledBy(next) is { } called && IsPartOfAwait(called) ? TaskUse.Awaited
+            : TaskUse.Kept;
+    }
+
+    /// <summary>A lambda that returns a truth value only decides whether a handler applies.</summary>
+    private bool MayHandle() =>
+        (method.HasParameters || method.Name == "MoveNext" || method.ReturnType.Namespace == "System.Threading.Tasks")
+        && !method.IsSpecialName && !(method.Name.StartsWith('<') && method.ReturnType.MetadataType == MetadataType.Boolean);
+
+    private void AddCallsAndAwaits()
+    {
+        var isOfMachine = IsOfStateMachine(method);
+        SourceLine? line = null;
+        MethodReference? awaited = null;
+        foreach (var one in method.Body.Instructions)
+        {
+            if (_points.TryGetValue(one, out var point) && !point.IsHidden)
+            {
+                line = LineOf(point);
+            }
+
+            if (line is null || CalledBy(one) is not { } called || one.Previous?.OpCode.OpCodeType == OpCodeType.Prefix)
+            {
+                continue;
+            }
+
+            if (isOfMachine && BeginsAwait(called))
+            {
+                _sites.Add((one, new(GivesItem(awaited) ? ProbeKind.AwaitItem : ProbeKind.Await, _name, line)));
+            }
+            else if (isOfMachine && called.Name == "SetResult" && IsOfService(called))
+            {
+                _sites.Add((one, new(ProbeKind.ServiceEnd, _name, line)));
+            }
+            else if (CalleeOf(called) is var callee && isProbedCall(callee))
+            {
+                _sites.Add((one, SiteOf(called, line) with { Use = callee.IsAsynchronous ? UseOf(one) : TaskUse.NoTask }));
+            }
+
+            if (!IsPartOfAwait(called))
+            {
+                awaited = called;
+            }
+        }
+    }
+
+    private bool IsOfService(MethodReference called) => called.DeclaringType.Name == "AsyncTaskMethodBuilder"
+        && method.DeclaringType is { DeclaringType.BaseType.Name: "BackgroundService" } machine
+        && machine.Name.StartsWith("<ExecuteAsync>", StringComparison.Ordinal);
+
+    private Callee CalleeOf(MethodReference called)
+    {
+        var type = called.DeclaringType.GetElementType();
+        var outermost = type;
+        while (outermost.DeclaringType is { } outer)
+        {
+            outermost = outer;
+        }
+
+        var isOfGrpc = IsOfGrpc(called.ReturnType);
+        var isTask = called.ReturnType.Namespace == "System.Threading.Tasks" && PlainName(called.ReturnType) is "Task" or "ValueTask";
+        var isBoundary = isOfGrpc || type is not TypeDefinition { IsInterface: false };
+        return new(outermost.Namespace, PlainName(type), called.Name, isTask || isOfGrpc, isBoundary);
+    }
+
+    private ProbeSite SiteOf(MethodReference called, SourceLine line) => new(ProbeKind.Call, _name, line)
+    {
+        Callee = $"{PlainName(called.DeclaringType)}.{called.Name}"
+            + (called is GenericInstanceMethod { GenericArguments: [var first, ..] } ? $"<{first.Name}>" : ""),
+        Parameters = [.. ParametersOf(called).Select(one => one.IsOptional ? ProbeSite.Optional + one.Name : one.Name)],
+    };
+
+    /// <summary>The compiler's own handlers have no lines. That of an asynchronous method hands the exception to its task.</summary>
+    private void AddHandlers(SourceLine first)
+    {
+        foreach (var handler in method.Body.ExceptionHandlers.Where(one => one.CatchType is not null || one.FilterStart is not null))
+        {
+            var code = method.Body.Instructions.SkipWhile(one => one != (handler.FilterStart ?? handler.HandlerStart))
+                .TakeWhile(one => one != handler.HandlerEnd).ToList();
+            if (code.Find(one => _points.TryGetValue(one, out var point) && !point.IsHidden) is { } visible)
+            {
+                _sites.Add((handler.HandlerStart, new(ProbeKind.Catch, _name, LineOf(_points[visible]))));
+            }
+            else if (IsOfStateMachine(method) && code.Exists(one => CalledBy(one)?.Name == "SetException"))
+            {
+                _sites.Add((handler.HandlerStart, new(ProbeKind.Failure, _name, first)));
+            }
+        }
+    }
+}
