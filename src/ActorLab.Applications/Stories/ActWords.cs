@@ -59,7 +59,8 @@ internal sealed class ActWords(ActSelection acts)
             var mishap = MishapOf(act);
             var remark = mishap ?? (act.Call is null ? null : CallWords.RemarkOn(act.Call));
             var shape = $"{subject}{act.Kind} {(act.Call is null ? TypeOf(TextOf(act)) : TextOf(act))} {source} {remark}";
-            if (rows is [.., var last] && last.Shape == shape && acts.TimeOf(act) - last.Row.At < SoonMicros)
+            var isOfOtherCall = act.Call is not null && place > 0 && told[place - 1].Operation != act.Operation;
+            if (!isOfOtherCall && rows is [.., var last] && last.Shape == shape && acts.TimeOf(act) - last.Row.At < SoonMicros)
             {
                 rows[^1] = last with { Repeats = last.Repeats + 1 + acts.Repeats.GetValueOrDefault(act) };
                 continue;

@@ -50,7 +50,7 @@ internal sealed class SimulatedProcess
     public bool IsDead { get => field || _world.IsOver; private set; }
 
     /// <summary>The work that became ready during a pause; null while it runs.</summary>
-    public List<object>? Held { get; private set; }
+    public List<ReadyWork>? Held { get; private set; }
 
     /// <summary>How many threads of the pool are waiting in its code.</summary>
     public int BlockedInPool { get; set; }
@@ -127,10 +127,14 @@ internal sealed class SimulatedProcess
     {
         var held = Held ?? [];
         Held = null;
-        foreach (var work in held)
+        var own = _world.Cause;
+        foreach (var ready in held)
         {
-            _world.Post(this, work);
+            _world.Cause = ready.Cause;
+            _world.Post(this, ready.Work);
         }
+
+        _world.Cause = own;
     }
 
     /// <summary>Adds to what an operating system does for a process that has ended, such as closing a file.</summary>

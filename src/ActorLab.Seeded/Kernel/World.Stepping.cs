@@ -67,7 +67,7 @@ internal sealed partial class World
         var (owner, work, _, ticket, cause) = chosen;
         if (owner.Held is not null || owner.IsDead)
         {
-            owner.Held?.Add(work);
+            owner.Held?.Add(chosen);
             return null;
         }
 
