@@ -66,7 +66,7 @@ internal static partial class ObjectText
     private static string OfFields(object value, int depth)
     {
         var fields = FieldsOf(value).Where(one => one.Value is not (null or Delegate)).Take(MaxFields).ToList();
-        var texts = fields.Select(one => $"{one.Name.TrimStart('_')} = {Of(one.Value, depth - 1)}");
+        var texts = fields.Select(one => $"{one.Name.Trim('_')} = {Of(one.Value, depth - 1)}");
         return NameOf(value.GetType()) + (fields.Count == 0 ? "" : $" {{ {string.Join(", ", texts)} }}");
     }
 

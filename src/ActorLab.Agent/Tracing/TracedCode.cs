@@ -51,7 +51,12 @@ internal sealed class TracedCode(ActLog log, ValueText text)
             case ProbeKind.Failure when actor is null:
                 return new(values => Fails(site, values[0] as Exception));
             case ProbeKind.ServiceEnd when _caught.Remove(site.Method, out var caught):
-                log.Add(new Act(ActKind.Life, "returns, and nothing starts it again") { Method = site.Method, Cause = caught });
+                log.Add(new Act(ActKind.Life, "returns, and nothing starts it again")
+                {
+                    Method = site.Method,
+                    Source = site.Line,
+                    Cause = caught,
+                });
                 return null;
             default:
                 return null; // a method that the user's own code calls, or one that no operation has led to
@@ -66,7 +71,8 @@ internal sealed class TracedCode(ActLog log, ValueText text)
     {
         var frames = new StackTrace(fNeedFileInfo: true).GetFrames()
             .TakeWhile(frame => frame.GetMethod()?.DeclaringType is var type && type != typeof(ExecutionContext) && type != typeof(Task));
-        return Caller.LinesIn(new StackTrace(frames), Caller.IsUsers).Take(2).FirstOrDefault(outer => outer.File != line.File);
+        return Caller.LinesIn(new StackTrace(frames), Caller.IsUsers).Take(2)
+            .FirstOrDefault(outer => outer.File != line.File && !outer.IsGenerated());
     }
 
     /// <returns>Whether no code of the user's has run in this step yet.</returns>
@@ -107,12 +113,12 @@ internal sealed class TracedCode(ActLog log, ValueText text)
             _caught.Remove(site.Method);
         }
 
-        void Returns(object? result)
+        void Returns(object?[] result)
         {
             EntersStep();
             _world.Cause = cause;
             _awaited = site.Use == TaskUse.Awaited ? act : null;
-            act?.Call!.End = text.EndOf(result);
+            act?.Call!.End = result is [var value] ? text.EndOf(value) : () => new CallOutcome.Returned(null);
             if (act is { Call: { } call } && site.Use == TaskUse.NoTask)
             {
                 call.Took = _world.Now - act.At;
@@ -149,7 +155,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
     {
         if (thrown is not null && (!IsStop(thrown) || _world.Cause is not null))
         {
-            var act = Add(ActKind.Failure, $"catches {Exceptions.Describe(thrown)}", site, actor);
+            var act = Add(ActKind.Failure, $"catches {ValueText.Of(thrown)}", site, actor);
             if (!IsStop(thrown))
             {
                 _caught[site.Method] = act;
@@ -176,7 +182,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
         }
 
         var line = Caller.LinesIn(new StackTrace(thrown, fNeedFileInfo: true), Caller.IsUsers).FirstOrDefault();
-        var act = Add(ActKind.Failure, $"ends with {Exceptions.Describe(thrown)}", site with { Line = line ?? site.Line }, null);
+        var act = Add(ActKind.Failure, $"ends with {ValueText.Of(thrown)}", site with { Line = line ?? site.Line }, null);
         TracedMessages.Keep(_failures, (thrown, act));
     }
 }

@@ -17,18 +17,19 @@ internal sealed class TracedRequests(ActLog log, Func<Assembly, bool> isUsers)
     {
         _causeBefore = _world.Cause;
         var text = ValueText.Of(request);
-        var cause = EarlierTry(request, text)?.Cause ?? _world.Cause;
+        var earlier = EarlierTry(request, text);
+        var cause = earlier?.Cause ?? _world.Cause;
         var line = Caller.LinesIn(new StackTrace(fNeedFileInfo: true), isUsers).FirstOrDefault();
         var isOfCall = cause is { Kind: ActKind.Call, Call: { IsRequest: false, Took: null } };
-        if (isOfCall || (cause is not null && line is not null) || cause != _world.Cause)
+        if (isOfCall || (cause is not null && line is not null) || earlier is not null)
         {
             var act = new Act(ActKind.Call, text)
             {
                 Actor = isOfCall ? cause!.Actor : "",
                 Method = isOfCall ? cause!.Method : "",
-                Source = isOfCall ? cause!.Source : line,
+                Source = isOfCall ? cause!.Source : line ?? earlier?.Source,
                 Cause = cause,
-                Call = new([]) { IsRequest = true },
+                Call = new([]) { IsRequest = true, IsRetry = earlier is not null },
             };
             TracedMessages.Keep(_sent, (request, _world.Cause = log.Add(act)));
         }
@@ -38,7 +39,7 @@ internal sealed class TracedRequests(ActLog log, Func<Assembly, bool> isUsers)
     {
         if (_sent is [.., var (last, act)] && last == request && _world.Cause == act)
         {
-            act.Call!.End = () => ValueText.EndOf(answer, result => $"{(int)((HttpResponseMessage)result!).StatusCode}");
+            act.Call!.End = () => ValueText.EndOf(answer, result => ValueText.Of((HttpResponseMessage)result!));
             _world.Cause = _causeBefore;
         }
     }

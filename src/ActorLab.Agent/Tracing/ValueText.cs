@@ -17,6 +17,14 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
     /// <summary>Such as <c>POST http://n2:8080/orders</c>.</summary>
     public static string Of(HttpRequestMessage request) => $"{request.Method} {request.RequestUri}";
 
+    /// <summary>A call of gRPC that fails at once has the status 200, and its own in a header.</summary>
+    public static string Of(HttpResponseMessage answer) =>
+        answer.Headers.NonValidated.TryGetValues("grpc-status", out var status) ? $"gRPC status {status}" : $"{(int)answer.StatusCode}";
+
+    /// <summary>The type that the code sees, and then the innermost cause, which says what has happened.</summary>
+    public static string Of(Exception thrown) =>
+        thrown.InnerException is null ? Exceptions.Describe(thrown) : $"{thrown.GetType().Name} from {Exceptions.Describe(thrown)}";
+
     /// <summary>How a task has ended so far. It is never waited for.</summary>
     /// <param name="task">Any.</param>
     /// <param name="describe">Describes its result.</param>
@@ -25,7 +33,7 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
         TaskStatus.RanToCompletion when task.GetType().GetProperty("Result") is { PropertyType.Name: not "VoidTaskResult" } result =>
             new CallOutcome.Returned(describe(result.GetValue(task))),
         TaskStatus.RanToCompletion => new CallOutcome.Returned(null),
-        TaskStatus.Faulted => new CallOutcome.Failed(Exceptions.Describe(task.Exception!)),
+        TaskStatus.Faulted => new CallOutcome.Failed(Of(task.Exception!.InnerException!)),
         TaskStatus.Canceled => new CallOutcome.Failed("a time-out or a cancellation"),
         _ => new CallOutcome.Open(),
     };
@@ -39,20 +47,19 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
         _ => null,
     };
 
-    /// <summary>Those that say something. An optional one is left out while it has its default value.</summary>
+    /// <summary>Cancellation tokens are left out, and so is an optional argument that says nothing.</summary>
     /// <param name="names">See <see cref="ProbeSite.Parameters"/>.</param>
     /// <param name="values">One for each name.</param>
     public List<CallArgument> Arguments(IReadOnlyList<string> names, IEnumerable<object?> values) =>
     [
         .. (from pair in names.Zip(values)
             let isOptional = pair.First.StartsWith(ProbeSite.Optional)
-            where pair.Second is not null && !(isOptional && IsDefault(pair.Second))
-            let text = Of(pair.Second)
-            where text is not null
+            let text = pair.Second is null ? null : Of(pair.Second)
+            where pair.Second is not CancellationToken && !(isOptional && (text is null || IsDefault(pair.Second!)))
             select new CallArgument(pair.First.TrimStart(ProbeSite.Optional), text, isOptional || pair.Second is bool)).Take(MaxArguments),
     ];
 
-    /// <param name="returned">A value, a task, or a call of gRPC. Null if the method returns nothing.</param>
+    /// <param name="returned">A value, a task, or a call of gRPC.</param>
     public Func<CallOutcome> EndOf(object? returned)
     {
         var type = returned?.GetType();
@@ -66,8 +73,8 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
         }
 
         // Any other source of a ValueTask may be read only once, and that is the program's to do.
-        var value = !isValueTask ? returned : promise is null ? FieldOf(returned!, "_result") : null;
-        var end = new CallOutcome.Returned(value is null ? null : Of(value));
+        var value = isValueTask ? FieldOf(returned!, "_result") : returned;
+        var end = new CallOutcome.Returned(isValueTask && (promise is not null || !type!.IsGenericType) ? null : Of(value));
         return () => end;
     }
 
@@ -77,7 +84,7 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
         null => "null",
         Delegate or CancellationToken or Task or Stream => null,
         HttpRequestMessage request => Of(request),
-        HttpResponseMessage answer => $"{(int)answer.StatusCode}",
+        HttpResponseMessage answer => Of(answer),
         Uri address when address.GetType() == typeof(Uri) => address.OriginalString,
         byte[] bytes => $"{bytes.Length} bytes",
         ReadOnlyMemory<byte> bytes => $"{bytes.Length} bytes",
@@ -85,7 +92,7 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
             $"[{string.Join(", ", items.Cast<object?>().Take(MaxItems).Select(OfItem))}{(items.Length > MaxItems ? ", ..." : "")}]",
         Enum => ObjectText.Of(value),
         _ when value.GetType().Namespace == "StackExchange.Redis" => OfRedis(value),
-        _ when value is string or bool or Exception or ICollection || isUsers(value.GetType().Assembly) => ObjectText.Of(value),
+        _ when value is string or bool or Exception or ICollection || IsUsersData(value.GetType()) => ObjectText.Of(value),
         IFormattable when value.GetType() is { IsValueType: true, Namespace: "System" } => ObjectText.Of(value),
         _ => null,
     };
@@ -113,6 +120,13 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
         return text == type.FullName ? null : isOption || long.TryParse(text, out _) ? text : ObjectText.Of(text);
     }
 
+    /// <summary>A service has no public properties, or it has a library's base class.</summary>
+    private bool IsUsersData(Type type) => isUsers(type.Assembly)
+        && (type.BaseType == typeof(object) || type.IsValueType || isUsers(type.BaseType!.Assembly))
+        && (type.GetProperties().Length > 0 || type.GetFields().Length > 0);
+
     /// <summary>An array may hold itself.</summary>
-    private string OfItem(object? item) => item is Array and not byte[] ? "[...]" : Of(item) ?? ObjectText.NameOf(item!.GetType());
+    private string OfItem(object? item) => item is Array && item.GetType() != typeof(byte[])
+        ? "[...]"
+        : Of(item) ?? ObjectText.NameOf(item!.GetType());
 }

@@ -24,7 +24,7 @@ internal sealed class ActEvents(ActSelection acts, long began)
 
     private IEnumerable<RunEvent> EventsOf(Act act)
     {
-        var own = new RunEvent(began + acts.TimeOf(act), PlaceOf(act), TraceKind.Note, ActWords.TextOf(act)) { Source = act.Source };
+        var own = new RunEvent(began + acts.TimeOf(act), PlaceOf(act), TraceKind.Note, ActWords.TextOf(act)) { Sources = act.Sources };
         switch (act)
         {
             case { Kind: ActKind.Operation }:

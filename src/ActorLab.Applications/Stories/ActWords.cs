@@ -53,9 +53,9 @@ internal sealed class ActWords(ActSelection acts)
                 turn = act.Kind is ActKind.Receive or ActKind.Confirmation ? act : null;
             }
 
-            var subject = isOfTurn ? InTurn : $"{Indent}{SubjectOf(act)} on {act.Node} ";
+            var subject = isOfTurn ? InTurn : $"{Indent}{SubjectOf(act)} on {act.Node}{PurposeOf(act)} ";
             SourceLine[] sources = [.. new[] { SourceOf(act), act.CalledFrom }.OfType<SourceLine>()];
-            var source = sources.Length == 0 ? "" : $" ({string.Join<SourceLine>(", from ", sources)})";
+            var source = StoryRow.TextOf(sources);
             var mishap = MishapOf(act);
             var remark = mishap ?? (act.Call is null ? null : CallWords.RemarkOn(act.Call));
             var shape = $"{subject}{act.Kind} {(act.Call is null ? TypeOf(TextOf(act)) : TextOf(act))} {source} {remark}";
@@ -86,6 +86,12 @@ internal sealed class ActWords(ActSelection acts)
         var missing = isIncomplete ? $", although the journal's last number is {recovery.Highest}" : "";
         return $"recovers {snapshot}{events} from {recovery.Journal}{missing}";
     }
+
+    /// <summary>Names the operation of a method's act if another has come between, because both may run the same lines.</summary>
+    private string PurposeOf(Act act) => act is { Actor: "", Operation: { } own } && CodeSelection.IsOfCode(act)
+        && acts.Told.SkipWhile(one => one != own).TakeWhile(one => one != act).Any(one => one.Operation is { } other && other != own)
+            ? $", for {own.Text},"
+            : "";
 
     /// <summary>Where an actor was set up matters only when nothing starts it again.</summary>
     private SourceLine? SourceOf(Act act) => act switch

@@ -14,8 +14,8 @@ internal static class CallWords
     /// <summary>The names of these types say nothing to someone who has only seen their methods.</summary>
     private static readonly string[] Unnamed =
     [
-        "IDatabase", "IDatabaseAsync", "CacheExtensions", "DistributedCacheExtensions", "HttpClientJsonExtensions",
-        "EntityFrameworkQueryableExtensions", "RelationalDatabaseFacadeExtensions", "Stream", "TextWriter",
+        "IDatabase", "IDatabaseAsync", "HttpClientJsonExtensions", "EntityFrameworkQueryableExtensions",
+        "RelationalDatabaseFacadeExtensions", "Stream", "FileStream", "TextWriter", "StreamWriter",
     ];
 
     /// <summary>Such as <c>calls StringGetAsync("hits-1") [Redis GET] -> 8</c>.</summary>
@@ -25,13 +25,14 @@ internal static class CallWords
     {
         // Which value belongs to a key such as "password" is not known, so all are masked.
         var isAboutSecret = SecretSpellings.Mentions($"{name} {call.Target}") || call.Arguments.Any(one => IsTextAboutSecret(one.Text));
-        var arguments = string.Join(", ", call.Arguments.Select(one =>
-            (name.Length == 0 ? $"{one.Name} = " : one.NeedsName ? $"{one.Name}: " : "")
-            + Shown(one.Text, isAboutSecret || SecretSpellings.Mentions(one.Name))));
+        var isEntry = name.Length == 0;
+        var arguments = string.Join(", ", call.Arguments.Where(one => !isEntry || one.Text is not null).Select(one =>
+            (isEntry ? $"{one.Name} = " : one.NeedsName && one.Name.Length > 0 ? $"{one.Name}: " : "")
+            + (one.Text is null ? "…" : Shown(one.Text, isAboutSecret || SecretSpellings.Mentions(one.Name)))));
         var target = call.Target is null ? "" : $" on {Shown(call.Target, isAboutSecret)}";
         var commands = call.Commands.Count == 0 ? "" : $" [Redis {string.Join(", ", call.Commands)}]";
-        return name.Length == 0 ? $"begins{(arguments.Length == 0 ? "" : " with ")}{arguments}"
-            : call.IsRequest ? $"sends {Shown(name, isSecret: false)}{EndOf(call, isAboutSecret: false)}"
+        return isEntry ? $"begins{(arguments.Length == 0 ? "" : " with ")}{arguments}"
+            : call.IsRequest ? $"{(call.IsRetry ? "retries" : "sends")} {Shown(name, isSecret: false)}{EndOf(call, isAboutSecret: false)}"
             : $"calls {NameOf(name)}({arguments}){target}{commands}{EndOf(call, isAboutSecret)}";
     }
 
@@ -48,12 +49,14 @@ internal static class CallWords
     private static string NameOf(string callee) => callee.Split('.') switch
     {
         ["IActorContext", var method] => $"Context.{method}",
+        ["CacheExtensions", var method] => $"IMemoryCache.{method}",
+        ["DistributedCacheExtensions", var method] => $"IDistributedCache.{method}",
         [var type, var method] when Unnamed.Contains(type) => method,
         _ => callee,
     };
 
     /// <summary>The fields of an object have been masked by their names.</summary>
-    private static bool IsTextAboutSecret(string value) => value is ['"' or '[', ..] && SecretSpellings.Mentions(value);
+    private static bool IsTextAboutSecret(string? value) => value is ['"' or '[', ..] && SecretSpellings.Mentions(value);
 
     private static string Shown(string value, bool isSecret) => value is "null" or "True" or "False" ? value.ToLowerInvariant()
         : isSecret ? Secrets.Masked

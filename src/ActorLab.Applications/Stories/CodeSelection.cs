@@ -18,7 +18,7 @@ internal static class CodeSelection
     /// <param name="isInTime">Whether an act is within the time of the story.</param>
     public static IEnumerable<Act> News(IEnumerable<Act> all, Func<Act, bool> isInTime) =>
         from act in all
-        where IsOfCode(act) && act is { Operation: null, Actor: "" }
+        where IsOfCode(act) && act is { Operation: null, Actor: "", Call: not { HasSentSql: true } } // SqlStory picks those
         group act by (act.Node, act.Source, act.Kind, act.Call?.IsRequest) into line
         let news = Changes([.. line]).Where(isInTime).ToList()
         where news.Count <= MaxNews

@@ -54,7 +54,7 @@ internal sealed class RecordedStory
     public List<StoryRow> Rows(IEnumerable<LogLine> logs, long? noReturn)
     {
         var rows = _culprits.Select(one => new StoryRow(one.InvokedAt, TextOf(one)))
-            .Concat(_events.Where(IsTold).Select(one => new StoryRow(one.At - _began, $"{one.What}")))
+            .Concat(_events.Where(IsTold).Select(RowOf))
             .Concat(Acts is null ? [] : new ActWords(Acts).Rows())
             .Concat(Warnings(logs))
             .Where(row => row.At <= Until).OrderBy(row => row.At).ToList();
@@ -108,6 +108,8 @@ internal sealed class RecordedStory
 
     private static string TextOf(HistoryOperation operation) =>
         $"a client of {operation.Client.Node} asks {Culprits.CallOf(operation)}: {Culprits.EndOf(operation)}";
+
+    private StoryRow RowOf(RunEvent one) => new(one.At - _began, $"{one.What}{StoryRow.TextOf(one.Sources)}") { Sources = one.Sources };
 
     private bool IsTold(RunEvent one) => one.IsInStory || IsSubject(one)
         || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one) || HasNamedValue(one)));

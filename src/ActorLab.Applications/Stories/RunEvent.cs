@@ -22,8 +22,8 @@ internal sealed record RunEvent(long At, string Where, TraceKind Kind, object Wh
     /// <summary>Whether it is a request to a service or the database. The story tells those if it tells the operations.</summary>
     public bool IsOfService { get; init; }
 
-    /// <summary>The user's line, if it is known.</summary>
-    public Seeded.SourceLine? Source { get; init; }
+    /// <summary>The user's line, if it is known, and then the line that has called it.</summary>
+    public IReadOnlyList<Seeded.SourceLine> Sources { get; init; } = [];
 
     /// <summary>The cuts from here on; null if they do not change.</summary>
     public Set<Link>? Cuts { get; init; }

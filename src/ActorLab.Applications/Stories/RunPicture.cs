@@ -36,7 +36,7 @@ internal static class RunPicture
             {
                 Cuts = one.Cuts,
             });
-            if (one.Source is { } source)
+            if (one.Sources is [var source, ..])
             {
                 events.Add(new(new TraceEvent(index + 1, one.At - began, TraceKind.Note, where, null, 0, index, $"{source}", 0)));
             }

@@ -55,7 +55,7 @@ internal sealed partial class SqlStory
                 var ended = statement.EndedAt ?? statement.SentAt;
                 yield return sent with { Peer = Lane };
                 yield return sent with { At = ended, Where = Lane, Kind = TraceKind.Deliver, Peer = transaction.Node };
-                yield return new RunEvent(ended, Lane, TraceKind.Note, text) { IsOfService = true };
+                yield return new RunEvent(ended, Lane, TraceKind.Note, text) { IsOfService = true, Sources = SourcesOf(statement) };
             }
 
             if (transaction.AbandonedAt is { } at)
@@ -64,6 +64,10 @@ internal sealed partial class SqlStory
             }
         }
     }
+
+    /// <summary>The calls of an operation are told themselves, with their lines.</summary>
+    private static IReadOnlyList<Seeded.SourceLine> SourcesOf(SqlStatement statement) =>
+        statement.Call is { Operation: null } call ? call.Sources : [];
 
     private static IEnumerable<string> TablesOf(SqlStatement statement) =>
         Table().Matches(statement.Text.Replace("\"", "")).Select(match => match.Groups[1].Value.ToLowerInvariant());

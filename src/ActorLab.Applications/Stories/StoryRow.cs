@@ -18,5 +18,8 @@ internal sealed record StoryRow(long At, string Text)
 
     public string Time => $"{At / 1e6:0.00} s";
 
+    /// <summary>Such as <c> (Sql.cs:12, from Stock.cs:30)</c>; empty for no lines.</summary>
+    public static string TextOf(IReadOnlyList<SourceLine> sources) => sources.Count == 0 ? "" : $" ({string.Join(", from ", sources)})";
+
     public string ToLine() => $"{Time,9}  {Text}{(IsMarked ? "  <- no return" : "")}";
 }

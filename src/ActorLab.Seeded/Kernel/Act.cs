@@ -31,6 +31,10 @@ internal enum ActKind
 /// <param name="Line">From 1.</param>
 internal sealed record SourceLine(string File, int Line)
 {
+    /// <summary>Whether a tool has written it, as with the proxies of Orleans and the messages of gRPC.</summary>
+    public bool IsGenerated() =>
+        File.EndsWith(".g.cs", StringComparison.Ordinal) || File.Replace('\\', '/').Contains("/obj/", StringComparison.Ordinal);
+
     public override string ToString() => $"{Caller.FileName(File)}:{Line}";
 }
 
@@ -64,6 +68,9 @@ internal sealed class Act(ActKind kind, string text)
 
     /// <summary>Of a call in a helper: the line in another file that has called the helper. Otherwise null.</summary>
     public SourceLine? CalledFrom { get; init; }
+
+    /// <summary>Those of <see cref="Source"/> and <see cref="CalledFrom"/> that it has.</summary>
+    public IReadOnlyList<SourceLine> Sources => [.. new[] { Source, CalledFrom }.OfType<SourceLine>()];
 
     /// <summary>Null if it is not known.</summary>
     public Act? Cause { get; init; }

@@ -2,9 +2,9 @@ namespace ActorLab.Seeded;
 
 /// <summary>An argument of a call.</summary>
 /// <param name="Name">Its parameter's; empty if that is not known.</param>
-/// <param name="Text">Its value. Secrets are not masked yet.</param>
+/// <param name="Text">Its value, in which secrets are not masked yet. Null for one that says nothing.</param>
 /// <param name="NeedsName">Whether the value alone would not say what it is.</param>
-internal sealed record CallArgument(string Name, string Text, bool NeedsName = false);
+internal sealed record CallArgument(string Name, string? Text, bool NeedsName = false);
 
 /// <summary>How a call has ended.</summary>
 internal abstract record CallOutcome
@@ -33,11 +33,17 @@ internal sealed class CallValues(IReadOnlyList<CallArgument> arguments)
     /// <summary>Whether it is an HTTP request on its way to the network. One call of the user's may make several.</summary>
     public bool IsRequest { get; init; }
 
+    /// <summary>Of a request: whether it repeats an earlier one of the same call.</summary>
+    public bool IsRetry { get; init; }
+
     /// <summary>Whether the code throws away the task that the call returns.</summary>
     public bool IsDropped { get; init; }
 
     /// <summary>The commands that a Redis client has sent for it, such as <c>GET</c>.</summary>
     public List<string> Commands { get; } = [];
+
+    /// <summary>Whether a statement has reached the lab's PostgreSQL for it.</summary>
+    public bool HasSentSql { get; set; }
 
     /// <summary>It is asked later, because waiting for a task would change the steps. Null until the call has returned.</summary>
     public Func<CallOutcome>? End { get; set; }

@@ -44,7 +44,7 @@ internal enum TaskUse
 /// <param name="Line">Its line.</param>
 internal sealed record ProbeSite(ProbeKind Kind, string Method, SourceLine Line)
 {
-    /// <summary>Stands before the name of a parameter that has a default value.</summary>
+    /// <summary>Stands before the name of a parameter that need not be shown: an optional one, or the first of an extension.</summary>
     public const char Optional = '?';
 
     private const char Gap = '\u001f';
@@ -76,5 +76,5 @@ internal sealed record ProbeSite(ProbeKind Kind, string Method, SourceLine Line)
 
 /// <summary>Hears the values at a probe. They are collected only if there is a follower, and so only in a traced run.</summary>
 /// <param name="Hears">See <see cref="ProbeKind"/>. A value that cannot be boxed is null.</param>
-/// <param name="Returns">Of a call: gets what it returns, or null. It is not called if the call throws.</param>
-internal sealed record ProbeFollower(Action<object?[]> Hears, Action<object?>? Returns = null);
+/// <param name="Returns">Of a call: gets what it returns, or no value. It is not called if the call throws.</param>
+internal sealed record ProbeFollower(Action<object?[]> Hears, Action<object?[]>? Returns = null);

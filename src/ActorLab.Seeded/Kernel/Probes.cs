@@ -50,7 +50,7 @@ internal static class Probes
                 (values[0] as ProbeFollower)?.Hears(values[1..]);
                 break;
             case Result:
-                (values[0] as ProbeFollower)?.Returns?.Invoke(values[1]);
+                (values[0] as ProbeFollower)?.Returns?.Invoke(values[1..]);
                 break;
             default:
                 listener.Enters(name[1..], values);

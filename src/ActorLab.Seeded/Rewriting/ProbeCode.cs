@@ -134,7 +134,7 @@ internal sealed class ProbeCode(ModuleDefinition module)
     private List<Instruction> TellResult(MethodBody body, VariableDefinition follower, MethodReference called) =>
         called.ReturnType.AsSeenIn(called) is var type && type.CanBeBoxed()
             ? TellTop(body, follower, Probes.Result, type)
-            : Tell(follower, Probes.Result, [[Create(OpCodes.Ldnull)]]);
+            : Tell(follower, Probes.Result, []);
 
     /// <summary>Tells the value on top of the stack, and leaves it there.</summary>
     private List<Instruction> TellTop(MethodBody body, VariableDefinition follower, string name, TypeReference type)

@@ -24,7 +24,7 @@ internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isP
     public List<(Instruction At, ProbeSite Site)> All()
     {
         var visible = _points.Where(one => !one.Value.IsHidden).OrderBy(one => one.Key.Offset).ToList();
-        if (visible.Count == 0 || IsGenerated(visible[0].Value.Document.Url))
+        if (visible.Count == 0 || LineOf(visible[0].Value).IsGenerated())
         {
             return [];
         }
@@ -41,10 +41,6 @@ internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isP
 
         return _sites;
     }
-
-    /// <summary>Such as the serializers of Orleans, and the messages of gRPC.</summary>
-    private static bool IsGenerated(string file) => file.EndsWith(".g.cs", StringComparison.Ordinal)
-        || file.Replace('\\', '/').Contains("/obj/", StringComparison.Ordinal);
 
     private static SourceLine LineOf(SequencePoint point) => new(point.Document.Url, point.StartLine);
 
@@ -76,8 +72,13 @@ internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isP
         || PlainName(called.DeclaringType) is "ChannelReader" or "IAsyncStreamReader" or "AsyncStreamReaderExtensions");
 
     /// <summary>Only the method's definition has their names, and its assembly may be missing.</summary>
-    private static IList<ParameterDefinition> ParametersOf(MethodReference called) =>
-        (MetadataResolver.GetMethod(called.DeclaringType.Resolve().Methods, called.GetElementMethod()) ?? called).Parameters;
+    private static IEnumerable<string> ParametersOf(MethodReference called)
+    {
+        var found = MetadataResolver.GetMethod(called.DeclaringType.Resolve().Methods, called.GetElementMethod());
+        var isExtension = found?.CustomAttributes.Any(one => one.AttributeType.Name == "ExtensionAttribute") == true;
+        return (found ?? called).Parameters
+            .Select(one => one.IsOptional || (isExtension && one.Index == 0) ? ProbeSite.Optional + one.Name : one.Name);
+    }
 
     private static TaskUse UseOf(Instruction call)
     {
@@ -158,7 +159,7 @@ internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isP
     {
         Callee = $"{PlainName(called.DeclaringType)}.{called.Name}"
             + (called is GenericInstanceMethod { GenericArguments: [var first, ..] } ? $"<{first.Name}>" : ""),
-        Parameters = [.. ParametersOf(called).Select(one => one.IsOptional ? ProbeSite.Optional + one.Name : one.Name)],
+        Parameters = [.. ParametersOf(called)],
     };
 
     /// <summary>The compiler's own handlers have no lines. That of an asynchronous method hands the exception to its task.</summary>

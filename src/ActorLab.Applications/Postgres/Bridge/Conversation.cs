@@ -26,6 +26,9 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
     private bool _hasWritten;
     private bool _isRolledBack;
 
+    /// <summary>Told of each statement as it arrives.</summary>
+    public Action<SqlStatement>? Arrived { get; init; }
+
     /// <summary>The backend's process id, and the start of the key that cancels its statements.</summary>
     public (int Pid, int Key) Backend { get; private set; }
 
@@ -53,7 +56,7 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
             switch (message.Type)
             {
                 case 'Q': // Query
-                    _pending.Enqueue((new SqlStatement(message.Text(), []), EndsRequest: true));
+                    Add(new SqlStatement(message.Text(), []), endsRequest: true);
                     break;
                 case 'P': // Parse
                     var name = message.Text();
@@ -64,7 +67,7 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
                     _bound = Bind(message);
                     break;
                 case 'E': // Execute
-                    _pending.Enqueue((new SqlStatement(_bound.Text, _bound.Parameters) { IsBinary = _bound.IsBinary }, EndsRequest: false));
+                    Add(new SqlStatement(_bound.Text, _bound.Parameters) { IsBinary = _bound.IsBinary }, endsRequest: false);
                     break;
                 case 'S' or 'F' when !_isCopying: // Sync, FunctionCall
                     _pending.Enqueue((null, EndsRequest: true));
@@ -208,5 +211,11 @@ internal sealed class Conversation(string node, Action<SqlTransaction> began)
         _isCopying = false;
         IsInTransaction = !isIdle;
         return hasCommitted ? Transaction : null;
+    }
+
+    private void Add(SqlStatement statement, bool endsRequest)
+    {
+        Arrived?.Invoke(statement);
+        _pending.Enqueue((statement, endsRequest));
     }
 }

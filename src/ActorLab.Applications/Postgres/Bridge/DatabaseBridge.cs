@@ -28,6 +28,9 @@ internal sealed class DatabaseBridge(Func<IBackend> connect, Action<string> give
     /// <summary>Told of each transaction as it begins.</summary>
     public Action<SqlTransaction> Began { get; init; } = _ => { };
 
+    /// <summary>Told of each statement as it arrives.</summary>
+    public Action<SqlStatement>? Arrived { get; init; }
+
     /// <summary>The process ids of the clients' backends that have not ended.</summary>
     public IEnumerable<int> Pids => _sessions.Select(session => session.Conversation.Backend.Pid).Where(pid => pid > 0);
 
@@ -115,7 +118,8 @@ internal sealed class DatabaseBridge(Func<IBackend> connect, Action<string> give
     {
         await _admin.Provide(greeting.User, greeting.Database).ConfigureAwait(false);
         var backend = connect();
-        var session = new BridgedSession(node, socket, greeting.Client, backend, new Conversation(node, Began), Faults);
+        var conversation = new Conversation(node, Began) { Arrived = Arrived };
+        var session = new BridgedSession(node, socket, greeting.Client, backend, conversation, Faults);
         ImmutableInterlocked.Update(ref _sessions, all => all.Add(session));
         await backend.Send(PostgresMessages.WithLength(greeting.Body)).ConfigureAwait(false);
         var requests = session.CarryRequests();

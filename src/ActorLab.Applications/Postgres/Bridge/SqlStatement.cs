@@ -20,6 +20,9 @@ internal sealed partial class SqlStatement(string text, IReadOnlyList<SqlValue> 
 
     public long SentAt { get; } = TraceRing.Now;
 
+    /// <summary>The call of the user's code that has sent it; null if that is not known.</summary>
+    public Seeded.Act? Call { get; set; }
+
     /// <summary>Null while it has no answer.</summary>
     public long? EndedAt { get; set; }
 

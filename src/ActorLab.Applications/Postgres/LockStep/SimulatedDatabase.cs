@@ -32,7 +32,7 @@ internal sealed class SimulatedDatabase
         _server = server;
         _process = new SimulatedProcess(_world, HostName);
         _process.Ended += (_, uncaught) => _world.End(uncaught);
-        Bridge = new DatabaseBridge(Connect, GiveUp) { Tls = server.Tls, Began = began };
+        Bridge = new DatabaseBridge(Connect, GiveUp) { Tls = server.Tls, Began = began, Arrived = NoteCall };
         network.Forwards.Add(new(address, "Npgsql"));
         _world.As(_process, () =>
         {
@@ -56,6 +56,15 @@ internal sealed class SimulatedDatabase
     public void Strike(FaultAction.Database fault) => _world.As(_process, () => Bridge.Strike(fault));
 
     private void GiveUp(string sentence) => _world.End(new CannotSimulate(sentence));
+
+    private void NoteCall(SqlStatement statement)
+    {
+        if (_world.Cause is { Kind: ActKind.Call, Call: { Took: null } values } call)
+        {
+            statement.Call = call;
+            values.HasSentSql = true;
+        }
+    }
 
     private Backend Connect()
     {
