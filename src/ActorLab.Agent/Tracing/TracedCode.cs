@@ -14,6 +14,9 @@ internal sealed class TracedCode(ActLog log, ValueText text)
     private readonly World _world = World.Current;
     private readonly List<(Exception Thrown, Act Failure)> _failures = [];
 
+    /// <summary>The calls whose tasks had not finished when the user's code last ran.</summary>
+    private readonly List<CallValues> _open = [];
+
     /// <summary>The methods whose last act was to catch an exception.</summary>
     private readonly Dictionary<string, Act> _caught = [];
 
@@ -41,7 +44,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
         switch (site.Kind)
         {
             case ProbeKind.Entry when isFirstOfStep && actor is null && _world.Cause is { Kind: ActKind.Call, Call: not null }:
-                return new(values => _world.Cause = Add(ActKind.Entry, "", site, null, new(text.Arguments(site.Parameters, values))));
+                return new(values => Begins(site, values));
             case ProbeKind.Call when actor is not { Turn: null } || _world.Cause is not null:
                 return Calls(site, actor);
             case ProbeKind.Await or ProbeKind.AwaitItem:
@@ -75,13 +78,31 @@ internal sealed class TracedCode(ActLog log, ValueText text)
             .FirstOrDefault(outer => outer.File != line.File && !outer.IsGenerated());
     }
 
+    /// <summary>Describes a result before the user's code can change it.</summary>
+    /// <returns>False while there is none.</returns>
+    private static bool KeepsEnd(CallValues call)
+    {
+        var end = call.End!();
+        if (end is CallOutcome.Open)
+        {
+            return false;
+        }
+
+        call.End = () => end;
+        return true;
+    }
+
     /// <returns>Whether no code of the user's has run in this step yet.</returns>
     private bool EntersStep()
     {
         var isFirst = _step != _world.Log.Count;
         _step = _world.Log.Count;
+        _open.RemoveAll(KeepsEnd);
         return isFirst;
     }
+
+    private void Begins(ProbeSite site, object?[] values) => _world.Cause =
+        Add(ActKind.Entry, site.Method, site, null, new(text.Arguments(site.Parameters, values)) { IsEntry = true });
 
     private Act Add(ActKind kind, string what, ProbeSite site, TracedActor? actor, CallValues? call = null) => log.Add(new Act(kind, what)
     {
@@ -97,9 +118,9 @@ internal sealed class TracedCode(ActLog log, ValueText text)
     {
         var cause = _world.Cause;
         Act? act = null;
-        return new(Begins, Returns);
+        return new(Starts, Returns);
 
-        void Begins(object?[] values)
+        void Starts(object?[] values)
         {
             var target = ValueText.TargetOf(values[0]);
             if (values[0] is Stream or TextWriter && target is null)
@@ -115,14 +136,16 @@ internal sealed class TracedCode(ActLog log, ValueText text)
 
         void Returns(object?[] result)
         {
-            EntersStep();
             _world.Cause = cause;
             _awaited = site.Use == TaskUse.Awaited ? act : null;
-            act?.Call!.End = result is [var value] ? text.EndOf(value) : () => new CallOutcome.Returned(null);
-            if (act is { Call: { } call } && site.Use == TaskUse.NoTask)
+            if (act is { Call: { } call })
             {
-                call.Took = _world.Now - act.At;
+                call.End = result is [var value] ? text.EndOf(value) : () => new CallOutcome.Returned(null);
+                call.Took = site.Use == TaskUse.NoTask ? _world.Now - act.At : null;
+                TracedMessages.Keep(_open, call);
             }
+
+            EntersStep();
         }
     }
 
@@ -142,12 +165,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
                 _world.Cause = cause;
             }
 
-            if (awaited is { Call: { End: { } ask } call })
-            {
-                var end = ask(); // the code may change the result
-                call.End = () => end;
-                call.Took = _world.Now - awaited.At;
-            }
+            awaited?.Call!.Took = _world.Now - awaited.At;
         });
     }
 

@@ -90,7 +90,7 @@ internal sealed class ValueText(Func<Assembly, bool> isUsers)
         ReadOnlyMemory<byte> bytes => $"{bytes.Length} bytes",
         Array items =>
             $"[{string.Join(", ", items.Cast<object?>().Take(MaxItems).Select(OfItem))}{(items.Length > MaxItems ? ", ..." : "")}]",
-        Enum => ObjectText.Of(value),
+        Enum or Akka.Actor.IActorRef => ObjectText.Of(value),
         _ when value.GetType().Namespace == "StackExchange.Redis" => OfRedis(value),
         _ when value is string or bool or Exception or ICollection || IsUsersData(value.GetType()) => ObjectText.Of(value),
         IFormattable when value.GetType() is { IsValueType: true, Namespace: "System" } => ObjectText.Of(value),

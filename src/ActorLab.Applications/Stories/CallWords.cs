@@ -19,19 +19,18 @@ internal static class CallWords
     ];
 
     /// <summary>Such as <c>calls StringGetAsync("hits-1") [Redis GET] -> 8</c>.</summary>
-    /// <param name="name">What is called; empty for a method that begins.</param>
+    /// <param name="name">The method that is called, or the request.</param>
     /// <param name="call">Its values.</param>
     public static string Of(string name, CallValues call)
     {
         // Which value belongs to a key such as "password" is not known, so all are masked.
         var isAboutSecret = SecretSpellings.Mentions($"{name} {call.Target}") || call.Arguments.Any(one => IsTextAboutSecret(one.Text));
-        var isEntry = name.Length == 0;
-        var arguments = string.Join(", ", call.Arguments.Where(one => !isEntry || one.Text is not null).Select(one =>
-            (isEntry ? $"{one.Name} = " : one.NeedsName && one.Name.Length > 0 ? $"{one.Name}: " : "")
+        var arguments = string.Join(", ", call.Arguments.Where(one => !call.IsEntry || one.Text is not null).Select(one =>
+            (call.IsEntry ? $"{one.Name} = " : one.NeedsName && one.Name.Length > 0 ? $"{one.Name}: " : "")
             + (one.Text is null ? "…" : Shown(one.Text, isAboutSecret || SecretSpellings.Mentions(one.Name)))));
         var target = call.Target is null ? "" : $" on {Shown(call.Target, isAboutSecret)}";
         var commands = call.Commands.Count == 0 ? "" : $" [Redis {string.Join(", ", call.Commands)}]";
-        return isEntry ? $"begins{(arguments.Length == 0 ? "" : " with ")}{arguments}"
+        return call.IsEntry ? $"begins{(arguments.Length == 0 ? "" : " with ")}{arguments}"
             : call.IsRequest ? $"{(call.IsRetry ? "retries" : "sends")} {Shown(name, isSecret: false)}{EndOf(call, isAboutSecret: false)}"
             : $"calls {NameOf(name)}({arguments}){target}{commands}{EndOf(call, isAboutSecret)}";
     }

@@ -30,6 +30,9 @@ internal sealed class CallValues(IReadOnlyList<CallArgument> arguments)
     /// <summary>What is called, such as a file or a grain; null if the method's name says enough.</summary>
     public string? Target { get; init; }
 
+    /// <summary>Whether it is seen from inside the method that is called.</summary>
+    public bool IsEntry { get; init; }
+
     /// <summary>Whether it is an HTTP request on its way to the network. One call of the user's may make several.</summary>
     public bool IsRequest { get; init; }
 

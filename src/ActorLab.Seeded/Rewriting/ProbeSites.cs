@@ -82,16 +82,24 @@ internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isP
 
     private static TaskUse UseOf(Instruction call)
     {
-        // A task that is a struct goes through a variable first, and ConfigureAwait has an argument.
         var next = call.Next;
-        for (var skipped = 0; skipped < 3 && next is { OpCode.FlowControl: FlowControl.Next } && next.OpCode != OpCodes.Pop; skipped++)
+        if (next.OpCode == OpCodes.Pop)
+        {
+            return TaskUse.Dropped;
+        }
+
+        // A task that is a struct goes through a variable first, and ConfigureAwait has an argument.
+        if (next.OpCode.Name.StartsWith("stloc", StringComparison.Ordinal) && next.Next.OpCode.Code is Code.Ldloca or Code.Ldloca_S)
+        {
+            next = next.Next.Next;
+        }
+
+        if (next.OpCode.Name.StartsWith("ldc", StringComparison.Ordinal))
         {
             next = next.Next;
         }
 
-        return call.Next.OpCode == OpCodes.Pop ? TaskUse.Dropped
-            : CalledBy(next) is { } called && IsPartOfAwait(called) ? TaskUse.Awaited
-            : TaskUse.Kept;
+        return CalledBy(next) is { } called && IsPartOfAwait(called) ? TaskUse.Awaited : TaskUse.Kept;
     }
 
     /// <summary>A lambda that returns a truth value only decides whether a handler applies.</summary>
