@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.Applications;
 
 /// <summary>
-/// Each mistake of the shop's gallery has a kept, shrunk storm in <c>docs/examples/mistakes</c>, whose replay fails. With
+/// Each mistake of the gallery has a kept, shrunk storm in <c>docs/examples/mistakes</c>, whose replay fails. With
 /// <c>ACTORLAB_REWRITE=1</c>, the storm is searched and shrunk anew.
 /// </summary>
 public sealed class GalleryTests(ITestOutputHelper output)
@@ -42,6 +42,11 @@ public sealed class GalleryTests(ITestOutputHelper output)
         ["OffsetApart"] = new("shop-database.cs", "database.lost=2s,database.break=2s", 8) { Rate = 8, UsesPostgres = true },
         ["NoOutbox"] = new("shop-database.cs", "database.lost=2s,crash=5s", 8) { Rate = 8, UsesPostgres = true },
         ["TrustsTagQuery"] = new("shop-tags.cs", "database.stuck=8s", 25) { Rate = 2, UsesPostgres = true },
+        ["StaleCache"] = new("depot.cs#PriceTest", "none", 10) { Rate = 4 },
+        ["LeaseRanOut"] = new("depot.cs#StockTest", "redis.slow=3s", 10) { Rate = 2 },
+        ["RetryAfterReset"] = new("depot.cs#DeliveryTest", "reset=3s", 10),
+        ["RenameBeforeSync"] = new("depot.cs#ShelfTest", "power.loss=5s", 10),
+        ["ErrorEndsStream"] = new("depot.cs#BoardTest", "reset=3s", 10),
     };
 
     public static TheoryData<string> OfTheCluster => [.. Recipes.Keys.Where(name => !Recipes[name].UsesPostgres)];
@@ -49,10 +54,11 @@ public sealed class GalleryTests(ITestOutputHelper output)
     public static TheoryData<string> OfTheDatabase => [.. Recipes.Keys.Where(name => Recipes[name].UsesPostgres)];
 
     [Fact]
-    public void Every_mistake_of_the_shop_has_its_file()
+    public void Every_mistake_has_its_file()
     {
-        var declared = File.ReadLines(Path.Combine(Examples, "Shop", "Mistake.cs")).Where(line => line.EndsWith(','))
-            .Select(line => line.Trim(' ', ',')).Except(["None"]);
+        string[] programs = ["Shop", "Depot"];
+        var declared = programs.SelectMany(program => File.ReadLines(Path.Combine(Examples, program, "Mistake.cs")))
+            .Where(line => line.EndsWith(',')).Select(line => line.Trim(' ', ',')).Except(["None"]);
         Assert.Equal(declared.Order(), Recipes.Keys.Order());
         Assert.All(Recipes.Keys, name => Assert.Equal(name, StormFile.Load(FileOf(name)).App.Environment["MISTAKE"]));
     }
