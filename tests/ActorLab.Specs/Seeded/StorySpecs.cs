@@ -1,4 +1,6 @@
+using System.Net;
 using System.Text;
+using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Lab;
 using ActorLab.Specs.Applications;
@@ -32,6 +34,22 @@ public sealed class StorySpecs : IDisposable
             story.Split('\n').Where(line => line.Contains("); ", StringComparison.Ordinal)),
             line => Assert.Matches("Unknown.*had no handler for it", line),
             line => Assert.Matches("lost.*dead letter", line));
+    }
+
+    /// <summary>A story that changed a step would be told again without lines.</summary>
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_story_without_actors_follows_calls_retries_endpoints_channels_and_files()
+    {
+        var description = $"{typeof(Errands).Assembly.Location}#{typeof(Errands).FullName}";
+        var story = await _here.Lab(1, ["simulate", "--app", description, .. Short, "--threads=1"]);
+        const string line = @" \(Errand.cs:\d+\)";
+        Assert.Matches($@"Errand.Run on n1 calls IDrawer.Put\(7, …, \*\*\*\) -> 7{line}", story);
+        Assert.Matches($@"sends POST http://post.example/7 -> 503(?s:.*)retries POST http://post.example/7 -> 200{line}", story);
+        Assert.Matches(@"code on n1 begins with key = ""errand"", number = 7 \(Program.cs:\d+\)", story);
+        Assert.Matches($@"Errand.Work on n1 calls File.WriteAllText\(""done"", ""7""\){line}", story);
+        Assert.Matches($"Errand.Work on n1 ends with FormatException: no more{line}", story);
+        Assert.DoesNotContain("PLANTED", story, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -86,5 +104,18 @@ public sealed class StorySpecs : IDisposable
         files["the output"] = output;
         Assert.All(files, file => Assert.DoesNotMatch($"PLANT|made_up|{encoded}", file.Value));
         return output;
+    }
+
+    /// <summary>Always fails, so that there is a story. Its service refuses the first request.</summary>
+    private sealed class Errands : ClusterApp
+    {
+        public Errands()
+        {
+            var requests = 0;
+            Nodes<WebNodes.Program>(1);
+            Service("post.example", _ => requests++ == 0 ? HttpStatusCode.ServiceUnavailable : HttpStatusCode.OK);
+            Operation("errand", (_, _) => WebNodes.Errand.Run());
+            Finally("it is wrong", (_, _) => Task.FromResult<string?>("It is."));
+        }
     }
 }

@@ -44,7 +44,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
         ["TrustsTagQuery"] = new("shop-tags.cs", "database.stuck=8s", 25) { Rate = 2, UsesPostgres = true },
         ["StaleCache"] = new("depot.cs#PriceTest", "none", 10) { Rate = 4 },
         ["LeaseRanOut"] = new("depot.cs#StockTest", "redis.slow=3s", 10) { Rate = 2 },
-        ["RetryAfterReset"] = new("depot.cs#DeliveryTest", "reset=3s", 10),
+        ["RetryAfterReset"] = new("depot.cs#DeliveryTest", "reset=1s", 3) { Rate = 1 },
         ["RenameBeforeSync"] = new("depot.cs#ShelfTest", "power.loss=5s", 10),
         ["ErrorEndsStream"] = new("depot.cs#BoardTest", "reset=3s", 10),
     };
