@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 /// <summary>Tells a run of an application in a few lines, and as a space-time diagram. Times count from the start of the storm.</summary>
 internal sealed class RecordedStory
 {
-    private const int MaxRows = 60, MaxWarnings = 3;
+    private const int MaxRows = 60, MaxWarnings = 3, MaxSequels = 10;
 
     /// <summary>A story goes on this long after two instances were found, so that it shows how their overlap ends.</summary>
     private const long AfterMicros = 2_000_000;
@@ -19,6 +19,7 @@ internal sealed class RecordedStory
     private readonly List<HistoryOperation> _culprits;
     private readonly bool _isOfInstances;
     private readonly string[] _namedNumbers;
+    private readonly List<RunEvent> _sequels;
 
     /// <param name="events">What the lab and the agents have seen.</param>
     /// <param name="result">The run.</param>
@@ -33,6 +34,7 @@ internal sealed class RecordedStory
         _culprits = Culprits.Of(result, time);
         _isOfInstances = result.Failure?.Name is SingleInstanceJudge.Name or AkkaGaps.Name;
         _namedNumbers = [.. (result.Failure?.Sentence ?? "").Split(' ', '.', ',').Where(word => word.Length > 1 && word.All(char.IsDigit))];
+        _sequels = Sequels();
         Until = result.Failure?.At + (_isOfInstances ? AfterMicros : 0) ?? long.MaxValue;
     }
 
@@ -112,11 +114,20 @@ internal sealed class RecordedStory
     private StoryRow RowOf(RunEvent one) => new(one.At - _began, $"{one.What}{StoryRow.TextOf(one.Sources)}") { Sources = one.Sources };
 
     private bool IsTold(RunEvent one) => one.IsInStory || IsSubject(one)
-        || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one) || HasNamedValue(one)));
+        || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one) || HasNamedValue(one) || _sequels.Contains(one)));
 
     /// <summary>A statement with a number that the verdict names is told even in a large storm. Single digits are everywhere.</summary>
     private bool HasNamedValue(RunEvent one) => one is { Where: SqlStory.Lane, IsOfService: true }
         && _namedNumbers.Any(number => $"{one.What}".Split('(', ')', ',', ' ').Contains(number));
+
+    /// <summary>What happens next to the tables of the first such statement shows who has missed its row, or taken it twice.</summary>
+    private List<RunEvent> Sequels()
+    {
+        var statements = _events.Where(one => one.Tables.Count > 0 && one.At >= _began).OrderBy(one => one.At).ToList();
+        return statements.Find(HasNamedValue) is { } named
+            ? [.. statements.Where(one => one.At >= named.At && one.Tables.Intersect(named.Tables).Any()).Take(MaxSequels)]
+            : [];
+    }
 
     private bool IsServed(RunEvent one) => one.IsOfService && (one.Where == SqlStory.Lane || one.At - _began <= _time)
         && _result.History.Operations.Count(operation => operation.InvokedAt <= _time) <= Culprits.MaxOfStorm;

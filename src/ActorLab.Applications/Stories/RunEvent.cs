@@ -22,6 +22,9 @@ internal sealed record RunEvent(long At, string Where, TraceKind Kind, object Wh
     /// <summary>Whether it is a request to a service or the database. The story tells those if it tells the operations.</summary>
     public bool IsOfService { get; init; }
 
+    /// <summary>Of a statement: the tables that its transaction names.</summary>
+    public IReadOnlyList<string> Tables { get; init; } = [];
+
     /// <summary>The user's line, if it is known, and then the line that has called it.</summary>
     public IReadOnlyList<Seeded.SourceLine> Sources { get; init; } = [];
 

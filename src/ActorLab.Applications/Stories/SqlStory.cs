@@ -47,6 +47,7 @@ internal sealed partial class SqlStory
         foreach (var transaction in _told)
         {
             var name = NameOf(transaction);
+            var tables = transaction.Statements.SelectMany(TablesOf).ToList();
             foreach (var statement in transaction.Statements.Where(one => one.Tag != "BEGIN"))
             {
                 var isLost = transaction.HasLostAnswer && statement == transaction.Statements[^1];
@@ -55,7 +56,12 @@ internal sealed partial class SqlStory
                 var ended = statement.EndedAt ?? statement.SentAt;
                 yield return sent with { Peer = Lane };
                 yield return sent with { At = ended, Where = Lane, Kind = TraceKind.Deliver, Peer = transaction.Node };
-                yield return new RunEvent(ended, Lane, TraceKind.Note, text) { IsOfService = true, Sources = SourcesOf(statement) };
+                yield return new RunEvent(ended, Lane, TraceKind.Note, text)
+                {
+                    IsOfService = true,
+                    Sources = SourcesOf(statement),
+                    Tables = tables,
+                };
             }
 
             if (transaction.AbandonedAt is { } at)
