@@ -6,10 +6,7 @@ namespace ActorLab.Seeded;
 /// </summary>
 internal static class RequestHooks
 {
-    private const string Library = "System.Net.Http", Handler = $"{Library}.SocketsHttpHandler";
-    private const string Send = "SendAsync(HttpRequestMessage,CancellationToken)";
-
-    [Hook(Handler, Send, Library, IsBefore = true)]
+    [Hook(DotNetInternals.SendRequest, IsBefore = true)]
     public static void Before(object handler, ref HttpRequestMessage? request, ref CancellationToken token)
     {
         if (Probes.Listener is { } listener && request is not null)
@@ -19,7 +16,7 @@ internal static class RequestHooks
         }
     }
 
-    [Hook(Handler, Send, Library, IsAfter = true)]
+    [Hook(DotNetInternals.SendRequest, IsAfter = true)]
     public static Task<HttpResponseMessage> Then(
         Task<HttpResponseMessage> answer, object handler, HttpRequestMessage request, CancellationToken token)
     {

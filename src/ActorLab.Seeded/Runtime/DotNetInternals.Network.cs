@@ -12,6 +12,11 @@ internal static partial class DotNetInternals
     private const string SocketCall = $"{Sockets}.SocketAsyncEventArgs";
     private const string Names = "System.Net.NameResolution";
 
+    // Watched by hooks.
+
+    [MemberOf("System.Net.Http.SocketsHttpHandler", "System.Net.Http")]
+    public const string SendRequest = "SendAsync(HttpRequestMessage,CancellationToken)";
+
     // Replaced by hooks.
 
     [MemberOf(SocketPal, Sockets)]
