@@ -71,7 +71,11 @@ internal enum WorkloadKind
 /// <param name="Kind">Decides the operations and the judge.</param>
 /// <param name="Keys">How many objects or accounts there are.</param>
 /// <param name="Total">The sum of a bank's accounts.</param>
-internal sealed record WorkloadManifest(string Name, WorkloadKind Kind, int Keys = 1, long Total = 0);
+internal sealed record WorkloadManifest(string Name, WorkloadKind Kind, int Keys = 1, long Total = 0)
+{
+    /// <summary>The file name of the only program whose nodes get it; null for all nodes with clients.</summary>
+    public string? Program { get; init; }
+}
 
 /// <summary>The reply of a check that has nothing to judge.</summary>
 internal sealed record NoEvidence(string Why);

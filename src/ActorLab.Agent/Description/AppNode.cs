@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Text;
 using System.Text.Json;
 using Akka.Actor;
 using Akka.Hosting;
@@ -29,6 +30,29 @@ public sealed class AppNode
     public HttpClient Http => _http.Value;
 
     internal Func<string, IReadOnlyList<ServiceRequest>> ReceivedBy { get; init; } = _ => [];
+
+    internal bool HasRegistry => _system is not null && AssemblyFallback.Has("Akka.Hosting");
+
+    /// <summary>Sends a request to this node's web server. Any status below 500 is an answer, because a program may rightly say no.</summary>
+    /// <param name="method">Such as <c>POST</c>.</param>
+    /// <param name="path">With its query.</param>
+    /// <param name="json">The body; null for none.</param>
+    /// <returns>The status.</returns>
+    /// <exception cref="HttpRequestException">The status is 500 or more.</exception>
+    public async Task<int> Send(string method, string path, string? json = null)
+    {
+        using var request = new HttpRequestMessage(new HttpMethod(method), path);
+        request.Content = json is null ? null : new StringContent(json, Encoding.UTF8, "application/json");
+        using var response = await Http.SendAsync(request);
+        var status = (int)response.StatusCode;
+        return status < 500 ? status : throw new HttpRequestException($"The status was {status}.", null, response.StatusCode);
+    }
+
+    /// <summary>Sends a message to <see cref="Actor"/>, and waits for any answer.</summary>
+    /// <returns>The name of the answer's class.</returns>
+    public Task<string> Send<TKey>(object message) => Send(Actor<TKey>(), message);
+
+    internal async Task<string> Send(IActorRef actor, object message) => (await actor.Ask(message, Limit)).GetType().Name;
 
     /// <summary>
     /// The requests that a service has handled so far, from all nodes, oldest first. They include those whose answer was lost.
@@ -79,7 +103,7 @@ public sealed class AppNode
 /// <summary>Says that an operation surely had no effect. After any other exception, the judges allow for both outcomes.</summary>
 public sealed class OperationRefusedException(string message) : Exception(message);
 
-/// <summary>One call of an operation that <see cref="ClusterApp.Operation"/> declares.</summary>
+/// <summary>One call of an operation that a description's <c>Operation</c> declares.</summary>
 /// <param name="Name">The operation's.</param>
 /// <param name="Node">Where it was sent, such as <c>n1</c>.</param>
 /// <param name="Number">Its argument, which no other call has.</param>

@@ -1,3 +1,4 @@
+using System.Collections;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorLab.Agent;
@@ -26,11 +27,13 @@ public abstract partial class ClusterApp
     /// <summary>Adds nodes that run a program. They are named n1, n2 and so on, in the order of these calls.</summary>
     /// <typeparam name="TProgram">Any public type of the program's own project.</typeparam>
     /// <param name="count">How many; a lab has at most nine nodes.</param>
-    protected NodeGroup Nodes<TProgram>(int count)
-    {
-        _groups.Add(new NodeGroup(new ProgramManifest(typeof(TProgram).Assembly.Location, count, [], [], [])));
-        return _groups[^1];
-    }
+    protected NodeGroup Nodes<TProgram>(int count) => AddNodes(typeof(TProgram).Assembly.Location, count);
+
+    /// <summary>Like <see cref="Nodes{TProgram}"/>, for a program that has no public type.</summary>
+    /// <param name="program">The assembly name of a project that the description refers to, such as <c>Shop</c>.</param>
+    /// <param name="count">How many; a lab has at most nine nodes.</param>
+    protected NodeGroup Nodes(string program, int count) =>
+        AddNodes(Path.Combine(Path.GetDirectoryName(GetType().Assembly.Location)!, $"{program}.dll"), count);
 
     /// <summary>Sets that only grow. Every acknowledged element must be there at the end, and nothing that was never added.</summary>
     /// <param name="name">For the report. The keys are this name and a number, such as <c>basket-0</c>.</param>
@@ -39,6 +42,15 @@ public abstract partial class ClusterApp
     /// <param name="keys">How many sets, up to 1,000.</param>
     protected void Set(string name, Func<AppNode, string, long, Task> add, Func<AppNode, string, Task<long[]>> read, int keys = 6) =>
         Add(new(name, WorkloadKind.Set, keys), WriteOrRead(add, read));
+
+    /// <summary>Sets whose read returns any sequence of whole numbers, such as a <c>List&lt;int&gt;</c>.</summary>
+    protected void Set<TElements>(
+        string name, Func<AppNode, string, long, Task> add, Func<AppNode, string, Task<TElements>> read, int keys = 6)
+        where TElements : IEnumerable?
+    {
+        WholeNumbers.Require<TElements>(name);
+        Set(name, add, (node, key) => WholeNumbers.Of(read(node, key)), keys);
+    }
 
     /// <summary>Counters that start at 0. At the end, each must have every acknowledged amount once, and no other more than once.</summary>
     /// <param name="name">For the report. The keys are this name and a number.</param>
@@ -79,15 +91,29 @@ public abstract partial class ClusterApp
         Add(new(name, WorkloadKind.Bank, accounts, total), async (node, order) =>
             order.F == "read" ? await read(node) : await Done(transfer(node, order.Key, order.To, order.Value)));
 
+    /// <summary>Accounts whose read returns any sequence of whole numbers.</summary>
+    protected void Bank<TBalances>(
+        string name, int accounts, long total, Func<AppNode, string, string, long, Task> transfer, Func<AppNode, Task<TBalances>> read)
+        where TBalances : IEnumerable?
+    {
+        WholeNumbers.Require<TBalances>(name);
+        Bank(name, accounts, total, transfer, node => WholeNumbers.Of(read(node)));
+    }
+
     /// <summary>An operation of your own, which <see cref="Finally"/> judges.</summary>
     /// <param name="name">Its <see cref="AppOperation.Name"/>.</param>
     /// <param name="run">Gets a number that no other call gets. Its result is kept as JSON.</param>
     protected void Operation<TReply>(string name, Func<AppNode, long, Task<TReply>> run) =>
         Add(new(name, WorkloadKind.Operation), async (node, order) => await run(node, order.Value));
 
+    /// <summary>An operation of your own that is sent only to the nodes that run the same program as a group.</summary>
+    protected void Operation<TReply>(NodeGroup nodes, string name, Func<AppNode, long, Task<TReply>> run) => Add(
+        new(name, WorkloadKind.Operation) { Program = Path.GetFileName(nodes.Program.Path) },
+        async (node, order) => await run(node, order.Value));
+
     /// <summary>A check of your own. It runs on every node after all faults are healed, and is repeated for a while if it fails.</summary>
     /// <param name="claim">What must hold, as the judge's name in the report.</param>
-    /// <param name="check">Gets the calls of every <see cref="Operation"/>. Returns null if the claim holds, or else what is wrong.</param>
+    /// <param name="check">Gets the calls of every <c>Operation</c>. Returns null if the claim holds, or else what is wrong.</param>
     protected void Finally(string claim, Func<AppNode, IReadOnlyList<AppOperation>, Task<string?>> check) =>
         Add(new(claim, WorkloadKind.Check), async (node, order) => await check(node, order.History));
 
@@ -130,10 +156,11 @@ public abstract partial class ClusterApp
             Demands = _demands with { Scenario = [.. _scenario?.Steps ?? []] },
         };
 
-    internal Task<object?> Run(AppNode node, OperationOrder order) =>
-        order.Workload == AppDemands.Step ? _code[(int)order.Value](node)
-        : _workloads.TryGetValue(order.Workload, out var workload) ? workload.Run(node, order)
-        : throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
+    internal Task<object?> Run(AppNode node, OperationOrder order)
+    {
+        var isSetUp = order.Workload == AppDemands.Step && _demands.SetUps.Contains((int)order.Value);
+        return _signIn is null || isSetUp ? RunNow(node, order) : RunSignedIn(node, order, _signIn);
+    }
 
     private static Func<AppNode, OperationOrder, Task<object?>> WriteOrRead<T>(
         Func<AppNode, string, long, Task> write, Func<AppNode, string, Task<T>> read) =>
@@ -154,6 +181,17 @@ public abstract partial class ClusterApp
         }
 
         return left;
+    }
+
+    private Task<object?> RunNow(AppNode node, OperationOrder order) =>
+        order.Workload == AppDemands.Step ? _code[(int)order.Value](node)
+        : _workloads.TryGetValue(order.Workload, out var workload) ? workload.Run(node, order)
+        : throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
+
+    private NodeGroup AddNodes(string program, int count)
+    {
+        _groups.Add(new NodeGroup(new ProgramManifest(program, count, [], [], [])));
+        return _groups[^1];
     }
 
     private void Add(WorkloadManifest workload, Func<AppNode, OperationOrder, Task<object?>> run)

@@ -1,8 +1,11 @@
 namespace ActorLab.Agent;
 
-/// <summary>Nodes that run the same program in the same way: see <see cref="ClusterApp.Nodes"/>.</summary>
+/// <summary>Nodes that run the same program in the same way: see <see cref="ClusterApp.Nodes{TProgram}"/>.</summary>
 public sealed class NodeGroup
 {
+    /// <summary>.NET looks for user secrets below the folder in this variable, on every system. No such folder exists.</summary>
+    internal static readonly KeyValuePair<string, string> NoUserSecrets = new("APPDATA", "/actorlab-has-no-user-secrets");
+
     internal NodeGroup(ProgramManifest program) => Program = program;
 
     internal ProgramManifest Program { get; private set; }
@@ -16,6 +19,9 @@ public sealed class NodeGroup
     /// <summary>Sets an environment variable of the program.</summary>
     public NodeGroup WithEnvironment(string name, string value) =>
         With(Program with { Environment = new(Program.Environment) { [name] = value } });
+
+    /// <summary>Hides your user secrets from the program. A host reads them when its environment is Development.</summary>
+    public NodeGroup WithoutUserSecrets() => WithEnvironment(NoUserSecrets.Key, NoUserSecrets.Value);
 
     /// <summary>Sends no operations to these nodes, such as back ends that only other nodes talk to.</summary>
     public NodeGroup WithoutClients() => With(Program with { HasClients = false });

@@ -57,7 +57,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     public static async Task<Application> Of(AppRequest request, int? nodes, Action<string> progress, CancellationToken stopped)
     {
         Lab.Secrets.Keep(GivenSecrets.Of(request));
-        var programs = new List<ProgramManifest>();
+        var programs = new List<ProgramManifest>(request.Draft ?? []);
         (string Library, AppManifest Manifest)? described = null;
         foreach (var (path, type, count, roles) in request.Apps.Select(Split))
         {
@@ -106,7 +106,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
                 : request.UsesRedis ? RedisUse.Replicated
                 : RedisUse.None,
             HasSetUp = described?.Manifest.HasSetUp == true,
-            HasCluster = described is null
+            HasCluster = (described is null && request.Draft is null)
                 || programs.Exists(one => Has(one, "Akka")),
             HasDiscovery = !request.ForcesSeeds && programs.TrueForAll(one => Has(one, "Akka.Management")),
             Demands = described?.Manifest.Demands ?? new(),

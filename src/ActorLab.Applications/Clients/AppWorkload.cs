@@ -16,7 +16,10 @@ internal sealed class AppWorkload(Application application) : IWorkload
 {
     public const string Whole = "whole", Member = "member";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4), WarmUpLimit = TimeSpan.FromSeconds(20);
+    /// <summary>How long an operation may take.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
+
+    private static readonly TimeSpan WarmUpLimit = TimeSpan.FromSeconds(20);
 
     private readonly List<WorkloadManifest> _drawn = [.. application.Workloads.Where(one => one.Kind != WorkloadKind.Check)];
     private readonly Seq<Address> _all = [.. NodeId.Range(application.Nodes.Count).Select(node => new Address(node, "client"))];
@@ -106,11 +109,14 @@ internal sealed class AppWorkload(Application application) : IWorkload
             ObjectCommand.Write write => write.Key,
             _ => null,
         }).ToHashSet();
-        foreach (var (place, _) in _drawn.Index().Where(one => KeysOf(one.Item).Any(written.Contains)))
+        foreach (var workload in _drawn.Where(one => KeysOf(one).Any(written.Contains)))
         {
             foreach (var client in Clients)
             {
-                yield return attempt => Draw(client, firstNumber + attempt, attempt, onlyReads: false, writes: place);
+                if (DrawnFor(client).IndexOf(workload) is >= 0 and var place)
+                {
+                    yield return attempt => Draw(client, firstNumber + attempt, attempt, onlyReads: false, writes: place);
+                }
             }
         }
     }
@@ -175,15 +181,19 @@ internal sealed class AppWorkload(Application application) : IWorkload
         return Draw(client, operation.Number, operation.Seed, onlyReads: false, operation.Writes) with { After = operation.At };
     }
 
+    private List<WorkloadManifest> DrawnFor(Address client) =>
+        _drawn.FindAll(one => one.Program is null || one.Program == Path.GetFileName(application.ProgramOf(client.Node.Name).Path));
+
     private Call Draw(Address client, long number, int seed, bool onlyReads, int? writes = null)
     {
-        if (_drawn.Count == 0)
+        var drawn = DrawnFor(client);
+        if (drawn.Count == 0)
         {
             return Plain(client, OperationRunner.Membership, Member, null);
         }
 
         var dice = new Random(seed);
-        var choice = onlyReads && Readable.Any() ? [.. Readable] : _drawn;
+        var choice = onlyReads && Readable.Any() ? [.. Readable] : drawn;
         var workload = choice[writes % choice.Count ?? dice.Next(choice.Count)];
         var unique = (number * application.Nodes.Count) + (client.Node.Name[^1] - '0');
         var key = KeysOf(workload).ElementAt(dice.Next(KeysOf(workload).Count()));

@@ -7,6 +7,7 @@ namespace ActorLab.Applications;
 [JsonDerivedType(typeof(ListTestsJob), "list")]
 [JsonDerivedType(typeof(ReloadJob), "reload")]
 [JsonDerivedType(typeof(StormJob), "storm")]
+[JsonDerivedType(typeof(SurveyJob), "survey")]
 [JsonDerivedType(typeof(TestJob), "test")]
 internal abstract record Job;
 

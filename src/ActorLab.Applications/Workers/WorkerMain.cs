@@ -110,8 +110,8 @@ internal static class WorkerMain
     private static IJobs WarmUp(JobRunner runner, Application application)
     {
         Lab.Secrets.Keep(GivenSecrets.Of(application));
-        IJobs jobs = application.Request.Subject is Subject.Tests tests
-            ? new TestJobs(runner, application, tests)
+        IJobs jobs = application.Request.Subject is Subject.Tests tests ? new TestJobs(runner, application, tests)
+            : application.Request.Draft is not null ? new SurveyJobs(runner)
             : new StormJobs(runner, application);
         jobs.WarmUp();
         return jobs;

@@ -55,6 +55,9 @@ internal sealed class WorkerProcess : IWorker
 
     public Task<TestOutcome> Do(TestJob job, CancellationToken stopped) => Run<TestOutcome>(job, stopped);
 
+    /// <summary>It is the worker's last job.</summary>
+    public Task<Survey> Do(SurveyJob job, CancellationToken stopped) => Ask<Survey>(job, stopped);
+
     public async Task<List<ListedTest>> Do(ListTestsJob job, CancellationToken stopped)
     {
         var tests = await Ask<List<ListedTest>>(job, stopped).ConfigureAwait(false);
@@ -120,7 +123,12 @@ internal sealed class WorkerProcess : IWorker
         }
 
         var errors = (await _errors.ConfigureAwait(false)).Select(line => line.Trim()).ToArray();
-        var when = job is RunJob run ? $"in the run of seed {run.Seed}" : "while it listed the tests";
+        var when = job switch
+        {
+            RunJob run => $"in the run of seed {run.Seed}",
+            SurveyJob => "while it tried routes and messages",
+            _ => "while it listed the tests",
+        };
         throw new CannotSimulate(lastWords ?? $"The simulation's process died {when}"
             + (errors.Length == 0 ? "." : $": {SafeText.Shorten(string.Join(' ', errors.Take(4)), 600)}"))
         {

@@ -23,6 +23,7 @@ public static class LabCommandLine
         ["play"] = _ => PlayCommand.Build(),
         ["learn"] = _ => LearnCommand.Build(),
         ["check"] = known => CheckCommand.Build(known),
+        ["describe"] = _ => DescribeCommand.Build(),
         [SimulateModes.Name] = known => new SimulateModes(known).Overview,
         ["test"] = _ => TestCommand.Build(),
         [MaelstromCommand.Name] = _ => MaelstromCommand.Build(),

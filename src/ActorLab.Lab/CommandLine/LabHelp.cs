@@ -24,6 +24,7 @@ internal static class LabHelp
           play                                    serve the playground
           learn                                   take a guided lesson
           check                                   explore every reachable state
+          describe                                write a first description of your application
           simulate                                run from seeds, in virtual time, under faults
           test                                    run real processes under faults, and judge them
           maelstrom                               test a program in any language

@@ -6,6 +6,7 @@ namespace ActorLab.Agent;
 internal sealed class AgentRoutes(NodeAgent node)
 {
     private readonly OperationRunner _operations = new(node);
+    private readonly Guesses _guesses = new();
 
     public static (int Status, object? Body) Refusal(int status, string sentence) => (status, new { error = sentence });
 
@@ -32,6 +33,9 @@ internal sealed class AgentRoutes(NodeAgent node)
             ("POST", ["operations"]) when !node.Config.HasCluster || node.System is not null =>
                 await _operations.Run(AgentJson.Read<OperationOrder>(body)).ConfigureAwait(false),
             ("POST", ["model"]) => (200, _operations.Description.Step(AgentJson.Read<ModelQuery>(body))),
+            ("POST", ["guesses"]) => (200, _guesses.Find(_operations.Here(TimeSpan.Zero), node.Services, AgentJson.Read<GuessOrder>(body))),
+            ("POST", ["trial"]) when AgentJson.Read<TrialOrder>(body) is var trial =>
+                (200, await _guesses.Send(_operations.Here(trial.Limit), trial).ConfigureAwait(false)),
             ("GET", ["ready"]) => (200, node.IsReady),
             ("GET", ["has-host"]) => (200, node.Services is not null),
             _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),

@@ -62,7 +62,7 @@ internal sealed class OperationRunner
         }
     }
 
-    private AppNode Here(TimeSpan limit) =>
+    public AppNode Here(TimeSpan limit) =>
         new(Twins.PlaceOf(_node.Config.Node), _node.System, _node.Services, _http, limit) { ReceivedBy = _node.ReceivedBy };
 
     private async Task KeepTryingClaims()

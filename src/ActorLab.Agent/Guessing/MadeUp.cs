@@ -1,0 +1,40 @@
+using System.Globalization;
+
+namespace ActorLab.Agent;
+
+/// <summary>Makes up simple values. Routes and messages get the same ones for a key, so that they meet the same entities.</summary>
+internal static class MadeUp
+{
+    /// <summary>How deep objects may be nested.</summary>
+    public const int MaxDepth = 4;
+
+    public static bool IsNumber(Type type) => !type.IsEnum && Type.GetTypeCode(type) is >= TypeCode.SByte and <= TypeCode.Decimal;
+
+    /// <param name="type">Not a nullable value type.</param>
+    /// <param name="name">Of the parameter or property.</param>
+    /// <returns>The value as text, with <see cref="Guess.Hole"/> for the key; null unless the type is a simple one.</returns>
+    public static string? TextOf(Type type, string name) => type.Name switch
+    {
+        _ when IsNumber(type) => Guess.Hole,
+        _ when type.IsEnum => Enum.GetNames(type).FirstOrDefault(),
+        nameof(String) when Has(name, "mail") => $"user{Guess.Hole}@example.com",
+        nameof(String) when Has(name, "url") => $"https://example.com/{Guess.Hole}",
+        nameof(String) => $"key-{Guess.Hole}",
+        nameof(Guid) => $"00000000-0000-0000-0000-00000000000{Guess.Hole}",
+        nameof(Boolean) => "true",
+        nameof(DateTime) or nameof(DateTimeOffset) => "2031-01-01T00:00:00Z",
+        nameof(DateOnly) => "2031-01-01",
+        nameof(TimeSpan) or nameof(TimeOnly) => "00:00:01",
+        _ => null,
+    };
+
+    public static string Fill(string text, int key) =>
+        text.Replace(Guess.Hole, key.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+
+    /// <summary>The C# literal of a text that has no quote, brace or backslash.</summary>
+    public static string CodeOf(string text) => text.Contains(Guess.Hole, StringComparison.Ordinal)
+        ? $"$\"{text.Replace(Guess.Hole, $"{{{Guess.KeyCode}}}", StringComparison.Ordinal)}\""
+        : $"\"{text}\"";
+
+    private static bool Has(string name, string part) => name.Contains(part, StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,71 @@
+using System.Reflection;
+using Akka.Actor;
+using Akka.Hosting;
+
+namespace ActorLab.Agent;
+
+/// <summary>Makes up the messages that the actors of Akka.Hosting's registry may take.</summary>
+internal sealed class MessageGuesses(GuessOrder order)
+{
+    private readonly List<Type> _ownTypes = [.. order.Assemblies.SelectMany(TypesOf)];
+
+    public IEnumerable<SendableGuess> Of(ActorSystem system)
+    {
+        var entries = ActorRegistry.For(system).OrderBy(one => one.Key.FullName, StringComparer.Ordinal)
+            .Select(one => (one.Key, Actor: one.Value, Class: ClassOf(one.Key, one.Value))).ToList();
+
+        // A region or a proxy under a marker does not say what is behind it. That may be any other actor, and the trial will tell.
+        var others = order.Handled.Keys.Except(entries.Select(one => one.Class)).ToList();
+        return
+            from entry in entries
+            from message in (entry.Class is null ? others : [entry.Class]).SelectMany(one => order.Handled[one!]).SelectMany(Kinds).Distinct()
+            where entry.Class is not null || _ownTypes.Contains(message)
+            select GuessOf(entry.Key, entry.Actor, message, isBlind: entry.Class is null);
+    }
+
+    private static Type[] TypesOf(string assembly)
+    {
+        try
+        {
+            return Assembly.Load(assembly).GetTypes();
+        }
+        catch (ReflectionTypeLoadException e)
+        {
+            return [.. e.Types.OfType<Type>()];
+        }
+    }
+
+    private static SendableGuess GuessOf(Type key, IActorRef actor, Type message, bool isBlind)
+    {
+        var parameters = MadeUpObject.MakersOf(message).FirstOrDefault()?.GetParameters() ?? [];
+        var shape = string.Join(", ", parameters.Select(one => $"{one.ParameterType.Name.Split('`')[0]} {one.Name}"));
+        var guess = new Guess($"{message.Name} to {key.Name}", shape.Length == 0 ? "" : $"({shape})") { IsBlind = isBlind };
+        if (!key.IsVisible || !message.IsVisible)
+        {
+            return new(guess with { WhyNot = $"{(key.IsVisible ? message : key).Name} is not public" });
+        }
+
+        return MadeUpObject.Of(message) is { } made
+            ? new(
+                guess with { Code = $"node.Send<{MadeUpObject.NameOf(key)}>({made.Code})" },
+                async (node, number) => await node.Send(actor, made.Make(number)))
+            : new(guess with { WhyNot = "the lab cannot make one up" });
+    }
+
+    /// <returns>Null unless the key or the actor is one of the program's own actor classes.</returns>
+    private string? ClassOf(Type key, IActorRef actor) =>
+        new[] { ActorTree.TypeOf(actor), key.FullName }.OfType<string>().FirstOrDefault(order.Handled.ContainsKey);
+
+    /// <summary>The program's own classes that a handler takes, or the number or string that it takes.</summary>
+    private IEnumerable<Type> Kinds(string name) => Resolve(name) switch
+    {
+        null => [],
+        var type when type == typeof(string) || MadeUp.IsNumber(type) => [type],
+        var type when _ownTypes.Contains(type) =>
+            _ownTypes.Where(one => one is { IsAbstract: false, ContainsGenericParameters: false } && one.IsAssignableTo(type)),
+        _ => [],
+    };
+
+    /// <summary>It may belong to another program of the application.</summary>
+    private Type? Resolve(string name) => _ownTypes.Find(type => type.FullName == name) ?? typeof(object).Assembly.GetType(name);
+}

@@ -1,0 +1,103 @@
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>What <c>lab describe</c> has written.</summary>
+/// <param name="File">The description, as the user would type it.</param>
+/// <param name="Command">Runs it.</param>
+/// <param name="Draft">Its nodes.</param>
+/// <param name="Survey">What the simulation has shown.</param>
+internal sealed record Described(string File, string Command, Draft Draft, Survey Survey);
+
+/// <summary>Reads a repository, builds its programs, tries them in the simulation, and writes their description.</summary>
+/// <param name="request">The paths that the user has named, and what every program gets besides.</param>
+/// <param name="remark">Told what is going on.</param>
+/// <param name="stopped">Ends it, and leaves no process.</param>
+internal sealed class Describer(AppRequest request, Action<string> remark, CancellationToken stopped)
+{
+    /// <summary>Each guess that does harm costs a new start of the application.</summary>
+    private const int MaxHarmful = 5;
+
+    private readonly Dictionary<string, string> _libraries = [];
+
+    /// <param name="output">What <c>--out</c> says; null if it is not given.</param>
+    /// <exception cref="BadInput">There is no such application, it does not build, or the file exists.</exception>
+    public async Task<Described> Write(string? output)
+    {
+        Secrets.Keep(GivenSecrets.Of(request));
+        var deployments = Deployments.Of(request.Apps);
+        var file = DescriptionFile.PathFor(output, request.Apps[0]);
+        var (draft, survey) = await Try(deployments[0]).ConfigureAwait(false);
+        if (survey.Trouble is not null && deployments is [var first, var profiles])
+        {
+            var name = Repository.Shown(first.Files[0]);
+            remark($"it does not run as {name} says; trying its launch profile");
+            profiles.Notes.Add($"{name} was not used, because with its settings {survey.Trouble}");
+            if (profiles.Programs.Count <= Application.MaxNodes && await Try(profiles).ConfigureAwait(false) is (var plain, { Trouble: null } seen))
+            {
+                (draft, survey) = (plain, seen);
+            }
+        }
+
+        stopped.ThrowIfCancellationRequested();
+        var shown = Repository.Shown(file);
+        var command = string.Join(' ', draft.RequestFor(shown).Words().Select(ShellWord.Of).Prepend("lab simulate").Append("--runs 20"));
+        DescriptionFile.Write(file, new DescriptionText(draft, survey, file).Write(command));
+        return new(shown, command, draft, survey);
+    }
+
+    /// <summary>A route may have been made of a secret setting, as that of a webhook is.</summary>
+    private static Tried WithoutSecret(Tried tried) =>
+        tried.IsKept() && Secrets.HideGiven(tried.Guess.Name) != tried.Guess.Name ? tried.LeftOut("its path has a secret") : tried;
+
+    private async Task<(Draft, Survey)> Try(Deployment deployment)
+    {
+        if (deployment.Programs.Count > Application.MaxNodes)
+        {
+            throw new BadInput($"That makes {deployment.Programs.Count} programs, and a lab has at most {Application.MaxNodes} nodes: "
+                + "name the projects that belong together.");
+        }
+
+        Secrets.Keep(deployment.Programs.SelectMany(
+            one => GivenSecrets.Of(new AppRequest([]) { Environment = one.Variables, Arguments = one.Arguments })));
+        foreach (var project in deployment.Programs.Select(one => one.Project).Except(_libraries.Keys).ToList())
+        {
+            if (project.Any(letter => char.IsControl(letter) || letter is '"' or '\u2028' or '\u2029'))
+            {
+                throw new BadInput($"A description cannot refer to {SafeText.Shorten(project, 200)}: rename it.");
+            }
+
+            _libraries[project] = (await AppBuild.Of(Repository.Shown(project), remark, stopped).ConfigureAwait(false)).Library;
+        }
+
+        var draft = new Draft(deployment, _libraries, request);
+        var survey = await Survey(draft).ConfigureAwait(false);
+        while (draft.TryAddServers(survey.Hosts))
+        {
+            survey = await Survey(draft).ConfigureAwait(false);
+        }
+
+        return (draft, survey with { Guesses = [.. survey.Guesses.Select(WithoutSecret)] });
+    }
+
+    private async Task<Survey> Survey(Draft draft)
+    {
+        var drafted = draft.RequestFor() with { UsesRedis = draft.UsesRedis, Draft = [.. draft.Groups.Select(group => group.ToManifest())] };
+        using var launcher = await WorkerLauncher.Prepare(drafted, nodes: null, remark, stopped).ConfigureAwait(false);
+        var job = new SurveyJob(HandledMessages.OrdersFor(draft.Groups.Select(group => group.Library)), []);
+        while (true)
+        {
+            remark($"starting {Counted.Of(launcher.Application.Nodes.Count, "node")} in the simulation, to try routes and messages");
+            using var worker = (WorkerProcess)launcher.Start();
+            var survey = await worker.Do(job, stopped).ConfigureAwait(false);
+            if (survey.Harmful is not { } harmful || job.Harmful.Length == MaxHarmful)
+            {
+                return survey;
+            }
+
+            job = job with { Harmful = [.. job.Harmful, harmful] };
+        }
+    }
+}

@@ -1,0 +1,158 @@
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Applications;
+
+/// <summary>Nodes of a <see cref="Draft"/> that run one program in one way.</summary>
+/// <param name="Project">The full path of its project.</param>
+/// <param name="Library">The full path of its dll.</param>
+/// <param name="Count">How many.</param>
+internal sealed record DraftGroup(string Project, string Library, int Count)
+{
+    public OrderedDictionary<string, Setting> Variables { get; init; } = [];
+
+    public string[] Arguments { get; init; } = [];
+
+    /// <summary>Whether another program has the address of one of its nodes.</summary>
+    public bool IsAddressed { get; init; }
+
+    public string Program => Path.GetFileNameWithoutExtension(Library);
+
+    public ProgramManifest ToManifest() => new(
+        Library, Count, [], Arguments,
+        new(Variables.Select(one => KeyValuePair.Create(one.Key, one.Value.Value)).Append(NodeGroup.NoUserSecrets)));
+}
+
+/// <summary>A description without its operations: the nodes and servers that the lab makes of a deployment.</summary>
+internal sealed class Draft
+{
+    /// <summary>A smaller cluster has no majority after it has lost a node.</summary>
+    private const int MinCluster = 3;
+
+    private readonly Deployment _deployment;
+    private readonly Settings _settings;
+    private bool _asksForPostgres;
+    private bool _asksForRedis;
+
+    /// <param name="deployment">What the repository says.</param>
+    /// <param name="libraries">The dll of each of its projects.</param>
+    /// <param name="given">What the command line adds for every program.</param>
+    /// <exception cref="BadInput">The lab cannot run these programs.</exception>
+    public Draft(Deployment deployment, IReadOnlyDictionary<string, string> libraries, AppRequest given)
+    {
+        _deployment = deployment;
+        Notes = [.. deployment.Notes];
+        HasCluster = deployment.Programs.Exists(one => Has(libraries[one.Project], "Akka.Cluster"));
+        var programs = deployment.Programs.FindAll(one => CanRun(one.Name, libraries[one.Project]));
+        if (programs.Count == 0)
+        {
+            throw new BadInput($"{deployment.Programs[0].Name} uses Akka.NET without Akka.Cluster: test its actors with lab simulate --tests.");
+        }
+
+        var counts = CountsOf(programs, libraries);
+        var firstNodes = programs.Select((one, place) => (one.Name, Node: $"n{counts[..place].Sum() + 1}")).DistinctBy(one => one.Name);
+        _settings = new Settings(deployment, firstNodes.ToDictionary());
+        var groups = programs.Select((one, place) => GroupOf(one, libraries[one.Project], counts[place], given)).ToList();
+        Groups = [.. groups.Zip(programs, (group, one) => group with { IsAddressed = _settings.Addressed.Contains(one.Name) })];
+        SqlFile = given.SqlFile ?? (deployment.SqlFiles is [var only] ? only : null);
+        _asksForPostgres = given.SqlFile is not null;
+        if (SqlFile is null && deployment.SqlFiles.Count > 1)
+        {
+            Notes.Add("Several files fill its PostgreSQL: put them into one, and give that with --sql.");
+        }
+    }
+
+    public List<DraftGroup> Groups { get; }
+
+    public List<string> Notes { get; }
+
+    public bool HasCluster { get; }
+
+    /// <inheritdoc cref="AppRequest.SqlFile"/>
+    public string? SqlFile { get; }
+
+    /// <inheritdoc cref="Deployment.Files"/>
+    public IEnumerable<string> Files => _deployment.Files.Distinct();
+
+    public bool UsesPostgres => _asksForPostgres || Calls(Settings.Postgres);
+
+    public bool UsesRedis => _asksForRedis || Calls(Settings.Redis);
+
+    public bool Calls(string method) => Groups.Exists(group => group.Variables.Values.Any(setting => setting.Calls(method)));
+
+    /// <summary>The switches that the description needs.</summary>
+    public AppRequest RequestFor(params string[] apps) =>
+        new(apps) { UsesPostgres = UsesPostgres, SqlFile = UsesPostgres && SqlFile is not null ? Repository.Shown(SqlFile) : null };
+
+    /// <summary>Adds the lab's servers that the programs have looked for, and points their <c>appsettings.json</c> at them.</summary>
+    /// <param name="refused">The addresses that they have tried in vain.</param>
+    /// <returns>Whether any was added.</returns>
+    public bool TryAddServers(string[] refused)
+    {
+        var addsPostgres = !UsesPostgres && refused.Any(address => address.EndsWith(":5432", StringComparison.Ordinal));
+        var addsRedis = !UsesRedis && refused.Any(RedisAddress.IsUsual);
+        _asksForPostgres |= addsPostgres;
+        _asksForRedis |= addsRedis;
+        foreach (var group in Groups)
+        {
+            var environment = group.Variables.GetValueOrDefault("DOTNET_ENVIRONMENT") ?? group.Variables.GetValueOrDefault("ASPNETCORE_ENVIRONMENT");
+            var files = AppSettings.Beside(group.Library).Where(file => file.Environment is "" || file.Environment == (environment?.Value ?? "Production"));
+            foreach (var (key, value) in files.OrderByDescending(file => file.Environment.Length).SelectMany(file => file.Values))
+            {
+                var name = key.Replace(":", "__", StringComparison.Ordinal);
+                if (((addsPostgres ? _settings.OfPostgres(value) : null) ?? (addsRedis ? _settings.OfRedis(name, value) : null)) is { } server)
+                {
+                    group.Variables.TryAdd(name, server);
+                }
+            }
+        }
+
+        return addsPostgres || addsRedis;
+    }
+
+    private static bool Has(string library, string assembly) => File.Exists(Path.Combine(Path.GetDirectoryName(library)!, $"{assembly}.dll"));
+
+    /// <summary>Either all nodes are members of one Akka.NET cluster, or none uses Akka.NET.</summary>
+    private bool CanRun(string name, string library)
+    {
+        var canRun = HasCluster ? Has(library, "Akka.Cluster") : !Has(library, "Akka");
+        if (!canRun)
+        {
+            Notes.Add($"{name} is left out, because {(HasCluster ? "it is not a member of the cluster" : "its Akka.NET has no cluster")}.");
+        }
+
+        return canRun;
+    }
+
+    private int[] CountsOf(List<DeployedProgram> programs, IReadOnlyDictionary<string, string> libraries)
+    {
+        var counts = programs.Select(one => Math.Min(one.Replicas ?? 1, Application.MaxNodes)).ToArray();
+        var written = programs.Sum(one => (long)(one.Replicas ?? 1));
+        while (counts.Sum() > Application.MaxNodes)
+        {
+            counts[Array.IndexOf(counts, counts.Max())]--;
+        }
+
+        // The program without a web server is more likely the one with the entities.
+        var worker = Math.Max(0, programs.FindIndex(one => !Seeded.ProgramFiles.Of(libraries[one.Project]).HasAspNet));
+        counts[worker] += HasCluster ? Math.Max(0, MinCluster - counts.Sum()) : 0;
+        if (counts.Sum() != written && programs.Exists(one => one.Replicas is not null))
+        {
+            Notes.Add($"It has {Counted.Of(counts.Sum(), "node")} in the place of {written}: a cluster gets {MinCluster} to {Application.MaxNodes}.");
+        }
+
+        return counts;
+    }
+
+    private DraftGroup GroupOf(DeployedProgram program, string library, int count, AppRequest given)
+    {
+        var group = new DraftGroup(program.Project, library, count) { Arguments = Settings.WithoutSecrets([.. program.Arguments, .. given.Arguments]) };
+        foreach (var (name, value) in program.Variables.Where(one => !Settings.IsLeftToLab(one.Key)).Concat(given.Environment))
+        {
+            group.Variables[name] = _settings.Of(name, value, Has(library, "Npgsql"));
+        }
+
+        return group;
+    }
+}

@@ -1,0 +1,114 @@
+using System.Data.Common;
+using System.Text.RegularExpressions;
+using ActorLab.Agent;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>The value of a variable in two forms that agree: as the program gets it, and as C# for its description.</summary>
+internal sealed record Setting(string Value, string Code)
+{
+    public static Setting Of(string text) => new(text, CSharpText.Literal(text));
+
+    public bool Calls(string method) => Code.StartsWith($"{method}(", StringComparison.Ordinal);
+}
+
+/// <summary>Turns what a deployment gives a program into what the lab gives it: its own servers and nodes, and no secret.</summary>
+/// <param name="deployment">Says which hosts are servers.</param>
+/// <param name="nodes">The first node of each program, by its host name.</param>
+internal sealed partial class Settings(Deployment deployment, IReadOnlyDictionary<string, string> nodes)
+{
+    public const string Postgres = "Postgres", Redis = "Redis";
+
+    /// <summary>It is long enough for a signing key, and is valid Base64.</summary>
+    public const string StandIn = "StandInForASecretThatLabDescribeDidNotCopy00";
+
+    private static readonly string[] OfAddress =
+    [
+        "Host", "Server", "Port", "Database", "Username", "User Name", "User Id", "UserId", "User", "Uid", "Password", "Pwd", "Psw",
+        "SSL Mode", "SslMode", "Integrated Security",
+    ];
+
+    /// <summary>The programs that others have the address of, by their host names.</summary>
+    public HashSet<string> Addressed { get; } = [];
+
+    /// <summary>In the lab, a web server listens on port 8080 without TLS, and no debugger or profiler is attached.</summary>
+    public static bool IsLeftToLab(string name) => OfListener().IsMatch(name);
+
+    public static string[] WithoutSecrets(IReadOnlyList<string> arguments) =>
+        [.. GivenSecrets.Without(new AppRequest([]) { Arguments = arguments }).Arguments.Select(WithStandIns)];
+
+    /// <param name="name">Of the variable.</param>
+    /// <param name="value">As it was written.</param>
+    /// <param name="hasNpgsql">Whether the program can talk to PostgreSQL.</param>
+    public Setting Of(string name, string value, bool hasNpgsql) =>
+        (hasNpgsql ? OfPostgres(value) : null) ?? OfRedis(name, value) ?? Setting.Of(WebAddress().Replace(Clean(name, value), ToNode));
+
+    /// <returns>Null unless it is a connection string of Npgsql.</returns>
+    public Setting? OfPostgres(string value)
+    {
+        var parts = new DbConnectionStringBuilder();
+        try
+        {
+            parts.ConnectionString = value;
+        }
+        catch (ArgumentException)
+        {
+            return null;
+        }
+
+        string? Part(string key) => parts.TryGetValue(key, out var part) ? $"{part}" : null;
+        if (Part("Host") is null && Part("Port") != "5432" && !deployment.PostgresHosts.Contains(Part("Server") ?? ""))
+        {
+            return null;
+        }
+
+        var database = WithStandIns(Part("Database") ?? "app");
+        foreach (var key in OfAddress)
+        {
+            parts.Remove(key);
+        }
+
+        var connection = PostgresAddress.ConnectionTo(PostgresAddress.Placeholder, database, PostgresAddress.ProgramsUser);
+        var call = $"{Postgres}({CSharpText.Literal(database)})";
+        var options = Clean("", $";{parts}");
+        return parts.Count == 0 ? new(connection, call) : new(connection + options, $"{call} + {CSharpText.Literal(options)}");
+    }
+
+    /// <returns>Null unless it is a connection string of StackExchange.Redis. A variable for a host alone is none.</returns>
+    public Setting? OfRedis(string name, string value)
+    {
+        var address = value.Split(',')[0].Split(':');
+        var isConnection = name.StartsWith("ConnectionStrings", StringComparison.OrdinalIgnoreCase);
+        var isRedis = address is [_, "6379"]
+            || (deployment.RedisHosts.Contains(address[0]) && (isConnection || (address is [_, var port] && port.All(char.IsAsciiDigit))))
+            || (isConnection && name.Contains(Redis, StringComparison.OrdinalIgnoreCase) && !value.Contains('/'));
+        return isRedis ? new($"{RedisAddress.Host}:{RedisAddress.Port}", $"{Redis}()") : null;
+    }
+
+    private static string Clean(string name, string value) => WithStandIns(
+        GivenSecrets.Without(new AppRequest([]) { Environment = new Dictionary<string, string> { [name] = value } }).Environment[name]);
+
+    private static string WithStandIns(string masked) => masked.Replace(Secrets.Masked, StandIn, StringComparison.Ordinal);
+
+    [GeneratedRegex(
+        "^((ASPNETCORE_|DOTNET_)?(URLS|HTTPS?_PORTS?)$|(ASPNETCORE_)?Kestrel(__|:)(Certificates|Endpoints.*(Url|Certificate))"
+        + "|ASPNETCORE_HOSTINGSTARTUP|DOTNET_STARTUP_HOOKS|CORECLR_|APPDATA$)",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex OfListener();
+
+    [GeneratedRegex(@"\bhttps?://(?<host>[\w.-]+)(:\d+)?")]
+    private static partial Regex WebAddress();
+
+    private string ToNode(Match address)
+    {
+        var host = address.Groups["host"].Value;
+        if (!nodes.TryGetValue(host, out var node))
+        {
+            return address.Value;
+        }
+
+        Addressed.Add(host);
+        return $"http://{node}:8080";
+    }
+}

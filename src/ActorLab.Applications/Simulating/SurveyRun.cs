@@ -1,0 +1,163 @@
+using System.Text.RegularExpressions;
+using ActorLab.Agent;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// Tries the guesses of the agents on a cluster without faults. A guess is kept only if every node of its program answers it for every
+/// key, and nothing is harmed. So a storm that makes it fail has shown something about the program, and not about the guess.
+/// </summary>
+internal sealed partial class SurveyRun(SurveyJob job)
+{
+    /// <summary>For each program, of routes and of messages.</summary>
+    public const int MaxTried = 40;
+
+    /// <summary>Shards and singletons need a while to find their places.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
+
+    /// <summary>A guess is blamed for what goes wrong this long after it.</summary>
+    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(3);
+
+    private readonly List<Tried> _guesses = [];
+    private readonly HashSet<int> _tried = [];
+    private SimulatedCluster _cluster = null!;
+    private int? _underWay;
+    private string? _harm = "The simulation was cut short.";
+
+    public async Task Play(SimulatedHosts hosts, RunRecording recording)
+    {
+        _cluster = new SimulatedCluster(hosts, recording);
+        await _cluster.Start().ConfigureAwait(false);
+        await Task.Delay(Settling).ConfigureAwait(false);
+        _cluster.Reports.Judges.IsDisturbed = true; // an actor may well fail at each guess
+        var broken = BrokenJudges();
+        if (Harm(broken) is { } own)
+        {
+            _harm = own;
+            return;
+        }
+
+        foreach (var node in _cluster.Nodes.DistinctBy(ProgramOf).ToList())
+        {
+            await Find(node).ConfigureAwait(false);
+        }
+
+        // In the second round each guess meets what all others have left behind, such as a deleted key.
+        foreach (var round in Enumerable.Range(0, 2))
+        {
+            foreach (var place in Enumerable.Range(0, _guesses.Count).Where(place => _guesses[place].IsKept()))
+            {
+                _underWay = place;
+                _guesses[place] = await Try(_guesses[place], round).ConfigureAwait(false);
+                await Task.Delay(round == 0 ? Aftermath : TimeSpan.Zero).ConfigureAwait(false);
+                if (Harm(broken) is { } harm)
+                {
+                    _harm = harm;
+                    return;
+                }
+
+                _tried.Add(place);
+            }
+        }
+
+        _harm = null;
+    }
+
+    /// <param name="trouble">Why the world has ended early; null if it has not.</param>
+    public Survey Result(string? trouble)
+    {
+        var harm = trouble ?? _harm;
+        var hosts = _cluster.Network.Missing.Select(one => one.Address).ToArray();
+        if (_underWay is not { } last)
+        {
+            return new Survey(harm is null ? [.. _guesses] : [], hosts) { Trouble = harm };
+        }
+
+        var harmful = harm is null ? null : _guesses[last].LeftOut($"after it, {SafeText.Shorten(harm.TrimEnd('.'), 200)}");
+        var judged = _guesses.Select((one, place) => harmful is not null && place == last ? harmful
+            : !one.IsKept() ? one
+            : _tried.Contains(place) ? ByAnswers(one)
+            : one.LeftOut("it was not tried, because too many others did harm"));
+        return new Survey([.. judged], hosts) { Harmful = harmful };
+    }
+
+    /// <summary>A route that only ever turns the request away would count as answered, although none of the program's code has run.</summary>
+    internal static Tried ByAnswers(Tried tried)
+    {
+        var statuses = string.Join(" or ", tried.Answers);
+        return tried.Guess.Method is null || tried.Answers.Any(status => status is ['2', _, _] or "404" or "409") ? tried
+            : tried.Answers.Any(status => status is "401" or "403") ? tried.LeftOut($"it answers {statuses}, so it needs a user to sign in")
+            : tried.LeftOut($"it answers the made-up request with {statuses}");
+    }
+
+    /// <summary>Such a guess may take effect long after its trial.</summary>
+    internal static bool SoundsFatal(string name) => Fatal().IsMatch(name);
+
+    [GeneratedRegex(@"(?<![a-z])(?i:shut-?_?down|kill|crash|exit|terminate|restart|poison)(?![a-z])|(?i:cluster).*(?i:leave|down)")]
+    private static partial Regex Fatal();
+
+    private async Task Find(SimulatedNode node)
+    {
+        var program = ProgramOf(node);
+        var answer = await node.Ask(new NodeRequest("guesses", job.Orders[program], AppWorkload.Limit), default).ConfigureAwait(false);
+        if (answer.Status != NodeAnswer.Done)
+        {
+            throw new Seeded.CannotSimulate($"The routes and actors of {node.Name} cannot be listed: {answer.Body?["error"]}");
+        }
+
+        foreach (var sameKind in AgentJson.Read<Guess[]>(answer.Body!.ToJsonString()).GroupBy(guess => guess.Method is null))
+        {
+            var count = 0;
+            foreach (var found in sameKind.Select(guess => new Tried(program, guess)))
+            {
+                _guesses.Add(job.Harmful.FirstOrDefault(one => one.Program == program && one.Guess.Name == found.Guess.Name) ?? (
+                    !found.IsKept() ? found
+                    : SoundsFatal(found.Guess.Name) ? found.LeftOut("by its name, it ends something")
+                    : ++count > MaxTried ? found.LeftOut($"only the first {MaxTried} are tried")
+                    : found));
+            }
+        }
+    }
+
+    private async Task<Tried> Try(Tried tried, int round)
+    {
+        var nodes = _cluster.Nodes.Where(node => ProgramOf(node) == tried.Program).ToList();
+        var answers = new SortedSet<string>(tried.Answers, StringComparer.Ordinal);
+        for (var call = 0; call < Math.Max(Guess.Keys, nodes.Count); call++)
+        {
+            var order = new TrialOrder(tried.Guess.Name, (call % Guess.Keys) + 1, AppWorkload.Limit);
+            try
+            {
+                var answer = await nodes[(call + round) % nodes.Count].Ask(new NodeRequest("trial", order, order.Limit), default)
+                    .ConfigureAwait(false);
+                if (answer.Status != NodeAnswer.Done)
+                {
+                    return tried.LeftOut(SafeText.Shorten($"{answer.Body?["error"]}", 200));
+                }
+
+                answers.Add($"{answer.Body}");
+            }
+            catch (NodeSilent)
+            {
+                return tried.LeftOut(TrialOrder.NoAnswer);
+            }
+        }
+
+        return tried with { Answers = [.. answers] };
+    }
+
+    /// <param name="before">The judges that the application has broken by itself.</param>
+    /// <returns>Null if all is well.</returns>
+    private string? Harm(List<RunFinding> before) => _cluster.Mishap?.Sentence
+        ?? _cluster.Nodes.Where(node => node.Incarnation > 1 || node.Status() is not ("Up", true))
+            .Select(node => $"{node.Name} did not stay up.").FirstOrDefault()
+        ?? BrokenJudges().ExceptBy(before.Select(one => one.Name), one => one.Name).Select(one => $"{one.Name} broke.").FirstOrDefault();
+
+    private List<RunFinding> BrokenJudges() =>
+        [.. _cluster.Reports.Judges.JudgeCluster(TraceRing.Now).Where(one => one.Verdict == RunVerdict.Broken)];
+
+    private string ProgramOf(SimulatedNode node) => _cluster.Application.ProgramOf(node.Name).Path;
+}

@@ -1,0 +1,25 @@
+using ActorLab.Seeded;
+
+namespace ActorLab.Applications;
+
+/// <summary>Does the one job of a worker for <c>lab describe</c>. Nobody repeats that run, so it needs no warm-up.</summary>
+internal sealed class SurveyJobs(JobRunner runner) : IJobs
+{
+    public void WarmUp()
+    {
+    }
+
+    public object Do(Job job)
+    {
+        var run = new SurveyRun((SurveyJob)job);
+        try
+        {
+            runner.WarmUp(run.Play);
+            return run.Result(trouble: null);
+        }
+        catch (Exception e) when (e is CannotSimulate or Escaped)
+        {
+            return run.Result(e.Message);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>What <c>lab describe</c> shows in the terminal.</summary>
+internal sealed class DescribeView(IRenderer renderer)
+{
+    private const int MaxLines = 50;
+
+    private readonly OutputWriter _output = new(renderer.Show);
+
+    public void Remark(string text) => renderer.Show(new Output.Progress(Secrets.Hide(text)));
+
+    public void Show(Described described)
+    {
+        var (file, _, draft, survey) = described;
+        Rows("read", draft.Files.Select(Repository.Shown));
+        Rows("nodes", draft.Groups.Select(group => $"{group.Count} of {group.Program}"
+            + (group.Variables.Count == 0 ? "" : $", with {string.Join(", ", group.Variables.Keys)}")));
+        Rows("servers", new[] { (draft.UsesPostgres, "PostgreSQL"), (draft.UsesRedis, "Redis") }
+            .Where(server => server.Item1).Select(server => $"a private {server.Item2}"));
+        Rows("secrets",
+            from nodes in draft.Groups
+            from variable in nodes.Variables
+            where variable.Value.Code.Contains(Settings.StandIn, StringComparison.Ordinal)
+            select $"{variable.Key} has a stand-in");
+        var shown = survey.Guesses.Where(one => one.IsKept() || !one.Guess.IsBlind).ToLookup(one => one.Guess.Method is null, LineOf);
+        Rows("routes", shown[false]);
+        Rows("messages", shown[true]);
+        Rows("hosts", survey.Hosts.Select(address => $"{address} was asked for, and refused"));
+        Rows("note", draft.Notes);
+        if (survey.Trouble is null)
+        {
+            ShowJudges(draft, survey.Guesses.Count(one => one.IsKept()));
+        }
+
+        Rows("wrote", [survey.Trouble is null ? file : $"{file}, without operations. Correct it, or delete it and describe again."]);
+    }
+
+    public void ShowNext(Described described) => Rows("next", [described.Command]);
+
+    private static string LineOf(Tried tried) => $"{tried.Guess.Name} {SafeText.Shorten(tried.Guess.Shape, 200)}".TrimEnd()
+        + (tried.IsKept() ? $" -> {string.Join(", ", tried.Answers)}" : $" is left out: {tried.Guess.WhyNot}");
+
+    private void ShowJudges(Draft draft, int operations)
+    {
+        List<string> judged = ["no process ends by itself"];
+        if (draft.HasCluster)
+        {
+            judged.Add("no entity or singleton lives twice, and the cluster becomes whole after the faults");
+            judged.Add("messages and events can be serialized, and no actor fails in a loop");
+        }
+
+        if (operations > 0)
+        {
+            judged.Add($"after the faults, the nodes answer {(operations == 1 ? "the operation" : $"all {operations} operations")} again");
+        }
+
+        Rows("judged", judged);
+        Rows("not judged",
+        [
+            operations == 0 ? "anything that clients see, because no route or message became an operation" : "what the answers say",
+            $"whether acknowledged writes survive: fill in {DescriptionText.Example} for that",
+        ]);
+    }
+
+    private void Rows(string name, IEnumerable<string> lines)
+    {
+        var all = lines.Distinct().ToList();
+        foreach (var (place, line) in all.Take(MaxLines).Index())
+        {
+            var more = place == MaxLines - 1 && all.Count > MaxLines ? $"; and {all.Count - MaxLines:N0} more" : "";
+            _output.Line(Cell.Dim((place == 0 ? name : "").PadRight(12)), Secrets.Hide(line) + more);
+        }
+    }
+}
