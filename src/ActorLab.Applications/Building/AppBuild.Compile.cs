@@ -15,6 +15,15 @@ internal sealed partial record AppBuild
         return (await built.ConfigureAwait(false)).Library;
     }
 
+    /// <summary>Builds a program just as the build of its description will, so that it is not compiled twice.</summary>
+    /// <returns>The path of its dll.</returns>
+    public static async Task<string> ForDescription(
+        string project, string shown, string? compiler, Action<string> progress, CancellationToken stopped)
+    {
+        var built = await Compile(project, shown, description: "", compilesAll: false, compiler, progress, stopped).ConfigureAwait(false);
+        return RequireProgram(built.Library);
+    }
+
     /// <param name="file">The full path of a project or a single file.</param>
     /// <param name="shown">How the user has named it.</param>
     /// <param name="description">The text of a single file that is a description; otherwise null.</param>

@@ -21,6 +21,7 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
     private const int MaxHarmful = 5;
 
     private readonly Dictionary<string, string> _libraries = [];
+    private string? _compiler;
 
     /// <param name="output">What <c>--out</c> says; null if it is not given.</param>
     /// <exception cref="BadInput">There is no such application, it does not build, or the file exists.</exception>
@@ -29,22 +30,17 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
         Secrets.Keep(GivenSecrets.Of(request));
         var deployments = Deployments.Of(request.Apps);
         var file = DescriptionFile.PathFor(output, request.Apps[0]);
-        var (draft, survey) = await Try(deployments[0]).ConfigureAwait(false);
-        if (survey.Trouble is not null && deployments is [var first, var profiles])
-        {
-            var name = Repository.Shown(first.Files[0]);
-            remark($"it does not run as {name} says; trying its launch profile");
-            profiles.Notes.Add($"{name} was not used, because with its settings {survey.Trouble}");
-            if (profiles.Programs.Count <= Application.MaxNodes && await Try(profiles).ConfigureAwait(false) is (var plain, { Trouble: null } seen))
-            {
-                (draft, survey) = (plain, seen);
-            }
-        }
-
+        var folder = Path.GetDirectoryName(deployments[0].Programs[0].Project)!;
+        using var compiler = await CompilerServer.Start(folder, stopped).ConfigureAwait(false);
+        _compiler = compiler?.Name;
+        var (draft, survey) = await TryInTurn(deployments).ConfigureAwait(false);
         stopped.ThrowIfCancellationRequested();
         var shown = Repository.Shown(file);
         var command = string.Join(' ', draft.RequestFor(shown).Words().Select(ShellWord.Of).Prepend("lab simulate").Append("--runs 20"));
         DescriptionFile.Write(file, new DescriptionText(draft, survey, file).Write(command));
+
+        // This shows that it compiles, and the first simulation finds it built.
+        await AppBuild.Of(shown, remark, stopped, isTest: false, _compiler).ConfigureAwait(false);
         return new(shown, command, draft, survey);
     }
 
@@ -52,7 +48,29 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
     private static Tried WithoutSecret(Tried tried) =>
         tried.IsKept() && Secrets.HideGiven(tried.Guess.Name) != tried.Guess.Name ? tried.LeftOut("its path has a secret") : tried;
 
-    private async Task<(Draft, Survey)> Try(Deployment deployment)
+    /// <summary>A compose file or an AppHost may turn on what the lab does not have. The launch profiles often run without it.</summary>
+    private async Task<(Draft, Survey)> TryInTurn(List<Deployment> deployments)
+    {
+        var (draft, survey) = await Try(deployments[0]).ConfigureAwait(false);
+        if (survey.Trouble is null || deployments is not [var deployed, { Programs.Count: <= Application.MaxNodes } profiles])
+        {
+            return (draft, survey);
+        }
+
+        var name = Repository.Shown(deployed.Files[0]);
+        remark($"it does not run as {name} says, so its launch profile is next");
+        profiles.Notes.Add($"{name} is not used, because with its settings {survey.Trouble}");
+        var plain = await Try(profiles).ConfigureAwait(false);
+        if (plain.Survey.Trouble is null)
+        {
+            return plain;
+        }
+
+        draft.Notes.Add($"It does not run as its launch profile says either: {plain.Survey.Trouble}");
+        return (draft, survey);
+    }
+
+    private async Task<(Draft Draft, Survey Survey)> Try(Deployment deployment)
     {
         if (deployment.Programs.Count > Application.MaxNodes)
         {
@@ -69,12 +87,13 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
                 throw new BadInput($"A description cannot refer to {SafeText.Shorten(project, 200)}: rename it.");
             }
 
-            _libraries[project] = (await AppBuild.Of(Repository.Shown(project), remark, stopped).ConfigureAwait(false)).Library;
+            _libraries[project] = await AppBuild.ForDescription(project, Repository.Shown(project), _compiler, remark, stopped)
+                .ConfigureAwait(false);
         }
 
         var draft = new Draft(deployment, _libraries, request);
         var survey = await Survey(draft).ConfigureAwait(false);
-        while (draft.TryAddServers(survey.Hosts))
+        while (draft.TryAddServers(survey.Hosts) || draft.TrySeedNodes(survey))
         {
             survey = await Survey(draft).ConfigureAwait(false);
         }

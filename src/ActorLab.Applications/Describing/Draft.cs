@@ -34,6 +34,7 @@ internal sealed class Draft
     private readonly Settings _settings;
     private bool _asksForPostgres;
     private bool _asksForRedis;
+    private bool _forcesSeeds;
 
     /// <param name="deployment">What the repository says.</param>
     /// <param name="libraries">The dll of each of its projects.</param>
@@ -54,7 +55,7 @@ internal sealed class Draft
         var firstNodes = programs.Select((one, place) => (one.Name, Node: $"n{counts[..place].Sum() + 1}")).DistinctBy(one => one.Name);
         _settings = new Settings(deployment, firstNodes.ToDictionary());
         var groups = programs.Select((one, place) => GroupOf(one, libraries[one.Project], counts[place], given)).ToList();
-        Groups = [.. groups.Zip(programs, (group, one) => group with { IsAddressed = _settings.Addressed.Contains(one.Name) })];
+        Groups = Merged(groups.Zip(programs, (group, one) => group with { IsAddressed = _settings.Addressed.Contains(one.Name) }));
         SqlFile = given.SqlFile ?? (deployment.SqlFiles is [var only] ? only : null);
         _asksForPostgres = given.SqlFile is not null;
         if (SqlFile is null && deployment.SqlFiles.Count > 1)
@@ -82,8 +83,26 @@ internal sealed class Draft
     public bool Calls(string method) => Groups.Exists(group => group.Variables.Values.Any(setting => setting.Calls(method)));
 
     /// <summary>The switches that the description needs.</summary>
-    public AppRequest RequestFor(params string[] apps) =>
-        new(apps) { UsesPostgres = UsesPostgres, SqlFile = UsesPostgres && SqlFile is not null ? Repository.Shown(SqlFile) : null };
+    public AppRequest RequestFor(params string[] apps) => new(apps)
+    {
+        ForcesSeeds = _forcesSeeds,
+        UsesPostgres = UsesPostgres,
+        SqlFile = UsesPostgres && SqlFile is not null ? Repository.Shown(SqlFile) : null,
+    };
+
+    /// <summary>Gives the nodes the lab's seed nodes, if they did not come up with Cluster Bootstrap.</summary>
+    /// <returns>Whether that has changed anything.</returns>
+    public bool TrySeedNodes(Survey survey)
+    {
+        if (_forcesSeeds || survey is not { Trouble: not null, Bootstraps: true })
+        {
+            return false;
+        }
+
+        Notes.Add("The cluster did not come up with Cluster Bootstrap, so it gets the lab's seed nodes.");
+        _forcesSeeds = true;
+        return true;
+    }
 
     /// <summary>Adds the lab's servers that the programs have looked for, and points their <c>appsettings.json</c> at them.</summary>
     /// <param name="refused">The addresses that they have tried in vain.</param>
@@ -109,6 +128,26 @@ internal sealed class Draft
         }
 
         return addsPostgres || addsRedis;
+    }
+
+    /// <summary>Compose files often repeat one service to give each copy a name. Only neighbours merge, so nodes keep their numbers.</summary>
+    private static List<DraftGroup> Merged(IEnumerable<DraftGroup> groups)
+    {
+        var merged = new List<DraftGroup>();
+        foreach (var group in groups)
+        {
+            if (merged is [.., var last] && last.Library == group.Library && last.IsAddressed == group.IsAddressed
+                && last.Arguments.SequenceEqual(group.Arguments) && last.Variables.SequenceEqual(group.Variables))
+            {
+                merged[^1] = last with { Count = last.Count + group.Count };
+            }
+            else
+            {
+                merged.Add(group);
+            }
+        }
+
+        return merged;
     }
 
     private static bool Has(string library, string assembly) => File.Exists(Path.Combine(Path.GetDirectoryName(library)!, $"{assembly}.dll"));

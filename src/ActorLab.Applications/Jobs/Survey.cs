@@ -28,6 +28,9 @@ internal sealed record Survey(Tried[] Guesses, string[] Hosts)
     /// <summary>Why the application does not start, or does not keep running by itself; null if it does.</summary>
     public string? Trouble { get; init; }
 
+    /// <summary>Whether Cluster Bootstrap was to form the cluster.</summary>
+    public bool Bootstraps { get; init; }
+
     /// <summary>The guess that has cut the run short; null if none has.</summary>
     public Tried? Harmful { get; init; }
 }

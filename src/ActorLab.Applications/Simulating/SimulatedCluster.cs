@@ -80,7 +80,7 @@ internal sealed partial class SimulatedCluster
     /// <summary>What a new process must obey from its start.</summary>
     public Func<NodeId, AgentFaults> FaultsFor { get; set; } = _ => new(0, [], [], [], null);
 
-    private bool Bootstraps => Reports.Overrides.Any(one => one.What == BootstrapOverrides.Title);
+    public bool Bootstraps => Reports.Overrides.Any(one => one.What == BootstrapOverrides.Title);
 
     public SimulatedNode this[NodeId node] => _nodes[node.Name];
 

@@ -40,7 +40,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
             return;
         }
 
-        foreach (var node in _cluster.Nodes.DistinctBy(ProgramOf).ToList())
+        foreach (var node in _cluster.Nodes.ToList())
         {
             await Find(node).ConfigureAwait(false);
         }
@@ -73,7 +73,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
         var hosts = _cluster.Network.Missing.Select(one => one.Address).ToArray();
         if (_underWay is not { } last)
         {
-            return new Survey(harm is null ? [.. _guesses] : [], hosts) { Trouble = harm };
+            return new Survey(harm is null ? [.. _guesses] : [], hosts) { Trouble = harm, Bootstraps = _cluster.Bootstraps };
         }
 
         var harmful = harm is null ? null : _guesses[last].LeftOut($"after it, {SafeText.Shorten(harm.TrimEnd('.'), 200)}");
@@ -106,6 +106,12 @@ internal sealed partial class SurveyRun(SurveyJob job)
         if (answer.Status != NodeAnswer.Done)
         {
             throw new Seeded.CannotSimulate($"The routes and actors of {node.Name} cannot be listed: {answer.Body?["error"]}");
+        }
+
+        // Every node must know its guesses, but those of the program's first one are the list.
+        if (_guesses.Exists(one => one.Program == program))
+        {
+            return;
         }
 
         foreach (var sameKind in AgentJson.Read<Guess[]>(answer.Body!.ToJsonString()).GroupBy(guess => guess.Method is null))

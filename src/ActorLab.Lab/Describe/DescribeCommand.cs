@@ -58,9 +58,6 @@ internal static class DescribeCommand
         {
             described = await new Describer(request, view.Remark, signals.Token).Write(parsed.Given(Out)).ConfigureAwait(false);
             view.Show(described);
-
-            // This shows that it compiles, and the first simulation finds it built.
-            await AppBuild.Of(described.File, view.Remark, signals.Token).ConfigureAwait(false);
         }
     }
 }

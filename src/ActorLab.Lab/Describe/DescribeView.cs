@@ -41,7 +41,8 @@ internal sealed class DescribeView(IRenderer renderer)
 
     public void ShowNext(Described described) => Rows("next", [described.Command]);
 
-    private static string LineOf(Tried tried) => $"{tried.Guess.Name} {SafeText.Shorten(tried.Guess.Shape, 200)}".TrimEnd()
+    private static string LineOf(Tried tried) => tried.Guess.Name
+        + (tried.Guess.Shape.Length == 0 ? "" : $" with {SafeText.Shorten(tried.Guess.Shape, 200)}")
         + (tried.IsKept() ? $" -> {string.Join(", ", tried.Answers)}" : $" is left out: {tried.Guess.WhyNot}");
 
     private void ShowJudges(Draft draft, int operations)
