@@ -13,6 +13,7 @@ internal static class AppJudges
     public const string WholeCluster = "Whole Cluster";
     public const string EveryKey = "Every Key Answers";
     public const string EnoughAnswers = "Enough Answers";
+    public const string OwnOperations = "Operations Are Answered";
     public const string KeepRunning = ProcessRunNodes.KeepRunning;
 
     public static readonly RunFinding KeptRunning = new(KeepRunning, Basis.Nodes, RunVerdict.Holds, "No process ended by itself.");
@@ -23,6 +24,7 @@ internal static class AppJudges
             .Select<WorkloadManifest, JudgeOfRun>(one => (history, stopped) => Judge(workload, one, Only(one, history), askModel, stopped)),
         .. workload.Application.HasCluster ? [(history, _) => JudgeWhole(workload, history)] : Seq<JudgeOfRun>.Empty,
         .. workload.Reads(isFinal: false).Any() ? [(history, _) => JudgeAnswers(workload, history)] : Seq<JudgeOfRun>.Empty,
+        .. workload.HasOnlyOwn ? [(_, _) => JudgeOwn(workload)] : Seq<JudgeOfRun>.Empty,
     ];
 
     /// <summary>See <see cref="ClusterApp.AnswersAtLeast"/>.</summary>
@@ -107,6 +109,11 @@ internal static class AppJudges
                 $"It held on {Counted.Of(last.Count, "node")}, "
                     + $"over {Counted.Of(all.OwnAcknowledged, "acknowledged operation")} of your own.");
     }
+
+    /// <summary>If this holds, the <see cref="WriteProbe"/> goes on to require an answer to each of them after the healing.</summary>
+    private static RunFinding JudgeOwn(AppWorkload workload) => workload.OwnAcknowledged == 0
+        ? new(OwnOperations, Basis.Clients, RunVerdict.Undecided, "None of the description's operations was answered.")
+        : new(OwnOperations, Basis.Clients, RunVerdict.Holds, $"{Counted.Of(workload.OwnAcknowledged, "operation")} had an answer.");
 
     private static RunFinding JudgeWhole(AppWorkload workload, History history)
     {

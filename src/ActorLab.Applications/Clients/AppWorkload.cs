@@ -50,6 +50,10 @@ internal sealed class AppWorkload(Application application) : IWorkload
 
     public int LastReads => _answers.Count;
 
+    /// <summary>Whether it has operations of the description's own, and nothing that reads their replies.</summary>
+    public bool HasOnlyOwn => _drawn.Count > 0 && application.Workloads.All(one => one.Kind == WorkloadKind.Operation)
+        && application.Demands is { Claims: [], Scenario: [] };
+
     public int OwnAcknowledged => _own.Values.Count(one => one.IsAcknowledged);
 
     private IEnumerable<WorkloadManifest> Readable =>

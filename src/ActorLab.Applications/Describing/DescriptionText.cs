@@ -57,7 +57,7 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
         var paths = Kept.Where(one => one.Guess.Method == method).Select(one => one.Guess.Path.Split('?')[0]);
         var path = paths.OrderByDescending(one => one.Contains(Guess.Hole, StringComparison.Ordinal)).FirstOrDefault() ?? $"items/{Guess.Hole}";
         var segments = path.Split('/').Select(segment => segment.Contains(Guess.Hole, StringComparison.Ordinal) ? "{key}" : segment);
-        return $"$\"{string.Join('/', segments)}\"";
+        return $"{(path.Contains(Guess.Hole, StringComparison.Ordinal) ? "$" : "")}\"{string.Join('/', segments)}\"";
     }
 
     private IEnumerable<string> Nodes()

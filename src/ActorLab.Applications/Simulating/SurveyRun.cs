@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using ActorLab.Agent;
 using ActorLab.Cluster;
-using ActorLab.Core;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -25,11 +24,15 @@ internal sealed partial class SurveyRun(SurveyJob job)
     private readonly HashSet<int> _tried = [];
     private SimulatedCluster _cluster = null!;
     private int? _underWay;
+
+    /// <summary>The first exception that a node has printed since the last request was sent; null if there is none.</summary>
+    private string? _printed;
     private string? _harm = "The simulation was cut short.";
 
     public async Task Play(SimulatedHosts hosts, RunRecording recording)
     {
         _cluster = new SimulatedCluster(hosts, recording);
+        _cluster.Starting += node => node.Process.Print += NoteException;
         await _cluster.Start().ConfigureAwait(false);
         await Task.Delay(Settling).ConfigureAwait(false);
         _cluster.Reports.Judges.IsDisturbed = true; // an actor may well fail at each guess
@@ -76,7 +79,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
             return new Survey(harm is null ? [.. _guesses] : [], hosts) { Trouble = harm, Bootstraps = _cluster.Bootstraps };
         }
 
-        var harmful = harm is null ? null : _guesses[last].LeftOut($"after it, {SafeText.Shorten(harm.TrimEnd('.'), 200)}");
+        var harmful = harm is null ? null : _guesses[last].LeftOut($"after it, {Secrets.Shorten(harm.TrimEnd('.'), 200)}");
         var judged = _guesses.Select((one, place) => harmful is not null && place == last ? harmful
             : !one.IsKept() ? one
             : _tried.Contains(place) ? ByAnswers(one)
@@ -98,6 +101,17 @@ internal sealed partial class SurveyRun(SurveyJob job)
 
     [GeneratedRegex(@"(?<![a-z])(?i:shut-?_?down|kill|crash|exit|terminate|restart|poison)(?![a-z])|(?i:cluster).*(?i:leave|down)")]
     private static partial Regex Fatal();
+
+    [GeneratedRegex(@"\b\w+Exception( \(0x\w+\))?: .*")]
+    private static partial Regex Thrown();
+
+    private void NoteException(string line)
+    {
+        if (_printed is null && Thrown().Match(line) is { Success: true } thrown)
+        {
+            _printed = Secrets.Shorten(thrown.Value.TrimEnd('.'), 160);
+        }
+    }
 
     private async Task Find(SimulatedNode node)
     {
@@ -135,13 +149,14 @@ internal sealed partial class SurveyRun(SurveyJob job)
         for (var call = 0; call < Math.Max(Guess.Keys, nodes.Count); call++)
         {
             var order = new TrialOrder(tried.Guess.Name, (call % Guess.Keys) + 1, AppWorkload.Limit);
+            _printed = null;
             try
             {
                 var answer = await nodes[(call + round) % nodes.Count].Ask(new NodeRequest("trial", order, order.Limit), default)
                     .ConfigureAwait(false);
                 if (answer.Status != NodeAnswer.Done)
                 {
-                    return tried.LeftOut(SafeText.Shorten($"{answer.Body?["error"]}", 200));
+                    return tried.LeftOut($"{answer.Body?["error"]}{(_printed is null ? "" : $" ({_printed})")}");
                 }
 
                 answers.Add($"{answer.Body}");

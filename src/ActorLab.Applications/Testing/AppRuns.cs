@@ -120,5 +120,10 @@ internal static class AppRuns
         {
             yield return "The operations only asked for membership. Whether the application itself answers takes a description to judge.";
         }
+
+        if (new AppWorkload(application).HasOnlyOwn)
+        {
+            yield return "No judge reads what the operations return, so lost or wrong data goes unseen: add a workload such as Set.";
+        }
     }
 }

@@ -59,7 +59,7 @@ internal sealed class DescribeView(IRenderer renderer)
             judged.Add($"after the faults, the nodes answer {(operations == 1 ? "the operation" : $"all {operations} operations")} again");
         }
 
-        Rows("judged", judged);
+        Rows("judged", draft.HasCluster || operations > 0 ? judged : ["nothing yet: a run is undecided until you add an operation"]);
         Rows("not judged",
         [
             operations == 0 ? "anything that clients see, because no route or message became an operation" : "what the answers say",
