@@ -33,7 +33,7 @@ public sealed class AppNode
 
     internal bool HasRegistry => _system is not null && AssemblyFallback.Has("Akka.Hosting");
 
-    /// <summary>Sends a request to this node's web server. Any status below 500 is an answer, because a program may rightly say no.</summary>
+    /// <summary>Sends a request to this node's web server. Any status below 500 is an answer: a program may rightly say no.</summary>
     /// <param name="method">Such as <c>POST</c>.</param>
     /// <param name="path">With its query.</param>
     /// <param name="json">The body; null for none.</param>

@@ -56,7 +56,8 @@ internal sealed record MadeUpObject(string Code, Func<int, object> Make)
             nameof(DateTime) => new("DateTime.UtcNow", _ => DateTime.UtcNow),
             nameof(DateTimeOffset) => new("DateTimeOffset.UtcNow", _ => DateTimeOffset.UtcNow),
             nameof(TimeSpan) => new("TimeSpan.FromSeconds(1)", _ => TimeSpan.FromSeconds(1)),
-            _ => Empty(type) ?? MakersOf(type).Select(maker => Made(type, maker, depth)).FirstOrDefault(one => one is not null) ?? Only(type),
+            _ => Empty(type)
+                ?? MakersOf(type).Select(maker => Made(type, maker, depth)).FirstOrDefault(one => one is not null) ?? Only(type),
         };
     }
 
@@ -99,7 +100,8 @@ internal sealed record MadeUpObject(string Code, Func<int, object> Make)
         var arguments = values[..parameters.Length];
         var assigned = properties.Zip(values[parameters.Length..]).ToList();
         var call = maker.IsConstructor ? $"new {NameOf(type)}" : $"global::{NameOf(type)}.{maker.Name}";
-        var initializer = assigned.Count == 0 ? "" : $" {{ {string.Join(", ", assigned.Select(one => $"{one.First.Name} = {one.Second.Code}"))} }}";
+        var assignments = string.Join(", ", assigned.Select(one => $"{one.First.Name} = {one.Second.Code}"));
+        var initializer = assigned.Count == 0 ? "" : $" {{ {assignments} }}";
         return new($"{call}({string.Join(", ", arguments.Select(one => one.Code))}){initializer}", key =>
         {
             object[] given = [.. arguments.Select(one => one.Make(key))];

@@ -18,7 +18,8 @@ internal sealed class MessageGuesses(GuessOrder order)
         var others = order.Handled.Keys.Except(entries.Select(one => one.Class)).ToList();
         return
             from entry in entries
-            from message in (entry.Class is null ? others : [entry.Class]).SelectMany(one => order.Handled[one!]).SelectMany(Kinds).Distinct()
+            let classes = entry.Class is null ? others : [entry.Class]
+            from message in classes.SelectMany(one => order.Handled[one!]).SelectMany(Kinds).Distinct()
             where entry.Class is not null || _ownTypes.Contains(message)
             select GuessOf(entry.Key, entry.Actor, message, isBlind: entry.Class is null);
     }

@@ -55,7 +55,8 @@ internal static class RouteGuesses
             Path = path,
             Code = $"node.Send(\"{method}\", {MadeUp.CodeOf(path)}{(json is null ? "" : $", {JsonGuess.CodeOf(json)}")})",
         };
-        return new(guess, async (node, key) => await node.Send(method, MadeUp.Fill(path, key), json is null ? null : MadeUp.Fill(json, key)));
+        return new(guess, async (node, key) =>
+            await node.Send(method, MadeUp.Fill(path, key), json is null ? null : MadeUp.Fill(json, key)));
     }
 
     /// <summary>A conventional route has an endpoint for each action, with its controller and action as required values.</summary>

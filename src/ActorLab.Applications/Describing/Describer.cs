@@ -28,14 +28,14 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
     public async Task<Described> Write(string? output)
     {
         Secrets.Keep(GivenSecrets.Of(request));
-        var deployments = Deployments.Of(request.Apps);
+        var compositions = Compositions.Of(request.Apps);
         var file = DescriptionFile.PathFor(output, request.Apps[0]);
-        var folder = Path.GetDirectoryName(deployments[0].Programs[0].Project)!;
+        var folder = Path.GetDirectoryName(compositions[0].Programs[0].Project)!;
         using var compiler = await CompilerServer.Start(folder, stopped).ConfigureAwait(false);
         _compiler = compiler?.Name;
-        var (draft, survey) = await TryInTurn(deployments).ConfigureAwait(false);
+        var (draft, survey) = await TryInTurn(compositions).ConfigureAwait(false);
         stopped.ThrowIfCancellationRequested();
-        var shown = Repository.Shown(file);
+        var shown = UsersRepository.Shown(file);
         var command = string.Join(' ', draft.RequestFor(shown).Words().Select(ShellWord.Of).Prepend("lab simulate").Append("--runs 20"));
         DescriptionFile.Write(file, new DescriptionText(draft, survey, file).Write(command));
 
@@ -49,15 +49,15 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
         tried.IsKept() && Secrets.HideGiven(tried.Guess.Name) != tried.Guess.Name ? tried.LeftOut("its path has a secret") : tried;
 
     /// <summary>A compose file or an AppHost may turn on what the lab does not have. The launch profiles often run without it.</summary>
-    private async Task<(Draft, Survey)> TryInTurn(List<Deployment> deployments)
+    private async Task<(Draft, Survey)> TryInTurn(List<Composition> compositions)
     {
-        var (draft, survey) = await Try(deployments[0]).ConfigureAwait(false);
-        if (survey.Trouble is null || deployments is not [var deployed, { Programs.Count: <= Application.MaxNodes } profiles])
+        var (draft, survey) = await Try(compositions[0]).ConfigureAwait(false);
+        if (survey.Trouble is null || compositions is not [var composed, { Programs.Count: <= Application.MaxNodes } profiles])
         {
             return (draft, survey);
         }
 
-        var name = Repository.Shown(deployed.Files[0]);
+        var name = UsersRepository.Shown(composed.Files[0]);
         remark($"it does not run as {name} says, so its launch profile is next");
         profiles.Notes.Add($"{name} is not used, because with its settings {survey.Trouble}");
         var plain = await Try(profiles).ConfigureAwait(false);
@@ -70,28 +70,28 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
         return (draft, survey);
     }
 
-    private async Task<(Draft Draft, Survey Survey)> Try(Deployment deployment)
+    private async Task<(Draft Draft, Survey Survey)> Try(Composition composition)
     {
-        if (deployment.Programs.Count > Application.MaxNodes)
+        if (composition.Programs.Count > Application.MaxNodes)
         {
-            throw new BadInput($"That makes {deployment.Programs.Count} programs, and a lab has at most {Application.MaxNodes} nodes: "
+            throw new BadInput($"That makes {composition.Programs.Count} programs, and a lab has at most {Application.MaxNodes} nodes: "
                 + "name the projects that belong together.");
         }
 
-        Secrets.Keep(deployment.Programs.SelectMany(
+        Secrets.Keep(composition.Programs.SelectMany(
             one => GivenSecrets.Of(new AppRequest([]) { Environment = one.Variables, Arguments = one.Arguments })));
-        foreach (var project in deployment.Programs.Select(one => one.Project).Except(_libraries.Keys).ToList())
+        foreach (var project in composition.Programs.Select(one => one.Project).Except(_libraries.Keys).ToList())
         {
             if (project.Any(letter => char.IsControl(letter) || letter is '"' or '\u2028' or '\u2029'))
             {
                 throw new BadInput($"A description cannot refer to {SafeText.Shorten(project, 200)}: rename it.");
             }
 
-            _libraries[project] = await AppBuild.ForDescription(project, Repository.Shown(project), _compiler, remark, stopped)
+            _libraries[project] = await AppBuild.ForDescription(project, UsersRepository.Shown(project), _compiler, remark, stopped)
                 .ConfigureAwait(false);
         }
 
-        var draft = new Draft(deployment, _libraries, request);
+        var draft = new Draft(composition, _libraries, request);
         var survey = await Survey(draft).ConfigureAwait(false);
         while (draft.TryAddServers(survey.Hosts) || draft.TrySeedNodes(survey))
         {
@@ -103,7 +103,8 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
 
     private async Task<Survey> Survey(Draft draft)
     {
-        var drafted = draft.RequestFor() with { UsesRedis = draft.UsesRedis, Draft = [.. draft.Groups.Select(group => group.ToManifest())] };
+        var programs = draft.Groups.ConvertAll(group => group.ToManifest());
+        var drafted = draft.RequestFor() with { UsesRedis = draft.UsesRedis, Draft = programs };
         using var launcher = await WorkerLauncher.Prepare(drafted, nodes: null, remark, stopped).ConfigureAwait(false);
         var job = new SurveyJob(HandledMessages.OrdersFor(draft.Groups.Select(group => group.Library)), []);
         while (true)

@@ -21,13 +21,13 @@ internal static class DescriptionFile
         }
 
         var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(named));
-        var name = Repository.IsProject(full) ? Path.GetFileNameWithoutExtension(full)
+        var name = UsersRepository.IsProject(full) ? Path.GetFileNameWithoutExtension(full)
             : Path.GetFileName(Directory.Exists(full) ? full : Path.GetDirectoryName(full)!);
         var file = Path.GetFullPath(given ?? $"{CSharpText.Identifier(name)}.cs");
         if (ProjectAround(file) is { } project)
         {
             file = given is null ? Path.GetFullPath(Path.Combine(Hidden, Path.GetFileName(file)))
-                : throw new BadInput($"{Path.GetFileName(project)} would compile {Shown(file)} as its own code: choose a folder outside it.");
+                : throw new BadInput($"{Path.GetFileName(project)} would compile {Shown(file)} too: choose a folder outside it.");
         }
 
         return Path.Exists(file) || new FileInfo(file).LinkTarget is not null ? throw Exists(file) : file;
@@ -50,9 +50,9 @@ internal static class DescriptionFile
 
     private static BadInput Exists(string file) => new($"{Shown(file)} exists, and the lab overwrites no file: name another with --out.");
 
-    private static string? ProjectAround(string file) => Repository.Above(Path.GetDirectoryName(file)!)
+    private static string? ProjectAround(string file) => UsersRepository.Above(Path.GetDirectoryName(file)!)
         .TakeWhile(folder => !Path.GetFileName(folder).StartsWith('.')).Where(Directory.Exists)
         .SelectMany(folder => Directory.EnumerateFiles(folder, "*.csproj", new EnumerationOptions())).FirstOrDefault();
 
-    private static string Shown(string file) => SafeText.Shorten(Repository.Shown(file), 200);
+    private static string Shown(string file) => SafeText.Shorten(UsersRepository.Shown(file), 200);
 }

@@ -22,7 +22,8 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
     {
         var name = $"{Identifier(Path.GetFileNameWithoutExtension(file))}Test";
         var projects = draft.Groups.Select(group => Path.GetRelativePath(Path.GetDirectoryName(file)!, group.Project).Replace('\\', '/'));
-        IEnumerable<string>[] parts = [Nodes(), Operations(), LeftOut(), Services(), ["// Fill it in below, and then call it:", $"// {Example}();"]];
+        string[] example = ["// To find lost writes, fill this in below, and call it:", $"// {Example}();"];
+        IEnumerable<string>[] parts = [Nodes(), Operations(), LeftOut(), Services(), example];
         var body = parts.Select(part => string.Join('\n', part.Select(line => $"        {line}"))).Where(part => part.Length > 0);
         var key = Kept.Exists(one => one.Guess.Code!.Contains(Guess.KeyCode, StringComparison.Ordinal))
             ? $"\n    private static int Key(long n) => (int)(n % {Guess.Keys}) + 1;\n"
@@ -55,22 +56,24 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
     private string ExamplePath(string method)
     {
         var paths = Kept.Where(one => one.Guess.Method == method).Select(one => one.Guess.Path.Split('?')[0]);
-        var path = paths.OrderByDescending(one => one.Contains(Guess.Hole, StringComparison.Ordinal)).FirstOrDefault() ?? $"items/{Guess.Hole}";
+        var path = paths.OrderByDescending(one => one.Contains(Guess.Hole, StringComparison.Ordinal)).FirstOrDefault()
+            ?? $"items/{Guess.Hole}";
         var segments = path.Split('/').Select(segment => segment.Contains(Guess.Hole, StringComparison.Ordinal) ? "{key}" : segment);
         return $"{(path.Contains(Guess.Hole, StringComparison.Ordinal) ? "$" : "")}\"{string.Join('/', segments)}\"";
     }
 
     private IEnumerable<string> Nodes()
     {
-        if (draft.UsesRedis && !draft.Calls(Settings.Redis))
+        if (draft.UsesRedis && !draft.Calls(ProgramSettings.Redis))
         {
-            yield return $"{Settings.Redis}();";
+            yield return $"{ProgramSettings.Redis}();";
         }
 
         foreach (var group in draft.Groups)
         {
             var hasOperations = Kept.Exists(one => one.Program == group.Library);
-            var isNamed = hasOperations && HasSeveralPrograms && ReferenceEquals(group, draft.Groups.Find(one => one.Library == group.Library));
+            var isNamed = hasOperations && HasSeveralPrograms
+                && ReferenceEquals(group, draft.Groups.Find(one => one.Library == group.Library));
             List<string> lines =
             [
                 $"{(isNamed ? $"var {VariableOf(group.Library)} = " : "")}Nodes({Literal(group.Program)}, {group.Count})",
@@ -90,8 +93,11 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
     private static string[] Line(bool isWanted, string line) => isWanted ? [line] : [];
 
     /// <summary>The ending keeps it from being a keyword.</summary>
-    private static string VariableOf(string library) =>
-        Identifier(Path.GetFileNameWithoutExtension(library)) is var name ? $"{char.ToLowerInvariant(name[0])}{name[1..]}Nodes" : "";
+    private static string VariableOf(string library)
+    {
+        var name = Identifier(Path.GetFileNameWithoutExtension(library));
+        return $"{char.ToLowerInvariant(name[0])}{name[1..]}Nodes";
+    }
 
     private IEnumerable<string> Operations()
     {

@@ -1,6 +1,5 @@
 using ActorLab.Agent;
 using ActorLab.Console;
-using ActorLab.Core;
 
 namespace ActorLab.Applications;
 
@@ -19,46 +18,56 @@ internal sealed record DraftGroup(string Project, string Library, int Count)
 
     public string Program => Path.GetFileNameWithoutExtension(Library);
 
+    /// <summary>The values of its <c>appsettings</c> files. Those of its environment come first, because they win.</summary>
+    public IEnumerable<KeyValuePair<string, string>> SettingsInFiles()
+    {
+        var variable = Variables.GetValueOrDefault("DOTNET_ENVIRONMENT") ?? Variables.GetValueOrDefault("ASPNETCORE_ENVIRONMENT");
+        var environment = variable?.Value ?? "Production";
+        return AppSettings.Beside(Library).Where(file => file.Environment is "" || file.Environment == environment)
+            .OrderByDescending(file => file.Environment.Length).SelectMany(file => file.Values);
+    }
+
     public ProgramManifest ToManifest() => new(
         Library, Count, [], Arguments,
         new(Variables.Select(one => KeyValuePair.Create(one.Key, one.Value.Value)).Append(NodeGroup.NoUserSecrets)));
 }
 
-/// <summary>A description without its operations: the nodes and servers that the lab makes of a deployment.</summary>
+/// <summary>A description without its operations: the nodes and servers that the lab makes of a composition.</summary>
 internal sealed class Draft
 {
     /// <summary>A smaller cluster has no majority after it has lost a node.</summary>
     private const int MinCluster = 3;
 
-    private readonly Deployment _deployment;
-    private readonly Settings _settings;
+    private readonly Composition _composition;
+    private readonly ProgramSettings _settings;
     private bool _asksForPostgres;
     private bool _asksForRedis;
     private bool _forcesSeeds;
 
-    /// <param name="deployment">What the repository says.</param>
+    /// <param name="composition">What the repository says.</param>
     /// <param name="libraries">The dll of each of its projects.</param>
     /// <param name="given">What the command line adds for every program.</param>
     /// <exception cref="BadInput">The lab cannot run these programs.</exception>
-    public Draft(Deployment deployment, IReadOnlyDictionary<string, string> libraries, AppRequest given)
+    public Draft(Composition composition, IReadOnlyDictionary<string, string> libraries, AppRequest given)
     {
-        _deployment = deployment;
-        Notes = [.. deployment.Notes];
-        HasCluster = deployment.Programs.Exists(one => Has(libraries[one.Project], "Akka.Cluster"));
-        var programs = deployment.Programs.FindAll(one => CanRun(one.Name, libraries[one.Project]));
+        _composition = composition;
+        Notes = [.. composition.Notes];
+        HasCluster = composition.Programs.Exists(one => Has(libraries[one.Project], "Akka.Cluster"));
+        var programs = composition.Programs.FindAll(one => CanRun(one.Name, libraries[one.Project]));
         if (programs.Count == 0)
         {
-            throw new BadInput($"{deployment.Programs[0].Name} uses Akka.NET without Akka.Cluster: test its actors with lab simulate --tests.");
+            throw new BadInput(
+                $"{composition.Programs[0].Name} uses Akka.NET without Akka.Cluster: test its actors with lab simulate --tests.");
         }
 
         var counts = CountsOf(programs, libraries);
         var firstNodes = programs.Select((one, place) => (one.Name, Node: $"n{counts[..place].Sum() + 1}")).DistinctBy(one => one.Name);
-        _settings = new Settings(deployment, firstNodes.ToDictionary());
+        _settings = new ProgramSettings(composition, firstNodes.ToDictionary());
         var groups = programs.Select((one, place) => GroupOf(one, libraries[one.Project], counts[place], given)).ToList();
         Groups = Merged(groups.Zip(programs, (group, one) => group with { IsAddressed = _settings.Addressed.Contains(one.Name) }));
-        SqlFile = given.SqlFile ?? (deployment.SqlFiles is [var only] ? only : null);
+        SqlFile = given.SqlFile ?? (composition.SqlFiles is [var only] ? only : null);
         _asksForPostgres = given.SqlFile is not null;
-        if (SqlFile is null && deployment.SqlFiles.Count > 1)
+        if (SqlFile is null && composition.SqlFiles.Count > 1)
         {
             Notes.Add("Several files fill its PostgreSQL: put them into one, and give that with --sql.");
         }
@@ -73,12 +82,12 @@ internal sealed class Draft
     /// <inheritdoc cref="AppRequest.SqlFile"/>
     public string? SqlFile { get; }
 
-    /// <inheritdoc cref="Deployment.Files"/>
-    public IEnumerable<string> Files => _deployment.Files.Distinct();
+    /// <inheritdoc cref="Composition.Files"/>
+    public IEnumerable<string> Files => _composition.Files.Distinct();
 
-    public bool UsesPostgres => _asksForPostgres || Calls(Settings.Postgres);
+    public bool UsesPostgres => _asksForPostgres || Calls(ProgramSettings.Postgres);
 
-    public bool UsesRedis => _asksForRedis || Calls(Settings.Redis);
+    public bool UsesRedis => _asksForRedis || Calls(ProgramSettings.Redis);
 
     public bool Calls(string method) => Groups.Exists(group => group.Variables.Values.Any(setting => setting.Calls(method)));
 
@@ -87,7 +96,7 @@ internal sealed class Draft
     {
         ForcesSeeds = _forcesSeeds,
         UsesPostgres = UsesPostgres,
-        SqlFile = UsesPostgres && SqlFile is not null ? Repository.Shown(SqlFile) : null,
+        SqlFile = UsesPostgres && SqlFile is not null ? UsersRepository.Shown(SqlFile) : null,
     };
 
     /// <summary>Gives the nodes the lab's seed nodes, if they did not come up with Cluster Bootstrap.</summary>
@@ -115,12 +124,11 @@ internal sealed class Draft
         _asksForRedis |= addsRedis;
         foreach (var group in Groups)
         {
-            var environment = group.Variables.GetValueOrDefault("DOTNET_ENVIRONMENT") ?? group.Variables.GetValueOrDefault("ASPNETCORE_ENVIRONMENT");
-            var files = AppSettings.Beside(group.Library).Where(file => file.Environment is "" || file.Environment == (environment?.Value ?? "Production"));
-            foreach (var (key, value) in files.OrderByDescending(file => file.Environment.Length).SelectMany(file => file.Values))
+            foreach (var (key, value) in group.SettingsInFiles())
             {
                 var name = key.Replace(":", "__", StringComparison.Ordinal);
-                if (((addsPostgres ? _settings.OfPostgres(value) : null) ?? (addsRedis ? _settings.OfRedis(name, value) : null)) is { } server)
+                var server = (addsPostgres ? _settings.OfPostgres(value) : null) ?? (addsRedis ? _settings.OfRedis(name, value) : null);
+                if (server is not null)
                 {
                     group.Variables.TryAdd(name, server);
                 }
@@ -130,7 +138,7 @@ internal sealed class Draft
         return addsPostgres || addsRedis;
     }
 
-    /// <summary>Compose files often repeat one service to give each copy a name. Only neighbours merge, so nodes keep their numbers.</summary>
+    /// <summary>Compose files often repeat a service to name each copy. Only neighbours merge, so nodes keep their numbers.</summary>
     private static List<DraftGroup> Merged(IEnumerable<DraftGroup> groups)
     {
         var merged = new List<DraftGroup>();
@@ -150,7 +158,8 @@ internal sealed class Draft
         return merged;
     }
 
-    private static bool Has(string library, string assembly) => File.Exists(Path.Combine(Path.GetDirectoryName(library)!, $"{assembly}.dll"));
+    private static bool Has(string library, string assembly) =>
+        File.Exists(Path.Combine(Path.GetDirectoryName(library)!, $"{assembly}.dll"));
 
     /// <summary>Either all nodes are members of one Akka.NET cluster, or none uses Akka.NET.</summary>
     private bool CanRun(string name, string library)
@@ -164,7 +173,7 @@ internal sealed class Draft
         return canRun;
     }
 
-    private int[] CountsOf(List<DeployedProgram> programs, IReadOnlyDictionary<string, string> libraries)
+    private int[] CountsOf(List<ComposedProgram> programs, IReadOnlyDictionary<string, string> libraries)
     {
         var counts = programs.Select(one => Math.Min(one.Replicas ?? 1, Application.MaxNodes)).ToArray();
         var written = programs.Sum(one => (long)(one.Replicas ?? 1));
@@ -178,16 +187,18 @@ internal sealed class Draft
         counts[worker] += HasCluster ? Math.Max(0, MinCluster - counts.Sum()) : 0;
         if (counts.Sum() != written && programs.Exists(one => one.Replicas is not null))
         {
-            Notes.Add($"It has {Counted.Of(counts.Sum(), "node")} in the place of {written}: a cluster gets {MinCluster} to {Application.MaxNodes}.");
+            Notes.Add($"It gets {counts.Sum()} nodes in the place of {written:N0}, "
+                + $"because a lab has at most {Application.MaxNodes}, and a cluster needs {MinCluster}.");
         }
 
         return counts;
     }
 
-    private DraftGroup GroupOf(DeployedProgram program, string library, int count, AppRequest given)
+    private DraftGroup GroupOf(ComposedProgram program, string library, int count, AppRequest given)
     {
-        var group = new DraftGroup(program.Project, library, count) { Arguments = Settings.WithoutSecrets([.. program.Arguments, .. given.Arguments]) };
-        foreach (var (name, value) in program.Variables.Where(one => !Settings.IsLeftToLab(one.Key)).Concat(given.Environment))
+        var arguments = ProgramSettings.WithoutSecrets([.. program.Arguments, .. given.Arguments]);
+        var group = new DraftGroup(program.Project, library, count) { Arguments = arguments };
+        foreach (var (name, value) in program.Variables.Where(one => !ProgramSettings.IsLeftToLab(one.Key)).Concat(given.Environment))
         {
             group.Variables[name] = _settings.Of(name, value, Has(library, "Npgsql"));
         }

@@ -14,7 +14,8 @@ internal static class HandledMessages
     /// <param name="programs">The paths of their dlls.</param>
     public static Dictionary<string, GuessOrder> OrdersFor(IEnumerable<string> programs)
     {
-        var own = programs.Distinct().ToDictionary(path => path, path => ProgramFiles.Of(path).Projects.Order(StringComparer.Ordinal).ToArray());
+        var own = programs.Distinct()
+            .ToDictionary(path => path, path => ProgramFiles.Of(path).Projects.Order(StringComparer.Ordinal).ToArray());
         var handled = In(own.SelectMany(one => one.Value.Select(name => Path.Combine(Path.GetDirectoryName(one.Key)!, $"{name}.dll"))));
         return own.ToDictionary(one => one.Key, one => new GuessOrder(one.Value, handled));
     }
@@ -22,22 +23,23 @@ internal static class HandledMessages
     /// <inheritdoc cref="GuessOrder.Handled"/>
     internal static Dictionary<string, string[]> In(IEnumerable<string> libraries)
     {
-        var classes = new Dictionary<string, (string Base, string[] Handled)>();
-        foreach (var library in libraries.Where(File.Exists).DistinctBy(Path.GetFileName))
+        var modules = libraries.Where(File.Exists).DistinctBy(Path.GetFileName).Select(path => ModuleDefinition.ReadModule(path)).ToList();
+        try
         {
-            using var module = ModuleDefinition.ReadModule(library);
-            foreach (var type in module.GetTypes().Where(type => type.BaseType is not null))
-            {
-                classes.TryAdd(NameOf(type), (NameOf(type.BaseType.GetElementType()), [.. HandledBy(type)]));
-            }
+            var classes = modules.SelectMany(module => module.GetTypes()).Where(type => type.BaseType is not null).DistinctBy(NameOf)
+                .ToDictionary(NameOf);
+            return classes.Values.Select(type => Lineage(type, classes)).Where(lineage => IsOfActor(NameOf(lineage[^1].BaseType)))
+                .ToDictionary(lineage => NameOf(lineage[0]), lineage => lineage.SelectMany(HandledBy).Distinct().ToArray());
         }
-
-        return classes.Keys.Where(name => IsOfActor(Lineage(name).Last()))
-            .ToDictionary(name => name, name => Lineage(name).SkipLast(1).SelectMany(one => classes[one].Handled).Distinct().ToArray());
-
-        // It ends with the first class that is not the user's.
-        IEnumerable<string> Lineage(string name) => classes.TryGetValue(name, out var own) ? Lineage(own.Base).Prepend(name) : [name];
+        finally
+        {
+            modules.ForEach(module => module.Dispose());
+        }
     }
+
+    /// <summary>The class, and those of its base classes that are the user's.</summary>
+    private static List<TypeDefinition> Lineage(TypeDefinition type, Dictionary<string, TypeDefinition> classes) =>
+        classes.TryGetValue(NameOf(type.BaseType.GetElementType()), out var parent) ? [type, .. Lineage(parent, classes)] : [type];
 
     private static bool IsOfActor(string baseClass) => baseClass.StartsWith("Akka.", StringComparison.Ordinal)
         && (baseClass.EndsWith("Actor", StringComparison.Ordinal) || baseClass == "Akka.Actor.ActorBase");

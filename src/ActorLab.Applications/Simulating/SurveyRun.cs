@@ -27,7 +27,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
 
     /// <summary>The first exception that a node has printed since the last request was sent; null if there is none.</summary>
     private string? _printed;
-    private string? _harm = "The simulation was cut short.";
+    private string? _harm;
 
     public async Task Play(SimulatedHosts hosts, RunRecording recording)
     {
@@ -65,8 +65,6 @@ internal sealed partial class SurveyRun(SurveyJob job)
                 _tried.Add(place);
             }
         }
-
-        _harm = null;
     }
 
     /// <param name="trouble">Why the world has ended early; null if it has not.</param>
@@ -87,7 +85,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
         return new Survey([.. judged], hosts) { Harmful = harmful };
     }
 
-    /// <summary>A route that only ever turns the request away would count as answered, although none of the program's code has run.</summary>
+    /// <summary>A route that only turns requests away would count as answered, although none of the program's code has run.</summary>
     internal static Tried ByAnswers(Tried tried)
     {
         var statuses = string.Join(" or ", tried.Answers);

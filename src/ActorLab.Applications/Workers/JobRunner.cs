@@ -40,7 +40,8 @@ internal sealed class JobRunner(WorkerSetup setup)
     /// <param name="scheduling">Null for the uniform one.</param>
     /// <exception cref="CannotSimulate">The application does not start.</exception>
     /// <exception cref="Escaped">Its start leaves the simulation.</exception>
-    public void WarmUp(
+    /// <returns>The escape that it has left to the run of a seed; null if there was none.</returns>
+    public Exception? WarmUp(
         Func<SimulatedHosts, RunRecording, Task> start, bool mayEscape = false, bool isSetUp = false, Scheduling? scheduling = null)
     {
         var hosts = NewHosts(setup.Application, seed: 0, scheduling);
@@ -54,7 +55,7 @@ internal sealed class JobRunner(WorkerSetup setup)
         {
             case null or Escaped { Judge: not null }:
             case Escaped when mayEscape && !hosts.World.IsStuck:
-                return;
+                return trouble;
             case CannotSimulate or Escaped or Console.BadInput:
                 throw trouble;
             case Console.CommandFailed:

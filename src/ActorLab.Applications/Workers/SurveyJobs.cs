@@ -14,8 +14,7 @@ internal sealed class SurveyJobs(JobRunner runner) : IJobs
         var run = new SurveyRun((SurveyJob)job);
         try
         {
-            runner.WarmUp(run.Play);
-            return run.Result(trouble: null);
+            return run.Result(runner.WarmUp(run.Play)?.Message);
         }
         catch (Exception e) when (e is CannotSimulate or Escaped)
         {

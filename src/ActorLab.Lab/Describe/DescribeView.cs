@@ -16,7 +16,7 @@ internal sealed class DescribeView(IRenderer renderer)
     public void Show(Described described)
     {
         var (file, _, draft, survey) = described;
-        Rows("read", draft.Files.Select(Repository.Shown));
+        Rows("read", draft.Files.Select(UsersRepository.Shown));
         Rows("nodes", draft.Groups.Select(group => $"{group.Count} of {group.Program}"
             + (group.Variables.Count == 0 ? "" : $", with {string.Join(", ", group.Variables.Keys)}")));
         Rows("servers", new[] { (draft.UsesPostgres, "PostgreSQL"), (draft.UsesRedis, "Redis") }
@@ -24,7 +24,7 @@ internal sealed class DescribeView(IRenderer renderer)
         Rows("secrets",
             from nodes in draft.Groups
             from variable in nodes.Variables
-            where variable.Value.Code.Contains(Settings.StandIn, StringComparison.Ordinal)
+            where variable.Value.Code.Contains(ProgramSettings.StandIn, StringComparison.Ordinal)
             select $"{variable.Key} has a stand-in");
         var shown = survey.Guesses.Where(one => one.IsKept() || !one.Guess.IsBlind).ToLookup(one => one.Guess.Method is null, LineOf);
         Rows("routes", shown[false]);

@@ -21,5 +21,18 @@ public sealed class AppWorkloadTests
         Assert.Equal(["set", "pay"], workload.WritesLike(clients.ToHistory()).Select(write => NameOf(write(0))));
     }
 
+    [Fact]
+    public void An_operation_of_one_program_goes_only_to_its_nodes()
+    {
+        ProgramManifest[] nodes = [new("/a/web.dll", 1, [], [], []), new("/b/api.dll", 1, [], [], [])];
+        WorkloadManifest[] kinds = [new("page", WorkloadKind.Operation) { Program = "web.dll" }, new("any", WorkloadKind.Operation)];
+        var workload = new AppWorkload(new Application("app", new AppRequest([]), nodes) { Workloads = kinds });
+        var asked = workload.Clients.Select(
+            client => string.Join(
+                ' ', Enumerable.Range(0, 50).Select(one => NameOf(workload.Next(client, one, one, 1))).Distinct().Order()));
+
+        Assert.Equal(["any page", "any"], asked);
+    }
+
     private static string NameOf(Call call) => ((OperationOrder)call.Request.Body!).Workload;
 }

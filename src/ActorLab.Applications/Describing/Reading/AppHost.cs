@@ -6,7 +6,7 @@ namespace ActorLab.Applications;
 /// Reads the source of an Aspire AppHost, and gives each program the variables that Aspire would. It does not run the AppHost, which would
 /// read its user secrets and need its containers.
 /// </summary>
-internal sealed class AppHost(string path, Repository repository)
+internal sealed class AppHost(string path, UsersRepository repository)
 {
     private const string Password = Secrets.Masked;
 
@@ -32,32 +32,33 @@ internal sealed class AppHost(string path, Repository repository)
     private static readonly string[] Harmless =
         ["WaitFor", "WithExternal", "WithHttp", "WithUrl", "WithEndpoint", "Publish", "Exclude", "WithCommand", "WithIcon", "WithParent"];
 
-    private readonly Deployment _deployment = new([], []);
+    private readonly Composition _composition = new([], []);
     private readonly Dictionary<string, Resource> _variables = [];
     private readonly List<string> _notStarted = [];
     private readonly List<string> _notRead = [];
 
-    public Deployment Read()
+    public Composition Read()
     {
         var folder = Path.GetDirectoryName(path)!;
-        string[] sources = Repository.IsProject(path) ? [.. Directory.GetFiles(folder, "*.cs").Order(StringComparer.Ordinal)] : [path];
-        if (sources.FirstOrDefault(one => Repository.TextOf(one).Contains("CreateBuilder", StringComparison.Ordinal)) is { } main)
+        string[] sources = UsersRepository.IsProject(path) ? [.. Directory.GetFiles(folder, "*.cs").Order(StringComparer.Ordinal)] : [path];
+        if (sources.FirstOrDefault(one => UsersRepository.TextOf(one).Contains("CreateBuilder", StringComparison.Ordinal)) is { } main)
         {
-            _deployment.Files.Add(main);
-            CallChains.In(Repository.Read(main)).ForEach(Follow);
+            _composition.Files.Add(main);
+            CallChains.In(UsersRepository.Read(main)).ForEach(Follow);
         }
 
         if (_notStarted.Count > 0)
         {
-            _deployment.Notes.Add(Deployment.NotStarted(_notStarted));
+            _composition.Notes.Add(Composition.NotStarted(_notStarted));
         }
 
         if (_notRead.Count > 0)
         {
-            _deployment.Notes.Add($"The lab does not run the AppHost, so it does not know what these do: {string.Join(", ", _notRead.Distinct())}.");
+            _composition.Notes.Add(
+                $"The lab does not run the AppHost, so it does not know what these do: {string.Join(", ", _notRead.Distinct())}.");
         }
 
-        return _deployment;
+        return _composition;
     }
 
     private void Follow(CallChain chain)
@@ -90,8 +91,8 @@ internal sealed class AppHost(string path, Repository repository)
 
         if (call.Method is "AddProject" or "AddCSharpApp" && ProjectOf(call) is { } project)
         {
-            _deployment.Programs.Add(LaunchProfile.Read(name, project, _deployment));
-            return new(name) { Program = _deployment.Programs[^1] };
+            _composition.Programs.Add(LaunchProfile.Read(name, project, _composition));
+            return new(name) { Program = _composition.Programs[^1] };
         }
 
         if (call.Method is "AddParameter")
@@ -104,8 +105,8 @@ internal sealed class AppHost(string path, Repository repository)
         var format = Servers.GetValueOrDefault(call.Method);
         var kind = format switch
         {
-            ['H', ..] => _deployment.PostgresHosts,
-            "{0}:6379" => _deployment.RedisHosts,
+            ['H', ..] => _composition.PostgresHosts,
+            "{0}:6379" => _composition.RedisHosts,
             _ => call.Method.EndsWith("Environment", StringComparison.Ordinal) ? null : _notStarted,
         };
         kind?.Add(name);
@@ -114,14 +115,14 @@ internal sealed class AppHost(string path, Repository repository)
 
     private string? ProjectOf(ChainedCall call)
     {
-        var named = call.TypeArgument is null && call.TextAt(1) is { } written ? Repository.Beside(path, written) : null;
+        var named = call.TypeArgument is null && call.TextAt(1) is { } written ? UsersRepository.Beside(path, written) : null;
         return repository.Projects
             .Where(project => project == named || Path.GetDirectoryName(project) == named
                 || Path.GetFileNameWithoutExtension(project).Replace('.', '_').Replace('-', '_').Replace(' ', '_') == call.TypeArgument)
             .MinBy(project => Path.GetRelativePath(path, project).Length);
     }
 
-    private void Change(DeployedProgram program, ChainedCall call)
+    private void Change(ComposedProgram program, ChainedCall call)
     {
         var other = _variables.GetValueOrDefault(call.TokenAt(0) ?? "");
         switch (call.Method)
@@ -141,14 +142,14 @@ internal sealed class AppHost(string path, Repository repository)
             case "WithArgs" when call.Arguments.Select((_, place) => call.TextAt(place)).ToList() is var words && !words.Contains(null):
                 program.Arguments.AddRange(words!);
                 break;
-            case "WaitForCompletion" when other?.Program is { } job && _deployment.Programs.Remove(job):
-                _deployment.Notes.Add(Deployment.LeftOutJob(job.Name));
+            case "WaitForCompletion" when other?.Program is { } job && _composition.Programs.Remove(job):
+                _composition.Notes.Add(Composition.LeftOutJob(job.Name));
                 break;
             case var method when !Harmless.Any(start => method.StartsWith(start, StringComparison.Ordinal)):
                 _notRead.Add($"{method}({(other?.Name ?? call.TextAt(0))}) of {program.Name}");
                 break;
             default:
-                break; // it is for the dashboard, the order of starts or a deployment
+                break; // it is for the dashboard, the order of starts or publishing
         }
     }
 
@@ -159,7 +160,7 @@ internal sealed class AppHost(string path, Repository repository)
     /// <summary>A program, a parameter, a server, or a database on a server.</summary>
     private sealed record Resource(string Name)
     {
-        public DeployedProgram? Program { get; init; }
+        public ComposedProgram? Program { get; init; }
 
         public string? Value { get; init; }
 

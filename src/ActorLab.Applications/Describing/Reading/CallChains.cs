@@ -78,7 +78,12 @@ internal static partial class CallChains
     }
 
     [GeneratedRegex(
-        """"(?<skipped>//.*|/\*(?s:.*?)(\*/|\z)|^[ \t]*#.*)|\$*"""(?s:.*?)("""|\z)|\$?@\$?"([^"]|"")*"?|\$?"(\\.|[^"\\\n])*"?|'\\?.'|\w+|\S"""",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+        """"
+        (?<skipped> //.* | /\*(?s:.*?)(\*/|\z) | ^[\ \t]*\#.* )    # comments and directives
+        | \$*"""(?s:.*?)("""|\z)                                  # a raw string
+        | \$?@\$?"([^"]|"")*"?                                    # a verbatim string
+        | \$?"(\\.|[^"\\\n])*"? | '\\?.' | \w+ | \S
+        """",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Token();
 }

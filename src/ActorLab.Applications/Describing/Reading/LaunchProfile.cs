@@ -9,24 +9,24 @@ internal static partial class LaunchProfile
     private static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
     /// <summary>Each project by itself, as its profile starts it.</summary>
-    public static Deployment Of(IEnumerable<string> projects)
+    public static Composition Of(IEnumerable<string> projects)
     {
-        var deployment = new Deployment([], []);
+        var composition = new Composition([], []);
         foreach (var project in projects)
         {
-            deployment.Programs.Add(Read(Path.GetFileNameWithoutExtension(project), project, deployment));
+            composition.Programs.Add(Read(Path.GetFileNameWithoutExtension(project), project, composition));
         }
 
-        return deployment;
+        return composition;
     }
 
     /// <param name="name">Of the program.</param>
     /// <param name="project">The full path of its project.</param>
-    /// <param name="deployment">Gets the file that was read, or a note.</param>
-    public static DeployedProgram Read(string name, string project, Deployment deployment)
+    /// <param name="composition">Gets the file that was read, or a note.</param>
+    public static ComposedProgram Read(string name, string project, Composition composition)
     {
-        var program = new DeployedProgram(name, project);
-        var file = Repository.Beside(project, "Properties/launchSettings.json");
+        var program = new ComposedProgram(name, project);
+        var file = UsersRepository.Beside(project, "Properties/launchSettings.json");
         if (!File.Exists(file))
         {
             return program;
@@ -34,7 +34,7 @@ internal static partial class LaunchProfile
 
         try
         {
-            using var json = JsonDocument.Parse(Repository.TextOf(file), Lenient);
+            using var json = JsonDocument.Parse(UsersRepository.TextOf(file), Lenient);
             var profile = Members(Member(json.RootElement, "profiles")).Select(one => one.Value)
                 .FirstOrDefault(one => $"{Member(one, "commandName")}" == "Project");
             foreach (var variable in Members(Member(profile, "environmentVariables")))
@@ -43,11 +43,11 @@ internal static partial class LaunchProfile
             }
 
             program.Arguments.AddRange(WordsOf($"{Member(profile, "commandLineArgs")}"));
-            deployment.Files.Add(file);
+            composition.Files.Add(file);
         }
         catch (JsonException)
         {
-            deployment.Notes.Add($"{Repository.Shown(file)} is not JSON, so it was not read.");
+            composition.Notes.Add($"{UsersRepository.Shown(file)} is not JSON, so it was not read.");
         }
 
         return program;
@@ -56,7 +56,8 @@ internal static partial class LaunchProfile
     /// <summary>Splits a command line at the spaces outside quotes.</summary>
     public static IEnumerable<string> WordsOf(string line) => Word().Matches(line).Select(word => Quoted().Replace(word.Value, "$1$2"));
 
-    private static IEnumerable<JsonProperty> Members(JsonElement json) => json.ValueKind == JsonValueKind.Object ? json.EnumerateObject() : [];
+    private static IEnumerable<JsonProperty> Members(JsonElement json) =>
+        json.ValueKind == JsonValueKind.Object ? json.EnumerateObject() : [];
 
     private static JsonElement Member(JsonElement json, string name) => Members(json).FirstOrDefault(one => one.Name == name).Value;
 

@@ -25,7 +25,7 @@ internal readonly record struct Yaml(YamlNode? Node)
     /// <exception cref="BadInput">It is not YAML.</exception>
     public static Yaml Read(string file)
     {
-        var text = Repository.Read(file);
+        var text = UsersRepository.Read(file);
         try
         {
             // The library recurses as deep as the file is nested.
@@ -46,7 +46,7 @@ internal readonly record struct Yaml(YamlNode? Node)
         {
             // The library's message may quote a secret.
             var where = e is YamlException { Start.Line: var line } ? $": see its line {line}" : "";
-            throw new BadInput($"{SafeText.Shorten(Repository.Shown(file), 200)} is not YAML that the lab can read{where}.");
+            throw new BadInput($"{SafeText.Shorten(UsersRepository.Shown(file), 200)} is not YAML that the lab can read{where}.");
         }
     }
 
@@ -60,6 +60,7 @@ internal readonly record struct Yaml(YamlNode? Node)
 
         var entries = mapping.Children.Select(one => (Key: new Yaml(one.Key).Text ?? "", Value: new Yaml(one.Value)))
             .ToLookup(one => one.Key == "<<");
-        return [.. entries[false], .. entries[true].SelectMany(one => one.Value.Items.Prepend(one.Value)).SelectMany(one => one.Merged(seen))];
+        var sources = entries[true].SelectMany(one => one.Value.Items.Prepend(one.Value));
+        return [.. entries[false], .. sources.SelectMany(source => source.Merged(seen))];
     }
 }

@@ -4,42 +4,40 @@ using ActorLab.Core;
 namespace ActorLab.Applications;
 
 /// <summary>Finds the ways to run what a user has named.</summary>
-internal static class Deployments
+internal static class Compositions
 {
     private const string Needs = "lab describe needs a project, a folder, a compose file or an AppHost.";
 
     /// <returns>The nearest compose file or AppHost that has all named projects, if there is one; and then the launch profiles.</returns>
     /// <exception cref="BadInput">It names no program.</exception>
-    public static List<Deployment> Of(IReadOnlyList<string> paths)
+    public static List<Composition> Of(IReadOnlyList<string> paths)
     {
         var named = paths.Select(Resolve).Distinct().ToList();
         var folder = Directory.Exists(named[0]) ? named[0] : Path.GetDirectoryName(named[0])!;
-        var repository = new Repository(folder);
-        if (named is [var file] && IsDeployment(file))
+        var repository = new UsersRepository(folder);
+        if (named is [var file] && IsComposition(file))
         {
-            return Read(file, repository) is { Programs.Count: > 0 } deployment
-                ? [deployment]
+            return Read(file, repository) is { Programs.Count: > 0 } composition
+                ? [composition]
                 : throw new BadInput($"{Shown(file)} has no program whose .NET project the lab can find: name the projects.");
         }
 
-        if (named.Find(IsDeployment) is { } among)
+        if (named.Find(IsComposition) is { } among)
         {
             throw new BadInput($"{Shown(among)} says itself which programs run: name it alone.");
         }
 
         List<string> projects = [.. named.SelectMany(ProgramsIn).Distinct()];
         var profiles = LaunchProfile.Of(projects);
-        var nearest = repository.AppHosts.Concat(repository.ComposeFiles)
-            .OrderBy(one => Path.GetRelativePath(folder, Path.GetDirectoryName(one)!).Split(Path.DirectorySeparatorChar).Count(part => part == ".."));
-        foreach (var candidate in nearest)
+        foreach (var candidate in repository.AppHosts.Concat(repository.ComposeFiles).OrderBy(one => StepsUp(folder, one)))
         {
             try
             {
-                var deployment = Read(candidate, repository);
-                var has = projects.ConvertAll(project => deployment.Programs.Exists(one => one.Project == project));
+                var composition = Read(candidate, repository);
+                var has = projects.ConvertAll(project => composition.Programs.Exists(one => one.Project == project));
                 if (named.Exists(Directory.Exists) ? has.Contains(true) : !has.Contains(false))
                 {
-                    return [deployment, profiles];
+                    return [composition, profiles];
                 }
             }
             catch (BadInput e)
@@ -51,11 +49,14 @@ internal static class Deployments
         return [profiles];
     }
 
-    private static bool IsDeployment(string path) =>
-        File.Exists(path) && (Path.GetExtension(path) is ".yml" or ".yaml" || Repository.IsAppHost(path));
+    private static int StepsUp(string folder, string file) =>
+        Path.GetRelativePath(folder, file).Split(Path.DirectorySeparatorChar).Count(part => part == "..");
 
-    private static Deployment Read(string file, Repository repository) =>
-        Repository.IsAppHost(file) ? new AppHost(file, repository).Read() : new ComposeFile(file, repository).Read();
+    private static bool IsComposition(string path) =>
+        File.Exists(path) && (Path.GetExtension(path) is ".yml" or ".yaml" || UsersRepository.IsAppHost(path));
+
+    private static Composition Read(string file, UsersRepository repository) =>
+        UsersRepository.IsAppHost(file) ? new AppHost(file, repository).Read() : new ComposeFile(file, repository).Read();
 
     /// <summary>A folder with one project stands for that project.</summary>
     private static string Resolve(string path)
@@ -68,17 +69,21 @@ internal static class Deployments
         var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
         if (Directory.Exists(full))
         {
-            return Directory.GetFiles(full).Where(Repository.IsProject).ToList() is [var only] ? only : full;
+            return Directory.GetFiles(full).Where(UsersRepository.IsProject).ToList() is [var only] ? only : full;
         }
 
-        return Repository.IsProject(full) || IsDeployment(full) ? full : throw new BadInput($"{Shown(full)} is none of these: {Needs}");
+        return UsersRepository.IsProject(full) || IsComposition(full)
+            ? full
+            : throw new BadInput($"{Shown(full)} is another kind of file: {Needs}");
     }
 
     private static List<string> ProgramsIn(string path)
     {
-        List<string> programs = File.Exists(path) ? [path] : [.. new Repository(path).Programs.Where(one => Repository.IsWithin(one, path))];
+        List<string> programs = File.Exists(path)
+            ? [path]
+            : [.. new UsersRepository(path).Programs.Where(one => UsersRepository.IsWithin(one, path))];
         return programs.Count > 0 ? programs : throw new BadInput($"The folder {Shown(path)} has no .NET program: name its project.");
     }
 
-    private static string Shown(string path) => SafeText.Shorten(Repository.Shown(path), 200);
+    private static string Shown(string path) => SafeText.Shorten(UsersRepository.Shown(path), 200);
 }

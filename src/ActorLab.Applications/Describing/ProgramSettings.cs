@@ -13,10 +13,10 @@ internal sealed record Setting(string Value, string Code)
     public bool Calls(string method) => Code.StartsWith($"{method}(", StringComparison.Ordinal);
 }
 
-/// <summary>Turns what a deployment gives a program into what the lab gives it: its own servers and nodes, and no secret.</summary>
-/// <param name="deployment">Says which hosts are servers.</param>
+/// <summary>Turns what a composition gives a program into what the lab gives it: its own servers and nodes, and no secret.</summary>
+/// <param name="composition">Says which hosts are servers.</param>
 /// <param name="nodes">The first node of each program, by its host name.</param>
-internal sealed partial class Settings(Deployment deployment, IReadOnlyDictionary<string, string> nodes)
+internal sealed partial class ProgramSettings(Composition composition, IReadOnlyDictionary<string, string> nodes)
 {
     public const string Postgres = "Postgres", Redis = "Redis";
 
@@ -58,7 +58,7 @@ internal sealed partial class Settings(Deployment deployment, IReadOnlyDictionar
         }
 
         string? Part(string key) => parts.TryGetValue(key, out var part) ? $"{part}" : null;
-        if (Part("Host") is null && Part("Port") != "5432" && !deployment.PostgresHosts.Contains(Part("Server") ?? ""))
+        if (Part("Host") is null && Part("Port") != "5432" && !composition.PostgresHosts.Contains(Part("Server") ?? ""))
         {
             return null;
         }
@@ -81,7 +81,7 @@ internal sealed partial class Settings(Deployment deployment, IReadOnlyDictionar
         var address = value.Split(',')[0].Split(':');
         var isConnection = name.StartsWith("ConnectionStrings", StringComparison.OrdinalIgnoreCase);
         var isRedis = address is [_, "6379"]
-            || (deployment.RedisHosts.Contains(address[0]) && (isConnection || (address is [_, var port] && port.All(char.IsAsciiDigit))))
+            || (composition.RedisHosts.Contains(address[0]) && (isConnection || (address is [_, var port] && port.All(char.IsAsciiDigit))))
             || (isConnection && name.Contains(Redis, StringComparison.OrdinalIgnoreCase) && !value.Contains('/'));
         return isRedis ? new($"{RedisAddress.Host}:{RedisAddress.Port}", $"{Redis}()") : null;
     }

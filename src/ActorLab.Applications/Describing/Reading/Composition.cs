@@ -3,7 +3,7 @@ namespace ActorLab.Applications;
 /// <summary>How a repository says that its programs run, in a compose file, an AppHost or launch profiles.</summary>
 /// <param name="Files">The full paths of the files that were read.</param>
 /// <param name="Programs">In the order in which they stand there.</param>
-internal sealed record Deployment(List<string> Files, List<DeployedProgram> Programs)
+internal sealed record Composition(List<string> Files, List<ComposedProgram> Programs)
 {
     /// <summary>The host names of its PostgreSQL servers.</summary>
     public List<string> PostgresHosts { get; init; } = [];
@@ -25,7 +25,7 @@ internal sealed record Deployment(List<string> Files, List<DeployedProgram> Prog
 
 /// <param name="Name">The host name by which the other programs reach it.</param>
 /// <param name="Project">The full path of its project file.</param>
-internal sealed record DeployedProgram(string Name, string Project)
+internal sealed record ComposedProgram(string Name, string Project)
 {
     /// <summary>Null if nothing says how many run.</summary>
     public int? Replicas { get; set; }

@@ -6,7 +6,7 @@ using ActorLab.Core;
 namespace ActorLab.Applications;
 
 /// <summary>The files of a user's repository that say what runs. They are only read, and nothing in them is run.</summary>
-internal sealed partial class Repository
+internal sealed partial class UsersRepository
 {
     private const int MaxFileBytes = 1 << 20;
     private const int MaxFolders = 20_000;
@@ -17,7 +17,7 @@ internal sealed partial class Repository
     private readonly List<string> _files;
 
     /// <param name="folder">Any folder in it.</param>
-    public Repository(string folder)
+    public UsersRepository(string folder)
     {
         var above = Above(folder).ToList();
         var root = above.Find(one => Path.Exists(Path.Combine(one, ".git")))

@@ -1,0 +1,66 @@
+using ActorLab.Lab;
+
+namespace ActorLab.Specs.Seeded;
+
+/// <summary>From a repository with a compose file to a verdict.</summary>
+[Trait("Length", "Long")]
+public sealed class DescribeSpecs : IDisposable
+{
+    private readonly Workplace _here = new();
+
+    [Fact]
+    public async Task What_it_writes_holds_and_has_neither_a_secret_nor_a_request_that_does_harm()
+    {
+        Write("secrets/Microsoft/UserSecrets/notes/secrets.json", """{ "Leak": "from the user's secrets" }""");
+        Write("compose.yaml", """
+            services:
+              notes:
+                build: Notes
+                deploy: { replicas: 2 }
+                environment: { ASPNETCORE_ENVIRONMENT: Development, MAIL_PASSWORD: hunter2 }
+            """);
+        Write("Notes/Notes.csproj", """
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><UserSecretsId>notes</UserSecretsId>
+              </PropertyGroup>
+            </Project>
+            """);
+        Write("Notes/Program.cs", """
+            var app = WebApplication.Create(args);
+            var notes = new System.Collections.Concurrent.ConcurrentDictionary<Guid, Note>();
+            app.MapPut("/notes/{id}", (Guid id, Note note) => notes[id] = note);
+            app.MapGet("/notes/{id}", (Guid id) => notes.TryGetValue(id, out var note) ? Results.Ok(note) : Results.NotFound());
+            app.MapGet("/notes/{id}/text", (Guid id) => notes[id].Text);
+            app.MapDelete("/notes/{id}", (Guid id) => notes.TryRemove(id, out _));
+            app.MapGet("/admin", () => Results.Unauthorized());
+            app.MapPost("/retire", () => { _ = Task.Delay(1_000).ContinueWith(_ => app.Lifetime.StopApplication()); });
+            _ = new HttpClient().GetAsync("https://weather.example");
+            if (app.Configuration["Leak"] is null && app.Configuration["MAIL_PASSWORD"] is not null) app.Run();
+            record Note(string Text, int Stars);
+            """);
+        var describe = OwnProgram.StartInfo(["describe", "Notes"]);
+        describe.Environment["APPDATA"] = Path.Combine(_here.Folder, "secrets");
+
+        var output = await _here.Run(0, describe);
+        Assert.Contains("""PUT /notes/{id} with { "text": "key-1", "stars": 1 } -> 200""", output, StringComparison.Ordinal);
+        Assert.Matches("POST /retire is left out: after it, n. exited", output);
+        Assert.Matches("GET /admin is left out: .* sign in", output);
+        Assert.Matches("/text is left out: .* 500 .*KeyNotFoundException", output);
+        Assert.Contains("weather.example:443", output, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "hunter2", output + await File.ReadAllTextAsync(Path.Combine(_here.Folder, "Notes.cs")), StringComparison.Ordinal);
+        Assert.Matches(
+            "(?s)2 seeds: all hold.*No judge reads", await _here.Lab(0, "simulate", "--app", "Notes.cs", "--runs=2", "--threads=1"));
+        Assert.Contains("overwrites no file", await _here.Lab(2, "describe", "Notes"), StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _here.Dispose();
+
+    private void Write(string name, string text)
+    {
+        var path = Path.Combine(_here.Folder, name);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        File.WriteAllText(path, text);
+    }
+}

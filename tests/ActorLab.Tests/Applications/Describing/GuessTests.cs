@@ -1,0 +1,77 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ActorLab.Agent;
+using ActorLab.Applications;
+using Akka.Actor;
+
+namespace ActorLab.Tests.Applications.Describing;
+
+public sealed class GuessTests
+{
+    private const string Here = "ActorLab.Tests.Applications.Describing.GuessTests";
+
+    public enum Size
+    {
+        Small,
+    }
+
+    [Fact]
+    public void A_body_has_the_names_that_the_program_reads()
+    {
+        var options = new JsonSerializerOptions(JsonSerializerOptions.Web) { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
+        options.MakeReadOnly();
+        var json = MadeUp.Fill(new JsonGuess(options).Of(typeof(Order)), key: 3);
+
+        Assert.Equal("""{ "buyer_email": "user3@example.com", "\u007D\u0022": 0, "lines": [{ "basket": "key-3", "count": 3 }] }""", json);
+        Assert.Equal([new Add("key-3", 3)], JsonSerializer.Deserialize<Order>(json, options)!.Lines);
+    }
+
+    [Fact]
+    public void A_message_is_made_as_its_code_says()
+    {
+        var made = MadeUpObject.Of(typeof(Add))!;
+        Assert.Equal($"new {Here}.Add($\"key-{{Key(n)}}\", (Int64)Key(n))", made.Code);
+        Assert.Equal(new Add("key-5", 5), made.Make(5));
+        Assert.Equal($"global::{Here}.Get.Instance", MadeUpObject.Of(typeof(Get))!.Code);
+        Assert.Null(MadeUpObject.Of(typeof(Subscribe)));
+    }
+
+    [Fact]
+    public void The_messages_of_an_actor_are_read_from_its_code()
+    {
+        var handled = HandledMessages.In([typeof(GuessTests).Assembly.Location]);
+        Assert.Equal([$"{Here}+Subscribe", $"{Here}+Add"], handled[$"{Here}+Derived"]);
+        Assert.Equal([$"{Here}+Get"], handled[$"{Here}+Untyped"]);
+        Assert.DoesNotContain(Here, handled.Keys);
+    }
+
+    public sealed record Order(string BuyerEmail, [property: JsonPropertyName("}\"")] Size Size, List<Add> Lines, Order? Earlier);
+
+    public sealed record Add(string Basket, long Count);
+
+    public sealed record Subscribe(IActorRef Subscriber);
+
+    public sealed class Get
+    {
+        private Get()
+        {
+        }
+
+        public static Get Instance { get; } = new();
+    }
+
+    private class Typed : ReceiveActor
+    {
+        public Typed() => Become(() => Receive<Add>(_ => { }));
+    }
+
+    private sealed class Derived : Typed
+    {
+        public Derived() => ReceiveAsync<Subscribe>(_ => Task.CompletedTask);
+    }
+
+    private sealed class Untyped : UntypedActor
+    {
+        protected override void OnReceive(object message) => Sender.Tell(message is Get);
+    }
+}
