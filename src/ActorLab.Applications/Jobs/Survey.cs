@@ -15,6 +15,9 @@ internal sealed record Tried(string Program, Guess Guess)
     /// <summary>Each status, or class of an answer, once.</summary>
     public string[] Answers { get; init; } = [];
 
+    /// <summary>What a judge said that this route broke with no fault; null if it broke none.</summary>
+    public string? Breaks { get; init; }
+
     public bool IsKept() => Guess.WhyNot is null;
 
     public Tried LeftOut(string why) => this with { Guess = Guess with { WhyNot = why } };

@@ -22,6 +22,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
 
     private readonly List<Tried> _guesses = [];
     private readonly HashSet<int> _tried = [];
+    private readonly HashSet<string> _broken = [];
     private SimulatedCluster _cluster = null!;
     private int? _underWay;
 
@@ -36,10 +37,10 @@ internal sealed partial class SurveyRun(SurveyJob job)
         await _cluster.Start().ConfigureAwait(false);
         await Task.Delay(Settling).ConfigureAwait(false);
         _cluster.Reports.Judges.IsDisturbed = true; // an actor may well fail at each guess
-        var broken = BrokenJudges();
-        if (Harm(broken) is { } own)
+        NewlyBroken(); // no guess is to blame for these
+        _harm = LostNode();
+        if (_harm is not null)
         {
-            _harm = own;
             return;
         }
 
@@ -51,18 +52,12 @@ internal sealed partial class SurveyRun(SurveyJob job)
         // In the second round each guess meets what all others have left behind, such as a deleted key.
         foreach (var round in Enumerable.Range(0, 2))
         {
-            foreach (var place in Enumerable.Range(0, _guesses.Count).Where(place => _guesses[place].IsKept()))
+            for (var place = 0; place < _guesses.Count && _harm is null; place++)
             {
-                _underWay = place;
-                _guesses[place] = await Try(_guesses[place], round).ConfigureAwait(false);
-                await Task.Delay(round == 0 ? Aftermath : TimeSpan.Zero).ConfigureAwait(false);
-                if (Harm(broken) is { } harm)
+                if (_guesses[place] is { Guess.WhyNot: null, Breaks: null })
                 {
-                    _harm = harm;
-                    return;
+                    await TryAndWatch(place, round).ConfigureAwait(false);
                 }
-
-                _tried.Add(place);
             }
         }
     }
@@ -79,7 +74,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
 
         var harmful = harm is null ? null : _guesses[last].LeftOut($"after it, {Secrets.Shorten(harm.TrimEnd('.'), 200)}");
         var judged = _guesses.Select((one, place) => harmful is not null && place == last ? harmful
-            : !one.IsKept() ? one
+            : !one.IsKept() || one.Breaks is not null ? one
             : _tried.Contains(place) ? ByAnswers(one)
             : one.LeftOut("it was not tried, because too many others did harm"));
         return new Survey([.. judged], hosts) { Harmful = harmful };
@@ -140,6 +135,25 @@ internal sealed partial class SurveyRun(SurveyJob job)
         }
     }
 
+    /// <summary>
+    /// Anybody can send a request, so a judge that a route breaks has found a mistake of the program. A message may be one that the
+    /// program itself would never send that way.
+    /// </summary>
+    private async Task TryAndWatch(int place, int round)
+    {
+        _underWay = place;
+        var before = _guesses[place];
+        _guesses[place] = await Try(before, round).ConfigureAwait(false);
+        await Task.Delay(round == 0 ? Aftermath : TimeSpan.Zero).ConfigureAwait(false);
+        var broken = NewlyBroken();
+        _harm = LostNode() ?? (before.Guess.Method is null ? broken : null);
+        if (_harm is null)
+        {
+            _tried.Add(place);
+            _guesses[place] = broken is null ? _guesses[place] : before with { Breaks = broken };
+        }
+    }
+
     private async Task<Tried> Try(Tried tried, int round)
     {
         var nodes = _cluster.Nodes.Where(node => ProgramOf(node) == tried.Program).ToList();
@@ -168,15 +182,19 @@ internal sealed partial class SurveyRun(SurveyJob job)
         return tried with { Answers = [.. answers] };
     }
 
-    /// <param name="before">The judges that the application has broken by itself.</param>
-    /// <returns>Null if all is well.</returns>
-    private string? Harm(List<RunFinding> before) => _cluster.Mishap?.Sentence
+    /// <returns>A sentence; null if all nodes are still up.</returns>
+    private string? LostNode() => _cluster.Mishap?.Sentence
         ?? _cluster.Nodes.Where(node => node.Incarnation > 1 || node.Status() is not ("Up", true))
-            .Select(node => $"{node.Name} did not stay up.").FirstOrDefault()
-        ?? BrokenJudges().ExceptBy(before.Select(one => one.Name), one => one.Name).Select(one => $"{one.Name} broke.").FirstOrDefault();
+            .Select(node => $"{node.Name} did not stay up.").FirstOrDefault();
 
-    private List<RunFinding> BrokenJudges() =>
-        [.. _cluster.Reports.Judges.JudgeCluster(TraceRing.Now).Where(one => one.Verdict == RunVerdict.Broken)];
+    /// <returns>What a judge says that has broken since the last call; null if none has.</returns>
+    private string? NewlyBroken()
+    {
+        var broken = _cluster.Reports.Judges.JudgeCluster(TraceRing.Now).Where(one => one.Verdict == RunVerdict.Broken).ToList();
+        var first = broken.Find(one => !_broken.Contains(one.Name));
+        _broken.UnionWith(broken.Select(one => one.Name));
+        return first is null ? null : $"{first.Name} breaks. {first.Sentence}";
+    }
 
     private string ProgramOf(SimulatedNode node) => _cluster.Application.ProgramOf(node.Name).Path;
 }

@@ -43,7 +43,9 @@ internal sealed class DescribeView(IRenderer renderer)
 
     private static string LineOf(Tried tried) => tried.Guess.Name
         + (tried.Guess.Shape.Length == 0 ? "" : $" with {SafeText.Shorten(tried.Guess.Shape, 200)}")
-        + (tried.IsKept() ? $" -> {string.Join(", ", tried.Answers)}" : $" is left out: {tried.Guess.WhyNot}");
+        + (!tried.IsKept() ? $" is left out: {tried.Guess.WhyNot}"
+            : tried.Breaks is { } sentence ? $" -> {Secrets.Shorten(sentence, 400)}"
+            : $" -> {string.Join(", ", tried.Answers)}");
 
     private void ShowJudges(Draft draft, int operations)
     {
