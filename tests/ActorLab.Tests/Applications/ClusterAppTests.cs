@@ -12,8 +12,11 @@ public sealed class ClusterAppTests
     [InlineData("list")]
     [InlineData("lazy")]
     [InlineData("bank")]
-    public async Task A_read_may_return_any_sequence_of_whole_numbers(string workload) =>
-        Assert.Equal([1, 2], Assert.IsType<long[]>(await Read(new Sequences(), workload)));
+    public async Task A_read_may_return_any_sequence_of_whole_numbers(string workload)
+    {
+        var reply = await Read(new Sequences(), workload);
+        Assert.Equal([1, 2], Assert.IsType<long[]>(reply));
+    }
 
     [Fact]
     public Task A_null_is_not_an_empty_set() => Assert.ThrowsAsync<InvalidOperationException>(() => Read(new Sequences(), "null"));
@@ -28,7 +31,7 @@ public sealed class ClusterAppTests
         var app = new SigningIn();
         Assert.Null(await app.Run(Node, new OperationOrder(AppDemands.Step, "", "", 0, Limit)));
         await Assert.ThrowsAsync<HttpRequestException>(() => Read(app, "attempts"));
-        Assert.Equal([2, 2], await Task.WhenAll(Read(app, "attempts"), Read(app, "attempts")));
+        Assert.All(await Task.WhenAll(Read(app, "attempts"), Read(app, "attempts")), attempts => Assert.Equal(2, attempts));
     }
 
     private static Task<object?> Read(ClusterApp app, string workload) => app.Run(Node, new OperationOrder(workload, "read", "", 0, Limit));
