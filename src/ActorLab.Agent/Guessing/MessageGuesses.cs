@@ -20,7 +20,7 @@ internal sealed class MessageGuesses(GuessOrder order)
             from entry in entries
             let classes = entry.Class is null ? others : [entry.Class]
             from message in classes.SelectMany(one => order.Handled[one!]).SelectMany(Kinds).Distinct()
-            where entry.Class is not null || _ownTypes.Contains(message)
+            where message.IsVisible && (entry.Class is not null || _ownTypes.Contains(message))
             select GuessOf(entry.Key, entry.Actor, message, isBlind: entry.Class is null);
     }
 
@@ -41,9 +41,9 @@ internal sealed class MessageGuesses(GuessOrder order)
         var parameters = MadeUpObject.MakersOf(message).FirstOrDefault()?.GetParameters() ?? [];
         var shape = string.Join(", ", parameters.Select(one => $"{one.ParameterType.Name.Split('`')[0]} {one.Name}"));
         var guess = new Guess($"{message.Name} to {key.Name}", shape.Length == 0 ? "" : $"({shape})") { IsBlind = isBlind };
-        if (!key.IsVisible || !message.IsVisible)
+        if (!key.IsVisible)
         {
-            return new(guess with { WhyNot = $"{(key.IsVisible ? message : key).Name} is not public" });
+            return new(guess with { WhyNot = $"{key.Name} is not public" });
         }
 
         return MadeUpObject.Of(message) is { } made

@@ -18,7 +18,7 @@ internal sealed record Described(string File, string Command, Draft Draft, Surve
 internal sealed class Describer(AppRequest request, Action<string> remark, CancellationToken stopped)
 {
     /// <summary>Each guess that does harm costs a new start of the application.</summary>
-    private const int MaxHarmful = 5;
+    private const int MaxRestarts = 5;
 
     private readonly Dictionary<string, string> _libraries = [];
     private string? _compiler;
@@ -107,17 +107,17 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
         var drafted = draft.RequestFor() with { UsesRedis = draft.UsesRedis, Draft = programs };
         using var launcher = await WorkerLauncher.Prepare(drafted, nodes: null, remark, stopped).ConfigureAwait(false);
         var job = new SurveyJob(HandledMessages.OrdersFor(draft.Groups.Select(group => group.Library)), []);
-        while (true)
+        for (var restarts = 0; ; restarts++)
         {
             remark($"starting {Counted.Of(launcher.Application.Nodes.Count, "node")} in the simulation, to try routes and messages");
             using var worker = (WorkerProcess)launcher.Start();
             var survey = await worker.Do(job, stopped).ConfigureAwait(false);
-            if (survey.Harmful is not { } harmful || job.Harmful.Length == MaxHarmful)
+            if (survey.LeftOut is null || restarts == MaxRestarts)
             {
                 return survey;
             }
 
-            job = job with { Harmful = [.. job.Harmful, harmful] };
+            job = job with { LeftOut = survey.LeftOut };
         }
     }
 }

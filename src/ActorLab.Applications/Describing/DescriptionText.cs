@@ -116,7 +116,7 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
     }
 
     private IEnumerable<string> LeftOut() => survey.Guesses.Where(one => one.Guess is { WhyNot: not null, IsBlind: false }).Take(MaxLeftOut)
-        .Select(one => Comment(Lab.Secrets.Hide($"Left out: {one.Guess.Name}: {one.Guess.WhyNot}.")));
+        .Select(one => Comment(Lab.Secrets.Hide($"Left out: {one.Guess.Name}: {one.Guess.WhyNot}")));
 
     private IEnumerable<string> Services() => survey.Hosts.Select(address => address.Split(':')).Where(parts => parts is [_, "80" or "443"])
         .Select(parts => parts[0]).Distinct().Where(host => Uri.CheckHostName(host) == UriHostNameType.Dns && host != "localhost")

@@ -4,8 +4,8 @@ namespace ActorLab.Applications;
 
 /// <summary>Asks for one run without faults that tries all guesses of the agents. The answer is a <see cref="Survey"/>.</summary>
 /// <param name="Orders">For each program, by its path.</param>
-/// <param name="Harmful">The guesses that have spoiled earlier runs, and are not sent again.</param>
-internal sealed record SurveyJob(Dictionary<string, GuessOrder> Orders, Tried[] Harmful) : Job;
+/// <param name="LeftOut">The guesses that earlier runs have ruled out, which are not sent again.</param>
+internal sealed record SurveyJob(Dictionary<string, GuessOrder> Orders, Tried[] LeftOut) : Job;
 
 /// <summary>A guess, and how the nodes of its program took it.</summary>
 /// <param name="Program">Its path.</param>
@@ -34,6 +34,6 @@ internal sealed record Survey(Tried[] Guesses, string[] Hosts)
     /// <summary>Whether Cluster Bootstrap was to form the cluster.</summary>
     public bool Bootstraps { get; init; }
 
-    /// <summary>The guess that has cut the run short; null if none has.</summary>
-    public Tried? Harmful { get; init; }
+    /// <summary>If a guess has cut the run short: that one, and all others that are ruled out so far. Otherwise null.</summary>
+    public Tried[]? LeftOut { get; init; }
 }

@@ -72,12 +72,13 @@ internal sealed partial class SurveyRun(SurveyJob job)
             return new Survey(harm is null ? [.. _guesses] : [], hosts) { Trouble = harm, Bootstraps = _cluster.Bootstraps };
         }
 
-        var harmful = harm is null ? null : _guesses[last].LeftOut($"after it, {Secrets.Shorten(harm.TrimEnd('.'), 200)}");
+        var blamed = _guesses[last] with { Guess = _guesses[last].Guess with { IsBlind = false } };
+        var harmful = harm is null ? null : blamed.LeftOut($"after it, {Secrets.Shorten(harm.TrimEnd('.'), 200)}");
         var judged = _guesses.Select((one, place) => harmful is not null && place == last ? harmful
             : !one.IsKept() || one.Breaks is not null ? one
             : _tried.Contains(place) ? ByAnswers(one)
             : one.LeftOut("it was not tried, because too many others did harm"));
-        return new Survey([.. judged], hosts) { Harmful = harmful };
+        return new Survey([.. judged], hosts) { LeftOut = harmful is null ? null : [harmful, .. _guesses.Where(one => !one.IsKept())] };
     }
 
     /// <summary>A route that only turns requests away would count as answered, although none of the program's code has run.</summary>
@@ -91,6 +92,12 @@ internal sealed partial class SurveyRun(SurveyJob job)
 
     /// <summary>Such a guess may take effect long after its trial.</summary>
     internal static bool SoundsFatal(string name) => Fatal().IsMatch(name);
+
+    /// <summary>An actor may well trip over an answer that it has not asked for.</summary>
+    internal static bool SoundsLikeAnswer(string name) => Answer().IsMatch(name);
+
+    [GeneratedRegex(@"^(?!Get)\w*(Response|Reply|Result|Ack) to ")]
+    private static partial Regex Answer();
 
     [GeneratedRegex(@"(?<![a-z])(?i:shut-?_?down|kill|crash|exit|terminate|restart|poison)(?![a-z])|(?i:cluster).*(?i:leave|down)")]
     private static partial Regex Fatal();
@@ -126,9 +133,10 @@ internal sealed partial class SurveyRun(SurveyJob job)
             var count = 0;
             foreach (var found in sameKind.Select(guess => new Tried(program, guess)))
             {
-                _guesses.Add(job.Harmful.FirstOrDefault(one => one.Program == program && one.Guess.Name == found.Guess.Name) ?? (
+                _guesses.Add(job.LeftOut.FirstOrDefault(one => one.Program == program && one.Guess.Name == found.Guess.Name) ?? (
                     !found.IsKept() ? found
                     : SoundsFatal(found.Guess.Name) ? found.LeftOut("by its name, it ends something")
+                    : SoundsLikeAnswer(found.Guess.Name) ? found.LeftOut("by its name, it is an answer")
                     : ++count > MaxTried ? found.LeftOut($"only the first {MaxTried} are tried")
                     : found));
             }

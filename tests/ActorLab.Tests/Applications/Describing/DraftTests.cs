@@ -87,6 +87,12 @@ public sealed class DraftTests : IDisposable
     [InlineData("POST /rooms/{id}/leave", false)]
     public void What_sounds_fatal_is_not_sent(string name, bool isFatal) => Assert.Equal(isFatal, SurveyRun.SoundsFatal(name));
 
+    [Theory]
+    [InlineData("FetchResult to Index", true)]
+    [InlineData("GetResult to Job", false)]
+    [InlineData("Track to Parcel", false)]
+    public void An_answer_is_not_sent(string name, bool isAnswer) => Assert.Equal(isAnswer, SurveyRun.SoundsLikeAnswer(name));
+
     public void Dispose() => _repository.Dispose();
 
     private ComposedProgram Add(string name, params string[] packages)
