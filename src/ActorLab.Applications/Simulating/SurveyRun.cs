@@ -49,15 +49,13 @@ internal sealed partial class SurveyRun(SurveyJob job)
             await Find(node).ConfigureAwait(false);
         }
 
-        // In the second round each guess meets what all others have left behind, such as a deleted key.
-        foreach (var round in Enumerable.Range(0, 2))
+        // Writes come first and deletions last. The second round goes backwards, so that reads and writes meet deleted keys too.
+        var places = Enumerable.Range(0, _guesses.Count).ToList();
+        foreach (var (round, order) in new[] { places, Enumerable.Reverse(places) }.Index())
         {
-            for (var place = 0; place < _guesses.Count && _harm is null; place++)
+            foreach (var place in order.Where(place => _harm is null && _guesses[place] is { Guess.WhyNot: null, Breaks: null }))
             {
-                if (_guesses[place] is { Guess.WhyNot: null, Breaks: null })
-                {
-                    await TryAndWatch(place, round).ConfigureAwait(false);
-                }
+                await TryAndWatch(place, round).ConfigureAwait(false);
             }
         }
     }
