@@ -1,4 +1,5 @@
 using System.Reflection;
+using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc.Abstractions;
 using Microsoft.AspNetCore.Mvc.Controllers;
@@ -20,6 +21,7 @@ internal static class RouteGuesses
         from endpoint in (services.GetService<EndpointDataSource>()?.Endpoints ?? []).OfType<RouteEndpoint>()
         where IsOfProgram(endpoint)
         from method in MethodsOf(endpoint).Intersect(Methods)
+        where method == "GET" || !TakesForm(endpoint)
         orderby Array.IndexOf(Methods, method)
         select GuessOf(endpoint, method, services);
 
@@ -28,6 +30,10 @@ internal static class RouteGuesses
         endpoint.Order != int.MaxValue
         && endpoint.RoutePattern.RawText?.TrimStart('/').Split('/')[0] is not (['_', ..] or "openapi" or "swagger" or "scalar")
         && !endpoint.Metadata.Any(one => one is ISuppressMatchingMetadata || one.GetType().Name == "StaticAssetDescriptor");
+
+    /// <summary>A form needs a token from its page. Every page of Blazor takes one.</summary>
+    private static bool TakesForm(RouteEndpoint endpoint) =>
+        endpoint.Metadata.GetMetadata<IAntiforgeryMetadata>()?.RequiresValidation == true;
 
     /// <summary>Pages and actions may take any method. So do hubs and health checks, which are left out.</summary>
     private static IEnumerable<string> MethodsOf(RouteEndpoint endpoint) => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>() switch
