@@ -58,7 +58,8 @@ internal sealed class DescribeView(IRenderer renderer)
 
         if (operations > 0)
         {
-            judged.Add($"after the faults, the nodes answer {(operations == 1 ? "the operation" : $"each of the {operations} operations")} again");
+            var which = operations == 1 ? "the operation" : $"each of the {operations} operations";
+            judged.Add($"after the faults, the nodes answer {which} again");
         }
 
         Rows("judged", draft.HasCluster || operations > 0 ? judged : ["nothing yet: a run is undecided until you add an operation"]);
