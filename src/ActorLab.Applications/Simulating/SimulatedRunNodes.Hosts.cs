@@ -1,7 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Lab;
-using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
