@@ -1,3 +1,4 @@
+using System.Reflection;
 using ActorLab.Cluster;
 using ActorLab.Lab;
 using ActorLab.Seeded;
@@ -110,8 +111,12 @@ internal sealed class JobRunner(WorkerSetup setup)
         };
     }
 
-    private SimulatedHosts NewHosts(Application application, long seed, Scheduling? scheduling) =>
-        new(application, seed, NextFolder(), scheduling) { Postgres = _postgres };
+    private SimulatedHosts NewHosts(Application application, long seed, Scheduling? scheduling)
+    {
+        // Kestrel numbers its connections in a static field, and a request's TraceIdentifier has that number.
+        ((FieldInfo)DotNetInternals.Member(DotNetInternals.LastConnectionId).Require()).SetValue(null, World.Epoch.Ticks);
+        return new(application, seed, NextFolder(), scheduling) { Postgres = _postgres };
+    }
 
     private string WriteSteps(World world)
     {

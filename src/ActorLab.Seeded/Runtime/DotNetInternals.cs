@@ -174,6 +174,11 @@ internal static partial class DotNetInternals
     [MemberOf("System.HashCode")]
     public const string HashCodeSeed = "GenerateGlobalSeed()";
 
+    // Set before each run.
+
+    [MemberOf("Microsoft.AspNetCore.Connections.CorrelationIdGenerator", "Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets")]
+    public const string LastConnectionId = "_lastId";
+
     // Set by the agent.
 
     [MemberOf($"{Kestrel}.KestrelServerOptions", Kestrel)]
