@@ -29,6 +29,16 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
         "SSL Mode", "SslMode", "Integrated Security",
     ];
 
+    private static readonly string[] OfRedisAddress = ["user", "password", "ssl", "sslHost", "sslProtocols", "serviceName", "tunnel"];
+
+    /// <summary>A secret under one name is one under any. A plain word is left out, since it may name a user or a database too.</summary>
+    private readonly HashSet<string> _secrets =
+    [
+        .. composition.Programs
+            .SelectMany(one => GivenSecrets.Of(new AppRequest([]) { Environment = one.Variables, Arguments = one.Arguments }))
+            .Where(secret => secret.Any(char.IsAsciiDigit) && secret.Any(char.IsLetter)),
+    ];
+
     /// <summary>The programs that others have the address of, by their host names.</summary>
     public HashSet<string> Addressed { get; } = [];
 
@@ -41,8 +51,9 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
     /// <param name="name">Of the variable.</param>
     /// <param name="value">As it was written.</param>
     /// <param name="hasNpgsql">Whether the program can talk to PostgreSQL.</param>
-    public Setting Of(string name, string value, bool hasNpgsql) =>
-        (hasNpgsql ? OfPostgres(value) : null) ?? OfRedis(name, value) ?? Setting.Of(WebAddress().Replace(Clean(name, value), ToNode));
+    public Setting Of(string name, string value, bool hasNpgsql) => _secrets.Contains(value)
+        ? Setting.Of(StandIn)
+        : (hasNpgsql ? OfPostgres(value) : null) ?? OfRedis(name, value) ?? Setting.Of(WebAddress().Replace(Clean(name, value), ToNode));
 
     /// <returns>Null unless it is a connection string of Npgsql.</returns>
     public Setting? OfPostgres(string value)
@@ -83,7 +94,17 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
         var isRedis = address is [_, "6379"]
             || (composition.RedisHosts.Contains(address[0]) && (isConnection || (address is [_, var port] && port.All(char.IsAsciiDigit))))
             || (isConnection && name.Contains(Redis, StringComparison.OrdinalIgnoreCase) && !value.Contains('/'));
-        return isRedis ? new($"{RedisAddress.Host}:{RedisAddress.Port}", $"{Redis}()") : null;
+        if (!isRedis)
+        {
+            return null;
+        }
+
+        // Options such as abortConnect decide how the program meets a fault.
+        var kept = value.Split(',', StringSplitOptions.TrimEntries).Where(part => part.Split('=') is [var key, _, ..]
+            && !OfRedisAddress.Contains(key.Trim(), StringComparer.OrdinalIgnoreCase));
+        var options = Clean("", string.Concat(kept.Select(option => $",{option}")));
+        var code = options.Length == 0 ? $"{Redis}()" : $"{Redis}() + {CSharpText.Literal(options)}";
+        return new($"{RedisAddress.Host}:{RedisAddress.Port}{options}", code);
     }
 
     private static string Clean(string name, string value) => WithStandIns(

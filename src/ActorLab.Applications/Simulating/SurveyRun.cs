@@ -100,7 +100,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
     [GeneratedRegex(@"(?<![a-z])(?i:shut-?_?down|kill|crash|exit|terminate|restart|poison)(?![a-z])|(?i:cluster).*(?i:leave|down)")]
     private static partial Regex Fatal();
 
-    [GeneratedRegex(@"\b\w+Exception( \(0x\w+\))?: .*")]
+    [GeneratedRegex(@"\b\w*Exception( \(0x\w+\))?: .*")]
     private static partial Regex Thrown();
 
     private void NoteException(string line)

@@ -61,7 +61,7 @@ internal static partial class SecretSpellings
     private static partial Regex AnyName();
 
     [GeneratedRegex(
-        $"({Name}|(^|[_:.-])(key|salt|auth|pat|dsn|authorization)|(?-i:[a-z]Key))"
+        $"({Name}|(^|[_:.-])(key|salt|auth|pat|pin|dsn|authorization)|(?-i:[a-z]Key)|(admin|root|user|db|require|master)pass)"
         + @"(s|_?(hash|value|base64|b64|json|pem|hex))?[_\d]*$|passw|secret(?!ar)",
         AnyCase)]
     private static partial Regex NameOfSetting();
@@ -94,6 +94,7 @@ internal static partial class SecretSpellings
     [GeneratedRegex(
         """
         ://[^/\s:@]*: ((?<value>[^/\s]+) @ | (?<value>[^\d/\s][^/\s]*?) \.\.\.)          # the password in a URL
+        | ://[^/\s:@]*: (?!\d+[/?]) (?<value>[^/\s@"']+/[^\s@"']*) @                     # the same, with a slash
         | \bbearer\  (?<value>[\w.~+/=-]{8,})
         | \bauthorization ["'\]]* \ ?[:=,]\ ?"? ([a-z]+\ )? (?<value>[\w.~+/=-]{8,})
         | \bcookie:\  (?<value>[^\r\n"]+)

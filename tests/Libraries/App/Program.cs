@@ -22,5 +22,6 @@ switch (builder.Configuration["LIBRARY"])
 }
 
 var app = builder.Build();
-app.MapGet("/usage", () => $"{GC.GetTotalMemory(false)} {Environment.WorkingSet} {Environment.CpuUsage.TotalTime}");
+app.MapGet("/usage", (HttpContext request) =>
+    $"{GC.GetTotalMemory(false)} {Environment.WorkingSet} {Environment.CpuUsage.TotalTime} {request.TraceIdentifier}");
 app.Run();
