@@ -46,6 +46,7 @@ public sealed class MutantListTests
             Assert.NotEmpty(mutant.Breaks);
             var arguments = CheckFamily.ArgumentsOf(mutant.Family.Name, mutant.Family.Parameters, new Dictionary<string, int>());
             var properties = mutant.Family.With().Properties.AddRange(AlgorithmIndex.Family(mutant.Family.Name).Promises(arguments))
+                .AddRange(mutant.Check is { } setting ? mutant.Family.With(setting.Values).Properties : [])
                 .Select(property => property.Name).Append(Mutant.Linearizability).Append(Mutant.Isolation);
             Assert.All(mutant.Breaks, broken => Assert.Contains(broken, properties));
         });
