@@ -131,6 +131,7 @@ internal sealed record StormFile(
     }
 
     private bool HasApplication() => App is { Apps.Count: > 0, Arguments: not null, Environment: not null, Settings: not null }
+        && App.Draft is null // it would name programs that the question before a replay does not show
         && App.Subject is not Subject.Tests { Name: null or "" }
         && App.Apps.Concat([App.SqlFile ?? ".", App.UpgradeFrom ?? "."]).All(path => !string.IsNullOrEmpty(path) && !path.Contains('\0'));
 

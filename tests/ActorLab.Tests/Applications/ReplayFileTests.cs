@@ -45,6 +45,20 @@ public sealed class ReplayFileTests : IDisposable
         Assert.Equal((isOfApplication, isOfRoles), (StormFile.IsOne(path), SimulationFile.IsOne(path)));
     }
 
+    [Fact]
+    public void A_run_cannot_name_programs_that_the_user_is_not_shown()
+    {
+        var kept = Path.Combine(Architecture.Repository.Root, "docs", "examples", "mistakes", "StaleCache", "run.json");
+        var path = Path.Combine(_folder.FullName, "run.json");
+        var run = System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(kept))!;
+        File.WriteAllText(path, run.ToJsonString());
+        Assert.NotEmpty(StormFile.Load(path).App.Apps);
+
+        run["app"]!["draft"] = new System.Text.Json.Nodes.JsonArray();
+        File.WriteAllText(path, run.ToJsonString());
+        Assert.Throws<BadInput>(() => StormFile.Load(path));
+    }
+
     private string Replay(string path, AppRequest app, string? typed)
     {
         using var said = new StringWriter();
