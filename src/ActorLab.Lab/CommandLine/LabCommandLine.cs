@@ -71,6 +71,11 @@ public static class LabCommandLine
                 return Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), badInput);
             }
 
+            if (parsed.Action is not HelpAction && Refusals.SwitchAmongFiles(parsed) is { } sentence)
+            {
+                return Fail(error, sentence, badInput);
+            }
+
             // Termination is the commands' own business: `up` has nodes to end first.
             return await parsed.InvokeAsync(new InvocationConfiguration
             {

@@ -22,6 +22,17 @@ internal static class Refusals
         return given.Select(file => FileKind.Mismatch(file.Path, file.Taker)).FirstOrDefault(sentence => sentence is not null);
     }
 
+    /// <summary>A sentence if a list of files has taken an unknown switch for one of them; otherwise null.</summary>
+    public static string? SwitchAmongFiles(ParseResult parsed)
+    {
+        var command = parsed.CommandResult;
+        var unknown = command.Children.OfType<ArgumentResult>()
+            .Where(given => given.Argument is Argument<string[]> { Arity.MinimumNumberOfValues: 1 })
+            .SelectMany(files => files.Tokens).Select(token => token.Value)
+            .FirstOrDefault(word => word.StartsWith("--", StringComparison.Ordinal) && !Path.Exists(word));
+        return unknown is null ? null : UnknownSwitch(command.Command, unknown);
+    }
+
     /// <summary>One sentence for the first thing that is wrong, with the nearest known name where a name is.</summary>
     public static string SentenceOf(ParseResult parsed)
     {
@@ -33,7 +44,7 @@ internal static class Refusals
                 .FirstOrDefault(token => token.Value.StartsWith("--", StringComparison.Ordinal))?.Value ?? unmatched;
             var name = $"lab {NameOf(command)}".TrimEnd();
             var subcommands = command.Subcommands.Where(one => !one.Hidden).Select(one => one.Name).ToList();
-            return unknown.StartsWith('-') ? Suggest.Unknown($"switch of {name}", unknown.Split('=')[0], SwitchesOf(command))
+            return unknown.StartsWith('-') ? UnknownSwitch(command, unknown)
                 : command is RootCommand ? $"{Suggest.Unknown("command", unknown, subcommands)} {ThroughConsole}"
                 : command.Hidden ? $"{name} is only for the lab's own processes. {ThroughConsole}"
                 : subcommands.Count > 0 ? Suggest.Unknown($"command of {name}", unknown, subcommands)
@@ -50,6 +61,7 @@ internal static class Refusals
         string.Join(' ', command.Parents.OfType<Command>().Where(parent => parent is not RootCommand).Append(command)
             .Where(known => known is not RootCommand).Select(known => known.Name));
 
-    private static IEnumerable<string> SwitchesOf(Command command) =>
-        command.Options.Where(option => !option.Hidden).Select(option => option.Name);
+    private static string UnknownSwitch(Command command, string word) => Suggest.Unknown(
+        $"switch of lab {NameOf(command)}".TrimEnd(), word.Split('=')[0],
+        command.Options.Where(option => !option.Hidden).Select(option => option.Name));
 }

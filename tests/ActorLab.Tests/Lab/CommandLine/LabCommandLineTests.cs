@@ -40,6 +40,8 @@ public sealed class LabCommandLineTests
 
     [Theory]
     [InlineData("frobnicate", "Unknown command \"frobnicate\". Known: up, join, down, status, pbm, play, learn, check, describe, simulate, test, maelstrom, glomers, replay, replay-game, mutants, diagram, judge, grade, bench, experiment.")]
+    [InlineData("replay run.json --threads 1", "Unknown switch of lab replay \"--threads\".")]
+    [InlineData("describe . --ot=x.cs", "Unknown switch of lab describe \"--ot\". Did you mean --out?")]
     [InlineData("up --nodse=3", "Unknown switch of lab up \"--nodse\". Did you mean --nodes?")]
     [InlineData("up --nodes=10", "--nodes needs a whole number from 1 to 9, not \"10\".")]
     [InlineData("up --nodes=0", "--nodes needs a whole number from 1 to 9, not \"0\".")]
