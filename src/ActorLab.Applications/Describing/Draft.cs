@@ -62,9 +62,10 @@ internal sealed class Draft
 
         var counts = CountsOf(programs, libraries);
         var firstNodes = programs.Select((one, place) => (one.Name, Node: $"n{counts[..place].Sum() + 1}")).DistinctBy(one => one.Name);
-        _settings = new ProgramSettings(composition, firstNodes.ToDictionary());
+        _settings = new ProgramSettings(composition, firstNodes.ToDictionary(), given);
         var groups = programs.Select((one, place) => GroupOf(one, libraries[one.Project], counts[place], given)).ToList();
         Groups = Merged(groups.Zip(programs, (group, one) => group with { IsAddressed = _settings.Addressed.Contains(one.Name) }));
+        NoteStandIns();
         SqlFile = given.SqlFile ?? (composition.SqlFiles is [var only] ? only : null);
         _asksForPostgres = given.SqlFile is not null;
         if (SqlFile is null && composition.SqlFiles.Count > 1)
@@ -160,6 +161,17 @@ internal sealed class Draft
 
     private static bool Has(string library, string assembly) =>
         File.Exists(Path.Combine(Path.GetDirectoryName(library)!, $"{assembly}.dll"));
+
+    /// <summary>A secret is known only by its looks, so the user must be able to see a wrong guess.</summary>
+    private void NoteStandIns()
+    {
+        var names = Groups.SelectMany(group => group.Variables)
+            .Where(one => one.Value.Value.Contains(ProgramSettings.StandIn, StringComparison.Ordinal)).Select(one => one.Key);
+        if (string.Join(", ", names.Distinct()) is { Length: > 0 } listed)
+        {
+            Notes.Add($"These variables get a made-up secret: {listed}.");
+        }
+    }
 
     /// <summary>Either all nodes are members of one Akka.NET cluster, or none uses Akka.NET.</summary>
     private bool CanRun(string name, string library)

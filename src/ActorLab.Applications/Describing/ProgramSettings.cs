@@ -16,7 +16,8 @@ internal sealed record Setting(string Value, string Code)
 /// <summary>Turns what a composition gives a program into what the lab gives it: its own servers and nodes, and no secret.</summary>
 /// <param name="composition">Says which hosts are servers.</param>
 /// <param name="nodes">The first node of each program, by its host name.</param>
-internal sealed partial class ProgramSettings(Composition composition, IReadOnlyDictionary<string, string> nodes)
+/// <param name="given">What the command line adds for every program.</param>
+internal sealed partial class ProgramSettings(Composition composition, IReadOnlyDictionary<string, string> nodes, AppRequest given)
 {
     public const string Postgres = "Postgres", Redis = "Redis";
 
@@ -36,6 +37,7 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
     [
         .. composition.Programs
             .SelectMany(one => GivenSecrets.Of(new AppRequest([]) { Environment = one.Variables, Arguments = one.Arguments }))
+            .Concat(GivenSecrets.Of(given))
             .Where(secret => secret.Any(char.IsAsciiDigit) && secret.Any(char.IsLetter)),
     ];
 

@@ -47,6 +47,11 @@ internal static partial class SecretSpellings
             return [value];
         }
 
+        if (byLooksToo && UserAndPassword().Match(value) is { Success: true } pair)
+        {
+            return [pair.Groups["value"].Value];
+        }
+
         var ofAddress = byLooksToo && value.StartsWith("http", StringComparison.Ordinal) ? value.Split('/', '?', '=', '&', '@') : [];
         return
         [
@@ -71,6 +76,15 @@ internal static partial class SecretSpellings
 
     [GeneratedRegex(@"^(?=.*\d)(?=.*[a-zA-Z])([\w+.-]{24,}=*|[\w+/]{22,}==?)\z")]
     private static partial Regex RandomLetters();
+
+    /// <summary>Ports and versions follow a colon too. So a password must stand before a host, or look like one.</summary>
+    [GeneratedRegex(
+        $$"""
+        ^(?!mailto:|sips?:) [\w.-]* : (?<value>[^\s/]+) @ (tcp\()? [\w.-]+ (:\d+)? \)? (/\S*)? \z   # bob:x@db:5432/shop
+        | ^[a-z][\w.@-]+ : (?=\S*{{Name}} | [a-z]{2}\S*[\d!$%&*?\#] | \d{6}) (?<value>[^\s/:,;=@.-]{6,}) \z   # bob:hunter2
+        """,
+        AnyCase | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex UserAndPassword();
 
     [GeneratedRegex(@"\b(host|server|data source|endpoint|defaultendpointsprotocol)=[^;\r\n""']*(; ?[\w ]+=[^;\s""']*)+;?", AnyCase)]
     private static partial Regex ConnectionString();

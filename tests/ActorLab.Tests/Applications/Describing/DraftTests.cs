@@ -23,6 +23,14 @@ public sealed class DraftTests : IDisposable
     [InlineData("CACHE_HOST", "cache", "\"cache\"")]
     [InlineData("Broker", "amqp://guest:hunter2@mq", $"\"amqp://guest:{StandIn}@mq\"")]
     [InlineData("Jwt__Key", "hunter2", $"\"{StandIn}\"")]
+    [InlineData("Upstream", "bob:password", $"\"bob:{StandIn}\"")]
+    [InlineData("Upstream", "ann@example.com:hunter2", $"\"ann@example.com:{StandIn}\"")]
+    [InlineData("Store", "bob:hunter@db:3306/shop", $"\"bob:{StandIn}@db:3306/shop\"")]
+    [InlineData("Broker", "kafka:29092", "\"kafka:29092\"")]
+    [InlineData("Image", "shop:1.2.3-alpine", "\"shop:1.2.3-alpine\"")]
+    [InlineData("Prefix", "shop:orders-v2", "\"shop:orders-v2\"")]
+    [InlineData("Contact", "mailto:admin@example.com", "\"mailto:admin@example.com\"")]
+    [InlineData("Hook", "https://hooks.example/T1/a1b2c3d4e5f6a7b8c9d0e1f2", $"\"https://hooks.example/T1/{StandIn}\"")]
     [InlineData("Self", "https://shop:5001/v1", "\"http://n1:8080/v1\"")]
     [InlineData("Motto", "\"); Evil();\n\\", "\"\\\"); Evil();\\u000a\\\\\"")]
     public void A_variable_leads_to_the_labs_servers_and_has_no_password(string name, string value, string code)
@@ -36,6 +44,19 @@ public sealed class DraftTests : IDisposable
     {
         Add("shop").Arguments.AddRange(["--password", "hunter2", "--fast"]);
         Assert.Equal(["--password", StandIn, "--fast"], NewDraft().Groups[0].Arguments);
+    }
+
+    [Fact]
+    public void A_secret_is_not_copied_under_a_second_name()
+    {
+        var variables = Add("shop").Variables;
+        variables["MAIL_PASSWORD"] = "hunter2";
+        variables["MAIL"] = "hunter2";
+        var given = new Dictionary<string, string> { ["BUS_TOKEN"] = "hunter3", ["BUS"] = "hunter3" };
+
+        var draft = new Draft(_composition, _libraries, new AppRequest([]) { Environment = given });
+        Assert.All(draft.Groups[0].Variables.Values, setting => Assert.Equal(StandIn, setting.Value));
+        Assert.Equal("These variables get a made-up secret: MAIL_PASSWORD, MAIL, BUS_TOKEN, BUS.", draft.Notes.Single());
     }
 
     [Fact]
