@@ -67,14 +67,9 @@ internal sealed class NodeJudges
             {
                 Break(told.Kind == AgentEventKind.Finding ? told.Subject : AgentJudges.RestartLoops, told.At, $"On {host}: {told.Text}");
             }
-            else if (told.Kind == AgentEventKind.Claim && _claims.Count < MaxKept)
+            else if (told.Kind == AgentEventKind.Claim)
             {
-                var isTrue = told.Text == bool.TrueString;
-                _claims[told.Subject] = isTrue || _claims.GetValueOrDefault(told.Subject);
-                if (!isTrue && told.Subject.StartsWith(AgentJudges.Always, StringComparison.Ordinal))
-                {
-                    Break(told.Subject, told.At, $"It was false on {host}.");
-                }
+                HearClaim(host, told);
             }
         }
     }
@@ -124,6 +119,23 @@ internal sealed class NodeJudges
             ? new RunFinding(name, Basis.Actors, RunVerdict.Holds, "It was true.")
             : new RunFinding(name, Basis.Actors, RunVerdict.NotReached, "It was never seen to be true."))),
     ]);
+
+    /// <summary>Claims that are broken have room of their own, so that many others cannot hide one.</summary>
+    private void HearClaim(string host, AgentEvent told)
+    {
+        var isTrue = told.Text == bool.TrueString;
+        var isBroken = !isTrue && told.Subject.StartsWith(AgentJudges.Always, StringComparison.Ordinal);
+        if (_claims.Count >= (isBroken ? 2 * MaxKept : MaxKept))
+        {
+            return;
+        }
+
+        _claims[told.Subject] = isTrue || _claims.GetValueOrDefault(told.Subject);
+        if (isBroken)
+        {
+            Break(told.Subject, told.At, $"It was false on {host}.");
+        }
+    }
 
     private void Break(string judge, long at, string sentence) =>
         _broken.TryAdd(judge, new(judge, Basis.Actors, RunVerdict.Broken, sentence) { At = at });

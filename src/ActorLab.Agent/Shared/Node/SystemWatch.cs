@@ -31,9 +31,11 @@ internal sealed class SystemWatch(NodeAgent node)
         new Thread(() => KeepTicking(system)) { IsBackground = true, Name = "actorlab" }.Start();
     }
 
+    /// <summary>Claims that are broken have room of their own, so that many others cannot hide one.</summary>
     public void Claim(string judge, bool isTrue)
     {
-        if (_claims.Count < MaxClaims && _claims.TryAdd((judge, isTrue), true))
+        var isBroken = !isTrue && judge.StartsWith(AgentJudges.Always, StringComparison.Ordinal);
+        if (_claims.Count < (isBroken ? 2 * MaxClaims : MaxClaims) && _claims.TryAdd((judge, isTrue), true))
         {
             AgentEvent.Tell(AgentEventKind.Claim, judge, $"{isTrue}");
         }

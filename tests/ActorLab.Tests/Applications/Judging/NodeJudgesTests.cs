@@ -335,6 +335,18 @@ public sealed class NodeJudgesTests
         Assert.Null(UnreachedClaims.In([.. first, .. Rows()]));
     }
 
+    [Fact]
+    public void Many_claims_do_not_hide_a_broken_one()
+    {
+        foreach (var entity in Enumerable.Range(0, 3_000))
+        {
+            Tells("n1", AgentEventKind.Claim, $"{AgentJudges.Always}{entity}", bool.TrueString);
+        }
+
+        Tells("n1", AgentEventKind.Claim, $"{AgentJudges.Always}last", bool.FalseString);
+        Assert.Equal([$"{AgentJudges.Always}last"], Broken);
+    }
+
     private void Overlap()
     {
         Tells("n2", AgentEventKind.Started, Entity);
