@@ -8,9 +8,9 @@ namespace ActorLab.Cluster;
 /// <summary>The operations that a scenario declares, over HTTP: <c>POST /scenarios/{scenario}/operations</c>.</summary>
 internal sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
 {
-    private static readonly TimeSpan DefaultLimit = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan LeastLimit = TimeSpan.FromMilliseconds(10);
-    private static readonly TimeSpan MostLimit = TimeSpan.FromSeconds(60);
+    public static readonly TimeSpan DefaultLimit = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan LeastLimit = TimeSpan.FromMilliseconds(10);
+    public static readonly TimeSpan MostLimit = TimeSpan.FromSeconds(60);
 
     public async Task<IResult> Post(string scenario, HttpRequest request)
     {
@@ -51,7 +51,8 @@ internal sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
     private static IResult Say(DrawnAnswer answer) =>
         Results.Text(JsonSerializer.SerializeToUtf8Bytes(answer, NodeJson.Options), "application/json; charset=utf-8");
 
-    private static TimeSpan Limit(string? text) =>
+    /// <exception cref="FormatException">It is not a time, or is out of range.</exception>
+    public static TimeSpan Limit(string? text) =>
         text is null ? DefaultLimit
         : Durations.TryParse(text, out var limit) && limit >= LeastLimit && limit <= MostLimit ? limit
         : throw new FormatException(

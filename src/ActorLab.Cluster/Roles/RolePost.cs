@@ -19,8 +19,8 @@ internal sealed class RolePost
     private readonly LinkControl _links;
     private readonly RoleDirectory _directory;
     private readonly Dictionary<Address, (IActorRef Actor, RoleBinding Binding)?> _targets = [];
-    private readonly ArrayBufferWriter<byte> _buffer = new();
     private readonly QuietLog _log;
+    private ArrayBufferWriter<byte> _buffer = new();
     private object? _encoded;
 
     public RolePost(
@@ -107,7 +107,7 @@ internal sealed class RolePost
         _encoded = null;
         if (_buffer.Capacity > 256 * 1024)
         {
-            _buffer.Clear();
+            _buffer = new();
         }
     }
 

@@ -138,14 +138,8 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
 
     /// <summary>Moves the held time of a scenario on one node.</summary>
     internal Task<TimeView> MoveTime(string node, string scenario, TimeCall call, CancellationToken stopped) =>
-        Piped?.MoveTime(node, call, stopped) ?? Limited(node, TraceLimit, stopped, async token =>
-        {
-            using var request = Request(node, HttpMethod.Post, $"scenarios/{scenario}/time", call);
-            using var response = await _http.SendAsync(request, token).ConfigureAwait(false);
-            return response.IsSuccessStatusCode
-                ? (await response.Content.ReadFromJsonAsync<TimeView>(NodeJson.Options, token).ConfigureAwait(false))!
-                : throw await Refusal(node, response, token).ConfigureAwait(false);
-        });
+        Piped?.MoveTime(node, call, stopped)
+        ?? Send<TimeView>(node, HttpMethod.Post, $"scenarios/{scenario}/time", call, TraceLimit, stopped);
 
     /// <summary>
     /// Lines of the node's trace from an index on, not older than <paramref name="since"/>; with <paramref name="follow"/> they
@@ -193,9 +187,12 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     }
 
     private Task<T> Get<T>(string node, string path, CancellationToken stopped, TimeSpan? limit = null) =>
-        Limited(node, limit ?? AnswerLimit, stopped, async token =>
+        Send<T>(node, HttpMethod.Get, path, null, limit ?? AnswerLimit, stopped);
+
+    private Task<T> Send<T>(string node, HttpMethod method, string path, object? body, TimeSpan limit, CancellationToken stopped) =>
+        Limited(node, limit, stopped, async token =>
         {
-            using var request = Request(node, HttpMethod.Get, path, null);
+            using var request = Request(node, method, path, body);
             using var response = await _http.SendAsync(request, token).ConfigureAwait(false);
             return response.IsSuccessStatusCode
                 ? (await response.Content.ReadFromJsonAsync<T>(NodeJson.Options, token).ConfigureAwait(false))!
@@ -210,15 +207,8 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
             return response.IsSuccessStatusCode ? true : throw await Refusal(node, response, token).ConfigureAwait(false);
         });
 
-    internal Task<long> Put(string node, string path, object plan, CancellationToken stopped) =>
-        Limited(node, AnswerLimit, stopped, async token =>
-        {
-            using var request = Request(node, HttpMethod.Put, path, plan);
-            using var response = await _http.SendAsync(request, token).ConfigureAwait(false);
-            return response.IsSuccessStatusCode
-                ? (await response.Content.ReadFromJsonAsync<PlanTaken>(NodeJson.Options, token).ConfigureAwait(false))!.Version
-                : throw await Refusal(node, response, token).ConfigureAwait(false);
-        });
+    internal async Task<long> Put(string node, string path, object plan, CancellationToken stopped) =>
+        (await Send<PlanTaken>(node, HttpMethod.Put, path, plan, AnswerLimit, stopped).ConfigureAwait(false)).Version;
 
     private HttpRequestMessage Request(string node, HttpMethod method, string path, object? body)
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -59,9 +60,14 @@ internal sealed class OperationSender(
         }
 
         var (node, waited) = await LeaderOrFirst(operation, limit / 4, stopped).ConfigureAwait(false);
-        return first is null ? await AskAndNote(operation, node, limit - waited, stopped).ConfigureAwait(false)
-            : first.Node == node ? first
-            : await AskAndNote(operation, node, limit - Stopwatch.GetElapsedTime(began), stopped).ConfigureAwait(false);
+        var left = limit - (first is null ? waited : Stopwatch.GetElapsedTime(began));
+        if (first is not null && (first.Node == node || left < OperationsApi.LeastLimit))
+        {
+            return first;
+        }
+
+        return await AskAndNote(operation, node, left < OperationsApi.LeastLimit ? OperationsApi.LeastLimit : left, stopped)
+            .ConfigureAwait(false);
     }
 
     /// <summary>Ends with the answer, or once the user has been told which other operation this one waits for.</summary>

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using ActorLab.Algorithms.KeyValue;
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using Microsoft.AspNetCore.Http;
@@ -13,9 +14,8 @@ namespace ActorLab.Lab;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class KvRequest
 {
-    public static readonly TimeSpan DefaultLimit = TimeSpan.FromSeconds(5);
-    public static readonly TimeSpan MostLimit = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan LeastLimit = TimeSpan.FromMilliseconds(10);
+    public static readonly TimeSpan DefaultLimit = OperationsApi.DefaultLimit;
+    public static readonly TimeSpan MostLimit = OperationsApi.MostLimit;
 
     private static readonly UTF8Encoding Utf8 = new(false, throwOnInvalidBytes: true);
 
@@ -24,13 +24,10 @@ public static class KvRequest
     {
         string? text = request.Query["timeout"];
         text ??= request.Headers["timeout"];
-        return text is null ? DefaultLimit : Limit(text);
+        return OperationsApi.Limit(text);
     }
 
-    public static TimeSpan Limit(string text) =>
-        Durations.TryParse(text, out var limit) && limit >= LeastLimit && limit <= MostLimit
-            ? limit
-            : throw new FormatException($"timeout needs a time from 10ms to 60s, such as 2s or 500ms, not \"{SafeText.Shorten(text, 40)}\".");
+    public static TimeSpan Limit(string text) => OperationsApi.Limit(text);
 
     /// <summary>The key: a segment of the path as it was sent, for keys with a slash have <c>%2F</c> there.</summary>
     public static string Key(HttpContext context, int segment)

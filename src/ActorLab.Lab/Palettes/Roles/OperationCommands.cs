@@ -1,3 +1,4 @@
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -27,7 +28,7 @@ internal sealed class OperationCommands(
                     ? "the node to ask; the next in turn when left out"
                     : "the node to ask; the leader, or else the first that takes it, when left out").AsSwitch(),
                 Parameter.Duration("timeout", "how long to wait for an answer").AsSwitch()
-                    .Between(TimeSpan.FromMilliseconds(10), KvRequest.MostLimit).Or(kind.Limit ?? KvRequest.DefaultLimit),
+                    .Between(OperationsApi.LeastLimit, OperationsApi.MostLimit).Or(kind.Limit ?? KvRequest.DefaultLimit),
             ],
             Example = OperationSyntax.ExampleOf(scenario.Name, kind),
             GoesOn = GoesOn,
@@ -45,6 +46,11 @@ internal sealed class OperationCommands(
         var arguments = OperationSyntax.Arguments(kind, c);
         var operation = new UserOperation(scenario, kind, arguments);
         var hosts = TargetsOf(scenario, kind, arguments);
+        if (hosts.Count == 0)
+        {
+            throw new CommandFailed($"No node with a {kind.Role} is running: node start starts one.");
+        }
+
         var answers = await Task.WhenAll(hosts.Select(One)).ConfigureAwait(false);
         foreach (var (node, sentence) in answers.Where(answer => answer.Sentence is not null))
         {
