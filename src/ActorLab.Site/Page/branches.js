@@ -34,7 +34,7 @@ async function comparisonOf(one, other) {
 /** @param {import("./types.js").Play} now */
 function openComparison({ branch, branches }) {
   const result = make("div");
-  const selects = [branch === 0 ? 1 : branch - 1, branch].sort().map((chosen, side) => make("select",
+  const selects = [branch === 0 ? 1 : branch - 1, branch].sort((a, b) => a - b).map((chosen, side) => make("select",
     { "aria-label": side ? "Second branch" : "First branch", "change": show },
     branches.map((title, i) => make("option", { selected: i === chosen && "" }, `${letterOf(i)}: ${title}`))));
   function show() {

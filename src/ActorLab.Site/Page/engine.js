@@ -10,6 +10,10 @@ export class Stopped extends Lost {}
 
 class NeedsPack extends Error {}
 
+/** @param {string} error What the worker has caught. */
+const crashed = error =>
+  new Lost(`The engine crashed, and was stopped (${error.slice(0, 200)}): a role may have filled its memory or its stack.`);
+
 /** @typedef {Record<string, unknown>} Request */
 /** @typedef {{seconds?: number, onProgress?: (text: string) => void}} Patience Without seconds, it waits until it is stopped. */
 
@@ -134,7 +138,7 @@ export class Engine {
           if (this.#frame !== frame) return;
           if (data.progress) onProgress?.(data.progress);
           else if (data.misses) this.#addPackOf(data.misses);
-          else if (data.crash) this.#end(new Lost("The engine crashed, and was stopped: a role may have filled its memory or its stack."));
+          else if (data.crash) this.#end(crashed(data.crash));
           else resolve(parse(data.answer));
         };
         port.postMessage(JSON.stringify(request));
