@@ -67,7 +67,7 @@ internal sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
 
         await (step.Kind switch
         {
-            StepVerb.Cut => target.Strike(new FaultAction.Cut(AppFaults.Isolating(named, nodes.Ids)), stopped),
+            StepVerb.Cut => target.Strike(new FaultAction.Cut(Partition.Split(nodes.Ids, [named, nodes.Ids.Except(named)])), stopped),
             StepVerb.Heal => target.Strike(new FaultAction.Heal(), stopped),
             StepVerb.Kill => target.Strike(new FaultAction.Crash(named[0]), stopped),
             StepVerb.Start => target.Strike(new FaultAction.Restart(named[0]), stopped),

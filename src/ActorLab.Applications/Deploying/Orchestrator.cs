@@ -98,7 +98,7 @@ internal sealed class Orchestrator(IAppHosts hosts, TimeSpan joinLimit)
             {
                 0 => (new FaultAction.Crash(host), new FaultAction.Restart(host)),
                 1 when !OperatingSystem.IsWindows() => (new FaultAction.Pause(host), new FaultAction.Resume(host)),
-                _ => (new FaultAction.Cut(AppFaults.Isolating([host], all)), new FaultAction.Heal()),
+                _ => (new FaultAction.Cut(Partition.Isolate(all.Add(host), host)), new FaultAction.Heal()),
             };
             var lasts = dice.UpTo(patience);
             await Task.Delay(dice.UpTo(patience / 2), stopped).ConfigureAwait(false);

@@ -35,10 +35,6 @@ internal static class AppFaults
         return new FaultPace(all with { Messages = FaultOptions.All.Messages }, all);
     }
 
-    /// <summary>The links between some nodes and all others, in both directions.</summary>
-    public static Set<Link> Isolating(Set<NodeId> side, Set<NodeId> all) =>
-        side.SelectMany(node => all.Except(side).SelectMany(other => new[] { new Link(node, other), new Link(other, node) })).ToSet();
-
     /// <summary>The part of the faults in force that one node's agent must apply.</summary>
     public static AgentFaults For(string host, IReadOnlyList<string> all, FaultPlan plan)
     {

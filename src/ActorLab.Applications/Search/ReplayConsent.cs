@@ -11,8 +11,6 @@ namespace ActorLab.Applications;
 /// <param name="cache">The user's own folder, where the lab notes the files that it wrote.</param>
 internal sealed class ReplayConsent(string cache)
 {
-    private static readonly TimeSpan RememberFor = TimeSpan.FromDays(90);
-
     public static ReplayConsent OfUser => new(RuntimeCache.Usual);
 
     private string Notes => Path.Combine(cache, "written-runs");
@@ -22,13 +20,7 @@ internal sealed class ReplayConsent(string cache)
     {
         try
         {
-            var notes = Directory.CreateDirectory(Notes);
-            RuntimeCache.MakePrivate(notes);
-            foreach (var old in notes.GetFiles().Where(note => DateTime.UtcNow - note.LastWriteTimeUtc > RememberFor))
-            {
-                old.Delete();
-            }
-
+            CacheNotes.Prepare(Notes);
             PrivateFile.Write(NoteOf(path, app), []);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

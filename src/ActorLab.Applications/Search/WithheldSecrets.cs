@@ -12,8 +12,6 @@ namespace ActorLab.Applications;
 /// <param name="cache">The user's own folder.</param>
 internal sealed class WithheldSecrets(string cache)
 {
-    private static readonly TimeSpan KeptFor = TimeSpan.FromDays(90);
-
     public static WithheldSecrets OfUser => new(RuntimeCache.Usual);
 
     private string Folder => Path.Combine(cache, "withheld");
@@ -29,13 +27,7 @@ internal sealed class WithheldSecrets(string cache)
         var name = Guid.NewGuid();
         try
         {
-            var folder = Directory.CreateDirectory(Folder);
-            RuntimeCache.MakePrivate(folder);
-            foreach (var old in folder.GetFiles().Where(file => DateTime.UtcNow - file.LastWriteTimeUtc > KeptFor))
-            {
-                old.Delete();
-            }
-
+            CacheNotes.Prepare(Folder);
             PrivateFile.Write(PathOf(name), JsonSerializer.SerializeToUtf8Bytes(app));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -30,7 +30,7 @@ internal sealed record AimedFault(TimeSpan From, Moment When, TimeSpan Delay, Ai
         await Task.Delay(From, stopped).ConfigureAwait(false);
         var node = new NodeId(Agent.Twins.PlaceOf(await Await(reports, stopped).ConfigureAwait(false)));
         await Task.Delay(Delay, stopped).ConfigureAwait(false);
-        var links = AppFaults.Isolating([node], nodes);
+        var links = Partition.Isolate(nodes, node);
         (FaultAction Fault, FaultAction Repair) actions = Does switch
         {
             AimedAction.Crash => (new FaultAction.Crash(node), new FaultAction.Restart(node)),

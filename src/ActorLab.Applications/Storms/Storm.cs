@@ -20,9 +20,6 @@ internal sealed record Storm(long Seed, TimeSpan Time, FaultPlan Plan, Seq<Aimed
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Nodes { get; init; }
 
-    /// <exception cref="JsonException">The JSON is not a storm.</exception>
-    public static Storm Read(string json) => JsonSerializer.Deserialize<Storm>(json, FaultJson.Options) ?? throw new JsonException();
-
     /// <summary>Whether it may start a spare host.</summary>
     public bool Deploys() => AddsFreshNode || Plan.Schedule.Any(fault => fault.Action is FaultAction.Deploy);
 

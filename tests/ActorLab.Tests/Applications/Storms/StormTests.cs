@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Checking;
@@ -23,7 +24,7 @@ public sealed class StormTests
         var options = new StormOptions(FaultTable.WideName);
         var storms = Enumerable.Range(1, 70).Select(seed => options.StormOf(seed, Shop, Patience)).ToList();
         var actions = storms.SelectMany(storm => storm.Plan.Schedule, (_, fault) => fault.Action).ToList();
-        Assert.All(storms, storm => Assert.Equal(storm, Storm.Read(storm.ToJson())));
+        Assert.All(storms, storm => Assert.Equal(storm, JsonSerializer.Deserialize<Storm>(storm.ToJson(), FaultJson.Options)));
         Assert.All(storms, storm => Assert.NotEqual(0, storm.CountFaults()));
         Assert.Equal(
             [DeployStep.Upgrade, DeployStep.RollBack],
@@ -70,7 +71,7 @@ public sealed class StormTests
     {
         var storms = Enumerable.Range(1, 50).Select(seed => Draw(seed)).ToList();
         Assert.All(storms, storm => Assert.Equal(storm, Draw(storm.Seed)));
-        Assert.All(storms, storm => Assert.Equal(storm, Storm.Read(storm.ToJson())));
+        Assert.All(storms, storm => Assert.Equal(storm, JsonSerializer.Deserialize<Storm>(storm.ToJson(), FaultJson.Options)));
         Assert.InRange(storms.Average(storm => storm.CountFaults()), 4, 8);
     }
 
