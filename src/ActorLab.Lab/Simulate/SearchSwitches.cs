@@ -29,7 +29,8 @@ internal static class SearchSwitches
     private static readonly Option<int> Runs = RunSwitches.Runs("How many seeds; with --for, no limit unless this is given", 1);
     private static readonly Option<string> For = Switches.Text("--for", "Try seeds for this long", "TIME", "no limit");
 
-    public static Option<bool> KeepGoing { get; } = Switches.Flag("--keep-going", "Run all seeds, even after one has failed");
+    public static Option<bool> KeepGoing { get; } =
+        Switches.Flag("--keep-going", "Run all seeds, even after one has failed or is undecided");
 
     public static IEnumerable<Option> OfAll => [Seed, StrategyName, Stall, Threads, ShrinkTime, Out, JUnit, Json];
 
