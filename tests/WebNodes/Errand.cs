@@ -7,6 +7,7 @@ public static class Errand
 {
     private static readonly HttpClient Http = new(new Retry());
     private static bool _hasRun;
+    private static bool _isUsedUp;
 
     private interface IDrawer<TItem>
     {
@@ -28,6 +29,9 @@ public static class Errand
 
         return 0;
     }
+
+    /// <summary>An endpoint that is not asynchronous, and that answers only its first request.</summary>
+    public static int Once() => Interlocked.Exchange(ref _isUsedUp, true) ? throw new FormatException("used up") : 0;
 
     private static async Task Work<T>(ChannelReader<T> inbox)
     {

@@ -55,6 +55,7 @@ public sealed class Program
             Store(key, number);
         });
         app.MapGet("/stored/{key}", (string key) => Query("select distinct number from numbers where key = @key", key));
+        app.MapGet("/errands/once", Errand.Once);
         app.Run();
 
         void Store(string key, long number) => Query($"insert into numbers values (@key, {number})", key);

@@ -110,6 +110,15 @@ internal sealed class ActTracer : IProbeListener
         return _code.Reaches(site, actor);
     }
 
+    /// <summary>What an actor throws is told when its supervisor hears of it.</summary>
+    public void Throws(Exception thrown)
+    {
+        if (_world.Cause is { Operation: not null } cause && InternalCurrentActorCellKeeper.Current is null)
+        {
+            _log.Add(new Act(ActKind.Throw, "") { Thrown = thrown, Cause = cause });
+        }
+    }
+
     public void Sends(HttpRequestMessage request) => _requests.Sends(request);
 
     public void HasSent(HttpRequestMessage request, Task<HttpResponseMessage> answer) => _requests.HasSent(request, answer);

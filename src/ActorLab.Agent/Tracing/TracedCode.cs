@@ -12,7 +12,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
     private const int MaxCommands = 4;
 
     private readonly World _world = World.Current;
-    private readonly List<(Exception Thrown, Act Failure)> _failures = [];
+    private readonly List<Act> _failures = [];
 
     /// <summary>The calls whose tasks had not finished when the user's code last ran.</summary>
     private readonly List<CallValues> _open = [];
@@ -174,6 +174,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
         if (thrown is not null && (!IsStop(thrown) || _world.Cause is not null))
         {
             var act = Add(ActKind.Failure, $"catches {ValueText.Of(thrown)}", site, actor);
+            act.Thrown = thrown;
             if (!IsStop(thrown))
             {
                 _caught[site.Method] = act;
@@ -189,7 +190,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
             return;
         }
 
-        if (_failures.FindLast(one => one.Thrown == thrown).Failure is { } told && told.Operation == _world.Cause?.Operation)
+        if (_failures.FindLast(one => one.Thrown == thrown) is { } told && told.Operation == _world.Cause?.Operation)
         {
             if (site.Method.Length > 0 && site.Method != told.Method && !told.Text.EndsWith(site.Method, StringComparison.Ordinal))
             {
@@ -201,6 +202,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
 
         var line = Caller.LinesIn(new StackTrace(thrown, fNeedFileInfo: true), Caller.IsUsers).FirstOrDefault();
         var act = Add(ActKind.Failure, $"ends with {ValueText.Of(thrown)}", site with { Line = line ?? site.Line }, null);
-        TracedMessages.Keep(_failures, (thrown, act));
+        act.Thrown = thrown;
+        TracedMessages.Keep(_failures, act);
     }
 }

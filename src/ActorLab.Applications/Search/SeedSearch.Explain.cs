@@ -21,20 +21,29 @@ internal sealed partial class SeedSearch
         }
 
         // A run that left the simulation, or did not repeat, is not run again for its report.
-        if (worst.Verdict == RunVerdict.Holds || worst.WasJudged())
+        var needsStory = worst.WasJudged() && worst.Judges.Any(one => one is { Name: Recovery.Name, Verdict: RunVerdict.Undecided });
+        if (needsStory)
         {
-            worst = await Report(worst.Seed).ConfigureAwait(false);
+            worst = await ReportWithLines(worst).ConfigureAwait(false);
+        }
+        else if (worst.Verdict == RunVerdict.Holds || worst.WasJudged())
+        {
+            worst = await Report(worst.Seed, namesLines: false).ConfigureAwait(false);
         }
 
         _records[worst.Seed] = WithLogs(worst);
         view.Show(_records[worst.Seed]);
+        if (needsStory)
+        {
+            view.ShowStory(worst);
+        }
     }
 
     /// <summary>Writes the report of a run that has not failed. In a search of one seed, this is also the run that repeats it.</summary>
-    private async Task<TestRecord> Report(long seed)
+    private async Task<TestRecord> Report(long seed, bool namesLines)
     {
         var job = Reported(seed);
-        job = job with { Report = job.Report! with { NamesLines = false }, Inspection = Inspection.Repeatability };
+        job = job with { Report = job.Report! with { NamesLines = namesLines }, Inspection = Inspection.Repeatability };
         var reported = await pool.Do(job, stopped).ConfigureAwait(false);
         if (_unrepeated is null || Repeatability.Difference(_unrepeated, reported) is not { } difference)
         {
@@ -43,6 +52,19 @@ internal sealed partial class SeedSearch
 
         DeleteReport(reported.Record);
         return Repeatability.Undecided(_unrepeated.Record with { Command = request.CommandFor(seed) }, difference);
+    }
+
+    /// <summary>Listening to the probes should change nothing. If it has, the report is that of the run without them.</summary>
+    private async Task<TestRecord> ReportWithLines(TestRecord found)
+    {
+        var traced = await Report(found.Seed, namesLines: true).ConfigureAwait(false);
+        if (traced.TraceHash == found.TraceHash)
+        {
+            return traced;
+        }
+
+        DeleteReport(traced);
+        return await Report(found.Seed, namesLines: false).ConfigureAwait(false);
     }
 
     private static void DeleteReport(TestRecord record)

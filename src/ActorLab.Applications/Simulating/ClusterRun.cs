@@ -58,7 +58,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
         var result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
         run.World.Log.Mix(result.Sentence);
-        result = AppRuns.Explained(_deployed, result, judges, CancellationToken.None);
+        result = AppRuns.Explained(_deployed, result);
         _result = result with { CutShort = result.CutShort ?? run.Job.Report?.Doubt };
         if (run.Job.Report is not null && _result.Failure is not null)
         {
@@ -79,12 +79,13 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     private RunResult CutShortBy(Exception trouble)
     {
         Seq<RunFinding> found = trouble is Escaped { Judge: { } by } ? [new(by, Basis.Actors, RunVerdict.Broken, trouble.Message)] : [];
-        return new RunResult(_began ?? long.MaxValue, new History([]), [], 0, null, found)
+        var result = new RunResult(_began ?? long.MaxValue, new History([]), [], 0, null, found)
         {
             CutShort = trouble is CannotSimulate or Escaped or Console.CommandFailed
                 ? trouble.Message
                 : $"The simulation itself failed: {trouble}",
         };
+        return MissingServers.Apply(result, _cluster?.Network.Missing.Select(one => one.Address) ?? []);
     }
 
     private TestRecord RecordOf(RunResult result)

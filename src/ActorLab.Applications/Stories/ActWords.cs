@@ -68,7 +68,7 @@ internal sealed class ActWords(ActSelection acts)
 
             var text = $"{subject}{PredicateOf(act)}{source}{(remark is null ? "" : $"; {remark}")}";
             var isMishap = mishap is not null || ActSelection.IsEndForGood(act) || (act.Call is { } call && CallWords.HasGoneWrong(call))
-                || act.Detail is ActDetail.Threw or ActDetail.WriteFailed or ActDetail.WriteRejected;
+                || act.Kind == ActKind.Throw || act.Detail is ActDetail.Threw or ActDetail.WriteFailed or ActDetail.WriteRejected;
             var row = new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap };
             rows.Add((row, shape, acts.Repeats.GetValueOrDefault(act)));
         }

@@ -12,7 +12,7 @@ internal static class Culprits
 
     private const int MaxOfProof = 5;
 
-    /// <summary>All of a small storm, those that prove a wrong answer, and the one at whose end the run failed.</summary>
+    /// <summary>All of a small storm, those that prove a wrong answer, and one that shows how the run has failed.</summary>
     /// <param name="result">A run that has ended.</param>
     /// <param name="time">When its faults ended.</param>
     public static List<HistoryOperation> Of(RunResult result, TimeSpan time)
@@ -21,11 +21,13 @@ internal static class Culprits
         var ofStorm = all.Where(one => one.InvokedAt <= time.TotalMicroseconds).ToList();
         var evidence = result.Failure?.Evidence;
         var proof = evidence?.Verdict.Proof.TakeLast(MaxOfProof).Select(index => evidence.History.Operations[index]).ToList() ?? [];
+        var example = (result.Failure ?? result.Findings.FirstOrDefault(one => one.Example is not null))?.Example;
         return
         [
-            .. all.Where(one => (ofStorm.Count <= MaxOfStorm && one.InvokedAt <= time.TotalMicroseconds)
+            .. all.Where(one => one != example).Where(one => (ofStorm.Count <= MaxOfStorm && one.InvokedAt <= time.TotalMicroseconds)
                 || proof.Exists(part => part.Client == one.Client && part.Number == one.Number)
                 || (one.CompletedAt is { } end && end == result.Failure?.At && one.Command is not PlainCall { F: "check" })),
+            .. example is null ? [] : Seq.Of(example),
         ];
     }
 

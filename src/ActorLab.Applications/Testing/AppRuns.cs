@@ -42,12 +42,11 @@ internal static class AppRuns
         return Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count) { After = storm.Time }, aiming);
     }
 
-    /// <summary>Takes what a known gap or a missing server explains out of the verdict, and names the builds in a failed upgrade.</summary>
-    public static RunResult Explained(DeployedNodes nodes, RunResult result, Seq<JudgeOfRun> judges, CancellationToken stopped)
+    /// <summary>Takes what a missing server explains out of the verdict, and names the builds in a failed upgrade.</summary>
+    public static RunResult Explained(DeployedNodes nodes, RunResult result)
     {
         var request = nodes.Application.Request;
-        var findings = GapExcuses.Apply(result, judges, nodes.Reports.Judges.Overlaps, request.FailsOnAkkaGaps, stopped);
-        return MissingServers.Apply(result with { Findings = [.. findings.Select(WithBuilds)] }, nodes.ServersOutside);
+        return MissingServers.Apply(result with { Findings = [.. result.Findings.Select(WithBuilds)] }, nodes.ServersOutside);
 
         RunFinding WithBuilds(RunFinding finding) => finding.Verdict == RunVerdict.Broken && request.UpgradeFrom is { } older
             ? finding with { Sentence = $"From {older} to {request.Apps[0]}. {finding.Sentence}" }
@@ -98,6 +97,8 @@ internal static class AppRuns
             Aimed = (target, stopped) => Task.WhenAll(storm.Aims
                 .Select(aim => aim.Strike(nodes.Reports, nodes.Ids, target, aiming, stopped)).Append(nodes.Scenario.Play(target, stopped))),
             Finish = nodes.Finish,
+            Excuse = (result, judges, stopped) =>
+                GapExcuses.Apply(result, judges, nodes.Reports.Judges.Overlaps, nodes.Application.Request.FailsOnAkkaGaps, stopped),
             Afterwards = storm.AddsFreshNode ? nodes.TryFreshNode : null,
         };
     }

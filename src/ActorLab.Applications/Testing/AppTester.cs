@@ -123,7 +123,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
             throw new CommandFailed(refusal);
         }
 
-        result = AppRuns.Explained(nodes, result, run.Judges, stopped);
+        result = AppRuns.Explained(nodes, result);
         _judged.AddRange(TestRecord.Of(request, "", 0, result).Judges);
         result = result with { CutShort = result.CutShort ?? UnreachedClaims.In(_judged) };
         var record = AppRuns.RecordOf(request, nodes, result) with { Folder = folder };

@@ -89,9 +89,10 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
         var last = history.Operations.LastOrDefault(one => one.Client.Node == late[0] && one.Reason is not ("" or RunClients.Abandoned));
         var reason = Reasons.FindOr(late[0], last?.Reason ?? "");
         var sentence = $"{string.Join(", ", late)} did not serve within {Durations.Format(Limit)}, though all was healed and all processes were up. {reason}".TrimEnd();
-        return !canAlwaysSucceed && last?.Outcome == Outcome.Failed
+        var finding = !canAlwaysSucceed && last?.Outcome == Outcome.Failed
             ? Finding(RunVerdict.Undecided, $"{sentence} That may be right, because the planned operations were repeated: give the family a Load.")
             : Finding(history.Operations.Any(one => one.Outcome == Outcome.Ok) ? RunVerdict.Broken : RunVerdict.Undecided, sentence);
+        return finding with { Example = last };
     }
 
     private static RunFinding Finding(RunVerdict verdict, string sentence) => new(Name, Basis.Nodes, verdict, sentence);

@@ -22,6 +22,9 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
     /// <summary>Completes what the healing must not cut short, such as a deployment. The recovery counts from its end.</summary>
     public Func<CancellationToken, Task> Finish { get; init; } = _ => Task.CompletedTask;
 
+    /// <summary>Revises the findings with the help of the judges, before the trials that follow a run that holds. Null for none.</summary>
+    public Func<RunResult, Seq<JudgeOfRun>, CancellationToken, Seq<RunFinding>>? Excuse { get; init; }
+
     /// <summary>A last trial, which follows a run that holds. Its findings replace those with the same names.</summary>
     public Func<CancellationToken, Task<Seq<RunFinding>>>? Afterwards { get; init; }
 
@@ -91,6 +94,10 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
 
     private string? CommonestReason =>
         History.Operations.CountBy(one => one.Reason).OrderByDescending(pair => pair.Value).Select(pair => pair.Key).FirstOrDefault();
+
+    /// <summary>Later findings replace those with the same names.</summary>
+    public RunResult With(Seq<RunFinding> later) =>
+        this with { Findings = [.. Findings.Where(one => later.All(other => other.Name != one.Name)), .. later] };
 
     public int Count(Outcome outcome) => History.Operations.Count(one => one.Outcome == outcome);
 }

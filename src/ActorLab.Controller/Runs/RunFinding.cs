@@ -34,6 +34,9 @@ internal sealed record RunFinding(string Name, Basis Basis, RunVerdict Verdict, 
     /// <summary>For a judge of the clients' history: what it read, and the picture of what it found.</summary>
     public Examined? Evidence { get; init; }
 
+    /// <summary>Of a node that has not recovered: an operation that it failed. It need not be in the history.</summary>
+    public HistoryOperation? Example { get; init; }
+
     /// <summary>The entity or singleton that it is about; null for any other finding.</summary>
     public string? Actor { get; init; }
 

@@ -86,20 +86,19 @@ internal sealed class Runner
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
         };
         result = result with { Calm = CalmOperations.Of(result, _run.RecoversWithin) };
-        if (result.Verdict == RunVerdict.Holds && await WriteProbe.Judge(_run, history, stopped).ConfigureAwait(false) is { } silent)
+        result = result with { Findings = _run.Excuse?.Invoke(result, _run.Judges, stopped) ?? findings };
+        if (result.Verdict == RunVerdict.Holds && await TryWrites(history, stopped).ConfigureAwait(false) is { IsEmpty: false } wrong)
         {
-            return result with { Findings = [.. findings.Where(one => one.Name != silent.Name), silent] };
+            return result.With(wrong);
         }
 
         if (result.Verdict == RunVerdict.Holds && _run.Afterwards is { } trial)
         {
-            var more = await trial(stopped).ConfigureAwait(false);
-            findings = [.. findings.Where(one => more.All(later => later.Name != one.Name)), .. more.Select(OnClientsClock)];
-            result = result with { Findings = findings };
+            result = result.With([.. (await trial(stopped).ConfigureAwait(false)).Select(OnClientsClock)]);
         }
 
         return isWhole && result.Failure is null
-            ? result with { Findings = [.. findings, .. Silence.Judge(result, _run.NeedsFault)] }
+            ? result with { Findings = [.. result.Findings, .. Silence.Judge(result, _run.NeedsFault)] }
             : result;
 
         async Task EndLoad(TimeSpan drain)
@@ -186,6 +185,20 @@ internal sealed class Runner
             var read = await _clients.Send(call, stopped).ConfigureAwait(false);
             return isSettled && read.Outcome == Outcome.Unknown ? await _clients.Send(call, stopped).ConfigureAwait(false) : read;
         }
+    }
+
+    /// <returns>What the <see cref="WriteProbe"/> finds, and what its writes have broken in the nodes, such as by ending one.</returns>
+    private async Task<Seq<RunFinding>> TryWrites(History history, CancellationToken stopped)
+    {
+        if (!_run.Workload.WritesLike(history).Any())
+        {
+            return [];
+        }
+
+        var silent = await WriteProbe.Judge(_run, history, _clients.Began, stopped).ConfigureAwait(false);
+        var ofNodes = await _run.Nodes.Judge(CancellationToken.None).ConfigureAwait(false);
+        Seq<RunFinding> broken = [.. ofNodes.Where(one => one.Verdict == RunVerdict.Broken).Select(OnClientsClock)];
+        return silent is null ? broken : [.. broken, silent];
     }
 
     private RunFinding OnClientsClock(RunFinding finding) =>

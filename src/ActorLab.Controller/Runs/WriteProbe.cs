@@ -11,12 +11,16 @@ internal static class WriteProbe
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
 
+    /// <param name="run">Its faults have ended.</param>
+    /// <param name="history">Of the run.</param>
+    /// <param name="began">Time 0 of the history: see <see cref="RunClients.Began"/>.</param>
+    /// <param name="stopped">Leaves it undecided.</param>
     /// <returns>A finding in the place of that of <see cref="Recovery"/>; null if every write was answered in time.</returns>
-    public static async Task<RunFinding?> Judge(Run run, History history, CancellationToken stopped)
+    public static async Task<RunFinding?> Judge(Run run, History history, long began, CancellationToken stopped)
     {
         var probes = new RunClients(run.Nodes.Ask, run.Workload, run.Seed) { KeepsHistory = false };
         var last = await Task.WhenAll(run.Workload.WritesLike(history).Select(Repeat)).ConfigureAwait(false);
-        if (last.Where(one => one.Outcome == Outcome.Unknown).ToList() is not [var first, ..] silent)
+        if (last.Where(one => one.Outcome == Outcome.Unknown).OrderByDescending(IsTimeout).ToList() is not [var first, ..] silent)
         {
             return null;
         }
@@ -26,12 +30,14 @@ internal static class WriteProbe
             return new(Recovery.Name, Basis.Nodes, RunVerdict.Undecided, "The run was interrupted before every node had answered a write.");
         }
 
-        // Another exception may be the application's way to say no.
-        var isTimeout = first.Reason.Contains("Timeout", StringComparison.Ordinal);
+        var later = probes.Began - began;
         return new RunFinding(
-            Recovery.Name, Basis.Nodes, isTimeout ? RunVerdict.Broken : RunVerdict.Undecided,
+            Recovery.Name, Basis.Nodes, IsTimeout(first) ? RunVerdict.Broken : RunVerdict.Undecided,
             $"{string.Join(", ", silent.Select(one => one.Client.Node).Distinct())} answered reads, but took no write within "
-            + $"{Durations.Format(run.RecoversWithin)}, though all was healed. {first.Reason}");
+            + $"{Durations.Format(run.RecoversWithin)}, though all was healed. {first.Reason}")
+        {
+            Example = first with { InvokedAt = first.InvokedAt + later, CompletedAt = first.CompletedAt + later },
+        };
 
         async Task<HistoryOperation> Repeat(Func<int, Call> write)
         {
@@ -47,4 +53,7 @@ internal static class WriteProbe
             }
         }
     }
+
+    /// <summary>Another exception may be the application's way to say no.</summary>
+    private static bool IsTimeout(HistoryOperation write) => write.Reason.Contains("Timeout", StringComparison.Ordinal);
 }

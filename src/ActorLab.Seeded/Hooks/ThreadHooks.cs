@@ -16,6 +16,7 @@ internal static class ThreadHooks
         {
             if (HookSwitch.IsOn && thrown.Exception is not (ProcessEnded or ThreadAbortException))
             {
+                Probes.Throws(thrown.Exception);
                 World.Current.Trail?.Touch();
                 World.Current.Spin(ExceptionWeight);
             }

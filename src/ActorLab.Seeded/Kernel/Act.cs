@@ -22,6 +22,9 @@ internal enum ActKind
     /// <summary>Code outside the actors catches an exception, or ends with one.</summary>
     Failure,
 
+    /// <summary>Code outside the actors throws. The code may be a library's, which catches the exception again.</summary>
+    Throw,
+
     /// <summary>An actor starts, recovers, throws or stops.</summary>
     Life,
 }
@@ -58,13 +61,16 @@ internal sealed class Act(ActKind kind, string text)
     public string Actor { get; init; } = "";
 
     /// <summary>Of code outside the actors: the user's method, such as <c>Hits.Add</c>. Empty if it is not known.</summary>
-    public string Method { get; init; } = "";
+    public string Method { get; set; } = "";
 
     /// <summary>Of a call or an entry: its values. The act's text is then the name of what is called.</summary>
     public CallValues? Call { get; init; }
 
     /// <summary>Null if no code of the user's was running.</summary>
-    public SourceLine? Source { get; init; }
+    public SourceLine? Source { get; set; }
+
+    /// <summary>Of a failure or a throw: its exception.</summary>
+    public Exception? Thrown { get; set; }
 
     /// <summary>Of a call in a helper: the line in another file that has called the helper. Otherwise null.</summary>
     public SourceLine? CalledFrom { get; init; }

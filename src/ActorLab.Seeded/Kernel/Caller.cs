@@ -44,6 +44,14 @@ internal static partial class Caller
         where frame.GetFileLineNumber() > 0 && frame.GetMethod()?.DeclaringType is { } type && isOwn(type.Assembly)
         select new SourceLine(frame.GetFileName()!, frame.GetFileLineNumber());
 
+    /// <summary>The innermost place in the user's own code that an exception has passed through; null if there is none.</summary>
+    public static (string Method, SourceLine Line)? UsersPlaceOf(Exception thrown) =>
+        (from frame in new StackTrace(thrown, fNeedFileInfo: true).GetFrames()
+         where frame.GetFileLineNumber() > 0 && frame.GetMethod()?.DeclaringType is { } type && IsUsers(type)
+         let line = new SourceLine(frame.GetFileName()!, frame.GetFileLineNumber())
+         where !line.IsGenerated()
+         select ((string, SourceLine)?)(NameOf(frame.GetMethod()!), line)).FirstOrDefault();
+
     /// <summary>The last part of a path, whichever system compiled the file.</summary>
     public static string FileName(string path) => path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
 

@@ -16,6 +16,9 @@ internal interface IProbeListener
     /// <returns>Null if the values there are of no interest.</returns>
     ProbeFollower? Reaches(ProbeSite site);
 
+    /// <summary>Any code throws, or throws again. Nothing has caught the exception yet.</summary>
+    void Throws(Exception thrown);
+
     /// <summary>An HTTP request has passed all handlers, such as those that retry, and is about to go to the network.</summary>
     void Sends(HttpRequestMessage request);
 

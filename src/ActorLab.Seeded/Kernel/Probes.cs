@@ -35,6 +35,16 @@ internal static class Probes
         return site.Kind == ProbeKind.Entry && listener.Enters(site.Line) ? name : listener.Reaches(site);
     }
 
+    /// <inheritdoc cref="IProbeListener.Throws"/>
+    public static void Throws(Exception thrown)
+    {
+        if (Listener is { } listener)
+        {
+            using var outside = new HookSwitch.Off();
+            listener.Throws(thrown);
+        }
+    }
+
     /// <summary>A library's method has begun, or the user's code has collected the values for a follower.</summary>
     public static void Hear(string name, object?[] values)
     {

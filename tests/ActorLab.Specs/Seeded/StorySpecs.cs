@@ -54,6 +54,19 @@ public sealed class StorySpecs : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
+    [InlineData(typeof(NothingAnswers), 1, "did not serve")]
+    [InlineData(typeof(OneRouteFails), 3, "took no write")]
+    public async Task A_node_that_does_not_recover_is_told_with_its_exception_and_its_line(Type description, int exit, string verdict)
+    {
+        var app = $"{description.Assembly.Location}#{description.FullName}";
+        var story = await _here.Lab(
+            exit, "simulate", "--app", app, "--faults=none", "--time=4s", "--rate=4", "--recovery=3s", "--shrink-time=0", "--threads=1");
+        Assert.Contains(verdict, story, StringComparison.Ordinal);
+        Assert.Matches(@"Errand.Once on n1 throws FormatException: used up \(Errand.cs:\d+\)", story);
+    }
+
+    [Theory]
+    [Trait("Length", "Long")]
     [InlineData("simulate")]
     [InlineData("test")]
     public async Task No_file_of_a_failed_run_has_a_secret(string command)
@@ -104,6 +117,20 @@ public sealed class StorySpecs : IDisposable
         files["the output"] = output;
         Assert.All(files, file => Assert.DoesNotMatch($"PLANT|made_up|{encoded}", file.Value));
         return output;
+    }
+
+    private class NothingAnswers : ClusterApp
+    {
+        public NothingAnswers()
+        {
+            Nodes<WebNodes.Program>(1);
+            Operation("once", (node, _) => node.Send("GET", "/errands/once"));
+        }
+    }
+
+    private sealed class OneRouteFails : NothingAnswers
+    {
+        public OneRouteFails() => Operation("read", (node, _) => node.Send("GET", "/stored/key"));
     }
 
     /// <summary>Always fails, so that there is a story. Its service refuses the first request.</summary>

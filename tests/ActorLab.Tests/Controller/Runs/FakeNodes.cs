@@ -27,10 +27,10 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
     /// <summary>Whether a message is lost whenever somebody looks at a cut.</summary>
     public bool TalksOverCuts { get; init; } = true;
 
-    public Seq<RunFinding> Findings { get; init; } = [new("Own", Basis.Turns, RunVerdict.Holds, "It held.")];
+    public Seq<RunFinding> Findings { get; set; } = [new("Own", Basis.Turns, RunVerdict.Holds, "It held.")];
 
     /// <summary>How each attempt to write after the run ends; null for a workload without writes.</summary>
-    public Func<int, CallEnd>? WriteEnds { get; init; }
+    public Func<int, CallEnd>? WriteEnds { get; set; }
 
     public Action Asked { get; set; } = () => { };
 

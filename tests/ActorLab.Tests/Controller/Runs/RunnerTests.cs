@@ -188,5 +188,30 @@ public sealed class RunnerTests
         Assert.InRange(done, 40, 10 + (200 * began.Elapsed.TotalSeconds));
     }
 
+    [Fact]
+    public async Task A_node_that_ends_at_its_first_write_after_the_healing_breaks_the_run()
+    {
+        var nodes = new FakeNodes();
+        nodes.WriteEnds = _ =>
+        {
+            nodes.Findings = [.. nodes.Findings, new("Running", Basis.Nodes, RunVerdict.Broken, "n1 ended.")];
+            return new CallEnd(Outcome.Failed, null, "n1 is down.");
+        };
+        Assert.Equal("Running", (await Do(nodes.Run())).Failure?.Name);
+    }
+
+    [Fact]
+    public async Task A_run_whose_failure_is_excused_must_still_take_writes()
+    {
+        var nodes = new FakeNodes { WriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException") };
+        var run = nodes.Run() with
+        {
+            RecoversWithin = TimeSpan.FromSeconds(2),
+            Judges = [(_, _) => new("Set", Basis.Clients, RunVerdict.Broken, "An element is lost.")],
+            Excuse = (result, _, _) => [.. result.Findings.Select(one => one with { Verdict = RunVerdict.Holds })],
+        };
+        Assert.Contains("took no write", (await Do(run)).Failure?.Sentence, StringComparison.Ordinal);
+    }
+
     private static Task<RunResult> Do(Run run) => Runner.Do(run, _ => { }, CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(1));
 }

@@ -33,7 +33,7 @@ public sealed class SilenceTests
     public async Task A_node_that_answers_only_reads_has_not_recovered(Outcome outcome, string reason, string? verdict)
     {
         var run = new FakeNodes { WriteEnds = _ => new CallEnd(outcome, null, reason) }.Run() with { RecoversWithin = TimeSpan.Zero };
-        Assert.Equal(verdict, (await WriteProbe.Judge(run, new History([]), CancellationToken.None))?.Verdict.ToString());
+        Assert.Equal(verdict, (await WriteProbe.Judge(run, new History([]), 0, CancellationToken.None))?.Verdict.ToString());
     }
 
     [Fact]
