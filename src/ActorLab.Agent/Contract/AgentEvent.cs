@@ -13,7 +13,7 @@ internal enum AgentEventKind
     Override,
     Warning,
 
-    /// <summary>An entity or singleton started: the subject is its name.</summary>
+    /// <summary>An entity or singleton started: the subject is its name, and the text that of its shard or manager.</summary>
     Started,
     Stopped,
 

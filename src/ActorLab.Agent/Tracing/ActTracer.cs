@@ -19,6 +19,7 @@ internal sealed class ActTracer : IProbeListener
     private readonly TracedStreams _streams;
     private readonly TracedCode _code;
     private readonly TracedRequests _requests;
+    private readonly TracedSetUp _setUp;
     private readonly List<TracedActor> _actors = [];
 
     /// <summary>Where the code has made the <c>Props</c> of each class of actor.</summary>
@@ -32,6 +33,7 @@ internal sealed class ActTracer : IProbeListener
         _streams = new(log, IsUsers);
         _code = new(log, new ValueText(IsUsers));
         _requests = new(log, IsUsers);
+        _setUp = new(log);
     }
 
     private TracedActor? Running => ActorOf(InternalCurrentActorCellKeeper.Current);
@@ -107,7 +109,7 @@ internal sealed class ActTracer : IProbeListener
             return null;
         }
 
-        return _code.Reaches(site, actor);
+        return _setUp.Reaches(site) ?? _code.Reaches(site, actor);
     }
 
     /// <summary>What an actor throws is told when its supervisor hears of it.</summary>

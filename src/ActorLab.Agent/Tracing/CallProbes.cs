@@ -21,7 +21,7 @@ internal static class CallProbes
         IsProbed);
 
     /// <summary>Whatever is asynchronous and leaves the code at hand counts: a grain, a client of gRPC, a package's bus or store.</summary>
-    public static bool IsProbed(Callee callee) => AkkaProbes.IsProbed(callee) || IsListed(callee)
+    public static bool IsProbed(Callee callee) => AkkaProbes.IsProbed(callee) || TracedSetUp.IsProbed(callee) || IsListed(callee)
         || (callee is { IsAsynchronous: true, IsBoundary: true, Name: not "DisposeAsync" } && !IsPlumbing(callee.Namespace));
 
     private static bool IsPlumbing(string space) => Plumbing.Contains(space.Split('.')[0]);

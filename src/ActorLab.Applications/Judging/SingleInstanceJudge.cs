@@ -57,7 +57,7 @@ internal sealed class SingleInstanceJudge
                 _downedAt[told.Subject] = Math.Min(told.At, _downedAt.GetValueOrDefault(told.Subject, long.MaxValue));
                 break;
             case AgentEventKind.Started:
-                (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At));
+                (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At, told.Text));
                 _starts++;
                 break;
             case AgentEventKind.Stopped:
@@ -128,6 +128,12 @@ internal sealed class SingleInstanceJudge
         var counts = !isLeftover && both > ToleranceMicros;
         var sentence = $"The {name} was alive on {first.Life.Node} and {second.Life.Node} for at least {both / 1e6:0.0} s, "
             + "while both were running.";
+        if (first.Parent != second.Parent)
+        {
+            sentence += $" They put it into the shards {first.Parent} and {second.Parent}, "
+                + "so the ShardId of its message extractor differs between processes.";
+        }
+
         if (isLeftover)
         {
             _leftovers.Add(name);
@@ -178,8 +184,11 @@ internal sealed class SingleInstanceJudge
             Pauses.Sum(pause => Math.Max(0, Math.Min(to, pause.To) - Math.Max(from, pause.From)));
     }
 
-    private sealed class Stay(Life life, long from)
+    private sealed class Stay(Life life, long from, string parent)
     {
+        /// <summary>The name of its shard or manager.</summary>
+        public string Parent => parent;
+
         public Life Life => life;
 
         public long From => from;

@@ -109,7 +109,11 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     {
         var recording = run.Recording;
         recording.AddStatements(began, began + (long)storm.Time.TotalMicroseconds);
-        var story = new RecordedStory(recording.Events, result, began, storm.Time) { Views = _views };
+        var story = new RecordedStory(recording.Events, result, began, storm.Time)
+        {
+            Views = _views,
+            HasDowning = _cluster!.Reports.Decisions.Count > 0,
+        };
         if (run.World.Acts is { } acts)
         {
             story.Follow(acts, run.Began);

@@ -15,6 +15,8 @@ internal sealed class ActWords(ActSelection acts)
     /// <summary>Such as <c>Add</c> for <c>Add { Item = 7 }</c>.</summary>
     public static string TypeOf(string message) => message.Split(" {")[0];
 
+    public static string SubjectOf(Act act) => act.Actor.Length > 0 ? act.Actor : act.Method.Length > 0 ? act.Method : "code";
+
     /// <summary>The act's message, or else what happened, as a clause without its subject.</summary>
     public static string TextOf(Act act) => act.Detail switch
     {
@@ -75,8 +77,6 @@ internal sealed class ActWords(ActSelection acts)
 
         return rows.ConvertAll(one => one.Repeats == 0 ? one.Row : one.Row with { Text = $"{one.Row.Text}; {one.Repeats} more like it" });
     }
-
-    private static string SubjectOf(Act act) => act.Actor.Length > 0 ? act.Actor : act.Method.Length > 0 ? act.Method : "code";
 
     private static string TextOf(ActDetail.Recovered recovery)
     {

@@ -15,17 +15,20 @@ internal static class Culprits
     /// <summary>All of a small storm, those that prove a wrong answer, and one that shows how the run has failed.</summary>
     /// <param name="result">A run that has ended.</param>
     /// <param name="time">When its faults ended.</param>
-    public static List<HistoryOperation> Of(RunResult result, TimeSpan time)
+    /// <param name="namedNumbers">The numbers in its verdict. An operation of the description's own is known by its number.</param>
+    public static List<HistoryOperation> Of(RunResult result, TimeSpan time, string[] namedNumbers)
     {
         var all = result.History.Operations;
         var ofStorm = all.Where(one => one.InvokedAt <= time.TotalMicroseconds).ToList();
         var evidence = result.Failure?.Evidence;
         var proof = evidence?.Verdict.Proof.TakeLast(MaxOfProof).Select(index => evidence.History.Operations[index]).ToList() ?? [];
+        var isOfCheck = result.Failure is { Basis: Basis.Clients, Evidence: null };
         var example = (result.Failure ?? result.Findings.FirstOrDefault(one => one.Example is not null))?.Example;
         return
         [
             .. all.Where(one => one != example).Where(one => (ofStorm.Count <= MaxOfStorm && one.InvokedAt <= time.TotalMicroseconds)
                 || proof.Exists(part => part.Client == one.Client && part.Number == one.Number)
+                || (one.Command is PlainCall(_, null, long number) && isOfCheck && namedNumbers.Contains($"{number}"))
                 || (one.CompletedAt is { } end && end == result.Failure?.At && one.Command is not PlainCall { F: "check" })),
             .. example is null ? [] : Seq.Of(example),
         ];

@@ -31,9 +31,9 @@ internal sealed class RecordedStory
         _result = result;
         _began = began;
         _time = (long)time.TotalMicroseconds;
-        _culprits = Culprits.Of(result, time);
         _isOfInstances = result.Failure?.Name is SingleInstanceJudge.Name or AkkaGaps.Name;
         _namedNumbers = [.. (result.Failure?.Sentence ?? "").Split(' ', '.', ',').Where(word => word.Length > 1 && word.All(char.IsDigit))];
+        _culprits = Culprits.Of(result, time, _namedNumbers);
         _sequels = Sequels();
         Until = result.Failure?.At + (_isOfInstances ? AfterMicros : 0) ?? long.MaxValue;
     }
@@ -43,6 +43,9 @@ internal sealed class RecordedStory
 
     /// <summary>How the nodes saw each other at the end; null if that is not known. A failure of the cluster as a whole tells it.</summary>
     public string? Views { get; init; }
+
+    /// <summary>Whether any node has downed another.</summary>
+    public bool HasDowning { get; init; }
 
     /// <summary>Null unless the run was traced.</summary>
     public ActSelection? Acts { get; private set; }
@@ -71,9 +74,12 @@ internal sealed class RecordedStory
             rows.Add(new(_result.Ended, Views));
         }
 
-        rows = rows.ConvertAll(row => row with { Text = Secrets.Hide(row.Text) });
-        var first = rows.Count - MaxRows;
-        return first <= 0 ? rows : [new(rows[first].At, $"({first} earlier lines are left out)"), .. rows[first..]];
+        if (rows.Count - MaxRows is > 0 and var first)
+        {
+            rows = [new(rows[first].At, $"({first} earlier lines are left out)"), .. rows[first..]];
+        }
+
+        return [.. SetUpRows().Concat(rows).OrderBy(row => row.At).Select(row => row with { Text = Secrets.Hide(row.Text) })];
     }
 
     /// <param name="title">For the picture.</param>
@@ -109,8 +115,14 @@ internal sealed class RecordedStory
         };
     }
 
+    private static string InOneLine(string text) => string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
     private static string TextOf(HistoryOperation operation) =>
         $"a client of {operation.Client.Node} asks {Culprits.CallOf(operation)}: {Culprits.EndOf(operation)}";
+
+    private IEnumerable<StoryRow> SetUpRows() => Acts is null || _result.Failure is not { } failure
+        ? []
+        : new SetUpSelection(Acts, failure) { NamedNumbers = _namedNumbers, HasDowning = HasDowning }.Rows();
 
     private StoryRow RowOf(RunEvent one) => new(one.At - _began, $"{one.What}{StoryRow.TextOf(one.Sources)}") { Sources = one.Sources };
 
@@ -146,7 +158,7 @@ internal sealed class RecordedStory
             .Select(recovery => $"[{recovery.PersistenceId}]").ToHashSet();
         return logs.Where(line => line.At >= _began && line.Level is "warn" or "error" && ids.Any(line.Text.Contains))
             .Where(line => line.Text.Contains("persistenceId", StringComparison.OrdinalIgnoreCase)).Take(MaxWarnings)
-            .Select(line => line with { Text = Secrets.Shorten(line.Text.ReplaceLineEndings(" "), 240) })
+            .Select(line => line with { Text = Secrets.Shorten(InOneLine(line.Text), 240) })
             .Select(line => new StoryRow(line.At - _began, $"  {line.Node} logs: {line.Text}"));
     }
 }

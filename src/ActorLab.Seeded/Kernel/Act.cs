@@ -27,6 +27,9 @@ internal enum ActKind
 
     /// <summary>An actor starts, recovers, throws or stops.</summary>
     Life,
+
+    /// <summary>The user's code makes a choice for the whole run, such as that of its journal.</summary>
+    SetUp,
 }
 
 /// <summary>A line of the user's code.</summary>
@@ -48,7 +51,7 @@ internal sealed class Act(ActKind kind, string text)
 {
     public ActKind Kind => kind;
 
-    /// <summary>Of a confirmation, or of an event in an actor's life: what happened. The act has no text then.</summary>
+    /// <summary>Of a confirmation or an event in an actor's life, which have no text: what happened. Of a set-up: its topic.</summary>
     public ActDetail? Detail { get; init; }
 
     public string Text { get; set; } = text;

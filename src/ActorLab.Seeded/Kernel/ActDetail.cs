@@ -1,6 +1,15 @@
 namespace ActorLab.Seeded;
 
-/// <summary>What an <see cref="Act"/> says of an actor's life, or of its journal's answer.</summary>
+/// <summary>What a program chooses for a whole run.</summary>
+internal enum SetUpTopic
+{
+    Seeds,
+    Downing,
+    Journal,
+    Query,
+}
+
+/// <summary>What an <see cref="Act"/> says of an actor's life, of its journal's answer, or of a program's set-up.</summary>
 internal abstract record ActDetail
 {
     private ActDetail()
@@ -31,4 +40,6 @@ internal abstract record ActDetail
     public sealed record WriteFailed(string Exception) : ActDetail;
 
     public sealed record WriteRejected(string Exception) : ActDetail;
+
+    public sealed record SetUp(SetUpTopic Topic) : ActDetail;
 }

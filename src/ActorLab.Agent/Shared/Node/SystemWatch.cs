@@ -111,7 +111,7 @@ internal sealed class SystemWatch(NodeAgent node)
     {
         if (ActorTree.UniqueName(actor) is { } name)
         {
-            AgentEvent.Tell(kind, name);
+            AgentEvent.Tell(kind, name, actor.Path.Parent.Name);
         }
     }
 }

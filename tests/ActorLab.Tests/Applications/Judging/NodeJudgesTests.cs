@@ -347,6 +347,18 @@ public sealed class NodeJudgesTests
         Assert.Equal([$"{AgentJudges.Always}last"], Broken);
     }
 
+    [Theory]
+    [InlineData("3", false)]
+    [InlineData("5", true)]
+    public void An_entity_in_two_shards_is_put_down_to_its_extractor(string secondShard, bool isBlamed)
+    {
+        Tells("n1", AgentEventKind.Started, Entity, "3");
+        Tells("n2", AgentEventKind.Started, Entity, secondShard);
+        Pass(2);
+        Assert.Equal([SingleInstanceJudge.Name], Broken);
+        Assert.Equal(isBlamed, _judges.JudgeInstances().Sentence.Contains("ShardId", StringComparison.Ordinal));
+    }
+
     private void Overlap()
     {
         Tells("n2", AgentEventKind.Started, Entity);
