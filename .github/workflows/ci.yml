@@ -39,6 +39,9 @@ jobs:
         if: github.event_name == 'push' || github.event_name == 'pull_request'
         timeout-minutes: 120
         run: .ci/run
+      - name: Build and test everything, weekly or on request
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: .ci/run --weekly
       - name: Type all commands of the manual, weekly or on request
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: .ci/manual

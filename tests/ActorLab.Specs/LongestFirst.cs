@@ -9,6 +9,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
     [
         nameof(Processes.EveryAlgorithmSpecs), nameof(Seeded.BugSearchSpecs), nameof(Seeded.SeededClusterSpecs),
         nameof(Seeded.SimulatedMachineSpecs), nameof(Seeded.SimulatedPostgresSpecs), nameof(Seeded.TestProjectSpecs),
+        nameof(Pages.PageSpecs), nameof(Playground.PlaygroundSpecs), nameof(Machines.MachineSpecs),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>

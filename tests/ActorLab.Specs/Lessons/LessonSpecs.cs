@@ -34,9 +34,16 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
 
     public static TheoryData<string> Names => Classroom.Lessons(sharded: false);
 
+    /// <summary>Every build plays them all on simulated nodes, in the tests of the playground.</summary>
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Runs", "Weekly")]
     public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("none"), lesson);
+
+    [Theory]
+    [InlineData("raft")]
+    [InlineData("cap")]
+    public Task So_it_does_in_the_lessons_that_most_readers_begin_with(string lesson) => Every_step_comes_true(lesson);
 
     [Fact]
     public async Task A_student_may_act_by_hand_and_a_step_that_never_comes_true_stops_nothing()

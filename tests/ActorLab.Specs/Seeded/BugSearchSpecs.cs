@@ -13,6 +13,7 @@ public sealed class BugSearchSpecs : IDisposable
     private readonly Workplace _here = new();
 
     [Fact]
+    [Trait("Runs", "Weekly")]
     public async Task The_plain_search_finds_three_real_bugs() => Assert.Matches(
         @"(?s)(seed \d+, .*){3}",
         await _here.Lab(

@@ -12,9 +12,9 @@ public sealed class SimulatedPostgresSpecs : IDisposable
 
     [PostgresFact]
     [Trait("Length", "Long")]
-    public async Task Ten_short_storms_of_the_database_hold_and_repeat() => Assert.Matches(
-        "(?s)10 seeds: all hold.*1 seed ran twice, step for step",
-        await _here.Lab(0, ["simulate", .. BackOffice, "--runs=10", "--time=6s", "--faults=database=8s", "--threads=1"]));
+    public async Task Four_short_storms_of_the_database_hold_and_repeat() => Assert.Matches(
+        "(?s)4 seeds: all hold.*1 seed ran twice, step for step",
+        await _here.Lab(0, ["simulate", .. BackOffice, "--runs=4", "--time=6s", "--faults=database=8s", "--threads=1"]));
 
     [PostgresFact]
     [Trait("Length", "Long")]

@@ -68,6 +68,7 @@ public sealed class TestProjectSpecs : IDisposable
     [Theory]
     [InlineData("NUnit")]
     [InlineData("MSTest")]
+    [Trait("Runs", "Weekly")]
     public async Task Other_frameworks_run_their_rows_and_life_cycles(string project) => Assert.Equal(
         ["alwaysFailing", "skipped", "flaky", "stable", "stable"],
         (await Simulate(1, project, "--filter=TestCategory=Order|Name~skipped|Fails", "--runs=20"))
