@@ -22,6 +22,7 @@ public static class Errand
             var number = 1 + await drawer.Put(7, "label".AsSpan(), "PLANTED") - 1;
             using var posted = await Http.PostAsync($"http://post.example/{number}", null);
             using var stored = await Http.PutAsync($"http://n1:8080/stored/errand/{number}", null);
+            using var failed = await Http.GetAsync("http://n1:8080/errands/unwritable");
             var inbox = Channel.CreateUnbounded<int>();
             _ = Work(inbox.Reader);
             await inbox.Writer.WriteAsync(number);

@@ -56,6 +56,7 @@ public sealed class Program
         });
         app.MapGet("/stored/{key}", (string key) => Query("select distinct number from numbers where key = @key", key));
         app.MapGet("/errands/once", Errand.Once);
+        app.MapGet("/errands/unwritable", () => typeof(Errand));
         app.Run();
 
         void Store(string key, long number) => Query($"insert into numbers values (@key, {number})", key);

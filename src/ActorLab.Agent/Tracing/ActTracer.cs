@@ -117,7 +117,8 @@ internal sealed class ActTracer : IProbeListener
     {
         if (_world.Cause is { Operation: not null } cause && InternalCurrentActorCellKeeper.Current is null)
         {
-            _log.Add(new Act(ActKind.Throw, "") { Thrown = thrown, Cause = cause });
+            var isOpen = cause.Request?.Call!.End?.Invoke() is CallOutcome.Open;
+            _log.Add(new Act(ActKind.Throw, "") { Thrown = thrown, Cause = cause, IsWithinRequest = isOpen });
         }
     }
 

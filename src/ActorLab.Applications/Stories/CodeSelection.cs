@@ -1,4 +1,3 @@
-using ActorLab.Agent;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -25,29 +24,6 @@ internal static class CodeSelection
         where news.Count <= MaxNews
         from act in news
         select act;
-
-    /// <summary>
-    /// Keeps only the throws whose exception has left the user's code where no probe sees it, as from an endpoint that is not
-    /// asynchronous. Those get their words and their line.
-    /// </summary>
-    public static List<Act> WithoutSeenThrows(IReadOnlyList<Act> all)
-    {
-        var seen = all.Where(act => act.Kind == ActKind.Failure).Select(act => act.Thrown).ToHashSet();
-        var unseen = new HashSet<Act>();
-        var throws = all.Where(act => act.Kind == ActKind.Throw && !seen.Contains(act.Thrown));
-        foreach (var act in throws.DistinctBy(act => (act.Thrown, act.Operation)))
-        {
-            if (Caller.UsersPlaceOf(act.Thrown!) is var (method, line))
-            {
-                act.Text = $"throws {ValueText.Of(act.Thrown!)}";
-                act.Method = method;
-                act.Source = line;
-                unseen.Add(act);
-            }
-        }
-
-        return [.. all.Where(act => act.Kind != ActKind.Throw || unseen.Contains(act))];
-    }
 
     /// <summary>Removes the request of a call that has made only one, because the call says the same.</summary>
     public static void RemoveSingleRequests(HashSet<Act> acts)

@@ -53,7 +53,7 @@ internal sealed class RecordedStory
     /// <param name="acts">Those of the whole run.</param>
     /// <param name="began">When the storm began, on their clock.</param>
     public void Follow(Seeded.ActLog acts, TimeSpan began) =>
-        Acts = new ActSelection(CodeSelection.WithoutSeenThrows(acts.All), began, _culprits, Until);
+        Acts = new ActSelection(ThrowSelection.Apply(acts.All), began, _culprits, Until);
 
     /// <param name="logs">The warnings about the events of the actors that take part are told.</param>
     /// <param name="noReturn">The time of the step to mark; null for none.</param>

@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
@@ -60,6 +61,11 @@ internal static class AppRuns
         var promise = application.HasCluster
             ? $"{SingleInstanceJudge.Claim} After any faults the cluster becomes whole again, and no node crashes by itself."
             : "After any faults every key answers again, and no node crashes by itself.";
+        if (application.Workloads.Any(one => one.Kind != WorkloadKind.Operation))
+        {
+            promise = $"The answers are what the description's workloads allow. {promise}";
+        }
+
         return TestRecord.Of(request, promise, application.Nodes.Count, result) with
         {
             Application = new AppRecord(

@@ -87,6 +87,12 @@ internal sealed class Act(ActKind kind, string text)
     /// <summary>The operation that has led to it; null if none has.</summary>
     public Act? Operation => kind == ActKind.Operation ? this : field ??= Cause?.Operation;
 
+    /// <summary>The last HTTP request that has led to it; null if none has.</summary>
+    public Act? Request => Call is { IsRequest: true } ? this : field ??= Cause?.Request;
+
+    /// <summary>Of a throw: whether its <see cref="Request"/> had no answer yet, so that it is the server's and not the client's.</summary>
+    public bool IsWithinRequest { get; init; }
+
     /// <summary>Of a sending: whom the code has named. Of an event: its journal.</summary>
     public string Target { get; set; } = "";
 

@@ -38,9 +38,10 @@ internal sealed record ProbePlan(IReadOnlyList<string> Libraries, IReadOnlyList<
     public bool AddToUsers(ModuleDefinition module)
     {
         var code = new ProbeCode(module);
+        var callLines = new CallLines();
         foreach (var method in module.GetTypes().SelectMany(type => type.MethodsWithCode()))
         {
-            var sites = new ProbeSites(method, IsProbedCall).All();
+            var sites = new ProbeSites(method, IsProbedCall, callLines).All();
             if (sites.Count > 0)
             {
                 method.Body.SimplifyMacros();

@@ -6,7 +6,8 @@ namespace ActorLab.Seeded;
 /// <summary>Finds the places for probes in one method of the user's.</summary>
 /// <param name="method">It has code.</param>
 /// <param name="isProbedCall">See <see cref="ProbePlan.IsProbedCall"/>.</param>
-internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isProbedCall)
+/// <param name="callLines">Shared by the methods of an assembly.</param>
+internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isProbedCall, CallLines callLines)
 {
     private readonly IDictionary<Instruction, SequencePoint> _points = method.DebugInformation.GetSequencePointMapping();
     private readonly List<(Instruction At, ProbeSite Site)> _sites = [];
@@ -110,31 +111,32 @@ internal sealed class ProbeSites(MethodDefinition method, Func<Callee, bool> isP
     private void AddCallsAndAwaits()
     {
         var isOfMachine = IsOfStateMachine(method);
-        SourceLine? line = null;
+        SequencePoint? statement = null;
         MethodReference? awaited = null;
         foreach (var one in method.Body.Instructions)
         {
             if (_points.TryGetValue(one, out var point) && !point.IsHidden)
             {
-                line = LineOf(point);
+                statement = point;
             }
 
-            if (line is null || CalledBy(one) is not { } called || one.Previous?.OpCode.OpCodeType == OpCodeType.Prefix)
+            if (statement is null || CalledBy(one) is not { } called || one.Previous?.OpCode.OpCodeType == OpCodeType.Prefix)
             {
                 continue;
             }
 
             if (isOfMachine && BeginsAwait(called))
             {
-                _sites.Add((one, new(GivesItem(awaited) ? ProbeKind.AwaitItem : ProbeKind.Await, _name, line)));
+                _sites.Add((one, new(GivesItem(awaited) ? ProbeKind.AwaitItem : ProbeKind.Await, _name, LineOf(statement))));
             }
             else if (isOfMachine && called.Name == "SetResult" && IsOfService(called))
             {
-                _sites.Add((one, new(ProbeKind.ServiceEnd, _name, line)));
+                _sites.Add((one, new(ProbeKind.ServiceEnd, _name, LineOf(statement))));
             }
             else if (CalleeOf(called) is var callee && isProbedCall(callee))
             {
-                _sites.Add((one, SiteOf(called, line) with { Use = callee.IsAsynchronous ? UseOf(one) : TaskUse.NoTask }));
+                var site = SiteOf(called, callLines.Of(called, statement));
+                _sites.Add((one, site with { Use = callee.IsAsynchronous ? UseOf(one) : TaskUse.NoTask }));
             }
 
             if (!IsPartOfAwait(called))

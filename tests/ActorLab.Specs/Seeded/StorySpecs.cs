@@ -49,6 +49,7 @@ public sealed class StorySpecs : IDisposable
         Assert.Matches(@"code on n1 begins with key = ""errand"", number = 7 \(Program.cs:\d+\)", story);
         Assert.Matches($@"Errand.Work on n1 calls File.WriteAllText\(""done"", ""7""\){line}", story);
         Assert.Matches($"Errand.Work on n1 ends with FormatException: no more{line}", story);
+        Assert.Contains("a library on n1 throws NotSupportedException", story, StringComparison.Ordinal);
         Assert.DoesNotContain("PLANTED", story, StringComparison.Ordinal);
     }
 

@@ -49,6 +49,36 @@ public sealed class GalleryTests(ITestOutputHelper output)
         ["ErrorEndsStream"] = new("depot.cs#BoardTest", "reset=3s", 10),
     };
 
+    /// <summary>What the story of each mistake must name: its line, or the nearest that has done anything.</summary>
+    private static readonly Dictionary<string, string> Leads = new()
+    {
+        ["ReplyBeforePersist"] = "Basket.cs:41",
+        ["TellAsReliable"] = "Baskets.cs:19",
+        ["RetryWithoutId"] = "Baskets.cs:30",
+        ["AutoDown"] = "ShopSetup.cs:43",
+        ["LocalJournal"] = "ShopSetup.cs:48",
+        ["NoBackoff"] = "ShopSetup.cs:65",
+        ["DefaultReplayFilter"] = "ShopSetup.cs:52",
+        ["SelfAsFirstSeed"] = "ShopSetup.cs:38",
+        [OnlyOnProcesses] = "ShardId",
+        ["PoisonPill"] = "Basket.cs:68",
+        ["StopsItself"] = "Basket.cs:64",
+        ["SenderInCallback"] = "Quotes.cs:15",
+        ["LastWriterWins"] = "Prices.cs:24",
+        ["ChargedTwice"] = "Payments.cs:19",
+        ["NoConcurrencyToken"] = "Stock.cs:22",
+        ["RetryAfterCommit"] = "Points.cs:21",
+        ["IdAfterLast"] = "Reviews.cs:30",
+        ["OffsetApart"] = "Sales.cs:37",
+        ["NoOutbox"] = "Parcels.cs:19",
+        ["TrustsTagQuery"] = "Sales.cs:22",
+        ["StaleCache"] = "Prices.cs:18",
+        ["LeaseRanOut"] = "Stock.cs:29",
+        ["RetryAfterReset"] = "Deliveries.cs:23",
+        ["RenameBeforeSync"] = "Shelf.cs:27",
+        ["ErrorEndsStream"] = "Board.cs:40",
+    };
+
     public static TheoryData<string> OfTheCluster => [.. Recipes.Keys.Where(name => !Recipes[name].UsesPostgres)];
 
     public static TheoryData<string> OfTheDatabase => [.. Recipes.Keys.Where(name => Recipes[name].UsesPostgres)];
@@ -66,12 +96,18 @@ public sealed class GalleryTests(ITestOutputHelper output)
     [Theory]
     [MemberData(nameof(OfTheCluster))]
     [Trait("Length", "Long")]
+    [Trait("Runs", "Weekly")]
     public Task Its_replay_fails(string mistake) => Check(mistake);
 
     [PostgresTheory]
     [MemberData(nameof(OfTheDatabase))]
     [Trait("Length", "Long")]
+    [Trait("Runs", "Weekly")]
     public Task So_does_one_with_PostgreSQL(string mistake) => Check(mistake);
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public Task A_mistake_in_the_set_up_is_told_with_its_line_in_a_chain() => Check("SelfAsFirstSeed");
 
     private static string FileOf(string mistake) => Path.Combine(Examples, "mistakes", mistake, StormFile.Name);
 
@@ -92,6 +128,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
             var (exit, text, _) = await Said.By(start, TimeSpan.FromMinutes(20));
             output.WriteLine(text);
             Assert.True(exit == 1, $"The replay ended with {exit}:\n{text}");
+            Assert.Contains(Leads[mistake], text, StringComparison.Ordinal);
         }
         finally
         {
