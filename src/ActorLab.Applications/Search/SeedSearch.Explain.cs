@@ -20,7 +20,7 @@ internal sealed partial class SeedSearch
             return;
         }
 
-        // A run that left the simulation, or did not repeat, is not run again for its report.
+        // A node that keeps throwing may only be saying no. Its story lets the user decide that.
         var needsStory = worst.WasJudged() && worst.Judges.Any(one => one is { Name: Recovery.Name, Verdict: RunVerdict.Undecided });
         if (needsStory)
         {
@@ -28,6 +28,7 @@ internal sealed partial class SeedSearch
         }
         else if (worst.Verdict == RunVerdict.Holds || worst.WasJudged())
         {
+            // A run that left the simulation, or did not repeat, is not run again for its report.
             worst = await Report(worst.Seed, namesLines: false).ConfigureAwait(false);
         }
 
