@@ -21,7 +21,8 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
     public string Write(string command)
     {
         var name = $"{Identifier(Path.GetFileNameWithoutExtension(file))}Test";
-        var projects = draft.Groups.Select(group => Path.GetRelativePath(Path.GetDirectoryName(file)!, group.Project).Replace('\\', '/'));
+        var projects = draft.Groups.Select(group => Path.Combine(RealFolder.Of(group.Project), Path.GetFileName(group.Project)))
+            .Select(project => Path.GetRelativePath(RealFolder.Of(file), project).Replace('\\', '/'));
         string[] example = ["// To find lost writes, fill this in below, and call it:", $"// {Example}();"];
         IEnumerable<string>[] parts = [Nodes(), Operations(), LeftOut(), Services(), example];
         var body = parts.Select(part => string.Join('\n', part.Select(line => $"        {line}"))).Where(part => part.Length > 0);
