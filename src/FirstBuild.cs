@@ -13,8 +13,16 @@ public sealed class FirstBuild : Microsoft.Build.Utilities.Task
 
     public override bool Execute()
     {
-        // The compiler server inherits this. Profiling itself costs it a third of a first build, and pays off only in later ones.
+        // The compiler server inherits these. Profiling itself costs it a third of a first build, and pays off only in later ones.
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
+
+        // It optimises only what is called 2,000 times (the value is hexadecimal), and does not map its code twice to do so.
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "7D0");
+        Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
+
+        // Nobody minds its pauses, so it collects seldom, after 128 MB a heap, and never in the background.
+        Environment.SetEnvironmentVariable("DOTNET_GCgen0size", "8000000");
+        Environment.SetEnvironmentVariable("DOTNET_gcConcurrent", "0");
 
         // In a terminal MSBuild shows its own timer. In a pipe, dotnet run prints nothing until the build is done.
         if (ShowProgress && Console.IsOutputRedirected)

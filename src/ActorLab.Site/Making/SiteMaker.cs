@@ -38,10 +38,12 @@ internal static partial class SiteMaker
                 $"editor/{name}", File.ReadAllBytes(Directory.GetFiles(inputs.Editor, pattern, SearchOption.AllDirectories).Single()));
         }
 
+        // The trimmer uses one processor, and so do the openings and the lessons.
+        var packs = Task.Run(() => Packs.Write(inputs, site));
         var gallery = new Gallery(inputs, site, new AlgorithmSet(() => Classics.All)).Write();
         Openings.Write(inputs, site, gallery);
         gallery["lessons"] = LessonShelf.Write(inputs, site, gallery["holders"]!);
-        gallery["packs"] = Packs.Write(inputs, site);
+        gallery["packs"] = packs.GetAwaiter().GetResult();
         site.Write("gallery.json", gallery.ToJsonString());
         site.Write("figures.json", File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
         site.Write("THIRD-PARTY.txt", Licences(inputs));
