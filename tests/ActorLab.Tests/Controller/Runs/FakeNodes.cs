@@ -32,6 +32,9 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
     /// <summary>How each attempt to write after the run ends; null for a workload without writes.</summary>
     public Func<int, CallEnd>? WriteEnds { get; set; }
 
+    /// <summary>Like <see cref="WriteEnds"/>, for another kind of write.</summary>
+    public Func<int, CallEnd>? SecondWriteEnds { get; init; }
+
     public Action Asked { get; set; } = () => { };
 
     public bool IsTakenBack { get; private set; }
@@ -50,7 +53,8 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
         new(client, seed, new NodeRequest("echo", seed, TimeSpan.FromSeconds(1)), answer => new CallEnd(Outcome.Ok, (int)answer.Body!));
 
     public IEnumerable<Func<int, Call>> WritesLike(History history) =>
-        WriteEnds is { } end ? [attempt => Next(Clients[0], attempt, 0, 1) with { Read = _ => end(attempt) }] : [];
+        from end in new[] { WriteEnds, SecondWriteEnds }.OfType<Func<int, CallEnd>>()
+        select (Func<int, Call>)(attempt => Next(Clients[0], attempt, 0, 1) with { Read = _ => end(attempt) });
 
     public Task<NodeAnswer> Ask(NodeId node, NodeRequest request, CancellationToken stopped)
     {

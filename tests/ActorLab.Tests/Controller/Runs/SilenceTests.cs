@@ -37,6 +37,18 @@ public sealed class SilenceTests
     }
 
     [Fact]
+    public async Task A_write_that_times_out_is_not_hidden_by_one_that_throws()
+    {
+        var nodes = new FakeNodes
+        {
+            WriteEnds = _ => new CallEnd(Outcome.Unknown, null, "InvalidOperationException"),
+            SecondWriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException"),
+        };
+        var run = nodes.Run() with { RecoversWithin = TimeSpan.Zero };
+        Assert.Equal(RunVerdict.Broken, (await WriteProbe.Judge(run, new History([]), 0, CancellationToken.None))?.Verdict);
+    }
+
+    [Fact]
     public void The_summaries_count_the_missing_answers()
     {
         Assert.EndsWith("2 of 5 operations had no answer.", ResultOf("+??-+", 3).Sentence);
