@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Akka;
 using Akka.Actor;
 using Akka.Cluster;
@@ -17,13 +18,17 @@ public sealed record Unknown;
 
 public sealed class Clerk : ReceiveActor
 {
-    public Clerk() => Receive<Note>(note => Sender.Tell(note.Route switch
+    public Clerk() => Receive<Note>(Answer);
+
+    /// <summary>Compiled like a method that has run often, where the last call would take the place of its frame.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Answer(Note note) => Sender.Tell(note.Route switch
     {
         "remote done" => Done.Instance,
         "remote status" => new Status.Success("fine"),
         "remote note" => note,
         _ => (object)7,
-    }));
+    });
 }
 
 /// <summary>Sends a note along each kind of route. All arrive, and only the last two messages are lost.</summary>

@@ -17,7 +17,7 @@ namespace ActorLab.Seeded;
 internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, string cache, Action<string> remark)
 {
     /// <summary>Raise it when rewriting gives something else for the same assembly and plan.</summary>
-    public const int Revision = 4;
+    public const int Revision = 5;
 
     private readonly Dictionary<string, string> _copies = [];
     private readonly HashSet<string> _underWay = [];
@@ -87,7 +87,8 @@ internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, s
         var symbols = new FileInfo(Path.ChangeExtension(library, ".pdb")).Exists;
         var references = ReferencesOf(library).Select(path => AssemblyHeader.Of(path)?.Id);
         var shared = string.Join(',', plan.Shared ?? ["*"]);
-        var how = $"{Revision} {isLoadedOnce} {IsPreempted(library)} {probes} {symbols} {shared} {string.Join(',', references)}";
+        var kind = (program.IsUsers(library), IsPreempted(library));
+        var how = $"{Revision} {isLoadedOnce} {kind} {probes} {symbols} {shared} {string.Join(',', references)}";
         using var file = File.OpenRead(library);
         return Convert.ToHexStringLower(SHA256.HashData([.. SHA256.HashData(file), .. Encoding.UTF8.GetBytes(how)]))[..32];
     }
@@ -106,6 +107,10 @@ internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, s
         try
         {
             using var module = reader.Read(library);
+            if (program.IsUsers(library))
+            {
+                KeepFrames(module);
+            }
 
             // The user's next build must not write over a file that is loaded.
             var hasChanged = AddCalls(module, library) || (isLoadedOnce && IsPreempted(library));
@@ -130,6 +135,19 @@ internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, s
                 ? $"{trouble}, so threads will not switch at its locks, and a story may lack its lines."
                 : $"{trouble}, so all simulated processes share its static fields. With --load-afresh they do not.");
             return null;
+        }
+    }
+
+    /// <summary>
+    /// Stories take their lines from the stack. A method that has run often would vanish from it, inlined or ended by a tail call, and the
+    /// JIT compiler does neither to a method with this mark.
+    /// </summary>
+    private static void KeepFrames(ModuleDefinition module)
+    {
+        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
+        {
+            method.AggressiveInlining = false;
+            method.NoInlining = true;
         }
     }
 

@@ -25,7 +25,7 @@ public sealed class StorySpecs : IDisposable
     public async Task A_story_follows_every_route_and_calls_only_lost_messages_lost()
     {
         var story = await _here.Lab(1, ["simulate", "--app", $"{Apps.Stories}#Routes", .. Short, "--threads=1"]);
-        Assert.Matches(@"(?s)asks RoundRobinPool pool: Note.*Clerk \$a on n1 gets Note.*answers 7", story);
+        Assert.Matches(@"(?s)asks RoundRobinPool pool: Note.*Clerk \$a on n1 gets Note.*answers 7 \(Tour.cs:\d+\)", story);
         Assert.Equal(9, story.Split('\n').Count(line => line.Contains(" gets Note", StringComparison.Ordinal)));
         Assert.Matches(@"a stream on n1 fails with FormatException: into a stream \(Tour.cs:\d+, from Tour.cs:\d+\)", story);
         Assert.Matches(@"a stream on n1 fails with \w*TimeoutException.*\(Tour.cs:\d+\)", story);
