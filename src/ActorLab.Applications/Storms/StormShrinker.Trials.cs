@@ -1,3 +1,4 @@
+using ActorLab.Core;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -5,9 +6,20 @@ namespace ActorLab.Applications;
 /// <content>Runs smaller storms, and keeps the first that fails.</content>
 internal sealed partial class StormShrinker
 {
+    /// <summary>Dice pick the packets that a reset strikes, so a lone request loses just its answer in few seeds.</summary>
+    private const int SeedsWithResets = 16;
+
     /// <summary>A storm always takes the same steps, so none is run twice. The key is its JSON.</summary>
     private readonly Dictionary<string, Task<TestRecord>> _tried = [];
     private CancellationToken _over;
+
+    /// <summary>A single seed is for a quick first round, and stays one.</summary>
+    private static int SeedsFor(Storm trial, int usual)
+    {
+        var hasOnlyResets = !trial.Plan.Schedule.IsEmpty
+            && trial.Plan.Schedule.All(fault => fault.Action is FaultAction.HostFault { Trouble: HostTrouble.Resets });
+        return usual > 1 && hasOnlyResets ? SeedsWithResets : usual;
+    }
 
     private async Task<bool> Fails(int seeds, Storm trial) => await FirstToFail(seeds, [trial]).ConfigureAwait(false) is not null;
 
@@ -16,7 +28,7 @@ internal sealed partial class StormShrinker
     private async Task<int?> FirstToFail(int seeds, List<Storm> trials)
     {
         var all = from trial in trials.Index()
-                  from more in Enumerable.Range(0, seeds)
+                  from more in Enumerable.Range(0, SeedsFor(trial.Item, seeds))
                   select (trial.Index, Storm: trial.Item with { Seed = trial.Item.Seed + more });
         foreach (var some in all.Chunk(Threads).TakeWhile(_ => !_over.IsCancellationRequested))
         {

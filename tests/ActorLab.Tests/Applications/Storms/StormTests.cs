@@ -140,6 +140,17 @@ public sealed class StormTests
     }
 
     [Fact]
+    public async Task A_reset_that_does_harm_in_few_seeds_is_shrunk_to_one_operation()
+    {
+        var storm = Draw(1, "reset=10s");
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        static bool Fails(Storm trial) => trial.CountFaults() > 0 && trial.Operations.Count >= (trial.Seed % 10 == 0 ? 1 : 5);
+        var shrinker = new StormShrinker(
+            storm, broken, trial => Task.FromResult(Fails(trial) ? broken : broken with { Verdict = RunVerdict.Holds }), _ => { });
+        Assert.Equal("1 fault and 1 operation", (await shrinker.Shrink(CancellationToken.None)).Size());
+    }
+
+    [Fact]
     public async Task A_failure_that_any_earlier_change_averts_is_cut_off_after_its_cause()
     {
         var storm = Draw(1, "crash=10s");
