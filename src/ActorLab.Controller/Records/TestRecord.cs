@@ -139,9 +139,9 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
         };
     }
 
-    /// <summary>A percentile of sorted times; 0 of none.</summary>
+    /// <summary>A percentile of sorted times, by the nearest rank; 0 of none.</summary>
     public static double Millis(List<long> micros, double share) =>
-        micros.Count == 0 ? 0 : micros[(int)(share * (micros.Count - 1))] / 1000.0;
+        micros.Count == 0 ? 0 : micros[Math.Max(0, (int)Math.Ceiling(share * micros.Count) - 1)] / 1000.0;
 }
 
 /// <summary>A <see cref="Bite"/>, with its times in seconds.</summary>
