@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
 
 [assembly: InternalsVisibleTo("ActorLab.Tests")]
+[assembly: InternalsVisibleTo("ActorLab.Specs")]
 [assembly: InternalsVisibleTo("ActorLab.Site")]

@@ -21,6 +21,7 @@ internal sealed class TemporaryLabTester(
         }
 
         var (lab, scenarios) = _running.Value;
+        await StopOthers(lab.Parts.Board, subject.Form.Name, stopped).ConfigureAwait(false);
         var test = new RoleTest(lab.Parts, scenarios, subject, request);
         var record = await test.Test(subject.Form.Name, folder, progress, stopped).ConfigureAwait(false);
         var statuses = await lab.Parts.Survey.Statuses(CancellationToken.None).ConfigureAwait(false);
@@ -39,6 +40,16 @@ internal sealed class TemporaryLabTester(
             await scenarios.DisposeAsync().ConfigureAwait(false);
             await lab.DisposeAsync().ConfigureAwait(false);
             _running = null;
+        }
+    }
+
+    /// <summary>A fault that struck only the messages of an earlier subject would count as having had an effect.</summary>
+    private static async Task StopOthers(ScenarioBoard board, string name, CancellationToken stopped)
+    {
+        foreach (var other in board.Current.Scenarios.Where(plan => plan.Name != name))
+        {
+            board.Stop(other.Name);
+            await board.Fan(stopped).ConfigureAwait(false);
         }
     }
 

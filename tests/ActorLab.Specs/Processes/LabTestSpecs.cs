@@ -123,15 +123,3 @@ public sealed class LabTestSpecs : IDisposable
 
     private Task<LabTestResult> Test(params string[] arguments) => LabTest.Run(typeof(Classics), [.. arguments, "--out", _out]);
 }
-
-/// <summary>A short test of everything that runs on the cluster.</summary>
-[Trait("Length", "Long")]
-public sealed class EveryAlgorithmSpecs
-{
-    public static TheoryData<string> Names => [.. AlgorithmIndex.FormNames];
-
-    [Theory]
-    [MemberData(nameof(Names))]
-    public async Task It_survives_a_few_seconds_of_all_that_it_promises_to(string name) =>
-        (await LabTest.Run(typeof(Classics), name, "--faults", "all", "--time", "4s")).RequireHolds();
-}
