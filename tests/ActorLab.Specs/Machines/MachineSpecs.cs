@@ -72,6 +72,10 @@ public sealed class MachineSpecs(ITestOutputHelper output)
     [NetworkFact]
     public async Task A_machine_simulates_only_the_application_that_its_own_user_named()
     {
+        // On a fresh machine, the first simulation compiles a copy of .NET, which takes longer than a join may.
+        using var here = new Seeded.Workplace();
+        await here.Lab(0, "simulate", "--app", Applications.Apps.LocalActors, "--test=Asks", "--runs=1", "--threads=1");
+
         var app = $"--app {Applications.Apps.LocalActors} --test";
         await using var network = new TestNetwork();
         var (desk, ada) = (await network.Add("desk", "192.0.2.1"), await network.Add("ada", "192.0.2.2"));
