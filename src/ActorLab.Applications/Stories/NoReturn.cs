@@ -19,7 +19,7 @@ internal sealed record NoReturn(IReadOnlyList<Fork> Forks)
         (null, _) => "The run was not decided before the last step that was tried.",
         (var first, null) => $"The order of steps hardly matters: {first.Failed} of {Seeds} other schedules fail too.",
         (var first, var at) => $"{first.Failed} of {Seeds} schedules that part from this run after the marked step fail too. "
-            + $"Before that step, {Forks.Last(one => one.At < at).Failed} do.",
+            + $"Before that step, {Forks.Last(one => one.At < at).Failed} of {Seeds} fail.",
     };
 
     public static bool IsDoomed(Fork fork) => fork.Failed >= Seeds - 1;

@@ -63,14 +63,15 @@ internal static class FaultWords
         _ => $"the host of {fault.Node} loses power",
     };
 
+    /// <summary>A restart and a failover can overlap, so the end of one does not say that Redis is up.</summary>
     private static string OfRedis(FaultAction.RedisFault fault) => (fault.Trouble, fault.IsOver) switch
     {
         (RedisTrouble.Slow, false) => $"Redis is slow by {Durations.Format(fault.Delay)}",
         (RedisTrouble.Slow, true) => "Redis is fast again",
-        (RedisTrouble.Restart, false) => "Redis shuts down",
-        (RedisTrouble.Restart, true) => "Redis is up again",
-        (_, false) => "Redis fails, and its replica lacks the last writes",
-        (_, true) => "the replica of Redis takes over",
+        (RedisTrouble.Restart, false) => "a restart of Redis begins",
+        (RedisTrouble.Restart, true) => "the restart of Redis is over",
+        (_, false) => "a failover of Redis begins, which may lose the last writes",
+        (_, true) => "the failover of Redis is over",
     };
 
     private static string OfPlugin(FaultAction.Plugin fault)

@@ -149,14 +149,15 @@ internal static class FaultPlanner
         for (var millis = random.Between(1, maxGap); millis < time.TotalMilliseconds; millis += random.Between(1, maxGap))
         {
             var node = nodes[random.Next(nodes.Count)];
-            if (fault.MayOverlap || millis > heldUntil.GetValueOrDefault(node))
+            var struck = fault.NeedsRedis ? nodes[0] : node; // there is one Redis, whichever node is drawn
+            if (fault.MayOverlap || millis > heldUntil.GetValueOrDefault(struck))
             {
                 var episode = fault.Episode!(node, random, pace.Usual);
-                heldUntil[node] = millis + (random.Between(episode.Lasts.Least, episode.Lasts.Most) / 1_000);
+                heldUntil[struck] = millis + (random.Between(episode.Lasts.Least, episode.Lasts.Most) / 1_000);
                 yield return new ScriptedFault(TimeSpan.FromMilliseconds(millis), episode.Begin);
                 if (episode.End is not null)
                 {
-                    yield return new ScriptedFault(TimeSpan.FromMilliseconds(heldUntil[node]), episode.End);
+                    yield return new ScriptedFault(TimeSpan.FromMilliseconds(heldUntil[struck]), episode.End);
                 }
             }
         }

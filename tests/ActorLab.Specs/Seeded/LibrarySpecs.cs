@@ -35,7 +35,7 @@ public sealed class LibrarySpecs : IDisposable
     {
         string[] counters = ["simulate", "--app", $"{Description}#Counters", "--redis", "--threads=1", "--shrink-time=0s"];
         Assert.Matches(Repeats, await _here.Lab(0, [.. counters, "--faults=reset,vanish=15s,redis.restart=15s"]));
-        Assert.Matches("its replica lacks the last writes", await _here.Lab(1, [.. counters, "--faults=redis.failover"]));
+        Assert.Matches("a failover of Redis begins", await _here.Lab(1, [.. counters, "--faults=redis.failover"]));
     }
 
     public void Dispose() => _here.Dispose();

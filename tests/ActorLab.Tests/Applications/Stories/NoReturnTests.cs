@@ -8,7 +8,7 @@ public sealed class NoReturnTests
 
     [Theory]
     [InlineData(0, null, "hardly matters: 6 of 6")]
-    [InlineData(100, 101L, "Before that step, 1 do")]
+    [InlineData(100, 101L, "Before that step, 1 of 6 fail")]
     [InlineData(350, 401L, "6 of 6 schedules that part")]
     [InlineData(900, null, "not decided")]
     public async Task The_first_step_after_which_other_seeds_fail_too_is_found(long doomedAt, long? found, string words)

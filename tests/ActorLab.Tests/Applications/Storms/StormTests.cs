@@ -57,6 +57,15 @@ public sealed class StormTests
     }
 
     [Fact]
+    public void A_restart_of_Redis_ends_before_the_next_begins()
+    {
+        var storm = new StormOptions("redis.restart=1s").StormOf(1, Shop with { RedisUse = RedisUse.Replicated }, Patience);
+        var areRepairs = storm.Plan.Schedule.Select(fault => FaultSpans.IsRepair(fault.Action)).ToList();
+        Assert.True(areRepairs.Count > 20);
+        Assert.All(areRepairs, (isRepair, index) => Assert.Equal(int.IsOddInteger(index), isRepair));
+    }
+
+    [Fact]
     public void A_fault_of_Redis_is_refused_without_one()
     {
         var plan = FaultPlan.None with { Schedule = [new(TimeSpan.Zero, new FaultAction.RedisFault(RedisTrouble.Failover))] };
