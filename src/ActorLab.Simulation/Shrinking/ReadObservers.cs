@@ -2,7 +2,7 @@ using ActorLab.Core;
 
 namespace ActorLab.Simulation;
 
-/// <summary>Finds out which observers a claim reads.</summary>
+/// <summary>Finds out which observers a claim reads, with the assumption under which it is judged.</summary>
 internal sealed class ReadObservers(IWorld world) : IWorld
 {
     private readonly HashSet<string> _read = [];
@@ -10,8 +10,9 @@ internal sealed class ReadObservers(IWorld world) : IWorld
     public Seq<Address> Addresses => world.Addresses;
 
     /// <summary>Those that it reads in a world in which it is broken. The others need not be folded to see it broken again.</summary>
-    public static Seq<Observer> Of(Property? claim, Seq<Observer> all, IWorld broken)
+    public static Seq<Observer> Of(Property? claim, Scenario scenario, IWorld broken)
     {
+        var all = scenario.Observers;
         if (claim is Property.Temporal)
         {
             return all;
@@ -21,6 +22,7 @@ internal sealed class ReadObservers(IWorld world) : IWorld
         try
         {
             _ = claim is Property.Always always && always.Holds(reads);
+            _ = scenario.Assumption?.Holds(reads);
         }
         catch (Exception) // A claim may throw, and is broken then.
         {

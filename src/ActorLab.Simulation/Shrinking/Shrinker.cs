@@ -35,8 +35,11 @@ public sealed partial class Shrinker
     {
         (_scenario, _how, _options, _watch, _ended) = (scenario, how, options, watch, ended);
         _property = violated.Violation!.Property;
-        _claim = (options.Properties ?? scenario.Properties).FirstOrDefault(property => property.Name == _property);
-        _judged = scenario with { Observers = ReadObservers.Of(_claim, scenario.Observers, violated.World) };
+        var claim = (options.Properties ?? scenario.Properties).FirstOrDefault(property => property.Name == _property);
+
+        // A trial asks only whether the claim breaks. Counting what it covers may need an observer that the trial lacks.
+        _claim = claim is Property.Always always ? always with { Covers = null } : claim;
+        _judged = scenario with { Observers = ReadObservers.Of(_claim, scenario, violated.World) };
         _mayLose = scenario.Network.Lossy || violated.Counts.Lost > 0;
         _original = _best = Schedule.Of(violated, _mayLose);
         _last = violated;

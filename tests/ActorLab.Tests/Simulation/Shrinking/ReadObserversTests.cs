@@ -1,0 +1,33 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Simulation;
+
+namespace ActorLab.Tests.Simulation;
+
+/// <summary>The trials of the shrinker run without the observers that the broken claim does not read.</summary>
+public sealed class ReadObserversTests
+{
+    [Theory]
+    [InlineData("coverage")]
+    [InlineData("assumption")]
+    public void A_run_shrinks_although_something_beside_its_claim_reads_observers(string reader)
+    {
+        var (raft, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family("raft"), new SimulatorSetting("", null, time: 3, quiet: 1));
+        int ReadAll(IWorld world) => raft.Observers.Select(observer => world.Observed(observer)).ToList().Count;
+        var scenario = raft with { Assumption = reader == "assumption" ? new("it is observed", world => ReadAll(world) > 0) : null };
+        var claim = new Property.Always("All Are Up", "No node is down.", world => world.Addresses.All(world.IsUp))
+        {
+            Covers = reader == "coverage" ? new("observer", world => ReadAll(world)) : null,
+        };
+        options = options with
+        {
+            Faults = FaultOptions.None,
+            Script = [new(TimeSpan.FromSeconds(1), new FaultAction.Crash(new NodeId("n1")))],
+            Properties = [claim],
+        };
+
+        var shrunk = Shrinker.Shrink(scenario, options, new ShrinkOptions { Limit = TimeSpan.FromMinutes(5) })!;
+
+        Assert.Equal((claim.Name, 1, 0), (shrunk.Result.Violation?.Property, shrunk.After.Faults, shrunk.After.Operations));
+    }
+}
