@@ -36,7 +36,8 @@ internal sealed class SourceUses
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
 
-    private readonly CSharpCompilation _compilation;
+    /// <summary>A model remembers the methods that it has bound, and a new one would bind each again.</summary>
+    private readonly Dictionary<SyntaxTree, SemanticModel> _models;
     private readonly ILookup<string, SimpleNameSyntax> _names;
     private readonly List<MemberDeclarationSyntax> _declarations;
 
@@ -45,7 +46,8 @@ internal sealed class SourceUses
     {
         var trees = files.Select(file => CSharpSyntaxTree.ParseText(file.Text, path: file.Path)).ToList();
         var references = Assemblies.Where(other => Path.GetFileNameWithoutExtension(other.FilePath) != assembly);
-        _compilation = CSharpCompilation.Create(assembly, [.. trees, CSharpSyntaxTree.ParseText(ImplicitUsings)], references);
+        var compilation = CSharpCompilation.Create(assembly, [.. trees, CSharpSyntaxTree.ParseText(ImplicitUsings)], references);
+        _models = trees.ToDictionary(tree => tree, tree => compilation.GetSemanticModel(tree));
         var nodes = trees.SelectMany(tree => tree.GetRoot().DescendantNodes()).ToList();
         _names = nodes.OfType<SimpleNameSyntax>().ToLookup(name => name.Identifier.Text);
         _declarations = [.. nodes.OfType<MemberDeclarationSyntax>()];
@@ -81,7 +83,7 @@ internal sealed class SourceUses
 
     private IEnumerable<SourceUse> Resolve(IEnumerable<SimpleNameSyntax> names) =>
         from name in names
-        let model = _compilation.GetSemanticModel(name.SyntaxTree)
+        let model = _models[name.SyntaxTree]
         let info = model.GetSymbolInfo(name)
         let used = (info.Symbol ?? info.CandidateSymbols.FirstOrDefault())?.OriginalDefinition
         where used is INamedTypeSymbol or IMethodSymbol or IPropertySymbol or IFieldSymbol or IEventSymbol
