@@ -3,3 +3,4 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Tests")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
 [assembly: InternalsVisibleTo("ActorLab.Workbench")]
+[assembly: InternalsVisibleTo("ActorLab.Controller")]

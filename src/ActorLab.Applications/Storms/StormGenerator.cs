@@ -56,7 +56,7 @@ internal static class StormGenerator
         // The faults are moved behind the opening, so they are drawn for the time that is left after it.
         var left = time > Opening ? time - Opening : time;
         var pace = AppFaults.PaceFor(time, patience) with { Services = services, HasDatabase = application.Request.UsesPostgres };
-        var plan = FaultPlanner.Draw(new FaultList(faults.Host, [.. timed]), pace, nodes, seed, left);
+        var plan = FaultPlanner.Draw(new FaultList(faults.Host, [.. timed]), pace, nodes, seed, left, isThinnedLater: faults.HasAll);
         plan = faults.HasAll ? OneAtATime(plan, patience) : plan;
         var later = plan.Schedule.Select(fault => fault.At > TimeSpan.Zero ? fault with { At = fault.At + Opening } : fault)
             .Where(fault => fault.At < time).ToList();

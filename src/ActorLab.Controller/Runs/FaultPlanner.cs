@@ -20,17 +20,18 @@ internal static class FaultPlanner
     /// <param name="time">None strikes after this.</param>
     /// <param name="scenario">The roles that are struck; null for other nodes.</param>
     /// <param name="clockError">How far a clock may be set off.</param>
+    /// <param name="isThinnedLater">Whether the caller drops faults, so that more may be drawn than a plan holds.</param>
     /// <inheritdoc cref="FaultList.OptionsAt" path="/exception"/>
     public static FaultPlan Draw(
         FaultList faults, FaultPace pace, Set<NodeId> nodes, long seed, TimeSpan time,
-        Scenario? scenario = null, TimeSpan clockError = default)
+        Scenario? scenario = null, TimeSpan clockError = default, bool isThinnedLater = false)
     {
         var options = faults.OptionsAt(pace, scenario);
         return faults.IsEmpty ? FaultPlan.None : WithAFault(seed, time, derived =>
         {
             var episodes = faults.EpisodesAt(pace)
                 .SelectMany(one => Episodes(one.Fault, one.Every, pace, one.Fault.StrikesServices ? pace.Services : nodes, derived, time));
-            var schedule = Draw(nodes, options, derived, time, clockError).Schedule.Concat(episodes);
+            var schedule = Draw(nodes, options, derived, time, clockError, isThinnedLater).Schedule.Concat(episodes);
             return FaultPlan.None with { Schedule = [.. schedule.Where(fault => fault.At < time).OrderBy(fault => fault.At)] };
         });
     }
@@ -41,10 +42,13 @@ internal static class FaultPlanner
     /// <param name="seed">Decides them.</param>
     /// <param name="time">None strikes after this.</param>
     /// <param name="clockError">How far a clock may be set off.</param>
-    public static FaultPlan Draw(Set<NodeId> nodes, FaultOptions faults, long seed, TimeSpan time, TimeSpan clockError)
+    /// <param name="isThinnedLater">Whether the caller drops faults, so that more may be drawn than a plan holds.</param>
+    /// <exception cref="BadInput">There are too many for a plan.</exception>
+    public static FaultPlan Draw(
+        Set<NodeId> nodes, FaultOptions faults, long seed, TimeSpan time, TimeSpan clockError, bool isThinnedLater = false)
     {
         var idle = new Scenario { Name = "idle", Placements = [.. nodes.Select(node => Placement.Of($"{node}/idle", new Idle()))] };
-        var drawn = Simulator.Run(idle, new SimulationOptions
+        var run = new SimulationRun(idle, new SimulationOptions
         {
             Seed = seed,
             VirtualTime = time,
@@ -52,6 +56,14 @@ internal static class FaultPlanner
             ClockError = clockError,
             RecordDecisions = true,
         });
+        while (run.Step())
+        {
+            if (!isThinnedLater && run.Now < time && run.RecordedFaults > FaultJson.MostScheduled)
+            {
+                throw TooMany($"{run.RecordedFaults:N0} faults in the first {Math.Ceiling(run.Now.TotalSeconds):N0} s");
+            }
+        }
+
         var always = Seq.Of<FaultAction>(
             new FaultAction.Messages(faults.Messages == MessageFaults.None ? [] : [new LinkFaults(null, null, faults.Messages)]),
             new FaultAction.Lose(faults.Loss),
@@ -61,7 +73,7 @@ internal static class FaultPlanner
             Schedule =
             [
                 .. always.Where(action => !FaultSpans.IsRepair(action)).Select(action => new ScriptedFault(TimeSpan.Zero, action)),
-                .. drawn.Decisions!.Faults.Where(fault => fault.At < time)
+                .. run.Result().Decisions!.Faults.Where(fault => fault.At < time)
                     .Select(fault => new ScriptedFault(
                         TimeSpan.FromMilliseconds((long)fault.At.TotalMilliseconds), ForProcesses(fault.Action))),
             ],
@@ -93,8 +105,7 @@ internal static class FaultPlanner
         var plan = given with { Schedule = [.. given.Schedule.Concat(drawn).OrderBy(fault => fault.At)] };
         if (plan.Schedule.Count > FaultJson.MostScheduled)
         {
-            throw new BadInput($"That would be {plan.Schedule.Count:N0} faults, and a plan holds {FaultJson.MostScheduled:N0}: "
-                + "choose a shorter --time, or rarer faults.");
+            throw TooMany($"{plan.Schedule.Count:N0} faults");
         }
 
         return plan;
@@ -132,6 +143,9 @@ internal static class FaultPlanner
 
         TimeSpan Gap(TimeSpan mean) => TimeSpan.FromMilliseconds(1 + (long)(2 * mean.TotalMilliseconds * dice.NextDouble()));
     }
+
+    private static BadInput TooMany(string faults) =>
+        new($"That would be {faults}, and a plan holds {FaultJson.MostScheduled:N0}: choose a shorter --time, or rarer faults.");
 
     /// <summary>Each fault has its own random stream, so that switching one off leaves the others where they were.</summary>
     private static IEnumerable<ScriptedFault> Episodes(

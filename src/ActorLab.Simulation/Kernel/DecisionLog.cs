@@ -15,6 +15,8 @@ internal sealed class DecisionLog
 
     public Moments Moments { get; } = new();
 
+    public int FaultCount => _faults.Count;
+
     public void Operation(long at, RoleSlot target, object message)
     {
         var bytes = new ArrayBufferWriter<byte>();

@@ -87,6 +87,9 @@ public sealed partial class SimulationRun
     /// <summary>The claim that this run broke; it takes no further step then.</summary>
     public Violation? Violation => _violation;
 
+    /// <summary>How many faults have been recorded so far: see <see cref="SimulationOptions.RecordDecisions"/>.</summary>
+    internal int RecordedFaults => _log?.FaultCount ?? 0;
+
     /// <summary>Does what comes due next.</summary>
     /// <returns>False when the run has ended.</returns>
     public bool Step()

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
 
@@ -39,6 +40,16 @@ public sealed class FaultPlannerTests
         var kept = FaultSpans.Keeping(plan, [crash]).Schedule;
 
         Assert.Equal([crash.Action, new FaultAction.Restart(((FaultAction.Crash)crash.Action).Node)], kept.Select(fault => fault.Action));
+    }
+
+    [Fact]
+    public void Drawing_ends_at_the_first_fault_too_many_unless_the_plan_is_thinned_later()
+    {
+        var restless = FaultOptions.None with { PartitionEvery = TimeSpan.FromMilliseconds(2) };
+        FaultPlan Drawn(bool isThinnedLater) => FaultPlanner.Draw(NodeId.Range(3).ToSet(), restless, 1, Minute, default, isThinnedLater);
+
+        Assert.StartsWith("That would be 10,001 faults in the first ", Assert.Throws<BadInput>(() => Drawn(isThinnedLater: false)).Message);
+        Assert.Contains(Drawn(isThinnedLater: true).Schedule, fault => fault.At > Minute * 0.99);
     }
 
     private static FaultPlan Draw(long seed) => FaultPlanner.Draw(
