@@ -2,7 +2,7 @@ using ActorLab.Core;
 
 namespace ActorLab.Simulation;
 
-/// <summary>Finds out which observers a claim reads, with the assumption under which it is judged.</summary>
+/// <summary>Finds out which observers a claim reads.</summary>
 internal sealed class ReadObservers(IWorld world) : IWorld
 {
     private readonly HashSet<string> _read = [];
@@ -13,7 +13,9 @@ internal sealed class ReadObservers(IWorld world) : IWorld
     public static Seq<Observer> Of(Property? claim, Scenario scenario, IWorld broken)
     {
         var all = scenario.Observers;
-        if (claim is Property.Temporal)
+
+        // An assumption may read other observers in an earlier world, and a run cannot go on if it throws.
+        if (claim is Property.Temporal || scenario.Assumption is not null)
         {
             return all;
         }
@@ -22,7 +24,6 @@ internal sealed class ReadObservers(IWorld world) : IWorld
         try
         {
             _ = claim is Property.Always always && always.Holds(reads);
-            _ = scenario.Assumption?.Holds(reads);
         }
         catch (Exception) // A claim may throw, and is broken then.
         {

@@ -10,12 +10,22 @@ public sealed class ReadObserversTests
     [Theory]
     [InlineData("coverage")]
     [InlineData("assumption")]
+    [InlineData("assumption, before the claim breaks")]
     public void A_run_shrinks_although_something_beside_its_claim_reads_observers(string reader)
     {
         var (raft, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family("raft"), new SimulatorSetting("", null, time: 3, quiet: 1));
         int ReadAll(IWorld world) => raft.Observers.Select(observer => world.Observed(observer)).ToList().Count;
-        var scenario = raft with { Assumption = reader == "assumption" ? new("it is observed", world => ReadAll(world) > 0) : null };
-        var claim = new Property.Always("All Are Up", "No node is down.", world => world.Addresses.All(world.IsUp))
+        static bool AllAreUp(IWorld world) => world.Addresses.All(world.IsUp);
+        var scenario = raft with
+        {
+            Assumption = reader switch
+            {
+                "assumption" => new("it is observed", world => ReadAll(world) > 0),
+                "assumption, before the claim breaks" => new("it is observed", world => !AllAreUp(world) || ReadAll(world) > 0),
+                _ => null,
+            },
+        };
+        var claim = new Property.Always("All Are Up", "No node is down.", AllAreUp)
         {
             Covers = reader == "coverage" ? new("observer", world => ReadAll(world)) : null,
         };
