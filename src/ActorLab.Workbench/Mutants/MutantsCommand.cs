@@ -172,7 +172,9 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
         : found.Property is { } other ? Cell.Warn($"{SafeText.Shorten(other, 60)}, {StepsOf(found)}, {found.Effort}")
         : Cell.Warn($"not in {found.Effort}{(found.Stopped > 0 ? $", of which {found.Stopped} were stopped by the role's assertion" : "")}");
 
-    private static string StepsOf(Catch found) => found.Steps == 0 ? "not shrunk" : found.IsShortest ? $"{found.Steps} steps" : $"{found.Steps} steps or fewer (not fully shrunk)";
+    private static string StepsOf(Catch found) => found.Steps == 0
+        ? "not shrunk"
+        : Counted.Of(found.Steps, "step") + (found.IsShortest ? "" : " or fewer (not fully shrunk)");
 
     private static void Write(MatrixRow row) => System.Console.Out.WriteLine(JsonSerializer.Serialize(
         new
