@@ -16,8 +16,6 @@ internal sealed class EtcdFront(LabNode node, NodeConfig config, string token)
     public const string Version = "3.4.0";
 
     private const string Raft = "raft";
-    private static readonly TimeSpan DefaultLimit = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan MostReserve = TimeSpan.FromMilliseconds(250);
 
     private readonly byte[] _token = Encoding.UTF8.GetBytes(token);
     private readonly ulong _cluster = IdOf(config.LabId);
@@ -35,10 +33,10 @@ internal sealed class EtcdFront(LabNode node, NodeConfig config, string token)
             throw EtcdErrors.Invalid(refusal);
         }
 
-        var limit = Limit(call.Deadline);
+        var limits = CallLimits.Of(call.Deadline, DateTime.UtcNow);
         var (running, began) = (Running, Stopwatch.GetTimestamp());
         var result = await running.Operations.SubmitAsync(
-            RaftServer.ClientRoleName, number => new Invoke(number, command, limit), limit, call.CancellationToken,
+            RaftServer.ClientRoleName, number => new Invoke(number, command, limits.OfRole), limits.OfCall, call.CancellationToken,
             command.OnlyReads).ConfigureAwait(false);
         running.Activity.Ended(command, result, began);
         return result switch
@@ -105,21 +103,6 @@ internal sealed class EtcdFront(LabNode node, NodeConfig config, string token)
     private RaftState Recovered => Server ?? throw EtcdErrors.Unavailable($"{node.Node} is reading its log.");
 
     private RaftState? Server => Running.Role(RaftServer.RoleName)?.DurableState as RaftState;
-
-    /// <summary>
-    /// A little earlier than the caller gives up: it then hears whether the call took effect, which its own deadline cannot tell it.
-    /// </summary>
-    private static TimeSpan Limit(DateTime deadline)
-    {
-        if (deadline == DateTime.MaxValue)
-        {
-            return DefaultLimit;
-        }
-
-        var left = deadline - DateTime.UtcNow;
-        left -= left / 10 < MostReserve ? left / 10 : MostReserve;
-        return left < TimeSpan.Zero ? TimeSpan.Zero : left > KvRequest.MostLimit ? KvRequest.MostLimit : left;
-    }
 
     /// <summary>A number that is the same on every node; never 0, which means nobody.</summary>
     private static ulong IdOf(string name) => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes(name))) | 1;
