@@ -49,6 +49,9 @@ internal sealed class NodeJudges
     /// <inheritdoc cref="MemberViews.EmptiedAt"/>
     public long? EmptiedAt => Locked(() => _views.EmptiedAt);
 
+    /// <inheritdoc cref="SingleInstanceJudge.HasEntities"/>
+    public bool HasEntities => Locked(() => _instances.HasEntities);
+
     public IReadOnlyList<KnownOverlap> Overlaps => Locked(() => _instances.Excused.ToList());
 
     /// <summary>What Akka's known gaps have done so far.</summary>

@@ -38,6 +38,9 @@ internal sealed class SingleInstanceJudge
     /// <summary>The overlaps that known gaps explain, as of the last <see cref="Judge"/>.</summary>
     public IEnumerable<KnownOverlap> Excused => _excused.Values;
 
+    /// <summary>Whether any sharded entity has started.</summary>
+    public bool HasEntities { get; private set; }
+
     /// <summary>Events of one node come in order; those of different nodes need not.</summary>
     public void Hear(string node, AgentEvent told)
     {
@@ -59,6 +62,7 @@ internal sealed class SingleInstanceJudge
             case AgentEventKind.Started:
                 (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At, told.Text));
                 _starts++;
+                HasEntities |= told.Subject.StartsWith(AgentEvent.Entity, StringComparison.Ordinal);
                 break;
             case AgentEventKind.Stopped:
                 // The oldest, because an actor's successor on the same node may be reported first.
