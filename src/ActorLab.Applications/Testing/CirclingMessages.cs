@@ -8,17 +8,18 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class CirclingMessages
 {
-    private const string Hint = "No fault struck. If a sharded entity has this key, check that ShardId gives the same in every process "
-        + "(string.GetHashCode does not), or else its messages circle between the nodes.";
+    private const string Hint = "The run had no fault. If a sharded entity is silent, check that ShardId returns the same shard in every "
+        + "process (string.GetHashCode does not). Otherwise its messages can circle between the nodes.";
 
-    /// <summary>Adds a hint if a key has fallen silent without a fault. It changes no verdict.</summary>
+    /// <summary>Adds a hint if a key or a node has fallen silent without a fault. It changes no verdict.</summary>
     /// <param name="result">A run that has ended.</param>
     /// <param name="hasEntities">Whether any sharded entity has started in it.</param>
     public static RunResult Suspect(RunResult result, bool hasEntities) => hasEntities && result.Faults.IsEmpty
         ? result with { Findings = [.. result.Findings.Select(WithHint)] }
         : result;
 
-    private static RunFinding WithHint(RunFinding finding) => finding is { Name: AppJudges.EveryKey, Verdict: RunVerdict.Broken }
-        ? finding with { Sentence = $"{finding.Sentence} {Hint}" }
-        : finding;
+    private static RunFinding WithHint(RunFinding finding) =>
+        finding is { Name: AppJudges.EveryKey or Recovery.Name, Verdict: RunVerdict.Broken }
+            ? finding with { Sentence = $"{finding.Sentence} {Hint}" }
+            : finding;
 }

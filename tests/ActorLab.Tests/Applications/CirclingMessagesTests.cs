@@ -8,10 +8,11 @@ public sealed class CirclingMessagesTests
 {
     [Theory]
     [InlineData(AppJudges.EveryKey, true, false, true)]
+    [InlineData(Recovery.Name, true, false, true)]
     [InlineData(AppJudges.EveryKey, false, false, false)]
     [InlineData(AppJudges.EveryKey, true, true, false)]
     [InlineData(AppJudges.WholeCluster, true, false, false)]
-    public void Shard_ids_are_suspected_only_if_a_key_is_silent_among_entities_without_a_fault(
+    public void Shard_ids_are_suspected_only_of_silence_among_entities_without_a_fault(
         string judge, bool hasEntities, bool hasFault, bool isSuspected)
     {
         var crash = new Bite(10, 15, "crash", "", "", DidBite: true);
