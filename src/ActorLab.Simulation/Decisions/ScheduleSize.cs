@@ -19,7 +19,9 @@ public readonly record struct ScheduleSize(int Operations, int Faults, int Messa
     {
         Counted.Of(operations, "operation"),
         faults > 0 || (repeats == 0 && !othersAreLost) ? Counted.Of(faults, "fault") : null,
-        $"{Counted.Of(messages, "message")}{(!othersAreLost ? "" : messages == 1 ? " that arrives" : " that arrive")}",
-        repeats > 0 ? $"{repeats} of them twice" : null,
+        messages == 0 && repeats > 0 && !othersAreLost
+            ? null // a reliable network's messages are not counted
+            : $"{Counted.Of(messages, "message")}{(!othersAreLost ? "" : messages == 1 ? " that arrives" : " that arrive")}",
+        repeats == 0 ? null : messages == 0 ? $"{Counted.Of(repeats, "message")} twice" : $"{repeats} of them twice",
     }.OfType<string>());
 }

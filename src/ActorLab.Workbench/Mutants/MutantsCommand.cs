@@ -169,10 +169,13 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
     private static Cell CellOf(MatrixRow row, Instrument instrument) =>
         !row.Catches.TryGetValue(instrument, out var found) ? "-"
         : found.Property is { } property && row.IsAsExpected(property) ? Cell.Good($"{property}, {StepsOf(found)}, {found.Effort}")
-        : found.Property is { } other ? Cell.Warn($"{SafeText.Shorten(other, 60)}, {StepsOf(found)}, {found.Effort}")
+        : found.Property is { } other ? Cell.Warn($"{SafeText.Shorten(other, 60)}, {StepsOfUnexpected(found)}, {found.Effort}")
         : Cell.Warn($"not in {found.Effort}{(found.Stopped > 0 ? $", of which {found.Stopped} were stopped by the role's assertion" : "")}");
 
-    private static string StepsOf(Catch found) => found.Steps == 0
+    /// <summary>The simulator shrinks only what an expected property has caught.</summary>
+    private static string StepsOfUnexpected(Catch found) => found.Steps == 0 ? "not shrunk" : StepsOf(found);
+
+    private static string StepsOf(Catch found) => found is { Steps: 0, IsShortest: false }
         ? "not shrunk"
         : Counted.Of(found.Steps, "step") + (found.IsShortest ? "" : " or fewer (not fully shrunk)");
 

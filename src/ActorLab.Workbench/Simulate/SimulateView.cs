@@ -163,9 +163,12 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
     {
         Clear();
         renderer.Show(new Output.Line([Cell.Bad($"{shrunk.Result.Violation}")]));
+        var minimal = shrunk.After is { Operations: 0, Faults: 0, Messages: 0 }
+            ? "nothing is left to take out"
+            : "without any one of them it does not happen";
         renderer.Show(new Output.Line([
             $"shrunk from {shrunk.Before} to {shrunk.After}, {Counted.Of(shrunk.Tried, "schedule")} tried in {Seconds(shrunk.Elapsed)} s; "
-            + (shrunk.IsMinimal ? "without any one of them it does not happen" : "as far as the time allowed: --shrink-time gives it more")]));
+            + (shrunk.IsMinimal ? minimal : "as far as the time allowed: --shrink-time gives it more")]));
         if (shrunk.IsAnother)
         {
             renderer.Show(new Output.Line([
