@@ -34,6 +34,12 @@ internal static class AkkaInternals
     // To tell entities from other actors.
     public static readonly AkkaMember Shard = new(AkkaUse.Agent, Sharding, "Shard");
 
+    // To ask a shard region whether its coordinator knows it. The public question would travel to the coordinator's node.
+    public static readonly AkkaMember RegionQuestion =
+        new(AkkaUse.Agent, Sharding, "GetShardRegionStatus", "Instance", "GetShardRegionStatus");
+    public static readonly AkkaMember RegionIsRegistered =
+        new(AkkaUse.Agent, Sharding, "ShardRegionStatus", "RegisteredWithCoordinator", "Boolean");
+
     // To tell a known gap of Akka from a mistake of the program.
     public static readonly AkkaMember SchedulerTicks = new(AkkaUse.Agent, "Akka", "Actor.HashedWheelTimerScheduler", "_tick", "Int64");
     public static readonly AkkaMember LogLevel = new(AkkaUse.Agent, "Akka", "Actor.Settings", "<LogLevel>k__BackingField", "String");

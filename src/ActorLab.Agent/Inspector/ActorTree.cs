@@ -42,6 +42,10 @@ internal static class ActorTree
     public static IEnumerable<IActorRef> OfSystem(ExtendedActorSystem system, string name) =>
         ChildrenOf(system.SystemGuardian).Where(child => child.Path.Name == name).SelectMany(child => Walk(child, int.MaxValue));
 
+    /// <summary>The shard regions that can host shards. Akka ends the name of each other one with "Proxy".</summary>
+    public static IEnumerable<IActorRef> HostingRegions(ExtendedActorSystem system) => Walk(system.SystemGuardian, depth: 2)
+        .Where(actor => TypeOf(actor) == Region && !actor.Path.Name.EndsWith("Proxy", StringComparison.Ordinal));
+
     public static int QueuedFor(IActorRef actor) => CellOf(actor)?.NumberOfMessages ?? 0;
 
     public static string? TypeOf(IActorRef actor) => CellOf(actor)?.Props.Type.FullName;

@@ -52,6 +52,7 @@ internal sealed class AgentRoutes(NodeAgent node)
             ("GET", ["patience"]) => (200, node.Patience()),
             ("GET", ["has-journal"]) =>
                 (200, node.Journal.WasCalled || AkkaSettings.UserConfigOf(node.System.Settings).HasPath("akka.persistence.journal")),
+            ("GET", ["regions-registered"]) => (200, await ShardRegions.AreRegistered(node.System).ConfigureAwait(false)),
             ("GET", ["min-size"]) => (200, node.MinSize()),
             ("POST", ["stored"]) => (200, await StoredData.Read(node.System, AgentJson.Read<StoredId>(body)).ConfigureAwait(false)),
             ("GET", ["breakers"]) => (200, CircuitBreakers.LongestPause(node.System.Settings.Config)),
