@@ -112,7 +112,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
             MinSize = minSize,
         };
         await using var nodes = new DeployedNodes(hosts, patience, request.Recovery ?? AppRuns.RecoveryFor(patience, breakers));
-        await RegionWait.UntilRegistered(lab.Nodes, nodes.Ids.Select(node => node.Name), stopped).ConfigureAwait(false);
+        await RegionWait.UntilRegistered(lab.Nodes, nodes.Ids.Select(node => node.Name), progress, warn, stopped).ConfigureAwait(false);
         var run = Storm is { } storm
             ? AppRuns.Of(nodes, storm, _ => { })
             : AppRuns.Of(nodes, PlanFor(request, nodes.Ids, patience), request);

@@ -13,13 +13,21 @@ internal static class RegionWait
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Also ends after the limit: a region that never registers, or a node that has ended, is left to the judges.</summary>
-    public static async Task UntilRegistered(NodeClient client, IEnumerable<string> nodes, CancellationToken stopped)
+    public static async Task UntilRegistered(
+        NodeClient client, IEnumerable<string> nodes, Action<string> progress, Action<string> warn, CancellationToken stopped)
     {
         var clock = Stopwatch.StartNew();
         foreach (var node in nodes)
         {
-            while (clock.Elapsed < Limit && await IsPending(client, node, stopped).ConfigureAwait(false))
+            while (await IsPending(client, node, stopped).ConfigureAwait(false))
             {
+                if (clock.Elapsed > Limit)
+                {
+                    warn($"The shard regions of {node} have not all registered after {Limit.TotalSeconds} s. The test begins anyway.");
+                    return;
+                }
+
+                progress($"waiting for the shard regions of {node} to register");
                 await Task.Delay(Poll, stopped).ConfigureAwait(false);
             }
         }
