@@ -36,11 +36,24 @@ internal static class Descriptions
 
     private static ClusterApp Create(Assembly assembly, string name)
     {
-        var all = assembly.GetTypes().Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(ClusterApp))).ToList();
+        var all = TypesOf(assembly, name).Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(ClusterApp))).ToList();
         return all.FindAll(type => name is "*" || name == type.Name || name == type.FullName) is [var only]
             ? (ClusterApp)Activator.CreateInstance(only, nonPublic: true)!
             : throw new InvalidOperationException(all.Count == 0
                 ? $"It has no class that derives from {nameof(ClusterApp)}: add one."
                 : $"Name one of its descriptions after a #, as in FILE#{all[0].Name}: {string.Join(", ", all.Select(type => type.Name))}.");
+    }
+
+    /// <summary>A test project's other classes may need what the application lacks, such as Akka's TestKit.</summary>
+    private static IEnumerable<Type> TypesOf(Assembly assembly, string wanted)
+    {
+        try
+        {
+            return assembly.GetTypes();
+        }
+        catch (ReflectionTypeLoadException e) when (e.Types.Any(type => type?.FullName == wanted))
+        {
+            return e.Types.OfType<Type>();
+        }
     }
 }
