@@ -5,7 +5,7 @@ using ActorLab.Specs.Seeded;
 
 namespace ActorLab.Specs.Released;
 
-/// <summary>What users of versions 0.2.0 and 0.3.0 have of their applications, tests and lessons.</summary>
+/// <summary>What users of versions 0.2.0 to 0.4.0 have of their applications, tests and lessons.</summary>
 [Trait("Length", "Long")]
 public sealed class ReleasedAppSpecs
 {
@@ -32,6 +32,13 @@ public sealed class ReleasedAppSpecs
     {
         using var place = new Workplace();
         await RunExpected("81c5328f", place);
+    }
+
+    [Fact]
+    public async Task A_description_with_Redis_and_its_shrunk_loss_of_power_work()
+    {
+        using var place = new Workplace();
+        await RunExpected("ac84e4e3", place);
     }
 
     private static async Task RunExpected(string release, Workplace place)

@@ -74,10 +74,16 @@ public sealed class ReleasedLabSpecs
     [Theory]
     [InlineData("four")]
     [InlineData("tx")]
-    public async Task Folders_of_the_first_packages_have_all_their_data(string name)
+    public Task Folders_of_the_first_packages_have_all_their_data(string name) =>
+        HasDataAndCommands(Path.Combine(Released, "7a98b9e", "data", name), Read("7a98b9e", "expected.json")[name]!);
+
+    [Fact]
+    public Task A_folder_of_Spanner_and_its_peers_has_all_its_data() =>
+        HasDataAndCommands(Path.Combine(Released, "ac84e4e3", "data", "three"), Read("ac84e4e3", "data", "three.json"));
+
+    private static async Task HasDataAndCommands(string folder, JsonNode wanted)
     {
-        var wanted = Read("7a98b9e", "expected.json")[name]!;
-        await using var lab = await Open(Path.Combine(Released, "7a98b9e", "data", name), wanted);
+        await using var lab = await Open(folder, wanted);
         foreach (var (command, patterns) in wanted["says"]!.AsObject())
         {
             await lab.Until(
@@ -86,7 +92,7 @@ public sealed class ReleasedLabSpecs
                 LabProcess.StartLimit, $"{command} says {patterns!.ToJsonString()}");
         }
 
-        foreach (var release in new[] { "7a98b9e", "c8ecc64b", "81c5328f" })
+        foreach (var release in new[] { "7a98b9e", "c8ecc64b", "81c5328f", "ac84e4e3" })
         {
             Assert.Empty(await new ReleasedApi(lab).LostCommands(Read(release, "surface.json")["pbm"]!.AsObject()));
         }

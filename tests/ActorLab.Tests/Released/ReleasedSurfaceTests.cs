@@ -36,6 +36,7 @@ public sealed partial class ReleasedSurfaceTests
     [InlineData("7a98b9e")]
     [InlineData("c8ecc64b")]
     [InlineData("81c5328f")]
+    [InlineData("ac84e4e3")]
     public async Task Every_command_has_its_options_and_defaults(string folder)
     {
         var lost = new List<string>();

@@ -1,0 +1,1 @@
+return await Exercise.Run(args, "causal-broadcast", Solution.RoleAt);
