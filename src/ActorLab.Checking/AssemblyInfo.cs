@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 
-[assembly: InternalsVisibleTo("ActorLab.Tests")]
 [assembly: InternalsVisibleTo("ActorLab.Workbench")]
 [assembly: InternalsVisibleTo("ActorLab.Controller")]
 [assembly: InternalsVisibleTo("ActorLab.Exhibits")]

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-[assembly: InternalsVisibleTo("ActorLab.Tests")]
+[assembly: InternalsVisibleTo("ActorLab.Algorithms")] // the replicated store drafts changes to KvState
 [assembly: InternalsVisibleTo("ActorLab.Checking")]
 [assembly: InternalsVisibleTo("ActorLab.Models")]
 [assembly: InternalsVisibleTo("ActorLab.Simulation")]

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using ActorLab.Core;
 using ActorLab.Lab;
 
 namespace ActorLab.Testing;

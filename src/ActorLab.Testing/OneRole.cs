@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Testing;
 
 /// <summary>Runs a single role in a unit test. The test plays every other participant, and inspects the role's state and effects.</summary>

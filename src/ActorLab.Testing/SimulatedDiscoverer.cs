@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Reflection;
+using ActorLab.Core;
 using Xunit.Sdk;
 
 namespace ActorLab.Testing;

@@ -1,3 +1,4 @@
+using ActorLab.Core;
 using Xunit.Sdk;
 
 namespace ActorLab.Testing;

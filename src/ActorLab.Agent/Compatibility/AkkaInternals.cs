@@ -1,7 +1,11 @@
 using System.Runtime.CompilerServices;
 using Akka.Persistence;
 
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
 namespace ActorLab.Agent;
+#endif
 
 /// <summary>
 /// Every private member and type of Akka.NET that the lab relies on. A program whose Akka.NET lacks one is refused by name before it

@@ -1,6 +1,10 @@
 using System.Reflection;
 
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
 namespace ActorLab.Agent;
+#endif
 
 /// <summary>The parts of the lab that rely on private members of Akka.NET.</summary>
 [Flags]

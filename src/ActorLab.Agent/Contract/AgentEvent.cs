@@ -78,16 +78,11 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
     /// <summary>The subject of a warning about an address outside the lab.</summary>
     public const string Outside = "outside";
 
-    /// <summary>How the subjects of <see cref="AgentEventKind.Started"/> begin.</summary>
-    public const string Entity = "entity ", Singleton = "singleton ";
-
     public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(400);
 
     private const int MaxText = 1_000;
 
     private static readonly Stream Pipe = Console.OpenStandardError();
-
-    public static long Now => (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 
     /// <summary>Takes kind, subject and text to the lab. A simulation replaces it.</summary>
     public static Action<AgentEventKind, string, string> Sink { get; set; } = Print;
@@ -107,7 +102,7 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
 
     private static void Print(AgentEventKind kind, string subject, string text)
     {
-        var line = Encoding.UTF8.GetBytes($"{Mark}{AgentJson.Write(new AgentEvent(Now, kind, subject, text))}\n");
+        var line = Encoding.UTF8.GetBytes($"{Mark}{AgentJson.Write(new AgentEvent(Reported.Now, kind, subject, text))}\n");
         lock (Pipe)
         {
             Pipe.Write(line);

@@ -1,6 +1,10 @@
 using Akka.Actor;
 
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
 namespace ActorLab.Agent;
+#endif
 
 /// <summary>
 /// Reads the live actors of a system without sending them anything. It knows sharding and singletons by their types' names.
@@ -17,8 +21,8 @@ internal static class ActorTree
     public static string? UniqueName(IActorRef actor) =>
         actor is not IInternalActorRef { Parent: var parent } ? null : TypeOf(parent) switch
         {
-            SingletonManager when IsSingleton(actor) => AgentEvent.Singleton + parent.Path.ToStringWithoutAddress(),
-            var type when type == Shard && IsEntity(actor) => $"{AgentEvent.Entity}{NameOf(parent.Parent)}/{NameOf(actor)}",
+            SingletonManager when IsSingleton(actor) => Reported.Singleton + parent.Path.ToStringWithoutAddress(),
+            var type when type == Shard && IsEntity(actor) => $"{Reported.Entity}{NameOf(parent.Parent)}/{NameOf(actor)}",
             _ => null,
         };
 

@@ -3,7 +3,11 @@ using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
 
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
 namespace ActorLab.Agent;
+#endif
 
 /// <summary>What the console asks of any actor system, an application's or the lab's own: the routes under <c>/akka/</c>.</summary>
 internal sealed class AkkaView
@@ -11,7 +15,7 @@ internal sealed class AkkaView
     private const int MaxKept = 1_000;
 
     private readonly ExtendedActorSystem _system;
-    private readonly Func<Address, string> _nameOf;
+    private readonly Func<Akka.Actor.Address, string> _nameOf;
     private readonly Lock _gate = new();
     private readonly Queue<RemoteLine> _remote = new();
     private readonly Dictionary<string, long> _counts = [];
@@ -19,7 +23,7 @@ internal sealed class AkkaView
 
     /// <param name="system">From now on, its dead letters and remoting events are counted.</param>
     /// <param name="nameOf">The lab's name for an address.</param>
-    public AkkaView(ExtendedActorSystem system, Func<Address, string> nameOf)
+    public AkkaView(ExtendedActorSystem system, Func<Akka.Actor.Address, string> nameOf)
     {
         _system = system;
         _nameOf = nameOf;
@@ -66,7 +70,7 @@ internal sealed class AkkaView
             if (peer is not null)
             {
                 _counts[kind] = _counts.GetValueOrDefault(kind) + 1;
-                _remote.Enqueue(new RemoteLine(_counts.Values.Sum(), AgentEvent.Now, kind, _nameOf(peer), cause));
+                _remote.Enqueue(new RemoteLine(_counts.Values.Sum(), Reported.Now, kind, _nameOf(peer), cause));
                 if (_remote.Count > MaxKept)
                 {
                     _remote.Dequeue();
@@ -86,7 +90,7 @@ internal sealed class AkkaView
         var type = letter.Message?.GetType().Name ?? "null";
         var to = path.StartsWith("/temp/", StringComparison.Ordinal) ? "/temp/*" : path;
         var key = _dead.Count < MaxKept || _dead.ContainsKey((type, to)) ? (type, to) : (type: "others", to: "others");
-        _dead[key] = new DeadLetterLine(key.type, key.to, (_dead.GetValueOrDefault(key)?.Count ?? 0) + 1, AgentEvent.Now);
+        _dead[key] = new DeadLetterLine(key.type, key.to, (_dead.GetValueOrDefault(key)?.Count ?? 0) + 1, Reported.Now);
     }
 }
 

@@ -1,6 +1,10 @@
 using Akka.Actor;
 
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
 namespace ActorLab.Agent;
+#endif
 
 /// <summary>
 /// A subscriber that is not an actor. It runs in the publisher's thread, so it sees each event at the time that it happens.

@@ -1,5 +1,6 @@
 using ActorLab.Core;
 using static ActorLab.Algorithms.TwoGenerals.Messenger;
+using Order = ActorLab.Algorithms.TwoGenerals.Messenger.Order;
 
 namespace ActorLab.Algorithms.TwoGenerals;
 

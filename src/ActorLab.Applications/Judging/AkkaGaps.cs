@@ -45,7 +45,7 @@ internal sealed class AkkaGaps(MemberViews views, GapObjections objections)
 
     public void Hear(string host, AgentEvent told)
     {
-        if (told.Kind == AgentEventKind.Started && told.Subject.StartsWith(AgentEvent.Singleton, StringComparison.Ordinal))
+        if (told.Kind == AgentEventKind.Started && told.Subject.StartsWith(Reported.Singleton, StringComparison.Ordinal))
         {
             NoteFalseHandOver(views.All.LastOrDefault(view => view.Host == host), told.At);
         }

@@ -62,7 +62,7 @@ internal sealed class SingleInstanceJudge
             case AgentEventKind.Started:
                 (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At, told.Text));
                 _starts++;
-                HasEntities |= told.Subject.StartsWith(AgentEvent.Entity, StringComparison.Ordinal);
+                HasEntities |= told.Subject.StartsWith(Reported.Entity, StringComparison.Ordinal);
                 break;
             case AgentEventKind.Stopped:
                 // The oldest, because an actor's successor on the same node may be reported first.

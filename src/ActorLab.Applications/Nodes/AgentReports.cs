@@ -129,7 +129,7 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                 case AgentEventKind.Stored:
                     _stored.TryAdd(new(told.Subject, told.Text), Twins.PlaceOf(node));
                     break;
-                case AgentEventKind.Started when told.Subject.StartsWith(AgentEvent.Singleton, StringComparison.Ordinal):
+                case AgentEventKind.Started when told.Subject.StartsWith(Reported.Singleton, StringComparison.Ordinal):
                     Happened?.Invoke(Moment.SingletonStart, node);
                     break;
                 case AgentEventKind.Log:

@@ -36,7 +36,7 @@ internal static class GapExcuses
 
         // An entity that has the name of one key is taken to serve only that key. Any other actor may serve all.
         bool Reaches(HistoryOperation one, KnownOverlap gap) =>
-            gap.Actor.Split('/', 2) is not [var kind, var entity] || !kind.StartsWith(AgentEvent.Entity, StringComparison.Ordinal)
+            gap.Actor.Split('/', 2) is not [var kind, var entity] || !kind.StartsWith(Reported.Entity, StringComparison.Ordinal)
             || !keys.Contains(entity) || AppJudges.KeyOf(one) is not { } key || key == entity;
 
         RunFinding Excuse(RunFinding first, RunFinding second)

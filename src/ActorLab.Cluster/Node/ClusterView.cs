@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorLab.Agent;
+using ActorLab.Cluster.Inspection;
 using Akka.Cluster;
 
 namespace ActorLab.Cluster;

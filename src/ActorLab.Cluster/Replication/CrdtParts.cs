@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection;
-using ActorLab.Agent;
+using ActorLab.Cluster.Inspection;
 using Akka.DistributedData;
 
 namespace ActorLab.Cluster.Crdt;

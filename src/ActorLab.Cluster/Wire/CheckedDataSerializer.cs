@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.IO.Compression;
 using System.Runtime.Serialization;
-using ActorLab.Agent;
+using ActorLab.Cluster.Inspection;
 using Akka.Actor;
 using Akka.DistributedData;
 using Akka.DistributedData.Serialization;

@@ -32,8 +32,8 @@ internal static class LearnCommand
     private static Task<int> List()
     {
         var output = new OutputWriter(Renderers.For(PbmIo.OfProcess(), json: false).Show);
-        Course.List(output);
-        output.Line($"Start one with: lab learn {Course.All[0].Name}", Tone.Dim);
+        AlgorithmIndex.Course.List(output);
+        output.Line($"Start one with: lab learn {AlgorithmIndex.Course.All[0].Name}", Tone.Dim);
         return Task.FromResult(ExitCode.Success);
     }
 
@@ -41,9 +41,9 @@ internal static class LearnCommand
     private static LessonPlan Find(string which)
     {
         var looksLikePath = which.AsSpan().ContainsAny('/', '\\', '.');
-        if (!looksLikePath && (!File.Exists(which) || Course.All.Any(plan => plan.Name == which)))
+        if (!looksLikePath && (!File.Exists(which) || AlgorithmIndex.Course.All.Any(plan => plan.Name == which)))
         {
-            return Course.Find(which);
+            return AlgorithmIndex.Course.Find(which);
         }
 
         var shown = SafeText.Shorten(which, 200);

@@ -34,7 +34,7 @@ internal static partial class Suggestions
         Faults(Started(options), hasResolver, mayRestart: options.Shape.Store != "memory");
 
     /// <summary>The lesson that begins with the lab's first scenario; null if there is none.</summary>
-    public static LessonPlan? LessonOf(UpOptions options) => FirstOf(options) is { } first ? Course.Of(first.Name) : null;
+    public static LessonPlan? LessonOf(UpOptions options) => FirstOf(options) is { } first ? AlgorithmIndex.Course.Of(first.Name) : null;
 
     /// <summary>
     /// A lesson's first console commands, up to one that needs another node or the output of an earlier one. Those that hold time are left

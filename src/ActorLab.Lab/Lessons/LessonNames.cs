@@ -10,7 +10,7 @@ internal static class LessonNames
     /// <exception cref="BadInput">The sentence names the line.</exception>
     public static void RequireKnown(LessonPlan plan, PaletteSet palettes)
     {
-        if (Course.ScenarioOf(plan) is { } scenario && !AlgorithmIndex.RunsOnNodes(scenario))
+        if (AlgorithmIndex.Course.ScenarioOf(plan) is { } scenario && !AlgorithmIndex.RunsOnNodes(scenario))
         {
             throw new BadInput($"The lesson {plan.Name}, run: {Suggest.Unknown("scenario", scenario, AlgorithmIndex.FormNames)}");
         }

@@ -13,8 +13,8 @@ internal static class LessonPalette
 
     public static Palette For(LessonSession lesson) => new(Name, "Guided lessons in this lab: predict, do, see, why.",
     [
-        Of("list", "Lists the lessons.", Course.List),
-        Of("start", "Opens a lesson. It changes nothing before lesson next.", c => Start(lesson, Course.Find(c.Text("name")), c)) with
+        Of("list", "Lists the lessons.", AlgorithmIndex.Course.List),
+        Of("start", "Opens a lesson. It changes nothing before lesson next.", c => Start(lesson, AlgorithmIndex.Course.Find(c.Text("name")), c)) with
         {
             Parameters = [Parameter.Text("name", "one from lesson list", 100)],
             Example = "lesson start locks",
@@ -127,8 +127,8 @@ internal static class LessonPalette
         c.Data(new JsonObject
         {
             ["version"] = version,
-            ["lesson"] = state is null ? null : LessonJson.Of(state, Course.After(state.Plan)?.Name),
-            ["lessons"] = new JsonArray([.. Course.All.Select(plan => new JsonObject
+            ["lesson"] = state is null ? null : LessonJson.Of(state, AlgorithmIndex.Course.After(state.Plan)?.Name),
+            ["lessons"] = new JsonArray([.. AlgorithmIndex.Course.All.Select(plan => new JsonObject
             {
                 ["name"] = plan.Name,
                 ["title"] = plan.Title,

@@ -52,7 +52,7 @@ internal sealed class LessonSetUp(
             plan.Run.IsEmpty ? null : $"scenario start {string.Join(' ', plan.Run.Select(ShellWord.Of))} --fresh",
         ];
         Seq<LessonCommand> commands = [.. lines.OfType<string>().Select(line => new LessonCommand(line, 0))];
-        var scenario = Course.ScenarioOf(plan);
+        var scenario = AlgorithmIndex.Course.ScenarioOf(plan);
         var erases = folder.Run.Disks.Any(disk => disk.Name == scenario) ? $" What {scenario} has stored is erased." : "";
         return commands.IsEmpty ? null : new LessonStep("Set-up", commands, "")
         {
@@ -66,5 +66,5 @@ internal sealed class LessonSetUp(
     }
 
     private static bool IsSharded(LessonPlan plan) =>
-        Course.ScenarioOf(plan) is { } scenario && AlgorithmIndex.Catalogue.FindOrNull(scenario)?.IsSharded == true;
+        AlgorithmIndex.Course.ScenarioOf(plan) is { } scenario && AlgorithmIndex.Catalogue.FindOrNull(scenario)?.IsSharded == true;
 }

@@ -48,7 +48,7 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
             case LessonPhase.Finished:
                 output.Line("");
                 output.Line(state.Summary, Tone.Strong);
-                Paragraph(Course.After(state.Plan) is { } next ? $"Next is \"{next.Title}\": lab learn {next.Name}" : "");
+                Paragraph(AlgorithmIndex.Course.After(state.Plan) is { } next ? $"Next is \"{next.Title}\": lab learn {next.Name}" : "");
                 Hint("You can go on experimenting; exit ends the lab.", "The lab stays as the lesson left it.");
                 break;
         }

@@ -43,6 +43,8 @@ public static class AlgorithmIndex
     /// <summary>The classics, unless the program gave others. <see cref="ProgramDefaults"/> reads this and the catalogue by name.</summary>
     internal static AlgorithmSet Known { get; } = new(() => [.. InOrder]);
 
+    internal static Course Course => field ??= new(Known);
+
     internal static RecordedScenarios Recorded => new(Known, () => Catalogue);
 
     /// <summary>The names that the textbook models have taken, with the code that builds each.</summary>
@@ -80,7 +82,7 @@ public static class AlgorithmIndex
             : null;
 
     private static ScenarioEntry? FormOfFamily(string name) =>
-        name.StartsWith(AsChecked, StringComparison.Ordinal) && Known.FindFamily(name[AsChecked.Length..]) is { } family
+        Known.FindAsChecked(name) is { } family
             ? new ScenarioEntry(new ClusterForm(name, family.Summary, request => family.With(request.Parameters) with { Name = name })
             {
                 Parameters = family.Parameters,

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>The list of all that can be played, which the page shows before the engine has loaded, and the source of each.</summary>
-internal sealed class Gallery(Inputs inputs, SiteFolder site, AlgorithmSet algorithms)
+internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algorithms, bool isPublished)
 {
     /// <summary>The type whose static property is an algorithm. Of several, the one that needs the least of a real cluster.</summary>
     public static Type HolderOf(Algorithm algorithm) => (
@@ -33,14 +33,14 @@ internal sealed class Gallery(Inputs inputs, SiteFolder site, AlgorithmSet algor
         return holders;
     }
 
-    public JsonObject Write()
+    public JsonObject Add()
     {
-        var puzzles = Puzzles.Of(algorithms, inputs.Scratch);
-        site.Write("sources/own.json", SourcesOf(inputs.InRepository("docs/examples"), [inputs.InRepository("docs/examples/mylock.cs")]));
+        var examples = inputs.InRepository("docs/examples");
+        site.Add("sources/own.json", () => SourcesOf(examples, [Path.Combine(examples, "mylock.cs")]));
         return new JsonObject
         {
             ["holders"] = HoldersOf(algorithms.All),
-            ["algorithms"] = algorithms.All.ToJson(algorithm => EntryOf(algorithm, puzzles)),
+            ["algorithms"] = algorithms.All.ToJson(EntryOf),
             ["models"] = Models(),
             ["exercises"] = Grading.Tasks.ToJson(task => ExerciseOf(task.Name, task.Summary)),
         };
@@ -72,7 +72,7 @@ internal sealed class Gallery(Inputs inputs, SiteFolder site, AlgorithmSet algor
         .Where(folder => Path.GetFileName(folder) is not ("bin" or "obj"))
         .SelectMany(folder => Directory.GetFiles(folder, "*.cs", SearchOption.AllDirectories));
 
-    private JsonObject EntryOf(Algorithm algorithm, JsonObject puzzles)
+    private JsonObject EntryOf(Algorithm algorithm)
     {
         var holder = HolderOf(algorithm);
         var project = ProjectOf(holder.Assembly);
@@ -80,9 +80,8 @@ internal sealed class Gallery(Inputs inputs, SiteFolder site, AlgorithmSet algor
         var folder = Path.Combine(project, Path.GetRelativePath(project, file).Split(Path.DirectorySeparatorChar)[0]);
         var files = Directory.GetFiles(folder, "*.cs", SearchOption.AllDirectories).ToDictionary(path => path, TextOf);
         var isWhole = ReferenceEquals(Holders.PropertyOf(holder)!.GetValue(null), algorithm);
-        site.Write($"sources/{algorithm.Name}.json", SourcesOf(project, isWhole ? files.Keys : new Dependents().UsedBy(files, file)));
-        var own = algorithm.Mutants.Select(mutant => puzzles[mutant.Family.Name]!).OrderBy(Puzzles.Difficulty).ToList();
-        site.Write($"puzzles/{algorithm.Name}.json", own.ToJson(puzzle => puzzle.DeepClone()).ToJsonString());
+        site.Add(
+            $"sources/{algorithm.Name}.json", () => SourcesOf(project, isWhole ? files.Keys : new Dependents().UsedBy(files, file)));
         var family = algorithm.Families.FirstOrDefault();
         var values = family is null ? default : WorthWatching(family);
         var scenario = family?.With(values);
@@ -96,8 +95,20 @@ internal sealed class Gallery(Inputs inputs, SiteFolder site, AlgorithmSet algor
             ["nodes"] = scenario?.Nodes.Count ?? 0,
             ["role"] = scenario?.Placements.Select(placement => placement.Role.RoleType)
                 .FirstOrDefault(role => role.Namespace == holder.Namespace)?.Name.Split('`')[0],
-            ["puzzles"] = own.ToJson(puzzle => new JsonObject { ["name"] = puzzle.Text("name"), ["goal"] = puzzle.Text("goal") }),
+            ["puzzles"] = AddPuzzles(algorithm),
         };
+    }
+
+    /// <returns>Their list. Only a published site solves them beforehand, so only its list says how many steps each takes.</returns>
+    private JsonArray AddPuzzles(Algorithm algorithm)
+    {
+        var path = $"puzzles/{algorithm.Name}.json";
+        site.Add(path, () => Puzzles.Solved(algorithms, algorithm, inputs.Cache));
+        return isPublished
+            ? JsonNode.Parse(site.Read(path))!.AsArray().ToJson(puzzle => Listed(puzzle!.Text("name"), puzzle!.Text("goal")))
+            : algorithm.Mutants.ToJson(mutant => Listed(mutant.Family.Name, $"Break {mutant.Breaks[0]}."));
+
+        static JsonObject Listed(string name, string goal) => new() { ["name"] = name, ["goal"] = goal };
     }
 
     /// <summary>The textbook's models and registers, which belong to no algorithm.</summary>
@@ -109,7 +120,7 @@ internal sealed class Gallery(Inputs inputs, SiteFolder site, AlgorithmSet algor
         return families.ToJson(family =>
         {
             var own = files.Where(file => File.ReadAllText(file).Contains($"\"{family.Name}\"", StringComparison.Ordinal));
-            site.Write($"sources/{family.Name}.model.json", SourcesOf(project, own));
+            site.Add($"sources/{family.Name}.model.json", () => SourcesOf(project, own));
             return new JsonObject
             {
                 ["name"] = family.Name,
@@ -126,7 +137,7 @@ internal sealed class Gallery(Inputs inputs, SiteFolder site, AlgorithmSet algor
         var folder = inputs.InRepository($"src/Packages/Templates/exercise/tasks/{name}");
         var files = JsonNode.Parse(SourcesOf(folder, Directory.GetFiles(folder)))!;
         files["ROLES.md"] = TextOf(inputs.InRepository("src/Packages/Templates/exercise/common/ROLES.md"));
-        site.Write($"sources/{name}.exercise.json", files.ToJsonString());
+        site.Add($"sources/{name}.exercise.json", () => files.ToJsonString());
         return new JsonObject { ["name"] = name, ["summary"] = summary };
     }
 

@@ -6,10 +6,12 @@ internal sealed class Inputs
     private readonly ILookup<string, string> _values;
     private readonly Dictionary<string, string> _assemblies = [];
 
-    public Inputs(string file)
+    /// <param name="folder">Where the site's project was built to.</param>
+    public Inputs(string folder)
     {
+        var file = Path.Combine(folder, "inputs.txt");
         _values = File.ReadLines(file).Select(line => line.Split('=', 2)).ToLookup(pair => pair[0], pair => pair[1]);
-        Scratch = Path.GetDirectoryName(Path.GetFullPath(file))!;
+        Cache = new BuildCache(Path.Combine(folder, "cache"));
         Framework = [Path.Combine(Native, "System.Private.CoreLib.dll"), .. Directory.GetFiles(Browser("lib/net10.0"), "*.dll").Order()];
         foreach (var path in Framework.Concat(_values["library"]))
         {
@@ -17,8 +19,7 @@ internal sealed class Inputs
         }
     }
 
-    /// <summary>A folder for what is kept between builds.</summary>
-    public string Scratch { get; }
+    public BuildCache Cache { get; }
 
     /// <summary>The package of .NET for browsers.</summary>
     public string Runtime => _values["runtime"].First();

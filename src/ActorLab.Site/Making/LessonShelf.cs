@@ -3,27 +3,27 @@ using ActorLab.Cluster;
 
 namespace ActorLab.Playground;
 
-/// <summary>Writes a file for each lesson of the course, which the page loads when the lesson is opened.</summary>
+/// <summary>Adds a file for each lesson of the course, which the page loads when the lesson is opened.</summary>
 internal static class LessonShelf
 {
     /// <returns>The list for the gallery, in the course's order.</returns>
-    public static JsonArray Write(Inputs inputs, SiteFolder site, JsonNode holders)
+    public static JsonArray Add(Inputs inputs, StaticSite site, Course course, JsonNode holders)
     {
         var engine = new Engine(inputs.Read, _ => { });
         engine.Ask(new JsonObject { ["do"] = "use", ["holders"] = holders.DeepClone() }.ToJsonString());
-        return Course.All.ToJson(plan =>
+        return course.All.ToJson(plan =>
         {
-            var start = new JsonObject { ["do"] = "lesson", ["command"] = "start", ["source"] = SourceOf(plan) };
+            var start = new JsonObject { ["do"] = "lesson", ["command"] = "start", ["source"] = SourceOf(course, plan) };
             var first = JsonNode.Parse(engine.Ask(start.ToJsonString()))!;
             var runnable = first.Count("runnable") ?? throw new InvalidOperationException($"{plan.Name}: {first["error"]}");
 
             // With its first state, the page can ask the first question while the engine loads.
-            site.Write($"lessons/{plan.Name}.json", new JsonObject { ["start"] = start, ["first"] = first }.ToJsonString());
+            site.Add($"lessons/{plan.Name}.json", () => new JsonObject { ["start"] = start, ["first"] = first }.ToJsonString());
             return new JsonObject { ["name"] = plan.Name, ["title"] = plan.Title, ["steps"] = plan.Steps.Count, ["runnable"] = runnable };
         });
     }
 
-    private static JsonObject SourceOf(LessonPlan plan)
+    private static JsonObject SourceOf(Course course, LessonPlan plan)
     {
         var owner = Classics.All.FirstOrDefault(algorithm => algorithm.Lessons.Any(lesson => lesson.Name == plan.Name));
         return new JsonObject
@@ -31,9 +31,9 @@ internal static class LessonShelf
             ["name"] = plan.Name,
             ["text"] = (owner?.Lessons ?? Models.ModelList.Lessons).First(lesson => lesson.Name == plan.Name).Text(),
             ["owner"] = owner?.Families.FirstOrDefault()?.Name,
-            ["form"] = Course.ScenarioOf(plan),
+            ["form"] = course.ScenarioOf(plan),
             ["settings"] = SettingsOf(owner?.OnCluster ?? []),
-            ["next"] = Course.After(plan)?.Name,
+            ["next"] = course.After(plan)?.Name,
         };
     }
 

@@ -9,17 +9,21 @@ internal static class Openings
 {
     private const int MaxFrames = 40;
 
-    public static void Write(Inputs inputs, SiteFolder site, JsonObject gallery)
+    public static void Add(Inputs inputs, StaticSite site, JsonObject gallery)
     {
-        var engine = new Engine(inputs.Read, _ => { });
-        engine.Ask($$"""{"do": "use", "holders": {{gallery["holders"]}} }""");
+        var use = $$"""{"do": "use", "holders": {{gallery["holders"]}} }""";
         foreach (var algorithm in gallery.List("algorithms").Where(one => one!.Count("nodes") > 0))
         {
             var setup =
                 new JsonObject { ["name"] = algorithm!["scenarios"]![0]!.DeepClone(), ["values"] = algorithm["values"]!.DeepClone() };
-            var first = engine.Ask($$"""{"do": "open", "saved": {"setup": {{setup}} } }""");
-            var frames = Enumerable.Range(1, MaxFrames - 1).Select(_ => engine.Ask("""{"do": "next"}""")).Prepend(first).Distinct();
-            site.Write($"openings/{algorithm.Text("name")}.pack", Packed($"[{string.Join(',', frames)}]"));
+            site.Add($"openings/{algorithm.Text("name")}.pack", () =>
+            {
+                var engine = new Engine(inputs.Read, _ => { });
+                engine.Ask(use);
+                var first = engine.Ask($$"""{"do": "open", "saved": {"setup": {{setup}} } }""");
+                var frames = Enumerable.Range(1, MaxFrames - 1).Select(_ => engine.Ask("""{"do": "next"}""")).Prepend(first).Distinct();
+                return Packed($"[{string.Join(',', frames)}]");
+            });
         }
     }
 

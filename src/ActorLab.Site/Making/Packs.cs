@@ -14,8 +14,9 @@ namespace ActorLab.Playground;
 /// <remarks>
 /// The page starts with <c>runtime</c> and <c>lean</c>, which is trimmed to what the lab's own algorithms use. For a reader's code and for
 /// files it takes <c>whole</c> instead, and it adds the others when the engine misses one of their assemblies.
+/// Size does not matter on loopback, so only a published site is trimmed and compressed.
 /// </remarks>
-internal static class Packs
+internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 {
     /// <summary>These keep all members in <c>lean</c>, because the canonical form and the codecs read them by reflection.</summary>
     private static readonly string[] Untrimmed =
@@ -27,7 +28,7 @@ internal static class Packs
 
     private static readonly string[] Exhibits =
     [
-        "ActorLab.Exhibits", "ActorLab.Cluster", "ActorLab.Controller", "ActorLab.Agent", "Akka", "Akka.Remote", "Akka.Cluster",
+        "ActorLab.Exhibits", "ActorLab.Cluster", "ActorLab.Controller", "Akka", "Akka.Remote", "Akka.Cluster",
         "Akka.Coordination", "Akka.DistributedData",
     ];
 
@@ -41,8 +42,12 @@ internal static class Packs
     /// <summary>Their handlers report the lines that they run.</summary>
     private static readonly string[] WithRoles = ["ActorLab.Algorithms", "ActorLab.Exhibits"];
 
-    /// <summary>Writes the packs that have changed, and returns the list of all for the page.</summary>
-    public static JsonObject Write(Inputs inputs, SiteFolder site)
+    /// <summary>The assemblies of other people's packages.</summary>
+    public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
+        .Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
+
+    /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
+    public JsonObject Add()
     {
         var whole = FilesOf(inputs.Framework.Select(path => Path.GetFileNameWithoutExtension(path)).Concat(Engine));
         var signatures = FilesOf(Signatures);
@@ -52,35 +57,48 @@ internal static class Packs
             ("lean", [.. whole, .. signatures]), ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
         ];
-        return new JsonObject(packs.AsParallel().AsOrdered()
-            .Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Write(inputs, site, pack.Name, pack.Files))).ToList());
+        return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));
 
         List<SiteFile> FilesOf(IEnumerable<string> names) =>
             [.. names.Select(name => new SiteFile($"{name}.dll", ForBrowser(inputs, name)))];
     }
 
-    /// <summary>The assemblies of other people's packages.</summary>
-    public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
-        .Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
-
     /// <summary>The name of its file has a hash of what it is made from, so that no cache mixes two versions.</summary>
-    private static JsonObject Write(Inputs inputs, SiteFolder site, string name, List<SiteFile> files)
+    private JsonObject Add(string name, List<SiteFile> files)
     {
-        var isLean = name == "lean";
-        var path = $"engine/{name}.{Convert.ToHexStringLower(SHA256.HashData(Join(files)))[..12]}.pack";
-        site.WriteOnce(path, () =>
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Join(files)))[..12];
+        var path = $"engine/{name}.{hash}.pack";
+        if (isPublished)
         {
-            using var packed = new MemoryStream();
-            var level = isLean || name == "runtime" ? CompressionLevel.SmallestSize : CompressionLevel.Optimal;
-            using (var gzip = new GZipStream(packed, level))
-            {
-                gzip.Write(Join(isLean ? Trimmer.Trim(inputs, files, Untrimmed) : files));
-            }
+            // The trimmer uses one processor, so it runs while the puzzles are solved.
+            var pack = Task.Run(() => inputs.Cache.Get(name, hash, () => Smallest(name, files)));
+            site.Add(path, pack.GetAwaiter().GetResult);
+        }
+        else
+        {
+            site.Add(path, () => Compress(files, CompressionLevel.NoCompression));
+        }
 
-            return packed.ToArray();
-        });
-        var assemblies = files.Where(file => !isLean && file.Name.EndsWith(".dll", StringComparison.Ordinal));
+        var assemblies = files.Where(file => name != "lean" && file.Name.EndsWith(".dll", StringComparison.Ordinal));
         return new JsonObject { ["file"] = path, ["assemblies"] = assemblies.ToJson(file => Path.GetFileNameWithoutExtension(file.Name)) };
+    }
+
+    private byte[] Smallest(string name, List<SiteFile> files) => name switch
+    {
+        "lean" => Compress(Trimmer.Trim(inputs, files, Untrimmed), CompressionLevel.SmallestSize),
+        "runtime" => Compress(files, CompressionLevel.SmallestSize),
+        _ => Compress(files, CompressionLevel.Optimal),
+    };
+
+    private static byte[] Compress(List<SiteFile> files, CompressionLevel level)
+    {
+        using var packed = new MemoryStream();
+        using (var gzip = new GZipStream(packed, level))
+        {
+            gzip.Write(Join(files));
+        }
+
+        return packed.ToArray();
     }
 
     private static byte[] Join(List<SiteFile> files)

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
 
@@ -6,30 +7,21 @@ namespace ActorLab.Playground;
 /// <summary>A puzzle for each mutant: the setting in which the checker catches it, and a shortest way to do so.</summary>
 internal static class Puzzles
 {
-    /// <summary>A build must not take minutes. A mutant that needs more worlds becomes a puzzle without a known solution.</summary>
+    /// <summary>A reader must not wait for minutes. A mutant that needs more worlds becomes a puzzle without a known solution.</summary>
     private const long MaxWorlds = 150_000;
 
     /// <summary>Raise it when this class writes something else.</summary>
     private const int Version = 2;
 
-    /// <summary>By the mutants' names. They are searched again only if the algorithms or the checker have changed.</summary>
-    public static JsonObject Of(AlgorithmSet algorithms, string scratch)
-    {
-        var file = Path.Combine(scratch, "puzzles.json");
-        var build = $"{algorithms.CheckerBuild} {Version}";
-        if (File.Exists(file) && JsonNode.Parse(File.ReadAllText(file)) is { } kept && kept.TextOrNull("build") == build)
+    /// <summary>A JSON array, the easiest first. They are solved again only if the algorithms or the checker have changed.</summary>
+    public static byte[] Solved(AlgorithmSet algorithms, Algorithm algorithm, BuildCache cache) =>
+        cache.Get($"puzzles-{algorithm.Name}", $"{algorithms.CheckerBuild}-{Version}", () =>
         {
-            return kept.Object("puzzles");
-        }
+            var puzzles = algorithm.Mutants.AsParallel().AsOrdered().Select(mutant => Of(algorithms, mutant)).ToList();
+            return Encoding.UTF8.GetBytes(puzzles.OrderBy(Difficulty).ToJson(puzzle => puzzle).ToJsonString());
+        });
 
-        var puzzles = new JsonObject(algorithms.Mutants.AsParallel().AsOrdered()
-            .Select(mutant => KeyValuePair.Create(mutant.Family.Name, (JsonNode?)Of(algorithms, mutant))).ToList());
-        File.WriteAllText($"{file}.part", new JsonObject { ["build"] = build, ["puzzles"] = puzzles }.ToJsonString());
-        File.Move($"{file}.part", file, overwrite: true);
-        return puzzles;
-    }
-
-    public static int Difficulty(JsonNode puzzle) => (puzzle["solution"] as JsonArray)?.Count ?? int.MaxValue;
+    private static int Difficulty(JsonNode puzzle) => (puzzle["solution"] as JsonArray)?.Count ?? int.MaxValue;
 
     private static JsonObject Of(AlgorithmSet algorithms, Mutant mutant)
     {

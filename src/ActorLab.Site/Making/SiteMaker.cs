@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace ActorLab.Playground;
 
-/// <summary>Writes the playground as static files, which refer to each other by relative paths only.</summary>
+/// <summary>Makes the playground as static files, which refer to each other by relative paths only.</summary>
 internal static partial class SiteMaker
 {
     /// <summary>How the page's sources import the live page's modules, so that an editor and the type checker find them.</summary>
@@ -15,39 +15,41 @@ internal static partial class SiteMaker
         ("editor.main.css", "editor.css"),
     ];
 
-    public static void Make(Inputs inputs, string folder)
+    /// <param name="inputs">What the build has found.</param>
+    /// <param name="isPublished">Whether to trim the engine and solve all puzzles, which takes a minute or two.</param>
+    public static StaticSite Make(Inputs inputs, bool isPublished)
     {
-        var site = new SiteFolder(folder);
+        var site = new StaticSite();
         foreach (var file in Directory.GetFiles(inputs.InRepository("src/ActorLab.Site/Page")))
         {
             var name = Path.GetFileName(file);
             var text = ForBrowser(file).Replace(LiveInSource, "../live/", StringComparison.Ordinal);
-            site.Write(name == "index.html" ? name : $"play/{name}", text);
+            site.Add(name == "index.html" ? name : $"play/{name}", () => text);
         }
 
         foreach (var file in Directory.GetFiles(inputs.InRepository("src/ActorLab.Lab/Live/Page")).Where(file => !file.EndsWith(".html")))
         {
-            site.Write($"live/{Path.GetFileName(file)}", ForBrowser(file));
+            site.Add($"live/{Path.GetFileName(file)}", () => ForBrowser(file));
         }
 
-        site.Write("live/colours.css", ReportPage.Colours);
-        site.Write("live/diagram.html", DiagramHtml.Framed());
+        site.Add("live/colours.css", () => ReportPage.Colours);
+        site.Add("live/diagram.html", () => DiagramHtml.Framed());
         foreach (var (pattern, name) in EditorFiles)
         {
-            site.Write(
-                $"editor/{name}", File.ReadAllBytes(Directory.GetFiles(inputs.Editor, pattern, SearchOption.AllDirectories).Single()));
+            var file = Directory.GetFiles(inputs.Editor, pattern, SearchOption.AllDirectories).Single();
+            site.Add($"editor/{name}", () => File.ReadAllBytes(file));
         }
 
-        // The trimmer uses one processor, and so do the openings and the lessons.
-        var packs = Task.Run(() => Packs.Write(inputs, site));
-        var gallery = new Gallery(inputs, site, new AlgorithmSet(() => Classics.All)).Write();
-        Openings.Write(inputs, site, gallery);
-        gallery["lessons"] = LessonShelf.Write(inputs, site, gallery["holders"]!);
-        gallery["packs"] = packs.GetAwaiter().GetResult();
-        site.Write("gallery.json", gallery.ToJsonString());
-        site.Write("figures.json", File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
-        site.Write("THIRD-PARTY.txt", Licences(inputs));
-        site.Sweep();
+        var algorithms = new AlgorithmSet(() => Classics.All);
+        var packs = new Packs(inputs, site, isPublished).Add();
+        var gallery = new Gallery(inputs, site, algorithms, isPublished).Add();
+        Openings.Add(inputs, site, gallery);
+        gallery["lessons"] = LessonShelf.Add(inputs, site, new Course(algorithms), gallery["holders"]!);
+        gallery["packs"] = packs;
+        site.Add("gallery.json", () => gallery.ToJsonString());
+        site.Add("figures.json", () => File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
+        site.Add("THIRD-PARTY.txt", () => Licences(inputs));
+        return site;
     }
 
     /// <summary>A script's comment lines and indentation would add to the first download. So no string may span lines.</summary>

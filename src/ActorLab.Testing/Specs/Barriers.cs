@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Testing;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Testing;
 
 /// <summary>The node names <c>n1</c> to <c>n5</c> and helpers for scripts, for specs to import with <c>using static</c>.</summary>

@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Testing;
 
 /// <summary>A script and the nodes that run it, each in its own task.</summary>

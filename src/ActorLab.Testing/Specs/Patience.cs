@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorLab.Core;
 
 namespace ActorLab.Testing;
 

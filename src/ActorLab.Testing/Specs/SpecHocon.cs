@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using ActorLab.Core;
 using Akka.Configuration;
 using Akka.Persistence.Sql;
 

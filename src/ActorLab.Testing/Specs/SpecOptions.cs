@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using ActorLab.Core;
 
 namespace ActorLab.Testing;
 

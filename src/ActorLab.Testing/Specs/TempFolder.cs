@@ -1,3 +1,4 @@
+using ActorLab.Core;
 using Microsoft.Data.Sqlite;
 
 namespace ActorLab.Testing;

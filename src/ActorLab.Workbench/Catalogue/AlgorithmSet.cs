@@ -28,6 +28,9 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
 
     public IReadOnlyList<Mutant> Mutants => field ??= [.. All.SelectMany(algorithm => algorithm.Mutants)];
 
+    /// <summary>Those of the algorithms, then those on the textbook's models.</summary>
+    public IEnumerable<Lesson> Lessons => All.SelectMany(algorithm => algorithm.Lessons).Concat(ModelList.Lessons);
+
     /// <summary>The textbook's locks, then those of the algorithms.</summary>
     public IEnumerable<LockModel> Locks => LockModel.All.Concat(All.SelectMany(algorithm => algorithm.Models).OfType<LockModel>());
 
@@ -76,6 +79,21 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
         ? $"{FamilyName(original)}:{mutant}"
         : WithAlias(name) is { Families: [var first, ..] } && !CheckNames.Contains(name) ? first.Name : name;
 
+    /// <summary>The name that nodes use for a scenario or an alias; any other name is returned unchanged.</summary>
+    public string ScenarioName(string name) =>
+        new[]
+        {
+            name,
+            WithAlias(name) is { OnCluster: [var own, ..] } algorithm && algorithm.Name == name ? own.Name : null,
+            AsChecked + name,
+            WithAlias(name)?.OnCluster.FirstOrDefault()?.Name,
+            AsChecked + FamilyName(name),
+        }.OfType<string>().FirstOrDefault(RunsOnNodes, name);
+
+    /// <summary>The family of a name such as <c>check:ping-pong</c>.</summary>
+    public ScenarioFamily? FindAsChecked(string name) =>
+        name.StartsWith(AsChecked, StringComparison.Ordinal) ? FindFamily(name[AsChecked.Length..]) : null;
+
     public Algorithm? WithAlias(string name) =>
         All.FirstOrDefault(algorithm => algorithm.Aliases.Contains(name, StringComparer.OrdinalIgnoreCase));
 
@@ -90,4 +108,7 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
         var own = Mutants.Where(mutant => OriginalOf(mutant) == FamilyName(name.Split(':')[0])).ToList();
         return (own.Count > 0 ? own : Mutants).Select(mutant => mutant.Family.Name);
     }
+
+    private bool RunsOnNodes(string name) =>
+        All.SelectMany(algorithm => algorithm.Forms).Any(form => form.Name == name) || FindAsChecked(name) is not null;
 }

@@ -4,7 +4,7 @@ using ActorLab.Agent;
 namespace ActorLab.Specs.Applications;
 
 /// <summary><c>lab test --app</c>: each judge holds for what is right, and breaks for what is wrong.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class AppTestSpecs
 {
     private static readonly string[] Briefly = ["--faults", "none", "--time", "3s", "--rate", "100", "--recovery", "5s"];

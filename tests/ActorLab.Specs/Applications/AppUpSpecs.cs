@@ -6,7 +6,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Applications;
 
 /// <summary><c>lab up --app</c>, with programs that know nothing of the lab.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class AppUpSpecs
 {
     [Fact]

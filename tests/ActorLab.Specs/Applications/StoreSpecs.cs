@@ -7,7 +7,7 @@ using ActorLab.Specs.Seeded;
 namespace ActorLab.Specs.Applications;
 
 /// <summary>What an application reaches outside the lab, with <c>tests/StoreApp</c>. It serves HTTPS, and has startup hooks off.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class StoreSpecs : IDisposable
 {
     private static readonly string[] Short = ["--app", $"{Apps.Stores}#Program", "--faults=none", "--time=3s"];

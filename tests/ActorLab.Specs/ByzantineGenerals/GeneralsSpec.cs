@@ -7,7 +7,7 @@ namespace ActorLab.Specs;
 /// Claim: with more than 3m generals, or with signatures, no m traitors keep the loyal ones apart (Lamport, Shostak and Pease
 /// 1982); where a message or a general is lost, the report says that an assumption was violated and judges nothing.
 /// </summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class GeneralsSpec(ITestOutputHelper output)
 {
     /// <summary>Long, so that a machine under load keeps it mostly; where it does not, the report says so.</summary>

@@ -8,7 +8,7 @@ namespace ActorLab.Specs;
 /// Claim: Akka's replicator goes on on both sides of a cut, and its replicas agree when it heals; what a side could not
 /// confirm to its user merges all the same.
 /// </summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class CrdtSpec(ITestOutputHelper output)
 {
     private const string Likes = "likes";

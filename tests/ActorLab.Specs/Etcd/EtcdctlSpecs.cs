@@ -5,7 +5,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Etcd;
 
 /// <summary>Debian's etcdctl, as it is, against a lab.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class EtcdctlSpecs
 {
     [ProgramFact("etcdctl", "etcd-client")]

@@ -5,7 +5,7 @@ using ActorLab.Lab;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claim: the experiment shows the theorem. Only what holds however slow the machine is gets asserted.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ExperimentSpecs : IDisposable
 {
     private readonly string _folder = LabProcess.NewFolder();

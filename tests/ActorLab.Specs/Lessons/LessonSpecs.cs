@@ -5,7 +5,7 @@ using static ActorLab.Specs.Lessons.Classroom;
 namespace ActorLab.Specs.Lessons;
 
 /// <summary>Claim: what a lesson says will happen does happen, on real processes and in the checker.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
 {
     private const string Own = """
@@ -37,7 +37,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
     /// <summary>Every build plays them all on simulated nodes, in the tests of the playground.</summary>
     [Theory]
     [MemberData(nameof(Names))]
-    [Trait("Runs", "Weekly")]
+    [Trait("Tier", "Weekly")]
     public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("none"), lesson);
 
     [Theory]

@@ -6,7 +6,7 @@ using Microsoft.Playwright;
 namespace ActorLab.Specs.Live;
 
 /// <summary>A student takes the time of real processes in hand, on the page and on the console. One lab serves all parts.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed partial class HeldTimeSpecs
 {
     private const int MaxSteps = 400;

@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 namespace ActorLab.Specs.Live;
 
 /// <summary>The live page of a lab of real processes, in a real browser.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class LivePageSpecs
 {
     private const string Markup = "<img src=x>it's";

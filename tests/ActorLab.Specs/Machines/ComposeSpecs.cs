@@ -10,7 +10,7 @@ using YamlDotNet.Serialization.NamingConventions;
 namespace ActorLab.Specs.Machines;
 
 /// <summary>The compose file without Docker: a namespace stands for each container, and a folder for each volume.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ComposeSpecs(ITestOutputHelper output)
 {
     private static readonly string[] Files = [.. Directory.GetFiles(PageSpecs.Root, "docker-compose*.yml")];

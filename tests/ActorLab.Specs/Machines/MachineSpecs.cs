@@ -1,6 +1,6 @@
 namespace ActorLab.Specs.Machines;
 
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class MachineSpecs(ITestOutputHelper output)
 {
     private const string JoinLine = @"join \S+ --code \S+";

@@ -25,10 +25,10 @@ internal sealed partial record PageCommand(Place Place, PageLine Line)
 
     public int Exit { get; init; }
 
-    /// <summary>Too long for every build: typed on request.</summary>
+    /// <summary>Too long for every build: typed weekly.</summary>
     public bool IsLong { get; init; }
 
-    /// <summary>Wants a clone of its own, in which it builds: typed on request.</summary>
+    /// <summary>Wants a clone of its own, in which it builds: typed weekly.</summary>
     public bool WantsClone { get; init; }
 
     /// <summary>The build types it anyway, and a test that did so would run itself.</summary>
@@ -49,11 +49,9 @@ internal sealed partial record PageCommand(Place Place, PageLine Line)
     public bool WantsLab => Place == Place.Prompt || NearLab.IsMatch(Text);
 
     /// <summary>Why it is not typed now, or null.</summary>
-    /// <param name="request">What was asked for: <c>all</c>, <c>quick</c> or nothing.</param>
-    public string? WhyLeft(string request) =>
+    public string? WhyLeft(bool typesLong) =>
         IsTypedByBuild ? "typed by the build itself"
-        : request != "all" && (IsLong || WantsClone) ? "for a request (ACTORLAB_PAGES=all)"
-        : request.Length == 0 ? "for a request (ACTORLAB_PAGES=quick)"
+        : !typesLong && (IsLong || WantsClone) ? "for the weekly run"
         : Program is not null && !IsInstalled(Program) ? $"without {Program}"
         : null;
 

@@ -12,6 +12,11 @@ public sealed class PageCount(IMessageSink sink) : IDisposable
 
     public void Dispose()
     {
+        if (_commands.Count == 0)
+        {
+            return;
+        }
+
         var left = _commands.OfType<string>().CountBy(why => why).Select(why => $"; left {why.Value} {why.Key}");
         sink.OnMessage(new DiagnosticMessage($"Commands of the pages: typed {_commands.Count(why => why is null)}{string.Concat(left)}."));
     }

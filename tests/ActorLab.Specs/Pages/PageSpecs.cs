@@ -2,18 +2,13 @@ using System.Text;
 
 namespace ActorLab.Specs.Pages;
 
-/// <summary>
-/// Claim: who follows a page from top to bottom, and types what it says, sees what it shows. <c>ACTORLAB_PAGES=quick</c> types
-/// all but the long commands, <c>all</c> those too; without either, pages are only read.
-/// </summary>
+/// <summary>Claim: a reader who follows a page from top to bottom, and types what it says, sees what it shows.</summary>
 public sealed class PageSpecs(ITestOutputHelper output, PageCount count) : IClassFixture<PageCount>
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan LongLimit = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan SettleLimit = TimeSpan.FromSeconds(20);
-
-    private static readonly string Requested = Environment.GetEnvironmentVariable("ACTORLAB_PAGES") ?? "";
 
     internal static string Root
     {
@@ -38,10 +33,23 @@ public sealed class PageSpecs(ITestOutputHelper output, PageCount count) : IClas
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task What_a_page_tells_to_type_does_what_it_shows(string name)
+    public void Its_commands_and_hints_can_be_read(string name) => Assert.Empty(Page.Read(Root, name).Faults);
+
+    [Theory]
+    [InlineData("docs/start-here.md")]
+    [InlineData("docs/algorithms/single-decree-paxos.md")]
+    [Trait("Tier", "CI")]
+    public Task The_short_commands_of_a_first_page_do_what_it_shows(string name) => Follow(name, typesLong: false);
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    [Trait("Tier", "Weekly")]
+    public Task All_commands_do_what_it_shows(string name) => Follow(name, typesLong: true);
+
+    private async Task Follow(string name, bool typesLong)
     {
         var page = Page.Read(Root, name);
-        var typed = page.Commands.Where(command => command.WhyLeft(Requested) is null).ToList();
+        var typed = page.Commands.Where(command => command.WhyLeft(typesLong) is null).ToList();
         var problems = new List<string>(page.Faults);
         if (typed.Count > 0)
         {
@@ -55,7 +63,7 @@ public sealed class PageSpecs(ITestOutputHelper output, PageCount count) : IClas
             }
         }
 
-        count.Add(page.Commands.Select(command => command.WhyLeft(Requested)));
+        count.Add(page.Commands.Select(command => command.WhyLeft(typesLong)));
         Assert.True(problems.Count == 0, string.Join("\n\n", problems));
     }
 

@@ -3,7 +3,7 @@ using ActorLab.Specs.Live;
 namespace ActorLab.Specs.Playground;
 
 /// <summary>Lessons in a real browser, which has one thread and only the assemblies of the packs.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class LearningSpecs
 {
     [ProgramFact("chromium", "chromium")]

@@ -7,7 +7,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Playground;
 
 /// <summary>The playground in a real browser.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class PlaygroundSpecs
 {
     [ProgramFact("chromium", "chromium")]

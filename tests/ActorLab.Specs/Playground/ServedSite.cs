@@ -4,7 +4,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Text;
 using ActorLab.Specs.Live;
-using ActorLab.Specs.Pages;
+using ActorLab.Specs.Seeded;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.FileProviders;
@@ -13,7 +13,7 @@ using Microsoft.Playwright;
 namespace ActorLab.Specs.Playground;
 
 /// <summary>
-/// The built playground in a subfolder of a plain web server, which compresses nothing and sets no policy, and a browser.
+/// The published playground in a subfolder of a plain web server, which compresses nothing and sets no policy, and a browser.
 /// </summary>
 internal sealed class ServedSite : IAsyncDisposable
 {
@@ -38,9 +38,10 @@ internal sealed class ServedSite : IAsyncDisposable
         _server.UseStaticFiles(new StaticFileOptions { FileProvider = files, RequestPath = Subfolder, ServeUnknownFileTypes = true });
     }
 
-    public static string Folder { get; } = Path.Combine(
-        PageSpecs.Root, "src", "ActorLab.Site",
-        Path.GetRelativePath(Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs"), AppContext.BaseDirectory), "playground");
+    public static string Folder { get; } = Path.Combine(AppContext.BaseDirectory, "published-playground");
+
+    /// <summary>Fills <see cref="Folder"/>, once for all specs.</summary>
+    public static Lazy<Task> Published { get; } = new(Publish);
 
     public ConcurrentQueue<(string Path, long Bytes)> Served { get; } = [];
 
@@ -54,6 +55,7 @@ internal sealed class ServedSite : IAsyncDisposable
 
     public static async Task<ServedSite> Start()
     {
+        await Published.Value;
         var site = new ServedSite();
         await site._server.StartAsync();
         site._browser = await LiveBrowser.Start();
@@ -78,6 +80,17 @@ internal sealed class ServedSite : IAsyncDisposable
     {
         await _browser.DisposeAsync();
         await _server.DisposeAsync();
+    }
+
+    private static async Task Publish()
+    {
+        if (Directory.Exists(Folder))
+        {
+            Directory.Delete(Folder, recursive: true);
+        }
+
+        using var place = new Workplace { Limit = TimeSpan.FromMinutes(15) };
+        await place.Lab(0, "play", "--out", Folder);
     }
 }
 

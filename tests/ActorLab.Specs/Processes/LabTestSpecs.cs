@@ -7,7 +7,7 @@ using ActorLab.Tests.Isolation;
 namespace ActorLab.Specs.Processes;
 
 /// <summary><c>lab test</c>, on real processes.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class LabTestSpecs : IDisposable
 {
     private readonly string _out = LabProcess.NewFolder();

@@ -6,7 +6,7 @@ using Npgsql;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A lab that keeps its disks in PostgreSQL.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class PostgresSpecs
 {
     [PostgresFact]

@@ -8,7 +8,7 @@ using ActorLab.Lab;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>The launcher and its processes, as a user meets them.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ProcessSpecs
 {
     [Fact]

@@ -11,7 +11,7 @@ namespace ActorLab.Specs.Processes;
 /// Claim: what a cluster does under load and faults is what the pure roles do. Every turn that its nodes recorded replays to the
 /// same state, by its hash.
 /// </summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class RecordingSpecs(ITestOutputHelper output)
 {
     [Fact]

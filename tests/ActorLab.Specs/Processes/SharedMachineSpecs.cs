@@ -7,7 +7,7 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A lab on a machine that others use too: who may speak to its nodes, and who may read what it keeps.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class SharedMachineSpecs
 {
     [Fact]

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A transfer of leadership over HTTP is done when the named server leads, and not before.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class TransferSpecs
 {
     [Fact]

@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 namespace ActorLab.Specs.Programs;
 
 /// <summary>A learner breaks a broadcast program by hand, on the console and on the page. One lab serves all parts.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ProgramUpSpecs : IDisposable
 {
     private const string Markup = "<img src=x onerror=alert(1)>";

@@ -7,7 +7,7 @@ namespace ActorLab.Specs;
 /// Claim: a server that is gone for good with its disk is replaced by another while users go on and links come and go, and
 /// nothing that was acknowledged is lost or applied twice (Raft thesis, chapter 4).
 /// </summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class MembersSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan PerAppend = TimeSpan.FromSeconds(5);

@@ -6,7 +6,7 @@ namespace ActorLab.Specs;
 /// Claim: a leader cut off with a minority commits nothing, a majority goes on without it, and when the cut heals what the
 /// old leader took is replaced by what the majority agreed on (Raft, 5.3, 5.4).
 /// </summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class MinoritySpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan TwoSeconds = TimeSpan.FromSeconds(2);

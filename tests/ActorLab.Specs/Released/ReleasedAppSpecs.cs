@@ -6,7 +6,7 @@ using ActorLab.Specs.Seeded;
 namespace ActorLab.Specs.Released;
 
 /// <summary>What users of versions 0.2.0 to 0.4.0 have of their applications, tests and lessons.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ReleasedAppSpecs
 {
     private static readonly string Released = Path.Combine(AppContext.BaseDirectory, "released");

@@ -7,7 +7,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Released;
 
 /// <summary>Data folders of the released state open whole, and a lab on them has the routes, metrics and console commands of that state.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ReleasedLabSpecs
 {
     private static readonly string Released = Path.Combine(AppContext.BaseDirectory, "released");

@@ -6,7 +6,7 @@ using ActorLab.Specs.Playground;
 namespace ActorLab.Specs.Released;
 
 /// <summary>What readers have kept from the playground of version 0.4.0.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ReleasedPlaygroundSpecs
 {
     private static readonly string Kept = Path.Combine(AppContext.BaseDirectory, "released", "ac84e4e3", "browser");

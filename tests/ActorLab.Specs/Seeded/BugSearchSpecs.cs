@@ -7,13 +7,13 @@ using Akka.Remote;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>Deployments, the judges that need no code, and what else a description can say.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class BugSearchSpecs : IDisposable
 {
     private readonly Workplace _here = new();
 
     [Fact]
-    [Trait("Runs", "Weekly")]
+    [Trait("Tier", "Weekly")]
     public async Task The_plain_search_finds_three_real_bugs() => Assert.Matches(
         @"(?s)(seed \d+, .*){3}",
         await _here.Lab(

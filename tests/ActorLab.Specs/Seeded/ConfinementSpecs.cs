@@ -8,7 +8,7 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>A simulation changes nothing real, whichever thread or library tries it.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ConfinementSpecs : IDisposable
 {
     private readonly Workplace _here = new();

@@ -3,7 +3,7 @@ using ActorLab.Lab;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>From a repository with a compose file to a verdict.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class DescribeSpecs : IDisposable
 {
     private readonly Workplace _here = new();

@@ -4,7 +4,7 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary><c>lab simulate --test</c>, with the methods of <c>tests/LocalActors</c>.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class LocalActorSpecs : IDisposable
 {
     private readonly Workplace _here = new();

@@ -8,7 +8,7 @@ namespace ActorLab.Specs.Seeded;
 /// <summary>
 /// A program without Akka.NET, with web servers that call each other, a SQLite file, a service, and a host that is missing.
 /// </summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class SimulatedMachineSpecs : IDisposable
 {
     private static readonly string Description = $"{typeof(Numbers).Assembly.Location}#{typeof(Numbers).FullName}";

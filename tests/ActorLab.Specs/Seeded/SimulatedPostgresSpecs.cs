@@ -11,13 +11,13 @@ public sealed class SimulatedPostgresSpecs : IDisposable
     private readonly Workplace _here = new();
 
     [PostgresFact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task Four_short_storms_of_the_database_hold_and_repeat() => Assert.Matches(
         "(?s)4 seeds: all hold.*1 seed ran twice, step for step",
         await _here.Lab(0, ["simulate", .. BackOffice, "--runs=4", "--time=6s", "--faults=database=8s", "--threads=1"]));
 
     [PostgresFact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task The_same_description_finds_a_retry_after_a_lost_answer_on_processes()
     {
         await File.WriteAllTextAsync(

@@ -21,7 +21,7 @@ public sealed class StorySpecs : IDisposable
     private readonly Workplace _here = new();
 
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_story_follows_every_route_and_calls_only_lost_messages_lost()
     {
         var story = await _here.Lab(1, ["simulate", "--app", $"{Apps.Stories}#Routes", .. Short, "--threads=1"]);
@@ -38,7 +38,7 @@ public sealed class StorySpecs : IDisposable
 
     /// <summary>A story that changed a step would be told again without lines.</summary>
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_story_without_actors_follows_calls_retries_endpoints_channels_and_files()
     {
         var description = $"{typeof(Errands).Assembly.Location}#{typeof(Errands).FullName}";
@@ -54,7 +54,7 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Theory]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     [InlineData(typeof(NothingAnswers), 1, "did not serve")]
     [InlineData(typeof(OneRouteFails), 3, "took no write")]
     public async Task A_node_that_does_not_recover_is_told_with_its_exception_and_its_line(Type description, int exit, string verdict)
@@ -67,7 +67,7 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Theory]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     [InlineData("simulate")]
     [InlineData("test")]
     public async Task No_file_of_a_failed_run_has_a_secret(string command)
@@ -81,7 +81,7 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public Task Nor_has_one_of_a_test_method() => Spill(1, ["simulate", "--app", Apps.Stories, "--test=Spiller.Fails"]);
 
     [Theory]

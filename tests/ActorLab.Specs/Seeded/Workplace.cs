@@ -8,7 +8,8 @@ namespace ActorLab.Specs.Seeded;
 /// <summary>A folder in which <c>lab</c> runs, and which is removed afterwards.</summary>
 internal sealed class Workplace : IDisposable
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+    /// <summary>How long each command may take.</summary>
+    public TimeSpan Limit { get; init; } = TimeSpan.FromMinutes(5);
 
     public string Folder { get; } = LabProcess.NewFolder();
 

@@ -6,7 +6,7 @@ namespace ActorLab.Specs.Processes;
 /// Claim: with one clock an hour ahead, then a cut and a kill, each clock algorithm does what it says, the web service answers, and
 /// the log is in causal order. They share one lab, because starting it costs more than all the rest.
 /// </summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ClocksAndLogsSpecs
 {
     [Fact]

@@ -8,7 +8,7 @@ using ActorLab.Specs.Seeded;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claims: both databases fence a former owner, and the experiment finds in PostgreSQL what Hermitage reports of it.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class DatabaseSpecs
 {
     [Fact]

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claim: while ranges move under load, every acknowledged transaction is kept, and each is kept whole.</summary>
-[Trait("Length", "Long")]
+[Trait("Tier", "CI")]
 public sealed class ShardingSpecs
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(120);

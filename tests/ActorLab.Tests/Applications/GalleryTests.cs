@@ -95,18 +95,16 @@ public sealed class GalleryTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(OfTheCluster))]
-    [Trait("Length", "Long")]
-    [Trait("Runs", "Weekly")]
+    [Trait("Tier", "Weekly")]
     public Task Its_replay_fails(string mistake) => Check(mistake);
 
     [PostgresTheory]
     [MemberData(nameof(OfTheDatabase))]
-    [Trait("Length", "Long")]
-    [Trait("Runs", "Weekly")]
+    [Trait("Tier", "Weekly")]
     public Task So_does_one_with_PostgreSQL(string mistake) => Check(mistake);
 
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public Task A_mistake_in_the_set_up_is_told_with_its_line_in_a_chain() => Check("SelfAsFirstSeed");
 
     private static string FileOf(string mistake) => Path.Combine(Examples, "mistakes", mistake, StormFile.Name);

@@ -80,7 +80,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     [PostgresFact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public Task So_does_a_statement_that_never_ends() =>
         What_cannot_be_simulated_ends_only_its_own_run("do 'begin loop end loop; end'", "end loop; end'\" of lab has computed for 20 s");
 

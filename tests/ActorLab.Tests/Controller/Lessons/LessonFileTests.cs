@@ -30,7 +30,7 @@ public sealed class LessonFileTests
             why: It was {leader}.
             """.ReplaceLineEndings(newline), "mine.lesson");
 
-        Assert.Equal(("Leaders", 3, "raft"), (plan.Title, plan.Nodes, Course.ScenarioOf(plan)));
+        Assert.Equal(("Leaders", 3, "raft"), (plan.Title, plan.Nodes, AlgorithmIndex.Course.ScenarioOf(plan)));
         var step = Assert.Single(plan.Steps);
         Assert.Equal(new Prediction("Is there a leader?", ["No.", "Yes."], 1), step.Prediction);
         Assert.Equal(

@@ -10,7 +10,7 @@ namespace ActorLab.Tests.Crdt;
 public sealed class SimulationTests(ITestOutputHelper output)
 {
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public void Three_hundred_seeds_of_every_fault_converge()
     {
         var scenario = CrdtScenario.Family.With(("updates", 0));

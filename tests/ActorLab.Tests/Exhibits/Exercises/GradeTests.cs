@@ -30,7 +30,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Tasks))]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task The_reference_solution_passes(string task) => AssertPasses(await GradeOf(task, Solutions.Reference));
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Alternatives))]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_solution_of_another_design_passes(string task) => AssertPasses(await GradeOf(task, Solutions.Alternative));
 
     [Theory]
@@ -64,7 +64,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [InlineData("nodes.Count > 5", "Linearizability is violated")]
     [InlineData("nodes.Count == 4", "The solution threw InvalidOperationException: oops")]
     [InlineData("nodes.Count != 3", "The solution threw InvalidOperationException: oops")]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public void An_exception_spares_no_size(string when, string says)
     {
         var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", "(nodes.Count - 1) / 2", StringComparison.Ordinal);
@@ -77,7 +77,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [Theory]
     [InlineData("1", "Scenario four: Not judged", "Graded on three nodes only")]
     [InlineData("1 + (new int[3])[nodes.ToList().IndexOf(sender)]", "IndexOutOfRangeException", null)]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public void A_solution_for_three_nodes_must_not_throw_among_more(string half, string says, string? caveat)
     {
         var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", half, StringComparison.Ordinal);
@@ -89,7 +89,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public void A_newer_task_takes_no_solution_for_three_nodes()
     {
         var text = Solutions.ReferenceOf("raft-log");
@@ -101,7 +101,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [Theory]
     [InlineData(1, "There is no run in which a second server becomes leader")]
     [InlineData(2, "There is no run in which a server leads again after another has")]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public void A_log_that_elects_no_later_leader_fails_the_changes_of_leader(int lastTerm, string says)
     {
         var text = Solutions.ReferenceOf("raft-log")
@@ -114,7 +114,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [Theory]
     [InlineData("quorum-register", "writers", "Linearizability")]
     [InlineData("single-decree-paxos", "duel", "Agreement")]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public void Half_of_four_nodes_is_not_a_majority(string task, string part, string property)
     {
         var text = Solutions.ReferenceOf(task).Replace("nodes.Count / 2", "(nodes.Count - 1) / 2", StringComparison.Ordinal);
@@ -124,7 +124,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public void A_candidate_of_another_design_that_counts_replies_is_caught()
     {
         var grade = GradeOfPart("raft-election", Solutions.Read("other/counts-replies.cs"), "rivals");
@@ -132,7 +132,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_log_that_follows_figure_2_passes_unless_it_believes_a_reply_of_an_earlier_term()
     {
         var text = Solutions.Read("other/raft-log.cs");
@@ -145,13 +145,13 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Variants))]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task Another_right_solution_passes(string name) =>
         AssertPasses(await GradeOf(Mistake.Harmless.Single(one => one.Name == name).Task, name));
 
     [Theory]
     [MemberData(nameof(Tasks))]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task The_skeleton_does_nothing_and_gets_no_points(string task)
     {
         Grade? last = null;
@@ -177,7 +177,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Mistakes))]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_mistake_passes_without_faults_and_is_caught_in_25_steps(string name)
     {
         var mistake = Mistake.Plausible.Single(one => one.Name == name);

@@ -87,7 +87,10 @@ public sealed class ExperimentTests
 
     [Fact]
     public void Published_stores_are_those_of_the_vectors() =>
-        Assert.Equal(Quorum.VectorTests.Cases("pacelc").Select(one => new PublishedStore((string)one["store"]!, (string)one["class"]!)), PublishedStore.All);
+        Assert.Equal(
+            System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText("vectors/quorum/pacelc.json"))!["cases"]!.AsArray()
+                .Select(one => new PublishedStore((string)one!["store"]!, (string)one["class"]!)),
+            PublishedStore.All);
 
     [Theory]
     [InlineData("cap --nodes 2", "--nodes needs")]

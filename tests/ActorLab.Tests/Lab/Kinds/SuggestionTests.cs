@@ -27,9 +27,9 @@ public sealed class SuggestionTests
 
     [Fact]
     public void In_the_usual_lab_every_scenario_with_a_lesson_suggests_only_its_commands() =>
-        Assert.All(Course.All.Select(Course.ScenarioOf).OfType<string>().Distinct(), scenario =>
+        Assert.All(AlgorithmIndex.Course.All.Select(AlgorithmIndex.Course.ScenarioOf).OfType<string>().Distinct(), scenario =>
             Assert.Subset(
-                Course.Of(scenario)!.Commands.Select(command => command.Line).ToHashSet(), For(scenario, 5, "sqlite", "").ToHashSet()));
+                AlgorithmIndex.Course.Of(scenario)!.Commands.Select(command => command.Line).ToHashSet(), For(scenario, 5, "sqlite", "").ToHashSet()));
 
     private static IEnumerable<string> For(string scenario, int nodes, string store, string without) => Suggestions.For(
         new UpOptions

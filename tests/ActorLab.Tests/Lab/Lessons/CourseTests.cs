@@ -14,7 +14,7 @@ public sealed partial class CourseTests
         var files = Directory.EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.lesson", SearchOption.AllDirectories);
         var names = Classics.All.SelectMany(algorithm => algorithm.Lessons).Concat(ModelList.Lessons).Select(lesson => lesson.Name);
         Assert.Equal(files.Select(Path.GetFileNameWithoutExtension).Order(), names.Order());
-        Assert.All(names.Select(Course.Find), plan =>
+        Assert.All(names.Select(AlgorithmIndex.Course.Find), plan =>
         {
             Assert.InRange(plan.Steps.Count, 4, 8);
             Assert.All(plan.Steps, step => Assert.True(
@@ -26,15 +26,15 @@ public sealed partial class CourseTests
     public void The_rows_of_the_course_are_the_lessons_in_their_order()
     {
         var rows = Row().Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", "course.md"))).Select(row => row.Groups[1].Value);
-        Assert.Equal(Course.All.Select(plan => plan.Name), rows);
-        Assert.Equal(Enumerable.Range(1, Course.All.Count), Course.All.Select(plan => plan.Number ?? 0));
+        Assert.Equal(AlgorithmIndex.Course.All.Select(plan => plan.Name), rows);
+        Assert.Equal(Enumerable.Range(1, AlgorithmIndex.Course.All.Count), AlgorithmIndex.Course.All.Select(plan => plan.Number ?? 0));
     }
 
     [Theory]
     [InlineData("2pc", "two-phase-commit")]
     [InlineData("single-decree-paxos", "paxos")]
     [InlineData("transactions", "acid")]
-    public void The_name_of_an_algorithm_means_its_first_lesson(string name, string lesson) => Assert.Equal(lesson, Course.Find(name).Name);
+    public void The_name_of_an_algorithm_means_its_first_lesson(string name, string lesson) => Assert.Equal(lesson, AlgorithmIndex.Course.Find(name).Name);
 
     [GeneratedRegex(@"(?m)^\| \[.*\| `lab learn ([a-z-]+)` \|")]
     private static partial Regex Row();

@@ -25,7 +25,7 @@ public sealed class TestCommandTests
     [InlineData("raft --junit no-such-folder/junit.xml", "there is no folder")]
     [InlineData("ping-pong", "has no workload")]
     [InlineData("ping-pong --nodes 7", "has 2 nodes")]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task Bad_input_gets_one_sentence(string line, string words)
     {
         var (error, folder) = (new StringWriter(), Directory.CreateTempSubdirectory("tests-"));

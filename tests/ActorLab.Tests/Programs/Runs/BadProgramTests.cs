@@ -32,7 +32,7 @@ public sealed class BadProgramTests : IDisposable
     [InlineData($"read init; printf %s '{InitOk}'; exec sleep 600", "does not end with a newline")]
     [InlineData("echo 'no module named x' >&2; exit 3", "n1 exited with code 3 before it was ready.")]
     [InlineData("exec yes", "not one JSON object")]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_node_that_does_not_start_gets_a_sentence(string script, string words) =>
         Assert.Contains(words, (await Assert.ThrowsAsync<CommandFailed>(() => Run(script, initSeconds: 3))).Message);
 
@@ -46,7 +46,7 @@ public sealed class BadProgramTests : IDisposable
         x=$(head -c 100000 /dev/zero | tr '\0' x); while :; do echo "{\"src\":\"n1\",\"dest\":\"n1\",\"body\":\"$x\"}"; done
         """, "Protocol", "128 MiB of messages wait")]
     [InlineData("exit 0", "Nodes Keep Running", "n1 exited with code 0")]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_mistake_ends_the_run_and_hides_what_follows_from_it(string script, string failure, string words)
     {
         var result = (await Run(Starts + script, seconds: 600)).Result;

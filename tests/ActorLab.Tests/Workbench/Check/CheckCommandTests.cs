@@ -74,7 +74,7 @@ public sealed class CheckCommandTests
     [InlineData("check locks --set processes=3 --details --json", 0)]
     [InlineData("check lock-peterson", 0)]
     [InlineData("check lock-semaphore --set strong=1 --set processes=3", 0)]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task The_exit_code_tells_what_was_found(string line, int code) =>
         Assert.Equal(code, await LabCommandLine.Run(line.Split(' '), new StringWriter()));
 

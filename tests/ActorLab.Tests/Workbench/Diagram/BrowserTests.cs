@@ -183,7 +183,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
 
     /// <summary>How long it took is told, and not judged: others may work on this machine.</summary>
     [BrowserFact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_hundred_thousand_events_open_and_scroll()
     {
         var page = await browser.Open(Samples.Long(100_000));

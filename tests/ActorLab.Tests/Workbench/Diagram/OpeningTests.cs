@@ -37,7 +37,7 @@ public sealed class OpeningTests(Browser browser) : IClassFixture<Browser>
     }
 
     [BrowserFact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task Labels_say_what_a_message_carries()
     {
         var page = await browser.Open(Trace());

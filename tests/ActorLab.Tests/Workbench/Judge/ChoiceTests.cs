@@ -32,7 +32,7 @@ public sealed class ChoiceTests : IDisposable
     [InlineData("txn [[:append x 1]]; txn [[:r x nil]] = [[:r x [1]]]", "isolation", 0)]
     public async Task The_operations_pick_the_judge(string operations, string words, int exit)
     {
-        await System.IO.File.WriteAllTextAsync(File, SmallHistoryTests.TextOf(operations));
+        await System.IO.File.WriteAllTextAsync(File, SmallHistory.TextOf(operations));
         Assert.Equal(words, WordsOf(HistoryFile.ChoiceFor(File, "auto")));
         Assert.Equal((exit, ""), await Run("FILE"));
     }
@@ -60,7 +60,7 @@ public sealed class ChoiceTests : IDisposable
     [InlineData("write 1; cas [1 2]", "sessions FILE", "the judge sessions knows only read, write, get and put.")]
     public async Task Bad_input_gets_one_sentence(string operations, string words, string sentence)
     {
-        await System.IO.File.WriteAllTextAsync(File, SmallHistoryTests.TextOf(operations));
+        await System.IO.File.WriteAllTextAsync(File, SmallHistory.TextOf(operations));
         var (exit, error) = await Run(words);
         Assert.Contains(sentence, Assert.Single(error.TrimEnd().Split('\n')), StringComparison.Ordinal);
         Assert.Equal(2, exit);
@@ -80,7 +80,7 @@ public sealed class ChoiceTests : IDisposable
     [Fact]
     public async Task A_saved_run_is_judged_as_it_was_unless_the_user_says_otherwise()
     {
-        await System.IO.File.WriteAllTextAsync(File, SmallHistoryTests.TextOf("add \"<b>\"; read = []; read = [\"<b>\"]"));
+        await System.IO.File.WriteAllTextAsync(File, SmallHistory.TextOf("add \"<b>\"; read = []; read = [\"<b>\"]"));
         var set = PlainJudges.Named("set");
         Examined.By(set, Histories.Load(File, set), new PlainOptions { Strict = true }).Save(File);
         Assert.Equal((0, ""), await Run("FILE --strict no"));

@@ -35,7 +35,7 @@ public sealed class StoryTests : IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
+    [Trait("Tier", "CI")]
     public async Task A_run_is_replayed_by_any_build_that_takes_its_turns_and_else_shows_its_story()
     {
         var file = Path.Combine(_folder, "a.json");

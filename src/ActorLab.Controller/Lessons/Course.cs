@@ -1,0 +1,65 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>The lessons of a program: those of its algorithms, and those on the textbook's models.</summary>
+internal sealed class Course(AlgorithmSet algorithms)
+{
+    /// <summary>In the order of their numbers. A lesson with a mistake is missing here; <see cref="Find"/> names the mistake.</summary>
+    public IReadOnlyList<LessonPlan> All => field ??=
+        [.. algorithms.Lessons.Select(TryRead).OfType<LessonPlan>().OrderBy(plan => plan.Number ?? int.MaxValue)];
+
+    /// <summary>A lesson by its name, or the first one of an algorithm by any of that algorithm's names.</summary>
+    /// <exception cref="BadInput">There is none, or its text has a mistake.</exception>
+    public LessonPlan Find(string name) => Read(
+        algorithms.Lessons.FirstOrDefault(lesson => lesson.Name == name)
+        ?? algorithms.All.Where(one => one.Name == name || one.Aliases.Contains(name, StringComparer.OrdinalIgnoreCase))
+            .SelectMany(one => one.Lessons).FirstOrDefault()
+        ?? throw new BadInput(Suggest.Unknown("lesson", name, All.Select(plan => plan.Name))));
+
+    /// <summary>The first lesson that begins with this scenario of the nodes; null if none does.</summary>
+    public LessonPlan? Of(string scenario) => All.FirstOrDefault(plan => ScenarioOf(plan) == scenario);
+
+    /// <summary>The name that nodes have for the scenario that a lesson begins with; null if it begins with none.</summary>
+    public string? ScenarioOf(LessonPlan plan) => plan.Run is [var name, ..] ? algorithms.ScenarioName(name) : null;
+
+    /// <summary>Null for the last lesson, and for one that is not part of the course.</summary>
+    public LessonPlan? After(LessonPlan plan) =>
+        All.Any(one => one.Name == plan.Name && one.Title == plan.Title) ? All.FirstOrDefault(one => one.Number > plan.Number) : null;
+
+    public void List(OutputWriter output)
+    {
+        output.Table(
+            ["lesson", "title", Column.Right("steps"), Column.Right("nodes")],
+            All.Select(plan => new Cell[] { Cell.Strong(plan.Name), plan.Title, plan.Steps.Count, plan.NeedsNodes ? plan.Nodes : 0 }));
+        foreach (var name in algorithms.Lessons.Select(lesson => lesson.Name).Except(All.Select(plan => plan.Name)))
+        {
+            output.Line($"The lesson {name} cannot be read: lab learn {name} says why.", Tone.Warn);
+        }
+    }
+
+    private static LessonPlan Read(Lesson lesson)
+    {
+        try
+        {
+            return LessonFile.Parse(lesson.Name, lesson.Text(), $"The lesson {lesson.Name}");
+        }
+        catch (FormatException e)
+        {
+            throw new BadInput(e.Message);
+        }
+    }
+
+    private static LessonPlan? TryRead(Lesson lesson)
+    {
+        try
+        {
+            return Read(lesson);
+        }
+        catch (BadInput)
+        {
+            return null;
+        }
+    }
+}

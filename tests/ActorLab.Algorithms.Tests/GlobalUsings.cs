@@ -1,0 +1,2 @@
+global using ActorLab.Testing;
+global using Xunit;

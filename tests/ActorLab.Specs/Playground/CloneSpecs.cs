@@ -1,0 +1,42 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using ActorLab.Lab;
+using ActorLab.Specs.Live;
+using ActorLab.Specs.Processes;
+
+namespace ActorLab.Specs.Playground;
+
+/// <summary><c>lab play</c> in a clone, where nothing is trimmed or solved beforehand.</summary>
+[Trait("Tier", "CI")]
+public sealed class CloneSpecs
+{
+    [ProgramFact("chromium", "chromium")]
+    public async Task It_serves_runs_and_puzzles_and_no_other_file_until_it_is_ended()
+    {
+        await ServedSite.Published.Value; // Two builds of the site must not run at once.
+        using var lab = ChildProcesses.Start(OwnProgram.StartInfo("play", "--port=0"));
+        try
+        {
+            var line = await lab.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromMinutes(10)) ?? "";
+            Assert.StartsWith("The playground is at", line, StringComparison.Ordinal);
+            var address = Regex.Match(line, @"http\S+").Value;
+            await using var browser = await LiveBrowser.Start();
+            var page = await browser.Open($"{address}#puzzle/paxos:makes-up-a-value");
+            await page.Shows("#puzzle", "Break Nontriviality. It can be done in 7 steps.");
+            await page.Visit("#raft");
+            await page.Shows("#steps li", "election timer expires");
+            Assert.Empty(browser.Errors);
+
+            using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+            Assert.Equal(HttpStatusCode.NotFound, (await http.GetAsync(new Uri($"{address}inputs.txt"))).StatusCode);
+
+            Posix.Send(lab.Id, Signal.Terminate);
+            await lab.WaitForExitAsync().WaitAsync(LabProcess.EndLimit);
+            Assert.Equal(0, lab.ExitCode);
+        }
+        finally
+        {
+            await ChildProcesses.EndAndWait(lab);
+        }
+    }
+}
