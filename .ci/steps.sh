@@ -1,12 +1,8 @@
-# What .ci/run and .ci/computing share. Both run in the root of the repository.
+# What the scripts of CI share. They run in the root of the repository.
 work=$(mktemp -d)
 passed=0
 failed=0
 lab=src/ActorLab.Lab/bin/Debug/net10.0/lab
-
-# The namespaces of ActorLab.Tests whose tests wait for no process and no real timer, so that they may be kept waiting themselves.
-computing_tests=(Architecture AtomicCommit ByzantineGenerals ChandyLamport Checking Core Liars Models MultiPaxos Mutants Mutex
-  Nakamoto Paxos Playground Quorum Raft Simulation Tickets Transactions Valency)
 
 step() { # step NAME COMMAND...: one check
   local name=$1

@@ -1,6 +1,6 @@
 // Writes the site: the playground at its root, and the manual in manual/. See docs/internals/site.md.
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { build } from "vitepress";
@@ -23,9 +23,8 @@ async function main() {
   if (existsSync(out) && readdirSync(out).length > 0) throw new Error(`The site needs a new or empty folder, and ${out} is not one.`);
   const root = `/${values.base}/`.replace(/\/+/g, "/");
   const lab = resolve(values.built, "src/ActorLab.Lab/bin/Debug/net10.0/lab");
-  const playground = resolve(values.built, "src/ActorLab.Site/bin/Debug/net10.0/playground");
-  const missing = [`${lab}.xml`, playground].find((path) => !existsSync(path));
-  if (missing) throw new Error(`${missing} is missing: run dotnet build in the root first.`);
+  if (!existsSync(`${lab}.xml`)) throw new Error(`${lab}.xml is missing: run dotnet build -p:FullBuild=true in the root first.`);
+  execFileSync(resolve(values.built, "src/ActorLab.Site/bin/Debug/net10.0/ActorLab.Site"), ["--out", out], { stdio: "inherit" });
 
   // The pages must lie below this folder, so that Vite finds its packages.
   mkdirSync(join(repository, "site/obj"), { recursive: true });
@@ -45,7 +44,6 @@ async function main() {
     rmSync(stage, { recursive: true });
   }
 
-  cpSync(playground, out, { recursive: true });
   linkToManual(join(out, "index.html"));
   refuse(deadLinks(out, root));
   console.log(`The site is in ${out}. Serve that folder at ${root}.`);

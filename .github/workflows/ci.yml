@@ -18,7 +18,14 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 360
+    timeout-minutes: ${{ matrix.part && 360 || 90 }}
+    # Weekly or on request, each weekly part gets a job too.
+    strategy:
+      fail-fast: false
+      matrix:
+        part: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '[""]'
+          || '["", "algorithms", "lab", "specs", "applications", "mutants", "packages", "newest-dotnet", "wine", "manual"]') }}
     # As root on Debian, .ci/install adds Chromium, etcd and PostgreSQL. The init process reaps the nodes that tests kill.
     container:
       image: debian:12
@@ -35,13 +42,33 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           dotnet-version: 10.0.x
-      - name: Build and test
-        if: github.event_name == 'push' || github.event_name == 'pull_request'
-        timeout-minutes: 120
-        run: .ci/run
-      - name: Build and test everything, weekly or on request
-        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: .ci/run --weekly
-      - name: Type all commands of the manual, weekly or on request
-        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: .ci/manual
+      - run: .ci/run ${{ matrix.part && '--weekly' }} ${{ matrix.part }}
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - run: git config --global core.longpaths true
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: 10.0.x
+      - name: Start a lab, break it, and end it
+        run: |
+          dotnet run --project src/ActorLab.Lab -- up --detach
+          PATH=$PWD/src/ActorLab.Lab/bin/Debug/net10.0:$PATH
+          pbm partition split 'n1,n2|n3,n4,n5'
+          pbm raft put colour blue --node n4 --timeout 30s
+          pbm partition heal
+          pbm node pause n2
+          pbm node resume n2
+          pbm raft get colour --node n1 --timeout 30s | grep blue
+          lab down
+      - run: dotnet test

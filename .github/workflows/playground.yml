@@ -30,7 +30,7 @@ jobs:
           node-version: 22
       - id: pages
         uses: actions/configure-pages@v5
-      - run: dotnet build
+      - run: dotnet build -p:FullBuild=true
       - run: npm ci --prefix site --ignore-scripts
       - run: node site/build.mjs "$RUNNER_TEMP/site" --base "${{ steps.pages.outputs.base_path }}/"
       - uses: actions/upload-pages-artifact@v3

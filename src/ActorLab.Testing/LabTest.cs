@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using ActorLab.Core;
 using ActorLab.Lab;
 
 namespace ActorLab.Testing;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Reflection;
-using ActorLab.Core;
 using Xunit.Sdk;
 
 namespace ActorLab.Testing;

@@ -1,4 +1,3 @@
-using ActorLab.Core;
 using Xunit.Sdk;
 
 namespace ActorLab.Testing;

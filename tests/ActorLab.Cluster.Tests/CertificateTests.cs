@@ -20,6 +20,7 @@ public sealed class CertificateTests : IDisposable
     [InlineData("another certificate")]
     [InlineData("TLS without a certificate")]
     [InlineData("no TLS")]
+    [Trait("Tier", "CI")]
     public async Task A_process_without_the_labs_certificate_does_not_get_in(string stranger)
     {
         using var node = Start(LabCertificate.Setup(Made("lab")), transport: typeof(SocketTransport));

@@ -73,6 +73,7 @@ public sealed class DataRoomTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void What_would_outgrow_a_message_is_refused_and_may_shrink()
     {
         var type = (SharedType<ORSet<string>>)SharedType.Find("set");

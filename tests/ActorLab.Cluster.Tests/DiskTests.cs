@@ -26,6 +26,7 @@ public sealed class DiskTests
 
     /// <summary>The lab's way to SQLite and the library's write the same rows: folders of either are at home with the other.</summary>
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task What_one_journal_wrote_the_other_reads_and_goes_on_with()
     {
         using var folder = new TemporaryFolder();
@@ -76,6 +77,7 @@ public sealed class DiskTests
     [InlineData("DELETE FROM journal", "the last in its checkpoint, is missing")]
     [InlineData("DELETE FROM journal WHERE deleted = 0 AND sequence_number = (SELECT max(sequence_number) - 2 FROM journal)", "are missing")]
     [InlineData("UPDATE snapshot SET snapshot = x'0102030405060708090a'", "the checksum of its checkpoint is wrong")]
+    [Trait("Tier", "CI")]
     public async Task A_lost_or_changed_checkpoint_halts_the_role_before_it_forgets_a_promise(string damage, string reason)
     {
         using var folder = new TemporaryFolder();
@@ -104,6 +106,7 @@ public sealed class DiskTests
 
     /// <summary>Nothing is deleted before the checkpoint is durable; without one the journal stays, and so does all it holds.</summary>
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_checkpoint_that_fails_costs_no_event()
     {
         using var folder = new TemporaryFolder();

@@ -56,6 +56,7 @@ public sealed class JournalUpkeepTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task The_write_ahead_log_is_copied_without_waiting_for_SQLite_to_do_it()
     {
         const int bytes = 400_000;

@@ -20,6 +20,7 @@ public sealed class LinkRuleTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Corrupted_frames_are_refused_and_counted_and_hurt_nobody()
     {
         await using var cluster = await ToyCluster.Start(["n1", "n2"], null, plan: Plan(1, new LinkRule.Corrupt { Id = "l1", Limit = 50, Seed = 4 }));

@@ -1,5 +1,6 @@
 namespace ActorLab.Cluster.Tests;
 
+[Trait("Tier", "CI")]
 public sealed class LinkTests
 {
     private static readonly NodeId N1 = new("n1");

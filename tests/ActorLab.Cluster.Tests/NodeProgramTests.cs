@@ -21,6 +21,7 @@ public sealed class NodeProgramTests(NodeProgramTests.OneNode node) : IClassFixt
     }));
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_node_serves_its_control_port_and_stops_when_told()
     {
         using var folder = new TemporaryFolder();
@@ -162,6 +163,7 @@ public sealed class NodeProgramTests(NodeProgramTests.OneNode node) : IClassFixt
 
     /// <summary>The clocks of a role go on where its last process left them, and gates are asked for a role of a scenario.</summary>
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Clocks_outlive_a_process_and_gates_want_a_scenario()
     {
         using var folder = new TemporaryFolder();

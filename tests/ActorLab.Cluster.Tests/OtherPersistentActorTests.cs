@@ -4,6 +4,7 @@ using Akka.Persistence;
 namespace ActorLab.Cluster.Tests;
 
 /// <summary>A node's SQLite store also serves persistent actors that are no disk of a role.</summary>
+[Trait("Tier", "CI")]
 public sealed class OtherPersistentActorTests
 {
     [Fact]

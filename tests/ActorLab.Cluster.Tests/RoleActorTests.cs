@@ -45,6 +45,7 @@ public sealed class RoleActorTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task One_write_serves_the_turns_that_came_while_another_was_under_way()
     {
         await using var cluster = await ToyCluster.Start("n1");
@@ -93,6 +94,7 @@ public sealed class RoleActorTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_role_that_breaks_boots_again_and_the_node_lives_on()
     {
         await using var cluster = await ToyCluster.Start("n1");

@@ -38,6 +38,7 @@ public sealed class ScenarioTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Roles_of_a_second_start_hear_each_other_and_nobody_of_the_first()
     {
         await using var cluster = await ToyCluster.Start("n1", "n2");

@@ -4,6 +4,7 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorLab.Cluster.Tests;
 
+[Trait("Tier", "CI")]
 public sealed class SharedJournalTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Akka.Remote.Transport;
 
 namespace ActorLab.Cluster.Tests;
 
+[Trait("Tier", "CI")]
 public sealed class SilentConnectionTests : IAssociationEventListener, IHandleEventListener
 {
     private readonly TaskCompletionSource _heard = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -14,6 +14,7 @@ public sealed class WorkTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_search_ends_when_somebody_else_was_faster_and_the_recording_replays()
     {
         // Which of them is faster is in the data: how far each has to search.
@@ -41,6 +42,7 @@ public sealed class WorkTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_crash_forgets_a_search()
     {
         await using (var cluster = await Start())
@@ -59,6 +61,7 @@ public sealed class WorkTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Behind_a_gate_a_search_ends_when_it_is_told_to()
     {
         await using var cluster = await Start(new() { ["actorlab.gates"] = "on" });

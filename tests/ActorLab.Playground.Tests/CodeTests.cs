@@ -11,7 +11,7 @@ public sealed class CodeTests
     /// <summary>As if the file of each of its roles had been changed.</summary>
     [Theory]
     [MemberData(nameof(Algorithms))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Each_classic_compiles_from_the_sites_sources_and_takes_the_same_steps(string algorithm)
     {
         var files = SourcesOf($"{algorithm}.json");
@@ -30,6 +30,7 @@ public sealed class CodeTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Each_further_edit_of_a_role_is_what_the_checker_judges()
     {
         const string Role = "SingleDecreePaxos/Acceptor.cs";
@@ -73,6 +74,7 @@ public sealed class CodeTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Tier", "CI")]
     public void The_lines_of_the_last_turn_are_marked(bool isSteered)
     {
         var files = SourcesOf("own.json");

@@ -18,6 +18,7 @@ public sealed class FigureTests
     /// <summary>If this fails after a change to a figure, run docs/scripts/playground/figures.mjs.</summary>
     [Theory]
     [MemberData(nameof(Stills))]
+    [Trait("Tier", "CI")]
     public void A_still_of_the_course_shows_what_its_run_shows_today(string name) => AssertShows(name, TextOfStill(name));
 
     [Theory]
@@ -46,6 +47,7 @@ public sealed class FigureTests
 
     [Theory]
     [MemberData(nameof(WatchingTests.Scenarios), MemberType = typeof(WatchingTests))]
+    [Trait("Tier", "Weekly")]
     public void No_figure_throws_under_faults(string name)
     {
         var page = Page.Watch(name, """{"seed": 5, "faults": "all", "users": "busy", "millis": 2000}""");

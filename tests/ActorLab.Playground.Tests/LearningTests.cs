@@ -15,6 +15,7 @@ public sealed class LearningTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Tier", "CI")]
     public void Every_step_that_claims_to_run_comes_true(string name)
     {
         var state = Start(name);

@@ -13,6 +13,7 @@ public sealed class SteeringTests
 
     [Theory]
     [MemberData(nameof(Checkable))]
+    [Trait("Tier", "Weekly")]
     public void Any_steps_give_a_run_that_its_link_opens_again(string name)
     {
         var page = Page.Steer(name);
@@ -34,6 +35,7 @@ public sealed class SteeringTests
 
     [Theory]
     [MemberData(nameof(Algorithms))]
+    [Trait("Tier", "Weekly")]
     public void The_solution_of_each_puzzle_breaks_a_property_at_its_last_step(string algorithm)
     {
         foreach (var puzzle in BuiltSite.Json($"puzzles/{algorithm}.json").AsArray())

@@ -7,6 +7,7 @@ public sealed class TakeoverTests
 {
     [Theory]
     [MemberData(nameof(WatchingTests.Scenarios), MemberType = typeof(WatchingTests))]
+    [Trait("Tier", "Weekly")]
     public void A_run_that_is_taken_over_has_the_same_states_and_its_link_opens_again(string name)
     {
         var page = Stepped(Page.Watch(name), 25);

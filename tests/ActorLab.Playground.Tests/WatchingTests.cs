@@ -25,6 +25,7 @@ public sealed class WatchingTests
     /// <summary>Whatever the page lets a reader do, a link leads to the same frame, and no role is given what it cannot take.</summary>
     [Theory]
     [MemberData(nameof(Scenarios))]
+    [Trait("Tier", "Weekly")]
     public void Any_commands_give_a_run_that_its_link_opens_again(string name)
     {
         var page = Page.Watch(name);

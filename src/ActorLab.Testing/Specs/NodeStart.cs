@@ -1,5 +1,4 @@
 using ActorLab.Cluster;
-using ActorLab.Core;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.TestKit;

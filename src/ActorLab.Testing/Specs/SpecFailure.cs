@@ -1,5 +1,3 @@
-using ActorLab.Core;
-
 namespace ActorLab.Testing;
 
 /// <summary>Thrown when a spec or a lab test fails. The message says what went wrong.</summary>

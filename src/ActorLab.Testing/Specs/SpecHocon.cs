@@ -1,5 +1,4 @@
 using ActorLab.Cluster;
-using ActorLab.Core;
 using Akka.Configuration;
 using Akka.Persistence.Sql;
 

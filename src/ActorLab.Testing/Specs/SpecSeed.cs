@@ -1,5 +1,3 @@
-using ActorLab.Core;
-
 namespace ActorLab.Testing;
 
 /// <summary>The seed of a spec: printed, and settable to see the same draws again. Real threads still run as they like.</summary>

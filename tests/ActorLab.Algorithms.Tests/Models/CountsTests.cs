@@ -59,7 +59,7 @@ public sealed class CountsTests
 
     [Theory]
     [MemberData(nameof(Rows))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_model_has_the_worlds_of_its_original(string row, long distinct, long generated)
     {
         var result = Models.First(model => row.StartsWith(model.Key, StringComparison.Ordinal)).Value(Whole);

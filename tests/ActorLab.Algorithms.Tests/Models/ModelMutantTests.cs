@@ -57,7 +57,7 @@ public sealed class ModelMutantTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_mutant_is_caught_by_its_property(string name)
     {
         var (mutant, property) = Mutants[name];

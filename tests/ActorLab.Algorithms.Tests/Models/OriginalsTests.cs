@@ -20,6 +20,7 @@ public sealed class OriginalsTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void The_fairness_of_bcastByz_does_not_bind_the_faulty()
     {
         Assert.Equal(227344, Check(BcastByz.Family.With()).Generated);

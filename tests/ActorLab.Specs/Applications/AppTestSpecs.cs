@@ -11,6 +11,7 @@ public sealed class AppTestSpecs
     private static readonly string[] Calm = ["--faults", "none", "--time", "5s", "--recovery", "5s"];
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Every_kind_of_workload_holds_where_it_is_right()
     {
         var run = await LabTest.Run<InMemory>(Briefly);
@@ -28,6 +29,7 @@ public sealed class AppTestSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Operations_that_all_fail_are_no_evidence()
     {
         var run = await LabTest.Run<InMemory>([.. Briefly, "--env", "REFUSE=1"]);
@@ -36,6 +38,7 @@ public sealed class AppTestSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Without_a_description_a_cluster_that_stays_split_is_broken()
     {
         var seeds = "akka.cluster.seed-nodes=[\"akka.tcp://plain@0.0.0.0:4053\"]";
@@ -44,6 +47,7 @@ public sealed class AppTestSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task The_shop_loses_a_write_only_if_it_replies_before_it_persists()
     {
         string[] faults = ["--faults", "journal.fail=2s", "--time", "10s"];
@@ -57,6 +61,7 @@ public sealed class AppTestSpecs
     /// must be broken too, and new processes get another try.
     /// </summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task An_entity_on_two_nodes_is_seen()
     {
         const int maxTries = 4;
@@ -73,6 +78,7 @@ public sealed class AppTestSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_singleton_on_two_nodes_is_seen()
     {
         // Each node knows only itself. With any other seed, it would join a node that happened to start earlier.

@@ -45,6 +45,7 @@ public sealed class AppUpSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Programs_without_a_host_get_roles_delays_and_an_upgrade_and_die_with_the_lab()
     {
         await using var lab = await LabProcess.Start("--app", $"{Apps.Plain}:2:front", "--app", $"{Apps.Plain}:1:back,db");
@@ -78,6 +79,7 @@ public sealed class AppUpSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_without_a_cluster_joins_by_address_and_its_children_end_with_it()
     {
         await using var lab = await LabProcess.Start("--app", Apps.Plain, "--without=n3", "--seeds=as-configured", "--arg=forks");
@@ -106,6 +108,7 @@ public sealed class AppUpSpecs
         "provider that the lab cannot configure", "hocon", "akka.actor.provider=\"Akka.Cluster.ClusterActorRefProvider,Akka.Cluster\"")]
     [InlineData("min-nr-of-members is 4: start that many", "hocon", "akka.cluster.min-nr-of-members=4")]
     [InlineData("binds a fixed port of its own", "binds", null)]
+    [Trait("Tier", "Weekly")]
     public async Task A_program_that_cannot_be_a_node_gets_one_sentence(string sentence, params string?[] arguments)
     {
         var words = arguments.Select(argument => $"--arg={argument ?? $"{Ports.Free(1)[0]}"}");
@@ -113,6 +116,7 @@ public sealed class AppUpSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task So_does_one_that_is_missing_is_a_library_has_no_Akka_or_does_not_build()
     {
         await Refused("There is no nowhere", "--app", "nowhere");
@@ -132,6 +136,7 @@ public sealed class AppUpSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_program_named_through_a_symbolic_link_is_built_with_the_settings_above_its_real_folder()
     {
         using var folder = new TempFolder();

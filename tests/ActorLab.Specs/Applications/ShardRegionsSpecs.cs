@@ -6,6 +6,7 @@ using Akka.TestKit.Xunit2;
 namespace ActorLab.Specs.Applications;
 
 /// <remarks>A program without Akka cannot load this class. The specs that simulate one show that its description still loads.</remarks>
+[Trait("Tier", "CI")]
 public sealed class ShardRegionsSpecs() : TestKit("""
     akka.actor.provider = cluster
     akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }

@@ -7,7 +7,6 @@ namespace ActorLab.Specs;
 /// Claim: with more than 3m generals, or with signatures, no m traitors keep the loyal ones apart (Lamport, Shostak and Pease
 /// 1982); where a message or a general is lost, the report says that an assumption was violated and judges nothing.
 /// </summary>
-[Trait("Tier", "CI")]
 public sealed class GeneralsSpec(ITestOutputHelper output)
 {
     /// <summary>Long, so that a machine under load keeps it mostly; where it does not, the report says so.</summary>
@@ -22,6 +21,7 @@ public sealed class GeneralsSpec(ITestOutputHelper output)
     [InlineData(3, 1, true, "n3:relay-liar", BattleVerdict.Holds, BattleVerdict.Holds)]
     [InlineData(3, 1, true, "n1:two-faced", BattleVerdict.Holds, BattleVerdict.Vacuous)]
     [InlineData(3, 1, true, "n2:forger", BattleVerdict.Holds, BattleVerdict.Holds)]
+    [Trait("Tier", "Weekly")]
     public async Task Traitors_break_what_the_paper_does_not_promise_and_nothing_else(
         int nodes, int m, bool signed, string traitors, BattleVerdict ic1, BattleVerdict ic2)
     {
@@ -46,6 +46,7 @@ public sealed class GeneralsSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "CI")]
     public async Task A_general_that_crashes_in_a_battle_gives_no_account_and_fights_the_next()
     {
         await using var spec = await Start(4);

@@ -8,7 +8,6 @@ namespace ActorLab.Specs;
 /// Claim: Akka's replicator goes on on both sides of a cut, and its replicas agree when it heals; what a side could not
 /// confirm to its user merges all the same.
 /// </summary>
-[Trait("Tier", "CI")]
 public sealed class CrdtSpec(ITestOutputHelper output)
 {
     private const string Likes = "likes";
@@ -36,6 +35,7 @@ public sealed class CrdtSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task The_last_writer_wins_and_a_concurrent_write_is_lost()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 3 });
@@ -51,6 +51,7 @@ public sealed class CrdtSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_write_that_a_minority_could_not_confirm_merges_later()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 3 });
@@ -71,6 +72,7 @@ public sealed class CrdtSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_write_to_all_and_a_read_from_all_outlast_the_loss_of_their_first_messages()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 3 });
@@ -92,6 +94,7 @@ public sealed class CrdtSpec(ITestOutputHelper output)
 
     /// <summary>To Akka, all members of an empty cluster have confirmed everything.</summary>
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_that_has_yet_to_join_the_cluster_confirms_for_nobody_else()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 3 });
@@ -116,6 +119,7 @@ public sealed class CrdtSpec(ITestOutputHelper output)
 
     /// <summary>A replicator has one message for all data that another one lacks.</summary>
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "CI")]
     public async Task A_node_that_starts_again_gets_all_data_also_when_they_outgrow_a_frame()
     {
         const int Sets = 6, Elements = 400;
@@ -150,6 +154,7 @@ public sealed class CrdtSpec(ITestOutputHelper output)
 
     /// <summary>A replicator that stops says nothing more: what was written since is news to it when it starts again.</summary>
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_replicator_that_stops_gossips_no_more_and_one_that_starts_again_has_what_the_others_have()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 3 });

@@ -7,7 +7,7 @@ using Grpc.Core;
 namespace ActorLab.Specs.Etcd;
 
 /// <summary>The same requests to a lab and to a real etcd, and the same answers.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class EtcdComparisonSpecs(ITestOutputHelper output)
 {
     private const int Requests = 2_000;

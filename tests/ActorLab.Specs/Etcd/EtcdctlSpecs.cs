@@ -55,6 +55,7 @@ public sealed class EtcdctlSpecs
     }
 
     [ProgramFact("etcdctl", "etcd-client")]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_that_is_cut_off_says_so_and_that_a_write_took_no_effect()
     {
         await using var lab = await LabProcess.Start("--nodes=3", "--etcd=0", "--store=memory");

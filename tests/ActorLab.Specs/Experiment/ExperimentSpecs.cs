@@ -13,6 +13,7 @@ public sealed class ExperimentSpecs : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Behind_a_cut_a_store_is_either_silent_or_stale()
     {
         var page = Path.Combine(_folder, "cap.html");
@@ -49,6 +50,7 @@ public sealed class ExperimentSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Keep_oldest_lets_a_minority_survive_if_it_has_the_oldest_member()
     {
         var (exit, output, error) = await Run("experiment", "resolver", "--strategy=keep-oldest", "--cut=minority", "--json");

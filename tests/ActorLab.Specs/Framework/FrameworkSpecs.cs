@@ -70,6 +70,7 @@ public sealed class FrameworkSpecs
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Within_fails_what_never_ends() =>
         await Assert.ThrowsAsync<SpecFailure>(() => Patience.Within(Short, () => new TaskCompletionSource().Task));
 }

@@ -4,6 +4,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Specs;
 
 /// <summary>Claim: a holder that is cut off loses the lock, and only its token keeps its late write out of the file.</summary>
+[Trait("Tier", "CI")]
 public sealed class LeaseSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);

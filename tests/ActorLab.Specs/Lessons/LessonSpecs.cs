@@ -43,6 +43,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
     [Theory]
     [InlineData("raft")]
     [InlineData("cap")]
+    [Trait("Tier", "Weekly")]
     public Task So_it_does_in_the_lessons_that_most_readers_begin_with(string lesson) => Every_step_comes_true(lesson);
 
     [Fact]
@@ -76,6 +77,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task The_panel_shows_the_same_lesson_beside_the_ring()
     {
         var lab = await room.Lab("none");

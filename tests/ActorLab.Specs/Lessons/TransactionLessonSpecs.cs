@@ -7,7 +7,7 @@ using static ActorLab.Specs.Lessons.Classroom;
 namespace ActorLab.Specs.Lessons;
 
 /// <summary>The lessons on transactions, and what a student meets who goes on at the prompt.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class TransactionLessonSpecs(Classroom room) : IClassFixture<Classroom>
 {
     public static TheoryData<string> Names => Classroom.Lessons(sharded: true);

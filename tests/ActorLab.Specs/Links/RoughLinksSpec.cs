@@ -9,6 +9,7 @@ namespace ActorLab.Specs;
 /// Claim: links that lose, delay, repeat, reorder and damage messages, all at once, keep Raft from no promise: what users saw is
 /// linearizable, and no term has two leaders.
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class RoughLinksSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan PerCommand = TimeSpan.FromSeconds(3);

@@ -61,6 +61,7 @@ public sealed class LivePageSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task The_page_says_what_is_wrong_and_never_that_something_unjudged_holds()
     {
         await using var lab = await LabProcess.Start("--nodes=1", "--store=memory");
@@ -92,6 +93,7 @@ public sealed class LivePageSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task The_replicator_has_no_turns_and_is_judged_by_the_history_of_its_load()
     {
         await using var lab = await LabProcess.Start("--nodes=2", "--store=memory", "--run=crdt");

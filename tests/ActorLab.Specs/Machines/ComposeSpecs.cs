@@ -44,6 +44,7 @@ public sealed class ComposeSpecs(ITestOutputHelper output)
     }
 
     [ShellFact]
+    [Trait("Tier", "Weekly")]
     public async Task The_health_checks_ask_the_database_over_TCP_and_pass_only_while_the_lab_serves()
     {
         var files = Files.Select(ServicesOf).ToList();

@@ -49,6 +49,7 @@ public sealed class MachineSpecs(ITestOutputHelper output)
     }
 
     [NetworkFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_firewall_is_named_and_once_it_is_open_the_machines_share_work()
     {
         const string simulate = "simulate raft --faults all --time 2s --runs 24 --json";
@@ -70,6 +71,7 @@ public sealed class MachineSpecs(ITestOutputHelper output)
     }
 
     [NetworkFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_machine_simulates_only_the_application_that_its_own_user_named()
     {
         // On a fresh machine, the first simulation compiles a copy of .NET, which takes longer than a join may.
@@ -87,6 +89,7 @@ public sealed class MachineSpecs(ITestOutputHelper output)
     }
 
     [NetworkFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_test_strikes_the_nodes_of_another_machine()
     {
         await using var network = new TestNetwork();

@@ -7,6 +7,7 @@ namespace ActorLab.Specs;
 /// Claim: Akka's cluster membership survives a cut and its healing. Members on the other side become unreachable, then
 /// reachable again; nobody is downed, removed or quarantined, and messages flow as before.
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class CutAndHealSpec(ITestOutputHelper output)
 {
     [Fact(Timeout = LabSpec.Limit)]

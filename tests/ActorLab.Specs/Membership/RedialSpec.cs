@@ -9,7 +9,7 @@ namespace ActorLab.Specs;
 /// Claim: a link that carries nothing, though no cut is in force, is made anew by its two nodes, long before Akka's own
 /// patience ends; a link that is cut is left alone.
 /// </summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class RedialSpec(ITestOutputHelper output)
 {
     /// <summary>Akka's patience is beyond the limit of a spec: what heals, heals because the nodes call anew.</summary>

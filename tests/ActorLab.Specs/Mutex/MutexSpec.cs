@@ -10,6 +10,7 @@ public sealed class MutexSpec(ITestOutputHelper output)
     public Task Lamport_waits_for_a_node_that_crashed_inside() => Run(LamportScenario.Variant);
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "CI")]
     public Task Maekawa_waits_for_a_node_that_crashed_inside() => Run(MaekawaScenario.Variant);
 
     private static async Task<object?> Ask(SpecNode node, string role, MutexCommand command)

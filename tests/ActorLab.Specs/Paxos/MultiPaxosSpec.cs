@@ -38,6 +38,7 @@ public sealed class MultiPaxosSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "CI")]
     public async Task What_was_acknowledged_survives_the_crash_of_its_leader_and_of_all()
     {
         await using var spec = await LabSpec.Start(

@@ -4,6 +4,7 @@ using ActorLab.Algorithms.Pbft;
 namespace ActorLab.Specs;
 
 /// <summary>Claim: four replicas serve correctly with a traitor among them, and a replica that was cut off past a checkpoint catches up.</summary>
+[Trait("Tier", "CI")]
 public sealed class PbftSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(60);

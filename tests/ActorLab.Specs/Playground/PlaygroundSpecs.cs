@@ -59,6 +59,7 @@ public sealed class PlaygroundSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_figure_follows_its_run_and_the_reader_plays_the_adversary()
     {
         await using var site = await ServedSite.Start();
@@ -76,6 +77,7 @@ public sealed class PlaygroundSpecs
 
     /// <summary>The CRDTs come last: for them the page leaves its trimmed engine, which is the one that could differ.</summary>
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task Every_scenario_has_the_trace_hash_of_lab_simulate_and_can_be_steered()
     {
         await using var site = await ServedSite.Start();
@@ -97,6 +99,7 @@ public sealed class PlaygroundSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_puzzle_is_solved_with_hints_and_files_go_to_the_lab_and_come_from_it()
     {
         await using var site = await ServedSite.Start();
@@ -135,6 +138,7 @@ public sealed class PlaygroundSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_search_shows_its_progress_and_is_undecided_when_it_is_stopped()
     {
         await using var site = await ServedSite.Start();
@@ -149,6 +153,7 @@ public sealed class PlaygroundSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task Code_in_a_link_runs_only_when_asked_and_costs_at_most_its_worker()
     {
         await using var site = await ServedSite.Start();

@@ -3,6 +3,7 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A node that goes from the Akka cluster ends its process, and says so.</summary>
+[Trait("Tier", "Weekly")]
 public sealed class DepartureSpecs
 {
     [Fact]

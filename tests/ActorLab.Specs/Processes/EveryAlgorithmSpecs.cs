@@ -6,7 +6,7 @@ namespace ActorLab.Specs.Processes;
 /// A short <c>lab test</c> of everything that runs on the cluster. Starting the nodes costs more than such a run, so the algorithms that
 /// need the same nodes take turns on one lab, as the seeds of <c>--runs</c> do.
 /// </summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class EveryAlgorithmSpecs(ITestOutputHelper output)
 {
     private static readonly ILookup<(int Nodes, bool IsSharded), TestRequest> RequestsByLab = AlgorithmIndex.FormNames

@@ -5,6 +5,7 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>The actions of fault plans that docs/plans/rough-weather.json does not have, each played on processes once.</summary>
+[Trait("Tier", "Weekly")]
 public sealed class FaultActionSpecs
 {
     private const string Messages =

@@ -5,7 +5,7 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Rules for links and fault plans, as a user types them. The tests of <c>lab simulate</c> play the same plan.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class FaultPlanSpecs
 {
     private static readonly string RoughWeather = Path.Combine(AppContext.BaseDirectory, "plans", "rough-weather.json");

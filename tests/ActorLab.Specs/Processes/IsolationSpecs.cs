@@ -4,7 +4,7 @@ using ActorLab.Console;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claim: a recorded run of a transactional algorithm is judged for the level that the algorithm guarantees.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class IsolationSpecs
 {
     [Fact]

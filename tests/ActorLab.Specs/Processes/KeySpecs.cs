@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Over HTTP every key is the one that was meant, or is refused.</summary>
+[Trait("Tier", "CI")]
 public sealed class KeySpecs
 {
     private static readonly string[] Keys =

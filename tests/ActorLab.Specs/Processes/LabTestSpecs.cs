@@ -15,6 +15,7 @@ public sealed class LabTestSpecs : IDisposable
     public void Dispose() => Directory.Delete(_out, recursive: true);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_failing_run_is_kept_listed_and_made_short()
     {
         var junit = Path.Combine(_out, "junit.xml");
@@ -33,6 +34,7 @@ public sealed class LabTestSpecs : IDisposable
     [Theory]
     [InlineData("toy", null)]
     [InlineData("toy:ignores-conflicts", Mutant.Isolation)]
+    [Trait("Tier", "Weekly")]
     public async Task An_algorithm_of_a_user_is_judged_by_its_own_guarantee(string name, string? failure)
     {
         var run = await LabTest.Run(typeof(ToyDatabase), name, "--faults", "delay=20ms", "--time", "3s", "--clients", "2", "--out", _out);
@@ -45,6 +47,7 @@ public sealed class LabTestSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Each_history_of_the_replicator_is_judged_again_from_its_file()
     {
         // Only probes show that a cut has struck the replicator, and they may miss a short one.
@@ -76,6 +79,7 @@ public sealed class LabTestSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task An_interrupted_run_is_judged_and_kept_and_leaves_no_process()
     {
         var start = OwnProgram.StartInfo("test", "raft", "--time", "10m", "--faults", "pause=1s", "--json", "--out", Path.Combine(_out, "runs"));

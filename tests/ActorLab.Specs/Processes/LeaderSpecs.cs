@@ -2,7 +2,7 @@ namespace ActorLab.Specs.Processes;
 
 /// <summary>Operations go to the node that leads, without a question to all nodes, whatever commands did to it meanwhile.</summary>
 [Collection(nameof(LeaderSpecs))]
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class LeaderSpecs(LeaderLab lab) : IClassFixture<LeaderLab>
 {
     /// <summary>These specs count every HTTP request of the process.</summary>

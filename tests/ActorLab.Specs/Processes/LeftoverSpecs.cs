@@ -1,5 +1,6 @@
 namespace ActorLab.Specs.Processes;
 
+[Trait("Tier", "Weekly")]
 public sealed class LeftoverSpecs
 {
     [Fact]

@@ -9,7 +9,7 @@ namespace ActorLab.Specs.Processes;
 /// Checkpoints of disks in PostgreSQL: what they replace is deleted, and neither a node's end nor the database's own, in the
 /// middle of one, loses what was acknowledged.
 /// </summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class PostgresCheckpointSpecs
 {
     private const int CheckpointRows = 8;

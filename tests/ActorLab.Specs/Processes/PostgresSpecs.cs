@@ -51,6 +51,7 @@ public sealed class PostgresSpecs
 
     /// <summary>A trigger says what the server says when its disk is full: a small disk of its own could be mounted by root alone.</summary>
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_full_disk_halts_the_servers_with_their_reason_and_with_room_again_all_that_was_acknowledged_is_there()
     {
         string[] nodes = ["n1", "n2", "n3"];
@@ -151,6 +152,7 @@ public sealed class PostgresSpecs
     [InlineData("postgres=Host=127.0.0.1;Port=1;Username=lab;Password=secret", ExitCode.Failed, "The PostgreSQL database cannot be used")]
     [InlineData("postgres=Hosst=127.0.0.1;Password=secret", ExitCode.BadInput, "cannot be read")]
     [InlineData("postgres=Username=lab;Password=secret", ExitCode.BadInput, "names no Host")]
+    [Trait("Tier", "Weekly")]
     public async Task A_database_that_cannot_be_used_is_one_sentence_without_its_password(string store, int exit, string sentence)
     {
         var folder = LabProcess.NewFolder();

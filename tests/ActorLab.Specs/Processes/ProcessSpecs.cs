@@ -12,6 +12,7 @@ namespace ActorLab.Specs.Processes;
 public sealed class ProcessSpecs
 {
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_detached_lab_stands_when_up_returns_and_leaves_nothing_after_down()
     {
         var folder = LabProcess.NewFolder();
@@ -39,6 +40,7 @@ public sealed class ProcessSpecs
     [Theory]
     [InlineData("on", 3)] // SCHED_BATCH of sched.h
     [InlineData("off", null)] // as whoever started the node
+    [Trait("Tier", "Weekly")]
     public async Task All_threads_of_a_node_are_scheduled_as_its_settings_say(string setting, int? policy)
     {
         if (!OperatingSystem.IsLinux())
@@ -72,6 +74,7 @@ public sealed class ProcessSpecs
     [Theory]
     [InlineData(Signal.Terminate)]
     [InlineData(Signal.Interrupt)]
+    [Trait("Tier", "Weekly")]
     public async Task A_signal_ends_the_lab_in_order_with_a_paused_and_a_killed_node(Signal signal)
     {
         await using var lab = await LabProcess.Start("--nodes=3", "--store=memory");
@@ -127,6 +130,7 @@ public sealed class ProcessSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_whose_disk_was_memory_does_not_come_back_without_its_promises()
     {
         await using var lab = await LabProcess.Start("--nodes=3", "--store=memory");
@@ -177,6 +181,7 @@ public sealed class ProcessSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_taken_port_is_bad_input()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);

@@ -5,7 +5,7 @@ using ActorLab.Lab;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>Claim: what the checker finds, and what Figure 8 of the Raft paper draws, happens on processes step by step.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class StagingSpecs : IDisposable
 {
     private readonly string _folder = LabProcess.NewFolder();

@@ -1,6 +1,7 @@
 namespace ActorLab.Specs.Processes;
 
 /// <summary>What a lab takes from the folder and the environment that it is started in.</summary>
+[Trait("Tier", "Weekly")]
 public sealed class SurroundingsSpecs
 {
     [Fact]

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Specs.Processes;
 
 /// <summary>A transfer of leadership over HTTP is done when the named server leads, and not before.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class TransferSpecs
 {
     [Fact]

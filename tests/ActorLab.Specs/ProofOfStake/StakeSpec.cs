@@ -3,6 +3,7 @@ using ActorLab.Algorithms.Casper;
 namespace ActorLab.Specs;
 
 /// <summary>Claim: behind a cut blocks go on but only two thirds of the stake finalize, and a double vote is slashed on every node after healing.</summary>
+[Trait("Tier", "CI")]
 public sealed class StakeSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);

@@ -4,6 +4,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Specs;
 
 /// <summary>Claim: both sides of a cut confirm payments, and after it heals the side with less work loses the one that conflicts.</summary>
+[Trait("Tier", "CI")]
 public sealed class ChainSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);

@@ -4,6 +4,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Specs;
 
 /// <summary>Claim: behind a cut a strict write is refused and a sloppy one is not, and its hint survives a crash and reaches home.</summary>
+[Trait("Tier", "CI")]
 public sealed class QuorumSpec(ITestOutputHelper output)
 {
     private static readonly Ring TwoOfThree = new(NodeId.Range(3), 2);

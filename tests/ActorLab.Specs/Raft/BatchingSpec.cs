@@ -26,6 +26,7 @@ public sealed class BatchingSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "CI")]
     public async Task What_a_leader_has_gathered_when_it_is_cut_off_is_done_by_the_next()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3, Lingering);

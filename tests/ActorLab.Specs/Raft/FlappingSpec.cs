@@ -4,6 +4,7 @@ namespace ActorLab.Specs;
 /// Claim: links that come and go lose nothing that was acknowledged and apply nothing twice, and the cluster works when
 /// they stay.
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class FlappingSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan PerAppend = TimeSpan.FromSeconds(3);

@@ -6,7 +6,6 @@ namespace ActorLab.Specs;
 /// Claim: a leader cut off with a minority commits nothing, a majority goes on without it, and when the cut heals what the
 /// old leader took is replaced by what the majority agreed on (Raft, 5.3, 5.4).
 /// </summary>
-[Trait("Tier", "CI")]
 public sealed class MinoritySpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan TwoSeconds = TimeSpan.FromSeconds(2);
@@ -46,6 +45,7 @@ public sealed class MinoritySpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task With_CheckQuorum_it_steps_down_before_anybody_tells_it()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3);
@@ -59,6 +59,7 @@ public sealed class MinoritySpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_minority_answers_within_the_limit_with_the_reason()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3);

@@ -22,6 +22,7 @@ public sealed class OneWayCutSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "CI")]
     public async Task A_leader_that_hears_nobody_makes_way()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3);

@@ -6,6 +6,7 @@ namespace ActorLab.Specs;
 /// Claim: a leader that was deposed unheard serves no linearizable read, because it asks a majority whether it still leads
 /// (Raft, 8; thesis, 6.4). A read that says it may be stale is served, and is stale.
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class ReadSpec(ITestOutputHelper output)
 {
     [Fact(Timeout = LabSpec.Limit)]

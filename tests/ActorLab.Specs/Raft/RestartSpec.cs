@@ -6,6 +6,7 @@ namespace ActorLab.Specs;
 /// Claim: a server keeps its term, its vote and its log through a crash, and all of them together keep every write that
 /// was acknowledged (Raft, Figure 2: persistent state; 5.5).
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class RestartSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan PerAppend = TimeSpan.FromSeconds(5);

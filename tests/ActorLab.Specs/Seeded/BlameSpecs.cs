@@ -3,7 +3,7 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>Claim: a program is blamed for its own mistakes, and for nothing else.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class BlameSpecs : IDisposable
 {
     private const string IsolateOldest = """

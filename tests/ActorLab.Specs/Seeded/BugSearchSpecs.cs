@@ -28,6 +28,7 @@ public sealed class BugSearchSpecs : IDisposable
             "--env", "AUDIT=true", "--shrink-time=0"));
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Cluster_Bootstrap_forms_one_cluster_and_admits_new_nodes()
     {
         var output = await _here.Lab(0, "simulate", "--app", Apps.Source("BootstrapApp"), "--faults=roll");
@@ -36,6 +37,7 @@ public sealed class BugSearchSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Each_judge_of_the_agent_finds_its_mistake()
     {
         var run = Workplace.RunsIn(await Simulate<Mistakes>(1, "--faults=none", "--json")).Single();
@@ -45,10 +47,12 @@ public sealed class BugSearchSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_scenario_fails_at_the_step_that_is_not_as_expected() =>
         Assert.Contains("Step 5 expects \"still cut\" on n1. It was false.", await Simulate<CutAndHeal>(1), StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task On_processes_the_nodes_are_replaced_and_a_fresh_one_joins()
     {
         await File.WriteAllTextAsync(Path.Combine(_here.Folder, "plan.json"), """

@@ -70,6 +70,7 @@ public sealed class ConfinementSpecs : IDisposable
     }
 
     [ConfinedFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_lab_that_is_killed_leaves_no_temporary_folder()
     {
         var temporary = Directory.CreateDirectory(Path.Combine(_here.Folder, "tmp"));

@@ -4,7 +4,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>Large libraries that keep much in static fields. Each must hold, and take the same steps twice.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class LibrarySpecs : IDisposable
 {
     private const string Repeats = "(?s)seed 1: holds.*trace ";

@@ -19,6 +19,7 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("A_finalizer_with_a_lock_changes_no_step", "--strategy=uniform")]
     [InlineData("WithTestKit.Expects")]
     [InlineData("FalseAlarms.Generic_message")]
+    [Trait("Tier", "Weekly")]
     public async Task Ordinary_code_holds_and_repeats(string test, params string[] more) =>
         Assert.Contains("2 seeds ran twice", await Simulate(0, test, ["--runs", "45", .. more]), StringComparison.Ordinal);
 
@@ -31,18 +32,22 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Wrong.Restless", "has not come to rest .* continues Wrong.Restless")]
     [InlineData("Restarts", @"(?s)loop of restarts.*/user/loader throws .*line \d+\): No prices.*last error .*No prices.*report.html")]
     [InlineData("Wrong.Native", "Two runs of seed 2 differ. They part at step .* native code")]
+    [Trait("Tier", "Weekly")]
     public async Task What_escapes_or_does_not_repeat_is_undecided(string test, string sentence) =>
         Assert.Matches(sentence, await Simulate(3, test, "--runs", "5"));
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_mailbox_keeps_its_throughput() =>
         Assert.Contains("all hold", await Simulate(0, "FalseAlarms.Throughput", "--runs", "5"), StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_program_that_is_loaded_afresh_keeps_nothing() =>
         Assert.Matches("all hold", await Simulate(0, "Fresh.Statics", "--runs=3", "--load-afresh", "--stall=0"));
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Threads_switch_at_the_atomic_operations_of_the_user()
     {
         var output = await Simulate(1, "Wrong.CheckThenAct", "--runs", "600", "--keep-going");
@@ -55,6 +60,7 @@ public sealed class LocalActorSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task They_switch_in_a_package_only_on_request()
     {
         await Simulate(0, "CheckThenActInAPackage", "--runs=200");
@@ -64,6 +70,7 @@ public sealed class LocalActorSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_deadlock_says_which_thread_waits_where_and_for_whom()
     {
         var output = await Simulate(1, "LocksInTwoOrders", "--stall=0");
@@ -95,16 +102,19 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("Deadlock", "still waiting")]
     [InlineData("Never_true", "Assert.Equal() Failure")]
     [InlineData("Exits", "exited with code 0")]
+    [Trait("Tier", "Weekly")]
     public async Task A_test_that_never_returns_is_broken(string test, string sentence) =>
         Assert.Contains(sentence, await Simulate(1, test), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Nothing", "no method called Nothing")]
     [InlineData("Unawaited", "is async void")]
+    [Trait("Tier", "Weekly")]
     public async Task A_test_that_cannot_be_run_is_bad_input(string test, string sentence) =>
         Assert.Contains(sentence, await Simulate(2, test), StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task From_xunit_a_failure_names_its_seed_and_its_replay()
     {
         var run = await LabTest.Explore<LocalActorSpecs>(nameof(FirstComeFirstServed), runs: 30);

@@ -4,6 +4,7 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>The programs of <c>tests/Reality</c> run by <c>dotnet</c> and from seeds, and must observe the same.</summary>
+[Trait("Tier", "CI")]
 public sealed class RealitySpecs : IDisposable
 {
     private static readonly (string Name, string Value)[] Variables = [("LC_ALL", "de_DE.UTF-8"), ("TZ", "Asia/Tokyo")];

@@ -5,19 +5,18 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary><c>lab simulate --app</c> with whole clusters. The bare program runs in every <c>dotnet test</c>.</summary>
+[Trait("Tier", "Weekly")]
 public sealed class SeededClusterSpecs : IDisposable
 {
     private readonly Workplace _here = new();
 
     /// <summary>These have each kind of storm and each strategy.</summary>
     [Fact]
-    [Trait("Tier", "CI")]
     public async Task Five_storms_take_the_same_steps_backwards_in_another_process() => Assert.Matches(
         "(?s)runs that held +5 of 5.*equal trace hashes in both processes +5 of 5",
         await _here.Lab(0, "bench", "seeded", "--app", Apps.Example("shop.cs"), "--runs", "5"));
 
     [Fact]
-    [Trait("Tier", "CI")]
     public async Task A_lost_write_is_shrunk_told_and_replayed()
     {
         var output = await _here.Lab(
@@ -53,7 +52,6 @@ public sealed class SeededClusterSpecs : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
     public async Task From_xunit_each_node_has_its_own_clock()
     {
         (await LabTest.Simulate<Clocks>("--faults", "stop,pause", "--runs", "3", "--threads", "1")).RequireHolds();
@@ -69,7 +67,6 @@ public sealed class SeededClusterSpecs : IDisposable
     [InlineData("--upgrade-from", "nowhere", "There is no nowhere")]
     [InlineData("--quiet", "1s", "does not apply to an application")]
     [InlineData("--journal", "as-configured", "reaches no real database")]
-    [Trait("Tier", "CI")]
     public async Task Bad_input_gets_a_sentence(string name, string value, string sentence) =>
         Assert.Contains(sentence, await _here.Lab(2, "simulate", "--app", Apps.Plain, name, value), StringComparison.Ordinal);
 

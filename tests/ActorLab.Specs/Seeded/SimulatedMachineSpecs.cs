@@ -31,23 +31,27 @@ public sealed class SimulatedMachineSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Without_its_file_it_loses_data_in_a_crash() => Assert.Contains(
         "Set numbers",
         await _here.Lab(1, "simulate", "--app", Description, "--arg=forgetful", "--faults=crash=3s", "--runs=9", "--shrink-time=0"),
         StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_static_field_does_not_hide_the_loss() => Assert.Contains(
         "Set numbers",
         await _here.Lab(1, "simulate", "--app", Description, "--arg=static", "--faults=crash=3s", "--runs=9", "--shrink-time=0"),
         StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_check_sees_the_work_of_a_service_whose_answer_was_lost() => Assert.Matches(
         @"(?s)Bills match.*bills.example loses its answers.*bills.example handles POST /\d+ from n\d; its answer is lost",
         await _here.Lab(1, "simulate", "--app", $"{Description}WithBills", "--faults=service.lost", "--runs=9", "--threads=1"));
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Real_processes_do_not_get_a_description_with_a_service() =>
         Assert.Contains("would reach the real one", await _here.Lab(2, "test", "--app", Description), StringComparison.Ordinal);
 

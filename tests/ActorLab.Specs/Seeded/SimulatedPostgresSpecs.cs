@@ -4,6 +4,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>The shop's back office on the lab's own PostgreSQL: EF Core, a journal with its queries, and a set-up step.</summary>
+[Trait("Tier", "CI")]
 public sealed class SimulatedPostgresSpecs : IDisposable
 {
     private static readonly string[] BackOffice = ["--app", Apps.Example("shop-database.cs"), "--store", "postgres"];
@@ -11,13 +12,12 @@ public sealed class SimulatedPostgresSpecs : IDisposable
     private readonly Workplace _here = new();
 
     [PostgresFact]
-    [Trait("Tier", "CI")]
     public async Task Four_short_storms_of_the_database_hold_and_repeat() => Assert.Matches(
         "(?s)4 seeds: all hold.*1 seed ran twice, step for step",
         await _here.Lab(0, ["simulate", .. BackOffice, "--runs=4", "--time=6s", "--faults=database=8s", "--threads=1"]));
 
     [PostgresFact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task The_same_description_finds_a_retry_after_a_lost_answer_on_processes()
     {
         await File.WriteAllTextAsync(
@@ -31,6 +31,7 @@ public sealed class SimulatedPostgresSpecs : IDisposable
     [InlineData("simulate", "--faults=database.lost")]
     [InlineData("test", "--faults=database")]
     [InlineData("simulate", "--sql=schema.sql")]
+    [Trait("Tier", "Weekly")]
     public async Task Without_the_server_its_switches_are_refused(string command, string option) =>
         Assert.Contains("use --store postgres", await _here.Lab(2, command, "--app", Apps.Plain, option), StringComparison.Ordinal);
 

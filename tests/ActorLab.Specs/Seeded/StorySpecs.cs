@@ -9,6 +9,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>What the lab says of a failure: all of it is true, it names the remedy, and it has no secret.</summary>
+[Trait("Tier", "CI")]
 public sealed class StorySpecs : IDisposable
 {
     private static readonly string Key = $"made_up_{string.Concat(Enumerable.Repeat("PLANTED", 9))}";
@@ -21,7 +22,7 @@ public sealed class StorySpecs : IDisposable
     private readonly Workplace _here = new();
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_story_follows_every_route_and_calls_only_lost_messages_lost()
     {
         var story = await _here.Lab(1, ["simulate", "--app", $"{Apps.Stories}#Routes", .. Short, "--threads=1"]);
@@ -38,7 +39,7 @@ public sealed class StorySpecs : IDisposable
 
     /// <summary>A story that changed a step would be told again without lines.</summary>
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_story_without_actors_follows_calls_retries_endpoints_channels_and_files()
     {
         var description = $"{typeof(Errands).Assembly.Location}#{typeof(Errands).FullName}";
@@ -54,9 +55,9 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Theory]
-    [Trait("Tier", "CI")]
     [InlineData(typeof(NothingAnswers), 1, "did not serve")]
     [InlineData(typeof(OneRouteFails), 3, "took no write")]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_that_does_not_recover_is_told_with_its_exception_and_its_line(Type description, int exit, string verdict)
     {
         var app = $"{description.Assembly.Location}#{description.FullName}";
@@ -67,7 +68,6 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Theory]
-    [Trait("Tier", "CI")]
     [InlineData("simulate")]
     [InlineData("test")]
     public async Task No_file_of_a_failed_run_has_a_secret(string command)
@@ -81,17 +81,19 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public Task Nor_has_one_of_a_test_method() => Spill(1, ["simulate", "--app", Apps.Stories, "--test=Spiller.Fails"]);
 
     [Theory]
     [InlineData("simulate", 3)]
     [InlineData("test", 2)]
+    [Trait("Tier", "Weekly")]
     public async Task A_missing_setting_is_told_with_its_environment_and_its_line(string command, int exit) => Assert.Matches(
         @"\(Program.cs, line 28\)\. Its environment is Production, so it lacks Mail:.*add --env DOTNET_ENVIRONMENT=Development",
         await Spill(exit, [command, "--app", Apps.Stories, "--nodes=1", "--arg=setting"]));
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_missing_server_and_a_missing_table_are_told_with_their_switches()
     {
         string[] start = ["simulate", "--app", Apps.Stories, "--nodes=1", "--arg=database", "--threads=1"];

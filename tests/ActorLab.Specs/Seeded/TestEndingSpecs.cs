@@ -6,7 +6,7 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>Every way in which a test can end, by <c>dotnet test</c> and by <c>lab simulate --tests</c>. The results must agree.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class TestEndingSpecs : IDisposable
 {
     private const string Filter = "FullyQualifiedName~Suite.Endings";

@@ -5,7 +5,7 @@ using ActorLab.Specs.Applications;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary><c>lab simulate --tests</c>, with the projects of <c>tests/Suites</c>.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class TestProjectSpecs : IDisposable
 {
     private readonly Workplace _here = new();
@@ -68,7 +68,6 @@ public sealed class TestProjectSpecs : IDisposable
     [Theory]
     [InlineData("NUnit")]
     [InlineData("MSTest")]
-    [Trait("Tier", "Weekly")]
     public async Task Other_frameworks_run_their_rows_and_life_cycles(string project) => Assert.Equal(
         ["alwaysFailing", "skipped", "flaky", "stable", "stable"],
         (await Simulate(1, project, "--filter=TestCategory=Order|Name~skipped|Fails", "--runs=20"))

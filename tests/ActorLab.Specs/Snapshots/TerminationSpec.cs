@@ -8,6 +8,7 @@ namespace ActorLab.Specs;
 /// Claim: who asks for the end of the work is told when it is done and not before, though work lies behind a cut and the node
 /// that watches crashes (Chandy and Lamport 1985, section 5).
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class TerminationSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(40);

@@ -5,6 +5,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Specs;
 
 /// <summary>Claim: a coordinator that crashes blocks nobody, and one that is cut off after the votes splits the decision.</summary>
+[Trait("Tier", "CI")]
 public sealed class ThreePhaseSpec(ITestOutputHelper output)
 {
     [Fact(Timeout = LabSpec.Limit)]

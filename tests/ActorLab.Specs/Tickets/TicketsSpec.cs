@@ -5,6 +5,7 @@ using ActorLab.Core.Entities;
 namespace ActorLab.Specs;
 
 /// <summary>Claim: a dispenser's numbers keep rising while it is moved, cut off and killed, and while its journal restarts.</summary>
+[Trait("Tier", "CI")]
 public sealed class TicketsSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(40);

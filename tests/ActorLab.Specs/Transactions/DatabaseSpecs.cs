@@ -20,6 +20,7 @@ public sealed class DatabaseSpecs
     }
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task PostgreSQL_refuses_an_earlier_epoch_and_has_its_known_anomalies()
     {
         await using var server = await PostgresServer.Start();
@@ -37,6 +38,7 @@ public sealed class DatabaseSpecs
     }
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task The_benchmark_commits_transfers_in_both_and_audits_them()
     {
         using var here = new Workplace();

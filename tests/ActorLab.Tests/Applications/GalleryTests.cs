@@ -104,7 +104,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
     public Task So_does_one_with_PostgreSQL(string mistake) => Check(mistake);
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public Task A_mistake_in_the_set_up_is_told_with_its_line_in_a_chain() => Check("SelfAsFirstSeed");
 
     private static string FileOf(string mistake) => Path.Combine(Examples, "mistakes", mistake, StormFile.Name);

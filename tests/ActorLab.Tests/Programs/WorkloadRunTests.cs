@@ -5,6 +5,7 @@ using ActorLab.Programs;
 namespace ActorLab.Tests.Programs;
 
 /// <summary>Each workload on real processes: the correct nodes hold, and each wrong one is caught by the right finding.</summary>
+[Trait("Tier", "Weekly")]
 public sealed class WorkloadRunTests : IDisposable
 {
     private const string Beyond = " (beyond Maelstrom)";
@@ -25,7 +26,6 @@ public sealed class WorkloadRunTests : IDisposable
     [InlineData("lin-kv", "local: Linearizability", "denies: Missing Keys" + Beyond)]
     [InlineData("txn-list-append", "local: Isolation", "aborts: Isolation", "invents: Some Version Order" + Beyond)]
     [InlineData("txn-rw-register", "local: Isolation", "stale: Some Version Order" + Beyond, "interleaves: No Write Cycles" + Beyond)]
-    [Trait("Tier", "CI")]
     public Task The_correct_node_holds_and_the_wrong_ones_are_caught(string workload, params string[] variants) =>
         Task.WhenAll(variants.Prepend(": ").Select(one => one.Split(": ")).Select(one => Expect(workload, one[0], one[1], FaultPlan.None)));
 

@@ -73,6 +73,7 @@ public sealed class WorkloadTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Tier", "Weekly")]
     public async Task No_answer_makes_reading_judging_or_reporting_throw(string workload)
     {
         string[] values =

@@ -16,6 +16,7 @@ public sealed class ReleasedBankTests
     [InlineData("termination-run.json", 1, "as many as in the file")]
     [InlineData("snapshot-counterexample.json", 1, "sends Transfer { Amount = 1 }")]
     [InlineData("lai-yang-counterexample.json", 1, "has n1#1: 3 in accounts")]
+    [Trait("Tier", "CI")]
     public async Task Replays(string files, int expected, string line)
     {
         var (exit, _, said) = await Said.By(["replay", .. Directory.GetFiles(Path.Combine(Said.Folder, "banks"), files)]);

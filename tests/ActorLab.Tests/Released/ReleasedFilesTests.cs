@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace ActorLab.Tests.Released;
 
 /// <summary>Every file that users of the released state keep opens: as it did, or as it was recorded.</summary>
+[Trait("Tier", "CI")]
 public sealed class ReleasedFilesTests : IDisposable
 {
     private static readonly string Files = Path.Combine(Said.Folder, "files");

@@ -37,6 +37,7 @@ public sealed partial class ReleasedSurfaceTests
     [InlineData("c8ecc64b")]
     [InlineData("81c5328f")]
     [InlineData("ac84e4e3")]
+    [Trait("Tier", "CI")]
     public async Task Every_command_has_its_options_and_defaults(string folder)
     {
         var lost = new List<string>();

@@ -8,6 +8,7 @@ public sealed class PrivateRuntimeTests : IDisposable
     private readonly DirectoryInfo _cache = Directory.CreateTempSubdirectory("actorlab-cache-");
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Two_makers_at_once_leave_one_copy_and_the_installed_runtime_as_it_was()
     {
         var installed = SHA256.HashData(await File.ReadAllBytesAsync(typeof(object).Assembly.Location));
@@ -23,6 +24,7 @@ public sealed class PrivateRuntimeTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void A_damaged_copy_is_made_again()
     {
         var program = PrivateRuntime.Require(_cache.FullName, _ => { });
@@ -34,6 +36,7 @@ public sealed class PrivateRuntimeTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void A_copy_is_private_and_older_ones_go_unless_a_lab_is_using_them()
     {
         var (old, used) = (_cache.CreateSubdirectory("runtime-9.0.0-old"), _cache.CreateSubdirectory("runtime-9.0.1-used"));

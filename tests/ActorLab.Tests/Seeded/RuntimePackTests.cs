@@ -6,7 +6,7 @@ using Mono.Cecil;
 namespace ActorLab.Tests.Seeded;
 
 /// <summary>Patches the .NET of other systems, and the newest versions, from their runtime packs on NuGet. None of them is run.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class RuntimePackTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorlab-test-");

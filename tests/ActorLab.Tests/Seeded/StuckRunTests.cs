@@ -1,6 +1,7 @@
 namespace ActorLab.Tests.Seeded;
 
 /// <summary>A step that never ends gets a sentence with its line. Its process is of no use afterwards, so each test has its own.</summary>
+[Trait("Tier", "Weekly")]
 public sealed class StuckRunTests : IDisposable
 {
     private readonly PatchedRuntime _runtime = new();

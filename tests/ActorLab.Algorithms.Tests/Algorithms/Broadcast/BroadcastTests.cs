@@ -26,6 +26,7 @@ public sealed class BroadcastTests
     [InlineData("rung=3", 18_173)]
     [InlineData("rung=4", 16_903)]
     [InlineData("rung=5 messages=2", 32_536)]
+    [Trait("Tier", "Weekly")]
     public void Each_rung_keeps_its_own_promises_through_a_crash(string values, long worlds)
     {
         var result = ModelChecker.Check(BroadcastScenario.Family.With(ScenarioArguments.Read(values)));

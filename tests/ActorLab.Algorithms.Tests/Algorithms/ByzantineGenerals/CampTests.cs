@@ -17,6 +17,7 @@ public sealed class CampTests(ITestOutputHelper output)
     [InlineData("nodes=3 m=1 signed=1 traitors=1 orders=14")]
     [InlineData("nodes=4 m=2 signed=1 traitors=2 orders=14")]
     [InlineData("nodes=7 m=2 traitors=2 orders=4")]
+    [Trait("Tier", "Weekly")]
     public void Battles_are_won_one_after_the_other(string values)
     {
         var scenario = CampScenario.Family.With(ValuesOf(values));

@@ -20,6 +20,7 @@ public sealed class MutantTests
     [InlineData("agreement:takes-their-word", "Agreement")]
     [InlineData("agreement:takes-their-word", "Same Vector")]
     [InlineData("agreement:believes-the-last", "True Vector")]
+    [Trait("Tier", "CI")]
     public void Each_mutant_is_caught_by_the_property_that_should(string mutant, string property)
     {
         var result = ModelChecker.Check(Wrong.Small(mutant), new CheckOptions { Properties = [property] });

@@ -17,6 +17,7 @@ public sealed class StrategyTests(ITestOutputHelper output)
     [InlineData(7, 2, false, 4)]
     [InlineData(3, 1, true, 20)]
     [InlineData(4, 2, true, 2)]
+    [Trait("Tier", "Weekly")]
     public void Enough_generals_stand_every_strategy(int n, int m, bool signed, int seeds)
     {
         var (runs, broken) = RunAll(n, m, m, signed, seeds);
@@ -28,6 +29,7 @@ public sealed class StrategyTests(ITestOutputHelper output)
     [Theory]
     [InlineData(3, 1, "n3:relay-liar")]
     [InlineData(6, 2, "n5:relay-liar,n6:relay-liar")]
+    [Trait("Tier", "Weekly")]
     public void Too_few_generals_fall(int n, int m, string traitors)
     {
         var (runs, broken) = RunAll(n, m, m, signed: false, seeds: 1);

@@ -12,6 +12,7 @@ public sealed class ChainReplicationTests
     [InlineData("", 0, 163_683)]
     [InlineData("servers=2", 1, 61_681)]
     [InlineData("servers=2 epochs=3", 0, 82_319)]
+    [Trait("Tier", "Weekly")]
     public void Every_property_holds_in_every_world(string values, int crashes, int distinct)
     {
         var result = ModelChecker.Check(With(values) with { Faults = new FaultBudget(crashes) });

@@ -16,11 +16,12 @@ public sealed class PermutationTests(ITestOutputHelper output)
     [InlineData(3, false)]
     [InlineData(5, false)]
     [InlineData(3, true)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void The_recorded_state_is_reachable_from_the_start_and_reaches_the_end(int nodes, bool lossy) =>
         Hold(Runs.Bank(nodes) with { IsLossy = lossy }, laiYang: false, lossy ? Lossy : Runs.Short);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void So_is_what_Lai_and_Yang_record_where_channels_reorder() => Hold(
         Runs.Bank(3), laiYang: true, Runs.Short with { Network = Runs.Short.Network with { Reorder = true } });
 

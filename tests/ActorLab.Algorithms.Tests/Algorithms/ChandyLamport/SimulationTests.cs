@@ -1,7 +1,6 @@
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Algorithms.LaiYang;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
 using Xunit.Abstractions;
 
@@ -12,7 +11,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
 {
     /// <summary>Loss, repetition, reordering, delays, partitions and crashes: the links and the disk bear them all.</summary>
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Three_hundred_seeds_of_every_fault_record_all_the_money()
     {
         var scenario = SnapshotScenario.Family.With(("nodes", 3), ("money", 100), ("rate", 20), ("lossy", 1));
@@ -22,12 +21,12 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData(2)]
     [InlineData(5)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Other_numbers_of_accounts_do_as_well(int nodes) => Run(
         SnapshotScenario.Family.With(("nodes", nodes), ("money", 100), ("lossy", 1)), "snapshot", 30, FaultOptions.Storm);
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Lai_and_Yang_bear_channels_that_reorder() => Run(
         LaiYangScenario.Family.With(("nodes", 3), ("money", 100), ("rate", 20)), "lai-yang", 100,
         new FaultOptions { Messages = new MessageFaults { Reorder = 0.3, Delay = new MessageDelay(Wait.Millis(0, 30), HasTail: true) } });

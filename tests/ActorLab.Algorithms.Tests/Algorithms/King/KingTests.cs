@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.King;
 using ActorLab.Algorithms.Meetings;
@@ -15,6 +14,7 @@ public sealed class KingTests
     [InlineData("first=1", 302_482)]
     [InlineData("first=2 ones=2", 9_675)]
     [InlineData("first=4 ones=2", 7_352)]
+    [Trait("Tier", "Weekly")]
     public void Four_nodes_survive_every_lie_of_one_traitor(string values, long worlds)
     {
         var result = ModelChecker.Check(KingScenario.Family.With(ScenarioArguments.Read(values)));
@@ -27,6 +27,7 @@ public sealed class KingTests
     [InlineData("n=3")]
     [InlineData("n=3 first=3")]
     [InlineData("traitors=2 ones=1")]
+    [Trait("Tier", "CI")]
     public void A_third_of_traitors_divides_the_loyal_nodes(string values) => Assert.Contains(
         ModelChecker.Check(KingScenario.Family.With(ScenarioArguments.Read(values))).Verdicts,
         verdict => verdict is { Kind: VerdictKind.Violated, Property.Name: "Agreement" });

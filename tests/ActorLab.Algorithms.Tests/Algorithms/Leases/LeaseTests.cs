@@ -20,7 +20,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void On_Raft_it_survives_every_fault()
     {
         var outlastingLeases = FaultOptions.All with { PauseEvery = TimeSpan.FromSeconds(1), PauseFor = Wait.Millis(20, 4_000) };

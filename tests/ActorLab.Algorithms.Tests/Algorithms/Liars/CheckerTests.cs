@@ -5,6 +5,7 @@ using ActorLab.Lab;
 namespace ActorLab.Tests.Liars;
 
 /// <summary>Both sides of each bound on traitors.</summary>
+[Trait("Tier", "CI")]
 public sealed class CheckerTests
 {
     [Theory]
@@ -14,6 +15,7 @@ public sealed class CheckerTests
     [InlineData("pbft-model", "strategy=1 views=1 reduce=1", 1_651)]
     [InlineData("pbft-model", "views=1 reduce=1 finish=0", 57_424)]
     [InlineData("ben-or-byzantine", "strategy=2", 376)]
+    [Trait("Tier", "Weekly")]
     public void Within_the_bound_every_property_holds(string family, string values, int distinct)
     {
         var result = Check(family, values);

@@ -16,13 +16,14 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData("strategy=4")]
     [InlineData("strategy=5")]
     [InlineData("strategy=6 first=2")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Pbft_survives_a_traitor_on_top_of_every_other_fault(string values) =>
         Survives("pbft", new(values, FaultOptions.All, time: 9, quiet: 6), 15);
 
     [Theory]
     [InlineData("strategy=0")]
     [InlineData("strategy=4 first=2")]
+    [Trait("Tier", "Weekly")]
     public void Pbft_survives_with_so_many_users_that_requests_travel_in_bundles(string values)
     {
         var (scenario, options) = MutantMatrix.RunsOf(BuiltIn.Algorithms.Family("pbft"), new(values, FaultOptions.All, time: 7, quiet: 5));
@@ -48,6 +49,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData("lying-paxos", "clients=1 strategy=4", Mutant.Linearizability)]
     [InlineData("pbft", "traitors=2 strategy=4", Mutant.Linearizability)]
     [InlineData("ben-or-byzantine", "processes=5 strategy=2", "Validity")]
+    [Trait("Tier", "CI")]
     public void One_traitor_too_many_is_noticed(string family, string values, string property)
     {
         var (scenario, options) = MutantMatrix.RunsOf(BuiltIn.Algorithms.Family(family), new(values, time: 2, quiet: 1));

@@ -1,7 +1,6 @@
 using System.Buffers;
 using ActorLab.Algorithms.Pbft;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
 
 namespace ActorLab.Tests.Liars;

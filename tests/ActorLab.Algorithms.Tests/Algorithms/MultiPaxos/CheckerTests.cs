@@ -5,6 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Tests.MultiPaxos;
 
 /// <summary>All worlds of small settings: roles on nodes of their own, without clients.</summary>
+[Trait("Tier", "CI")]
 public sealed class CheckerTests
 {
     /// <summary>Pinned: a count that moves means that the roles, the observer or the kernel changed.</summary>

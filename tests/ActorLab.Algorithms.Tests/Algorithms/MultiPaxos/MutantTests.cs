@@ -8,6 +8,7 @@ namespace ActorLab.Tests.MultiPaxos;
 /// Each property is caught broken by itself, whatever others see before; the right roles pass in the same runs. What the
 /// checker finds is among the tests of the catalogue of mutants.
 /// </summary>
+[Trait("Tier", "Weekly")]
 public sealed class MutantTests
 {
     private const int Seeds = 40;

@@ -7,10 +7,12 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.MultiPaxos;
 
 /// <summary>Every fault there is, with clients whose histories are judged, and what must come true in the quiet part.</summary>
+[Trait("Tier", "CI")]
 public sealed class SimulationTests(ITestOutputHelper output)
 {
     /// <summary>A gap takes several commands in flight when the leader is replaced.</summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void Busy_clients_leave_gaps_that_the_next_leader_fills()
     {
         var setting = new SimulatorSetting("operations=0", FaultOptions.All with { Loss = 0.2 }, time: 7, quiet: 4, users: 4);

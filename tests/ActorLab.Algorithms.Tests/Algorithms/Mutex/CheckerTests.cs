@@ -14,6 +14,7 @@ public sealed class CheckerTests
     [InlineData("lamport", 3, 2, 2_261)]
     [InlineData("maekawa", 3, 3, 838)]
     [InlineData("maekawa", 7, 3, 8_144)]
+    [Trait("Tier", "CI")]
     public void Every_reachable_world_is_right(string name, int nodes, int entries, int distinct)
     {
         var family = MutexAlgorithm.Value.Families.Single(family => family.Name == name);

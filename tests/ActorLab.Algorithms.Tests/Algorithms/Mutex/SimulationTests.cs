@@ -14,13 +14,15 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
     /// <summary>Messages are lost, doubled and late, links are cut and nodes crash: reliable links and disks make up for all of it.</summary>
     [Fact]
+    [Trait("Tier", "CI")]
     public void Every_fault_there_is_leaves_all_claims_standing() => Run(MutexScenario.Family, "nodes=4 lossy=1", FaultOptions.All, runs: 50);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void Lamport_survives_every_fault() => Run(LamportScenario.Family, "lossy=1", FaultOptions.All, runs: 100);
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Maekawa_survives_every_fault_on_seven_nodes() => Run(MaekawaScenario.Family, "lossy=1", FaultOptions.All, runs: 100);
 
     private void Run(ScenarioFamily family, string values, FaultOptions faults, int runs)

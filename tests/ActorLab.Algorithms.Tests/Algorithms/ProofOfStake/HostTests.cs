@@ -1,6 +1,5 @@
 using ActorLab.Algorithms.Casper;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
 using static ActorLab.Tests.Nakamoto.HostTests;
 

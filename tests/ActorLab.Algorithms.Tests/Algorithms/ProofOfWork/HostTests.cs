@@ -14,9 +14,11 @@ public sealed class HostTests
     [InlineData("chain", "payments=0 blocks=2 syncs=1 forgeries=1", 1, 3_936)]
     [InlineData("double-spend", "", 0, 347)]
     [InlineData("selfish-mining", "", 0, 1_653)]
+    [Trait("Tier", "CI")]
     public void Every_world_is_safe(string family, string values, int crashes, int distinct) => Check(family, values, crashes, distinct);
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void It_survives_every_fault() => Simulate(ChainScenario.Family, new("miners=4 forgeries=1", FaultOptions.All, time: 8, quiet: 3));
 
     [Fact]

@@ -13,6 +13,7 @@ public sealed class CheckerTests
     [InlineData("", 0, 266_665)]
     [InlineData("nodes=2 read=1 puts=2 gets=1", 0, 23_499)]
     [InlineData("nodes=2 read=1 gets=1 repair=1 retries=1", 1, 60_923)]
+    [Trait("Tier", "Weekly")]
     public void Overlapping_quorums_with_write_back_keep_every_promise(string values, int crashes, int distinct) =>
         Passes(QuorumScenario.Family.With(ScenarioArguments.Read(values)) with { Faults = new FaultBudget(crashes) }, distinct);
 

@@ -12,7 +12,7 @@ public sealed class CheckerTests
     [Theory]
     [InlineData(2, 2, 0, 44_168, 333_232)]
     [InlineData(3, 1, 0, 905_312, 8_877_515)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void The_five_properties_hold_in_every_world(int servers, int terms, int rounds, long distinct, long generated)
     {
         var result = ModelChecker.Check(Servers(RaftScenario.Family, servers, terms, rounds, operations: 1));
@@ -43,6 +43,7 @@ public sealed class CheckerTests
     [Theory]
     [InlineData(0, 75_066, 403_876)]
     [InlineData(1, 313_146, 1_959_412)]
+    [Trait("Tier", "Weekly")]
     public void A_new_server_gets_a_snapshot_in_every_order(int crashes, long distinct, long generated)
     {
         var result = ModelChecker.Check(
@@ -54,6 +55,7 @@ public sealed class CheckerTests
 
     /// <summary>Two servers: n1 is removed, asked of either, and asked to make way, in two terms.</summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void Two_servers_become_one_in_every_order()
     {
         var result = ModelChecker.Check(Changed(("removes", 2), ("transfers", 1), ("terms", 2), ("rounds", 0)));

@@ -96,6 +96,7 @@ public sealed class CourseLabTests(ITestOutputHelper output)
 
     /// <summary>Leaders are cut off right after they took a command, links lose and reorder, old messages come very late.</summary>
     [Fact]
+    [Trait("Tier", "CI")]
     public void Figure_8_unreliable() => AssertAllWell(
         5, RaftRuns.Nervous, 40, options => options with
         {
@@ -112,6 +113,7 @@ public sealed class CourseLabTests(ITestOutputHelper output)
     [Theory]
     [InlineData(0.0)]
     [InlineData(0.1)]
+    [Trait("Tier", "Weekly")]
     public void Churn(double loss) => AssertAllWell(
         5, RaftOptions.Default, 40, options => options with
         {
@@ -127,6 +129,7 @@ public sealed class CourseLabTests(ITestOutputHelper output)
         });
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Agreement_under_an_unreliable_network()
     {
         var lab = new Course(5, options: new SimulationOptions

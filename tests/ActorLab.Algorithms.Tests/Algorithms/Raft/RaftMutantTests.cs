@@ -23,7 +23,7 @@ public sealed class RaftMutantTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_server_that_forgets_its_vote_is_caught_section_5_2()
     {
         var caught = Run(FaultMixes.Blinking, (members, options) => new RaftMutants.ForgetsItsVote(members, options));
@@ -61,6 +61,7 @@ public sealed class RaftMutantTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void The_right_server_passes_where_mutants_are_caught()
     {
         Run(FaultMixes.FewReached, (members, options) => new RaftServer(members, options)).RequireHolds(Seeds.Reproduce(nameof(RaftMutantTests)));

@@ -10,7 +10,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData(3)]
     [InlineData(5)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Five_hundred_seeds_of_every_fault_break_no_property(int servers)
     {
         var scenario = RaftScenario.Of(servers, RaftOptions.Default);
@@ -30,7 +30,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData(3)]
     [InlineData(5)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Leaders_that_come_and_go_break_no_property(int servers)
     {
         var scenario = RaftScenario.Of(servers, RaftRuns.Nervous);
@@ -44,6 +44,7 @@ public sealed class RaftSimulationTests(ITestOutputHelper output)
     [InlineData(2)]
     [InlineData(4)]
     [InlineData(7)]
+    [Trait("Tier", "CI")]
     public void Other_numbers_of_servers_break_no_property_either(int servers)
     {
         var scenario = RaftScenario.Of(servers, RaftOptions.Default);

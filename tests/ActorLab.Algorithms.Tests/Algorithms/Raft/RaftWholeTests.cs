@@ -17,7 +17,7 @@ public sealed class RaftWholeTests(ITestOutputHelper output)
     };
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Three_hundred_seeds_of_every_fault_break_no_property()
     {
         var scenario = WholeScenario(Whole, (members, options) => new RaftServer(members, options));

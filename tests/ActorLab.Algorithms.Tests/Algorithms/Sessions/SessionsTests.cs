@@ -25,6 +25,7 @@ public sealed class SessionsTests
     [InlineData("yours=0", "Monotonic Reads", true)]
     [InlineData("monotonic=0", "Read Your Writes", true)]
     [InlineData("monotonic=0", "Monotonic Reads", false)]
+    [Trait("Tier", "CI")]
     public void Neither_guarantee_implies_the_other(string values, string property, bool holds)
     {
         var result = ModelChecker.Check(With(values), new CheckOptions { Properties = [property] });

@@ -39,6 +39,7 @@ public sealed class SharedCoinTests
     [InlineData("t=0", "0 Is Decided")]
     [InlineData("ones=2 rounds=1", "1 Is Decided")]
     [InlineData("processes=2 t=0", "0 Is Decided, 1 Is Decided")]
+    [Trait("Tier", "Weekly")]
     public void Only_a_value_that_the_inputs_leave_open_must_be_decided(string values, string goals)
     {
         var result = ModelChecker.Check(SharedBenOrScenario.Family.With(ScenarioArguments.Read(values)));

@@ -20,6 +20,7 @@ public sealed class LearnerLossTests(ITestOutputHelper output)
     [InlineData(0, 0, 10_318)]
     [InlineData(2, 0, 71_202)]
     [InlineData(0, 1, 176_428)]
+    [Trait("Tier", "CI")]
     public void Learners_learn_in_every_world_whatever_they_missed(int drops, int crashes, int distinct)
     {
         var result = ModelChecker.Check(MutantTests.Losing(PaxosScenario.Of(Asking with { Crashes = crashes }), drops));
@@ -49,6 +50,7 @@ public sealed class LearnerLossTests(ITestOutputHelper output)
     [InlineData(1, 2, 1, 0, 28_782)]
     [InlineData(1, 2, 0, 1, 106_872)]
     [InlineData(2, 1, 0, 0, 65_732)]
+    [Trait("Tier", "Weekly")]
     public void Once_a_proposer_is_left_alone_every_learner_learns(int proposers, int rounds, int drops, int crashes, int distinct)
     {
         var scenario = MutantTests.Losing(PaxosScenario.Family.With(
@@ -67,6 +69,7 @@ public sealed class LearnerLossTests(ITestOutputHelper output)
     [Theory]
     [InlineData(true, 101_854)]
     [InlineData(false, 83)]
+    [Trait("Tier", "CI")]
     public void A_learner_that_acceptors_cannot_help_gets_a_proposal_that_can(bool asksProposers, int distinct)
     {
         var scenario = asksProposers

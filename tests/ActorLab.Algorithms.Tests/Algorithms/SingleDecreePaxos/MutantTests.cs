@@ -32,6 +32,7 @@ public sealed class MutantTests
     [InlineData("accepts-below-its-promise")]
     [InlineData("takes-its-own-value")]
     [InlineData("forgets-its-promise")]
+    [Trait("Tier", "CI")]
     public void That_a_chosen_value_stays_is_broken_before_consistency_is(string mutant)
     {
         var result = ModelChecker.Check(Wrong.Small($"paxos:{mutant}"));

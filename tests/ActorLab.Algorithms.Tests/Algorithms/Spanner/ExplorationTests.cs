@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Spanner;
 
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class ExplorationTests(ITestOutputHelper output)
 {
     [Theory]

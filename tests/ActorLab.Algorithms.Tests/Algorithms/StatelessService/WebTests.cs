@@ -17,6 +17,7 @@ public sealed class WebTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void It_survives_every_fault()
     {
         var (scenario, options) = MutantMatrix.RunsOf(WebScenario.Family, new("nodes=5", FaultOptions.All, time: 6, quiet: 3));

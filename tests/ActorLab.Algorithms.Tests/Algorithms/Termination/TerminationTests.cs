@@ -67,6 +67,7 @@ public sealed class TerminationTests(ITestOutputHelper output)
     [Theory]
     [InlineData("nodes=3 tasks=20 looks=0", 300)]
     [InlineData("nodes=3 tasks=20 looks=0 lossy=1", 300)]
+    [Trait("Tier", "Weekly")]
     public void Seeds_make_no_false_detection_and_leave_no_end_unfound(string values, int seeds)
     {
         var known = BuiltIn.Algorithms.Family(TerminationScenario.Name);

@@ -30,6 +30,7 @@ public sealed class ThreePhaseTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Concurrent_transfers_survive_frequent_crashes()
     {
         var (scenario, options) = MutantMatrix.RunsOf(ThreePhaseScenario.Family, new SimulatorSetting("sites=4", ThreePhaseMutants.Crashes, time: 8, quiet: 3));

@@ -12,6 +12,7 @@ public sealed class TicketsTests(ITestOutputHelper output)
     [Theory]
     [InlineData("nodes=2", 0, 428_139)]
     [InlineData("nodes=1", 1, 37_838)]
+    [Trait("Tier", "Weekly")]
     public void Every_reachable_world_is_right(string values, int crashes, int distinct)
     {
         var result = ModelChecker.Check(TicketsScenario.Family.With(ScenarioArguments.Read(values)) with { Faults = new FaultBudget(crashes) });
@@ -31,6 +32,7 @@ public sealed class TicketsTests(ITestOutputHelper output)
     public void Dispensers_that_keep_moving_survive_every_fault() => Run(new("nodes=4 moves=1", FaultOptions.All, time: 16, quiet: 10));
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void The_right_one_passes_where_its_mutants_are_caught() =>
         Assert.All(TicketsMutants.All.Select(mutant => mutant.Simulate).Distinct(), Run);
 

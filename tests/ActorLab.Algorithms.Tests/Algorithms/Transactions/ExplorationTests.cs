@@ -7,6 +7,7 @@ using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Transactions;
 
+[Trait("Tier", "CI")]
 public sealed class ExplorationTests(ITestOutputHelper output)
 {
     [Theory]
@@ -29,7 +30,7 @@ public sealed class ExplorationTests(ITestOutputHelper output)
     [InlineData(3)]
     [InlineData(4)]
     [InlineData(5)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Every_level_keeps_its_promise_under_faults(int level)
     {
         var faults = level == 5 ? FaultMixes.CutOff : FaultOptions.All; // All of them include clocks beyond their bound.

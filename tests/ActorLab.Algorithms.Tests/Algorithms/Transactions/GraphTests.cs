@@ -77,6 +77,7 @@ public sealed class GraphTests
     [Theory]
     [InlineData(TxLevel.SnapshotIsolation)]
     [InlineData(TxLevel.Serializable)]
+    [Trait("Tier", "CI")]
     public void It_finds_every_cycle_that_the_judge_of_histories_finds_and_none_at_serializable(TxLevel level)
     {
         var (scenario, options) = MutantMatrix.RunsOf(TxScenario.Family, new($"level={(int)level} nodes=3", FaultOptions.All, time: 3, quiet: 1));

@@ -5,6 +5,7 @@ using Xunit.Abstractions;
 
 namespace ActorLab.Tests.AtomicCommit;
 
+[Trait("Tier", "CI")]
 public sealed class CheckerTests(ITestOutputHelper output)
 {
     /// <summary>Pinned: a count that moves means that the roles, the properties' observer or the kernel changed.</summary>

@@ -22,6 +22,7 @@ public sealed class OtherWorkTests
                 || shards.Select(shard => shard.Disk.Values.FindOr("colour", "none")).Distinct().Count() == 1));
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Two_writes_of_the_same_keys_commit_or_abort_on_all_shards()
     {
         var result = ModelChecker.Check(Scenario(Patient, writes: 2));

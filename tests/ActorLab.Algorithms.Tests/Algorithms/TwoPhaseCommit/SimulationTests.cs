@@ -10,6 +10,7 @@ namespace ActorLab.Tests.AtomicCommit;
 public sealed class SimulationTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait("Tier", "CI")]
     public void The_right_one_passes_where_its_mutants_are_caught()
     {
         var (scenario, options) = MutantMatrix.RunsOf(CommitScenario.Family, CommitMutants.All[0].Simulate);
@@ -18,6 +19,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Every_fault_there_is_leaves_all_claims_standing()
     {
         var (scenario, options) = MutantMatrix.RunsOf(CommitScenario.Family, new SimulatorSetting(

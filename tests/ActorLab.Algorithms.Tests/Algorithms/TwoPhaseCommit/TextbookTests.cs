@@ -61,6 +61,7 @@ public sealed class TextbookTests(ITestOutputHelper output)
     [Theory]
     [InlineData("crashes=1 whims=1")]
     [InlineData("drops=1 whims=1")]
+    [Trait("Tier", "CI")]
     public void The_whole_protocol_takes_steps_of_TCommit(string values)
     {
         var scenario = CheckerTests.Family(values);

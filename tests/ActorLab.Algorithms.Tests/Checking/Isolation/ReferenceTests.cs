@@ -11,6 +11,7 @@ public sealed class ReferenceTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait("Tier", "CI")]
     public void Verdicts_agree_with_trying_every_execution(bool registers)
     {
         var patterns = new HashSet<string>();

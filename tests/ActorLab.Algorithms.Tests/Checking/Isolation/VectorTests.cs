@@ -14,6 +14,7 @@ public sealed class VectorTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Every_level_and_anomaly_is_as_labelled() => AssertLabels(SmallHistories, 87);
 
     [PublishedFact]

@@ -20,6 +20,7 @@ public sealed class PlantedFaultTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Judges))]
+    [Trait("Tier", "CI")]
     public void A_correct_object_holds_also_strictly_and_from_a_file(string name)
     {
         for (var seed = 1; seed <= Seeds; seed++)
@@ -63,7 +64,7 @@ public sealed class PlantedFaultTests : IDisposable
     [InlineData("log", "overwritten")]
     [InlineData("echo", "wrong")]
     [InlineData("convergence", "disagree")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void One_wrong_answer_is_found_and_is_part_of_a_short_proof(string name, string fault)
     {
         for (var seed = 1; seed <= Seeds; seed++)

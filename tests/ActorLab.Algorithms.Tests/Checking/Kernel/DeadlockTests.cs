@@ -1,6 +1,5 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Tests.Checking;
 

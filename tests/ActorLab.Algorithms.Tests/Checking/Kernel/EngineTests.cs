@@ -21,6 +21,7 @@ public sealed class EngineTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Models_too_are_the_same_with_any_number_of_threads() => Assert.Equal(
         Figures(ModelChecker.Check(PaxosSpec.Of(3, 2, 1, ignoresVotes: true), Whole with { Threads = 1 })),
         Figures(ModelChecker.Check(PaxosSpec.Of(3, 2, 1, ignoresVotes: true), Whole with { Threads = 3 })));
@@ -55,7 +56,7 @@ public sealed class EngineTests
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Progress_is_told_and_grows()
     {
         var heard = new List<CheckProgress>();

@@ -32,6 +32,7 @@ public sealed class NameTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
+    [Trait("Tier", "Weekly")]
     public void Counts_modulo_names_are_those_of_the_orbits(string name)
     {
         var result = ModelChecker.Check(All[name], Symmetric);

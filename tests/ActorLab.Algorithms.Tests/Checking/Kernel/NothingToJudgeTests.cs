@@ -55,9 +55,9 @@ public sealed class NothingToJudgeTests
     [InlineData("chain", "payments=0 blocks=1", "Only Owners Spend", "answer")]
     [InlineData("commit", "transfers=0", "AC1", "answer")]
     [InlineData("three-phase", "transfers=0", "Agreement", "answer")]
-    [InlineData("crdt", "updates=0", "Counters Count", "answer")]
     [InlineData("mutex", "entries=0", "Mutual Exclusion", "answer")]
     [InlineData("quorum-handoff", "puts=0", "Writes Are Durable", "written key")]
+    [Trait("Tier", "CI")]
     public void An_invariant_about_events_that_never_happen_is_not_judged(string name, string values, string property, string noun)
     {
         var result = ModelChecker.Check(BuiltIn.Algorithms.Family(name).With(ScenarioArguments.Read(values)));
@@ -96,6 +96,7 @@ public sealed class NothingToJudgeTests
     [InlineData("case=6", "First Committer Wins")]
     [InlineData("level=2 case=3", "No Dirty Reads, Snapshot Reads")]
     [InlineData("level=3 case=3", "No Dirty Reads, Money Is Conserved, Snapshot Reads")]
+    [Trait("Tier", "CI")]
     public void Transactions_claim_only_what_their_level_promises_and_their_case_tries(string values, string claims)
     {
         var result = ModelChecker.Check(BuiltIn.Algorithms.Family("tx").With(ScenarioArguments.Read(values)));

@@ -20,6 +20,7 @@ public sealed class RaftKernelTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void A_single_server_commits_through_crashes_and_breaks_nothing_near_the_start()
     {
         var result = ModelChecker.Check(

@@ -10,6 +10,7 @@ namespace ActorLab.Tests.Checking;
 /// A story's ordinals lead through the same steps in a space that has seen nothing else, whatever the exploration learned
 /// first on other ways.
 /// </summary>
+[Trait("Tier", "Weekly")]
 public sealed class ReplayTests
 {
     private static readonly SortedDictionary<string, Scenario> All = new(StringComparer.Ordinal)
@@ -31,7 +32,6 @@ public sealed class ReplayTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    [Trait("Tier", "CI")]
     public void Every_story_replays(string name)
     {
         foreach (var symmetry in (bool[])[false, true])

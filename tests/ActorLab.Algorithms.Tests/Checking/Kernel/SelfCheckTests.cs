@@ -4,6 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Tests.Checking;
 
 /// <summary>The engine agrees with the naive reference on random models: counts, verdicts, lassos.</summary>
+[Trait("Tier", "CI")]
 public sealed class SelfCheckTests
 {
     private const int Models = 300;
@@ -41,7 +42,7 @@ public sealed class SelfCheckTests
     /// Of models with more worlds, many of them outside the constraint: those break properties and show what never comes within.
     /// </summary>
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void What_lies_outside_a_constraint_decides_nothing()
     {
         var (high, low) = (0, 0);
@@ -69,7 +70,6 @@ public sealed class SelfCheckTests
 
     /// <summary>The same of roles: random tables of turns, over every network, timing and fault; counts and verdicts.</summary>
     [Fact]
-    [Trait("Tier", "CI")]
     public void Counts_and_verdicts_agree_on_random_roles()
     {
         var (violated, held) = (0, 0);

@@ -29,6 +29,7 @@ public sealed class SymmetryTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Tier", "CI")]
     public void Worlds_modulo_names_are_as_many_as_a_plain_search_finds_orbits(string name)
     {
         var scenario = All[name] with { Properties = [] };
@@ -114,7 +115,7 @@ public sealed class SymmetryTests
     [InlineData(5, "claim")]
     [InlineData(5, "constraint")]
     [InlineData(5, "step")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_model_that_favours_one_order_is_refused_whichever_it_is(int count, string what)
     {
         var nodes = NodeId.Range(count);

@@ -62,6 +62,7 @@ public sealed class ShiftFairnessTests
 
     /// <summary>Random tables: modulo a shift every formula has the verdict that it has of the same role with few rounds.</summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void Verdicts_modulo_a_shift_are_those_of_rounds_that_come_again()
     {
         var (violated, held, shifted) = (0, 0, 0);

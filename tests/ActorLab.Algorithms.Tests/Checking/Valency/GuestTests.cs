@@ -15,7 +15,7 @@ public sealed class GuestTests
 
     /// <summary>The catalogue of mutants leaves it out: it takes a while.</summary>
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Who_begins_anew_after_a_crash_breaks_agreement()
     {
         var result = ModelChecker.Check(Wrong.Small("ben-or:begins-anew"), new CheckOptions { Properties = ["Agreement"] });
@@ -36,7 +36,7 @@ public sealed class GuestTests
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Protocols_that_tolerate_a_crash_are_safe_and_have_a_fair_run_without_end()
     {
         AssertOnlyTerminationFails(ModelChecker.Check(CoordinatorScenario.Of(new CoordinatorOptions()), Whole));
@@ -44,6 +44,7 @@ public sealed class GuestTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void A_crash_breaks_no_safety()
     {
         AssertSafe(CoordinatorScenario.Of(new CoordinatorOptions(Crashes: 1, Inputs: [0, 0, 1])));

@@ -24,6 +24,7 @@ public sealed class NaiveValencyTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Valencies_of_random_protocols_agree()
     {
         var kinds = new HashSet<string>();

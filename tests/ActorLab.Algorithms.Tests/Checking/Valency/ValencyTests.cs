@@ -86,6 +86,7 @@ public sealed class ValencyTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
+    [Trait("Tier", "Weekly")]
     public void Ben_Or_with_a_coin_that_always_shows_the_same_can_be_kept_bivalent_for_ever(int coin)
     {
         var result = ModelChecker.Valency(BenOrScenario.Of(new BenOrOptions(Coin: coin, Drift: 1)));
@@ -98,6 +99,7 @@ public sealed class ValencyTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void A_fair_coin_leads_out_of_every_bivalent_world_of_the_undecided_run()
     {
         var result = ModelChecker.Valency(BenOrScenario.Of(new BenOrOptions(Drift: 1)));
@@ -155,6 +157,7 @@ public sealed class ValencyTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void An_undecided_run_replays()
     {
         var scenario = BenOrScenario.Of(new BenOrOptions(Coin: 0, Drift: 1));

@@ -7,6 +7,7 @@ namespace ActorLab.Tests.Links;
 public sealed class ReliableLinkTests
 {
     [Fact]
+    [Trait("Tier", "CI")]
     public void Each_message_arrives_once_and_in_order_whatever_the_network_does()
     {
         for (var seed = 1; seed <= 300; seed++)

@@ -12,7 +12,7 @@ public sealed class TraitorTests
     private static readonly SimulationOptions Short = new() { VirtualTime = TimeSpan.FromMilliseconds(500), Quiet = TimeSpan.FromMilliseconds(250) };
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void The_checker_finds_the_lies_that_break_agreement()
     {
         var options = new CheckOptions { Properties = ["Agreement"] };
@@ -27,7 +27,7 @@ public sealed class TraitorTests
     [Theory]
     [InlineData(0, VerdictKind.Holds)]
     [InlineData(1, VerdictKind.Violated)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Any_one_of_them_may_be_the_traitor(int most, VerdictKind expected)
     {
         var scenario = BenOrScenario.Of(new BenOrOptions(Coin: 0, Drift: 1, Inputs: [0, 1, 0])).WithTraitors<BenOrMessage>(most, BenOrLies.Any);

@@ -30,7 +30,7 @@ public sealed class LockTests
     [InlineData("lock-dijkstra", 3, false, "4", 8084)]
     [InlineData("lock-bakery", 2, false, "", 115)]
     [InlineData("lock-bakery", 3, false, "", 4218)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_lock_breaks_what_it_is_known_to_break_and_its_stories_show_it(
         string name, int processes, bool strong, string broken, long worlds)
     {

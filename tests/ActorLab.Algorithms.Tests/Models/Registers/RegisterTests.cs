@@ -40,6 +40,7 @@ public sealed class RegisterTests
     /// see it and then see it no more.
     /// </summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void Abd_whose_readers_do_not_record_is_caught_by_one_who_reads_twice()
     {
         var given = Arguments(Abd.Family, ("servers", 3), ("clients", 1));
@@ -69,6 +70,7 @@ public sealed class RegisterTests
     [InlineData("register-paxos", false, true, false)]
     [InlineData("register-paxos", true, true, false)]
     [InlineData("register-paxos", false, false, true)]
+    [Trait("Tier", "Weekly")]
     public void Registers_hold_on_other_networks_too(string name, bool lossy, bool fifo, bool duplicating)
     {
         var family = RegisterModels.All.Single(known => known.Name == name);

@@ -6,7 +6,7 @@ namespace ActorLab.Tests.Simulation;
 public sealed class ClientTests
 {
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Users_wait_for_their_answer_and_ask_again()
     {
         var result = Simulator.Run(

@@ -17,6 +17,7 @@ public sealed class DiskFaultTests
     };
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void Some_messages_of_a_turn_leave_before_the_crash_and_some_do_not()
     {
         var options = Crashing with
@@ -35,6 +36,7 @@ public sealed class DiskFaultTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void Without_it_a_crash_between_disk_and_network_sends_nothing()
     {
         var decisions = Simulator.Run(Toys.Bookkeeping(), Crashing with { RecordDecisions = true }).Decisions!;
@@ -44,6 +46,7 @@ public sealed class DiskFaultTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void A_torn_record_is_found_by_its_checksum_and_nothing_that_was_confirmed_is_lost()
     {
         var result = Simulator.Run(Toys.Bookkeeping(), Crashing with { Faults = Crashing.Faults with { TornRecord = 1 }, RecordDecisions = true });
@@ -92,6 +95,7 @@ public sealed class DiskFaultTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void A_disk_that_lies_breaks_what_an_honest_one_keeps()
     {
         var lying = Crashing with { Faults = Crashing.Faults with { DiskLies = 0.5 } };

@@ -42,6 +42,7 @@ public sealed class FaultKindTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Tier", "CI")]
     public void The_right_Raft_survives(string name)
     {
         var (_, faults, count) = Kinds.Single(kind => kind.Name == name);

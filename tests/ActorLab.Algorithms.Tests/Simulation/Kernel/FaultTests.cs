@@ -127,6 +127,7 @@ public sealed class FaultTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void No_more_nodes_are_down_than_allowed()
     {
         var options = new SimulationOptions

@@ -13,6 +13,7 @@ public sealed class OddsTests
     [InlineData(0.15, true)]
     [InlineData(0.05, false)]
     [InlineData(0.1, null)]
+    [Trait("Tier", "CI")]
     public void A_frequency_holds_or_not_or_is_not_decided(double limit, bool? holds)
     {
         var estimate = Estimate(Coin.Scenario(1, 9, 1, Heads(Limit.AtMost(limit))), 2_000);
@@ -89,7 +90,7 @@ public sealed class OddsTests
     [InlineData(3, 1, true)]
     [InlineData(5, 2, true)]
     [InlineData(4, 2, false)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Ben_Ors_coins_need_few_rounds_unless_half_may_die(int processes, int t, bool holds)
     {
         var scenario = BenOrScenario.Of(new BenOrOptions(processes, t, Rounds: 4));

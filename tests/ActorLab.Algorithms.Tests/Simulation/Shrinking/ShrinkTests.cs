@@ -51,6 +51,7 @@ public sealed class ShrinkTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void The_result_is_the_same_on_any_number_of_threads()
     {
         var results = new[] { 1, 2, 3 }.Select(threads => Shrinker.Shrink(
@@ -166,6 +167,7 @@ public sealed class ShrinkTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void A_long_run_is_shrunk_to_its_end_too()
     {
         var scenario = Toys.Bookkeeping() with

@@ -7,6 +7,7 @@ using ActorLab.Lab;
 namespace ActorLab.Tests.Applications.Postgres;
 
 /// <summary>The real world is a folder that anybody may write to, with a file and two listeners that this class has set up.</summary>
+[Trait("Tier", "CI")]
 public sealed class PostgresGuardTests : IClassFixture<PostgresFixture>, IDisposable
 {
     private readonly PostgresFixture _postgres;

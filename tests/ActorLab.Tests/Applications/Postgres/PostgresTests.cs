@@ -3,6 +3,7 @@ using Npgsql;
 
 namespace ActorLab.Tests.Applications.Postgres;
 
+[Trait("Tier", "CI")]
 public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<PostgresFixture>
 {
     [PostgresTheory]
@@ -29,6 +30,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     public async Task Waits_take_virtual_time(string program, string expected) => Assert.Equal(expected, await Observed(program));
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task The_seed_decides_the_order_of_woken_backends_and_all_that_they_draw()
     {
         await Observed(nameof(SqlPrograms.Race)); // static constructors run only the first time
@@ -45,6 +47,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_SQL_file_makes_the_same_times_and_random_values_in_another_lab()
     {
         const string made = "select string_agg(made, ' ') from accounts";
@@ -73,6 +76,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     [InlineData(nameof(SqlPrograms.UnknownMessage), "lab sends the database a message of type 0x3F")]
     [InlineData(nameof(SqlPrograms.KilledServer), "PostgreSQL has died")]
     [InlineData(nameof(SqlPrograms.KilledBackend), "PostgreSQL has died")]
+    [Trait("Tier", "Weekly")]
     public async Task What_cannot_be_simulated_ends_only_its_own_run(string program, string sentence)
     {
         Assert.Contains(sentence, (await postgres.Simulate(program)).Trouble, StringComparison.Ordinal);
@@ -80,7 +84,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     [PostgresFact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public Task So_does_a_statement_that_never_ends() =>
         What_cannot_be_simulated_ends_only_its_own_run("do 'begin loop end loop; end'", "end loop; end'\" of lab has computed for 20 s");
 
@@ -103,6 +107,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_new_user_can_do_what_applications_do_but_policies_apply_to_it()
     {
         const string expected = "Me 1 0 1 done";
@@ -135,6 +140,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     [PostgresTheory]
     [InlineData("")]
     [InlineData("\\connect postgres\n")]
+    [Trait("Tier", "Weekly")]
     public async Task The_first_database_has_the_tables_of_a_SQL_file_too(string start)
     {
         using var template = await PostgresFixture.TemplateOf($"{start}create table t as select 7;");

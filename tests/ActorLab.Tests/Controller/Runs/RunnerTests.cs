@@ -22,6 +22,7 @@ public sealed class RunnerTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_node_that_runs_and_never_serves_breaks_recovery()
     {
         var result = await Do(new FakeNodes { Refuses = node => node == n2 }.Run() with { RecoversWithin = TimeSpan.FromSeconds(2) });
@@ -31,6 +32,7 @@ public sealed class RunnerTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_that_only_loses_against_the_others_has_recovered()
     {
         var othersAsked = 0;
@@ -44,6 +46,7 @@ public sealed class RunnerTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait("Tier", "CI")]
     public async Task After_a_quiet_end_every_node_is_asked_again(bool isSilent)
     {
         var nodes = new FakeNodes { Ignores = node => isSilent && node == n2 };
@@ -56,6 +59,7 @@ public sealed class RunnerTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_run_that_needs_a_fault_holds_only_if_one_has_an_effect()
     {
         var spared = await Do(new FakeNodes().Run() with { NeedsFault = true });
@@ -140,6 +144,7 @@ public sealed class RunnerTests
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task An_interruption_ends_a_search_that_would_not_end()
     {
         using var stop = new CancellationTokenSource();
@@ -201,6 +206,7 @@ public sealed class RunnerTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_run_whose_failure_is_excused_must_still_take_writes()
     {
         var nodes = new FakeNodes { WriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException") };

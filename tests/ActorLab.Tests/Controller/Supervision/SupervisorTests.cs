@@ -89,6 +89,7 @@ public sealed class SupervisorTests : IDisposable
     }
 
     [LinuxFact]
+    [Trait("Tier", "CI")]
     public async Task Its_end_is_the_end_of_every_process_even_of_one_that_ignores_sigterm()
     {
         var supervisor = Over("sh", "-c", "trap '' TERM; while :; do sleep 1; done");

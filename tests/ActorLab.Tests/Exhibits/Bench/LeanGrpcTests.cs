@@ -43,6 +43,7 @@ public sealed class LeanGrpcTests : IAsyncLifetime
     public async Task DisposeAsync() => await _app.DisposeAsync();
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Many_calls_on_one_connection_each_get_their_answer()
     {
         using var grpc = await LeanGrpc.Connect(Port, CancellationToken.None);

@@ -4,6 +4,7 @@ using ActorLab.Lab;
 namespace ActorLab.Tests.Bench;
 
 /// <summary><c>lab bench tx</c> gives no figure for a database that loses transfers, or keeps aborted ones.</summary>
+[Trait("Tier", "CI")]
 public sealed class TransferLoadTests
 {
     [Theory]

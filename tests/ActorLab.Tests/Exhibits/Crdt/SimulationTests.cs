@@ -7,10 +7,10 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.Crdt;
 
 /// <summary>Updates of every type at all replicas, from seeds.</summary>
+[Trait("Tier", "Weekly")]
 public sealed class SimulationTests(ITestOutputHelper output)
 {
     [Fact]
-    [Trait("Tier", "CI")]
     public void Three_hundred_seeds_of_every_fault_converge()
     {
         var scenario = CrdtScenario.Family.With(("updates", 0));

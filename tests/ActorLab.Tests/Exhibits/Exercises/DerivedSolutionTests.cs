@@ -11,7 +11,7 @@ namespace ActorLab.Tests.Lab;
 /// The grader catches every mutation of a correct solution, except those in <c>tests/solutions/still-correct.md</c>, which must pass.
 /// <c>ACTORLAB_DERIVED=all</c> grades all of them. Any other value is the seed of a sample.
 /// </summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class DerivedSolutionTests(ITestOutputHelper output)
 {
     private const string All = "all";

@@ -30,10 +30,11 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Tasks))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task The_reference_solution_passes(string task) => AssertPasses(await GradeOf(task, Solutions.Reference));
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_part_that_holds_says_how_much_each_scenario_judged()
     {
         var grade = await GradeOf("reliable-delivery", Solutions.Reference);
@@ -44,7 +45,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Alternatives))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_solution_of_another_design_passes(string task) => AssertPasses(await GradeOf(task, Solutions.Alternative));
 
     [Theory]
@@ -64,7 +65,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [InlineData("nodes.Count > 5", "Linearizability is violated")]
     [InlineData("nodes.Count == 4", "The solution threw InvalidOperationException: oops")]
     [InlineData("nodes.Count != 3", "The solution threw InvalidOperationException: oops")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void An_exception_spares_no_size(string when, string says)
     {
         var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", "(nodes.Count - 1) / 2", StringComparison.Ordinal);
@@ -77,7 +78,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [Theory]
     [InlineData("1", "Scenario four: Not judged", "Graded on three nodes only")]
     [InlineData("1 + (new int[3])[nodes.ToList().IndexOf(sender)]", "IndexOutOfRangeException", null)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_solution_for_three_nodes_must_not_throw_among_more(string half, string says, string? caveat)
     {
         var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", half, StringComparison.Ordinal);
@@ -89,7 +90,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_newer_task_takes_no_solution_for_three_nodes()
     {
         var text = Solutions.ReferenceOf("raft-log");
@@ -101,7 +102,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [Theory]
     [InlineData(1, "There is no run in which a second server becomes leader")]
     [InlineData(2, "There is no run in which a server leads again after another has")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_log_that_elects_no_later_leader_fails_the_changes_of_leader(int lastTerm, string says)
     {
         var text = Solutions.ReferenceOf("raft-log")
@@ -114,7 +115,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     [Theory]
     [InlineData("quorum-register", "writers", "Linearizability")]
     [InlineData("single-decree-paxos", "duel", "Agreement")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Half_of_four_nodes_is_not_a_majority(string task, string part, string property)
     {
         var text = Solutions.ReferenceOf(task).Replace("nodes.Count / 2", "(nodes.Count - 1) / 2", StringComparison.Ordinal);
@@ -124,7 +125,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void A_candidate_of_another_design_that_counts_replies_is_caught()
     {
         var grade = GradeOfPart("raft-election", Solutions.Read("other/counts-replies.cs"), "rivals");
@@ -132,7 +133,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_log_that_follows_figure_2_passes_unless_it_believes_a_reply_of_an_earlier_term()
     {
         var text = Solutions.Read("other/raft-log.cs");
@@ -145,13 +146,13 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Variants))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task Another_right_solution_passes(string name) =>
         AssertPasses(await GradeOf(Mistake.Harmless.Single(one => one.Name == name).Task, name));
 
     [Theory]
     [MemberData(nameof(Tasks))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task The_skeleton_does_nothing_and_gets_no_points(string task)
     {
         Grade? last = null;
@@ -177,7 +178,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Mistakes))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_mistake_passes_without_faults_and_is_caught_in_25_steps(string name)
     {
         var mistake = Mistake.Plausible.Single(one => one.Name == name);
@@ -197,6 +198,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Accidents))]
+    [Trait("Tier", "CI")]
     public async Task A_solution_that_loops_or_throws_gets_one_sentence(string words)
     {
         var accident = Mistake.Accidents.Single(one => one.Name == words);

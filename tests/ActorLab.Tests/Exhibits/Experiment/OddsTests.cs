@@ -62,6 +62,7 @@ public sealed class OddsTests
     [Theory]
     [InlineData(20, 0, "loses")]
     [InlineData(25, 100, "pays")]
+    [Trait("Tier", "CI")]
     public async Task Selfish_mining_pays_only_above_its_threshold(int share, int gamma, string verdict)
     {
         var attack = new SelfishMine(share, gamma, 400);

@@ -33,6 +33,7 @@ public sealed class JsonVerdictTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Rows))]
+    [Trait("Tier", "CI")]
     public async Task A_command_ends_with_its_verdict(string line, string verdict, int exit)
     {
         WriteHistory("set.edn", ("add", "1", "1"), ("read", "nil", "[2]"));

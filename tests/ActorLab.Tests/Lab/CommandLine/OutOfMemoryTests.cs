@@ -18,7 +18,7 @@ public sealed class OutOfMemoryTests : IDisposable
     [InlineData("judge isolation --json", "{:process 0 :type :ok :value [[:append # 1]]}")]
     [InlineData("judge linearizable --model register", "{:process # :type :invoke :f :write :value #} {:process # :type :ok :f :write :value #}")]
     [InlineData("diagram", """{"index":#,"at":#,"kind":"fault","where":"n1","text":"no cut"}""")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_command_ends_with_a_sentence_and_3(string command, string line)
     {
         await File.WriteAllLinesAsync(_file, Enumerable.Range(0, 200_000).Select(i => line.Replace("#", $"{i}", StringComparison.Ordinal)));

@@ -17,7 +17,7 @@ public sealed class ForgettingTests(ITestOutputHelper output)
     [InlineData("raft", "compact=20", 8)]
     [InlineData("commit", "transfers=1000 funds=1000000", 30)]
     [InlineData("tx", "nodes=3", 150)]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Observers_shrink_and_raise_no_alarm(string family, string values, int seconds)
     {
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new(values, time: seconds, quiet: 0));

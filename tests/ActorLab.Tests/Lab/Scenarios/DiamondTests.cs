@@ -61,7 +61,7 @@ public sealed class DiamondTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void Steps_of_different_roles_commute(string name)
     {
         // Observers fold turns in their order, which is what they are for; a message that vanishes is a delivery in disguise.

@@ -1,3 +1,4 @@
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
 
@@ -19,4 +20,17 @@ public sealed class ScenarioRulesTests
     [InlineData("simulate ben-or-byzantine --set ones=7")]
     public async Task Too_few_nodes_are_bad_input(string line) =>
         Assert.Equal(2, await LabCommandLine.Run(line.Split(' '), new StringWriter()));
+
+    [Fact]
+    public void Counters_without_an_update_are_not_judged()
+    {
+        var result = ModelChecker.Check(AlgorithmIndex.Family("crdt").With(("updates", 0)));
+        Assert.Equal((VerdictKind.NotJudged, false), (result["Counters Count"].Kind, result.Passed));
+        Assert.Contains("Counters Count was not judged, because no world has any answer.", result.Remarks);
+        Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_tests_without_Akka_know_all_classics_but_the_CRDTs() =>
+        Assert.Equal(["crdt"], Classics.All.Except(BuiltIn.Algorithms.All).Select(algorithm => algorithm.Name));
 }

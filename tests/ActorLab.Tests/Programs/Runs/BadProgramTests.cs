@@ -32,7 +32,7 @@ public sealed class BadProgramTests : IDisposable
     [InlineData($"read init; printf %s '{InitOk}'; exec sleep 600", "does not end with a newline")]
     [InlineData("echo 'no module named x' >&2; exit 3", "n1 exited with code 3 before it was ready.")]
     [InlineData("exec yes", "not one JSON object")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_that_does_not_start_gets_a_sentence(string script, string words) =>
         Assert.Contains(words, (await Assert.ThrowsAsync<CommandFailed>(() => Run(script, initSeconds: 3))).Message);
 
@@ -46,7 +46,7 @@ public sealed class BadProgramTests : IDisposable
         x=$(head -c 100000 /dev/zero | tr '\0' x); while :; do echo "{\"src\":\"n1\",\"dest\":\"n1\",\"body\":\"$x\"}"; done
         """, "Protocol", "128 MiB of messages wait")]
     [InlineData("exit 0", "Nodes Keep Running", "n1 exited with code 0")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_mistake_ends_the_run_and_hides_what_follows_from_it(string script, string failure, string words)
     {
         var result = (await Run(Starts + script, seconds: 600)).Result;
@@ -58,6 +58,7 @@ public sealed class BadProgramTests : IDisposable
     [LinuxTheory]
     [InlineData("exit 1")]
     [InlineData("echo oops; wait")]
+    [Trait("Tier", "Weekly")]
     public async Task No_child_is_left_though_it_has_left_its_group(string end)
     {
         await Run($"{Starts} sleep 600 & a=$!; setsid sleep 600 & echo $$ $a $! > $ACTORLAB_NODE_DIR/pids; {end}", seconds: 600);
@@ -81,6 +82,7 @@ public sealed class BadProgramTests : IDisposable
 
     [LinuxTheory]
     [InlineData("""\357\273\277%s\r\n""")]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_is_killed_and_finds_its_folder_again(string format)
     {
         var node = new NodeId("n1");

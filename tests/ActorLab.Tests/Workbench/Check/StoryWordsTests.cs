@@ -46,6 +46,7 @@ public sealed class StoryWordsTests
     [InlineData("Isolation", 1, VerdictKind.NotJudged)]
     [InlineData("External Consistency", 1, VerdictKind.NotJudged)]
     [InlineData("Isolation", 3, VerdictKind.Holds)]
+    [Trait("Tier", "CI")]
     public void An_invariant_holds_only_if_some_world_has_its_evidence(string name, int ticks, VerdictKind kind)
     {
         var result = TargetOf("spanner", $"nodes=1 ranges=1 case=2 skew=0 ticks={ticks}").Check(new CheckOptions { Properties = [name] });

@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.Diagram;
 
 /// <summary>The page under the hands of its reader: step, scrub, click, filter, jump, play.</summary>
+[Trait("Tier", "CI")]
 public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IClassFixture<Browser>
 {
     private static readonly Drawing Paxos = new(Samples.Paxos);
@@ -99,6 +100,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
     }
 
     [BrowserFact]
+    [Trait("Tier", "Weekly")]
     public async Task The_scrub_bar_goes_anywhere_and_the_page_plays()
     {
         var page = await browser.Open(Samples.Raft);
@@ -113,6 +115,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
     }
 
     [BrowserFact]
+    [Trait("Tier", "Weekly")]
     public async Task Filters_by_node_and_by_message_take_events_away_and_bring_them_back()
     {
         var page = await browser.Open(Samples.Paxos);
@@ -183,7 +186,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
 
     /// <summary>How long it took is told, and not judged: others may work on this machine.</summary>
     [BrowserFact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_hundred_thousand_events_open_and_scroll()
     {
         var page = await browser.Open(Samples.Long(100_000));

@@ -38,6 +38,7 @@ public sealed class CommandTests : IDisposable
     [InlineData("king", "n=3", "\"king: 0\"")]
     [InlineData("commit:forgets-its-decision", "crashes=1", "presumes Abort of n1.1.1")]
     [InlineData("paxos:forgets-its-promise", "crashes=1 learners=0", "did not report that vote. Yet n3 accepted v2 in the higher ballot")]
+    [Trait("Tier", "CI")]
     public async Task The_page_of_a_counterexample_tells_what_went_wrong(string name, string values, string words)
     {
         await Draw(name, values);

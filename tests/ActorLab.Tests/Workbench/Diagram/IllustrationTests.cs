@@ -16,6 +16,7 @@ public sealed class IllustrationTests(Browser browser) : IClassFixture<Browser>
     private static readonly SimulationOptions Short = new() { VirtualTime = TimeSpan.FromSeconds(2), Properties = [] };
 
     [BrowserFact]
+    [Trait("Tier", "CI")]
     public async Task A_decision_is_neither_ticked_nor_green_and_an_operation_is_labelled_with_its_command()
     {
         var made = new PictureBuilder();

@@ -4,6 +4,7 @@ using ActorLab.Lab;
 namespace ActorLab.Tests.Diagram;
 
 /// <summary>What a page shows before anybody touches it.</summary>
+[Trait("Tier", "CI")]
 public sealed class OpeningTests(Browser browser) : IClassFixture<Browser>
 {
     private static readonly Address A = Address.Parse("n1/account");
@@ -37,7 +38,7 @@ public sealed class OpeningTests(Browser browser) : IClassFixture<Browser>
     }
 
     [BrowserFact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task Labels_say_what_a_message_carries()
     {
         var page = await browser.Open(Trace());

@@ -12,6 +12,7 @@ public sealed partial class PageTests
     private const string Evil = "</script><script>alert(1)</script><img src=x onerror=alert(2)> \" ' & \u2028 {{data}}";
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public void The_page_needs_nothing_from_outside()
     {
         // SVG's namespace is a name, and nothing loads it.

@@ -22,7 +22,7 @@ public sealed class MutantListTests
 
     [Theory]
     [MemberData(nameof(Quick))]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void The_checker_catches_it_and_the_right_one_passes_as_deep(string name)
     {
         var mutant = AlgorithmIndex.Mutants.Single(mutant => mutant.Family.Name == name);

@@ -6,12 +6,12 @@ using ActorLab.Tests.Diagram;
 namespace ActorLab.Tests.Judges;
 
 /// <summary>One page with a part of every kind.</summary>
+[Trait("Tier", "CI")]
 public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
 {
     private const string Evil = "<img src=x onerror=alert(1)>'\"&amp;";
 
     [BrowserFact]
-    [Trait("Tier", "CI")]
     public async Task All_parts_work_offline_under_the_policy_and_text_stays_text()
     {
         var history = PlainGenerator.Of("unique-ids", 1, 40).Operations;
@@ -50,7 +50,7 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
     }
 
     [BrowserFact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_diagram_that_starts_without_a_size_works_once_it_has_one()
     {
         var frame = DiagramHtml.Embedded(Samples.Raft);

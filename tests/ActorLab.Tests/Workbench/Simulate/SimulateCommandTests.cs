@@ -437,6 +437,7 @@ public sealed class SimulateCommandTests
 
     /// <summary>Two processes of their own, on one thread and on two.</summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_seed_is_the_same_run_in_every_process()
     {
         var request = new SimulationRequest(

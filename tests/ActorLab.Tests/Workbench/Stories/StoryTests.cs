@@ -14,6 +14,7 @@ public sealed class StoryTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_counterexample_of_another_version_shows_its_story_and_keeps_its_exit_code()
     {
         var (file, page) = (Path.Combine(_folder, "a.json"), Path.Combine(_folder, "a.html"));
@@ -35,7 +36,7 @@ public sealed class StoryTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_run_is_replayed_by_any_build_that_takes_its_turns_and_else_shows_its_story()
     {
         var file = Path.Combine(_folder, "a.json");
@@ -59,6 +60,7 @@ public sealed class StoryTests : IDisposable
 
     /// <summary>A scenario without disks, started on nodes that ran before: no turn is missing.</summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_recording_that_began_late_is_judged_and_a_version_with_other_turns_shows_its_story()
     {
         var files = Record("another");
@@ -84,6 +86,7 @@ public sealed class StoryTests : IDisposable
 
     /// <summary>The client on n3 read what one on n1 had written.</summary>
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_history_that_lacks_the_writes_of_other_nodes_is_not_judged()
     {
         var file = Path.Combine(Architecture.Repository.Root, "tests", "released", "files", "recording", "n3", "raft.recording.jsonl");

@@ -80,7 +80,7 @@ public sealed class PaperTestsThrift
 
     /// <summary>Three servers, of which only n1 stands for election; one command, and a round of heartbeats.</summary>
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public void All_promises_hold_in_every_world_of_a_thrifty_leader()
     {
         var scenario = RaftScenario.Family.With(("servers", 3), ("clients", 0), ("prevote", 0), ("operations", 1), ("lossy", 0), ("thrifty", 1));

@@ -1,0 +1,38 @@
+using ActorLab.Checking;
+using ActorLab.Lab;
+using ActorLab.Simulation;
+
+namespace ActorLab.Tests;
+
+/// <summary>A small check and a few seeds of every algorithm's first scenario. The larger ones are in its own folder.</summary>
+public sealed class EveryAlgorithmTests
+{
+    /// <summary>The two generals are left out, because no protocol solves their problem.</summary>
+    public static TheoryData<string> Names =>
+        [.. BuiltIn.Algorithms.All.Select(algorithm => algorithm.Families[0].Name).Where(name => name != "two-generals")];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void Its_first_states_break_no_invariant(string name)
+    {
+        var result = ModelChecker.Check(BuiltIn.Algorithms.Family(name).With(), new CheckOptions { MaxStates = 500, Threads = 1 });
+
+        Assert.Null(result.Failure);
+        Assert.Empty(result.Verdicts.Where(verdict => verdict.Kind == VerdictKind.Violated).Select(verdict => verdict.Property.Name));
+        Assert.True(result.Distinct > 1);
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void Three_seeds_with_faults_break_no_property(string name)
+    {
+        var time = TimeSpan.FromSeconds(6);
+        var request = new SimulationRequest(name, new Dictionary<string, int>(), 1, time, time / 2, "all", null);
+        var (scenario, options) = request.Build(BuiltIn.Algorithms);
+
+        var runs = Seeds.Of(3).Select(seed => Simulator.Run(scenario, options with { Seed = seed })).ToList();
+
+        Assert.All(runs, run => Assert.True(run.Violation is null, $"Seed {run.Seed}: {run.Violation?.Reason}"));
+        Assert.Contains(runs.SelectMany(run => run.Verdicts), verdict => verdict.Finding == Finding.Held);
+    }
+}
