@@ -6,6 +6,7 @@ namespace ActorLab.Tests.Architecture;
 /// The folders of every project can be read in one order, each after those it uses. Subfolders count as their
 /// top folder, and a file beside the folders as one of its own.
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class FolderTests
 {
     private const string Program = "ActorLab.Lab";
@@ -24,7 +25,6 @@ public sealed class FolderTests
         SourceProject.All.ToDictionary(project => project.Folder, project => new SourceUses(project.Assembly, project.Files()));
 
     [Fact]
-    [Trait("Tier", "CI")]
     public void No_folders_form_a_cycle()
     {
         var cycles = Projects.Values.SelectMany(project => Cycles(project, Released)).ToList();
@@ -39,7 +39,6 @@ public sealed class FolderTests
     [InlineData("class C { const int N = A.One; }", true)]
     [InlineData("class C { int N => 1.Twice(); }", true)]
     [InlineData("class C { int A => 1; int N => A; }", false)]
-    [Trait("Tier", "CI")]
     public void A_cycle_is_found_by_what_names_mean(string last, bool isCycle)
     {
         var uses = new SourceUses("p",
@@ -52,7 +51,6 @@ public sealed class FolderTests
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
     public void Below_the_program_the_algorithms_are_an_argument()
     {
         var below = Projects.Where(project => project.Key != Program).Select(project => project.Value).ToList();

@@ -1,5 +1,6 @@
 namespace ActorLab.Cluster.Tests;
 
+[Trait("Tier", "CI")]
 public sealed class NodeFolderTests
 {
     [Fact]

@@ -4,6 +4,7 @@ using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Playground;
 
+[Trait("Tier", "CI")]
 public sealed class CodeTests
 {
     public static TheoryData<string> Algorithms() => [.. Page.Algorithms.All.Select(algorithm => algorithm.Name)];
@@ -30,7 +31,6 @@ public sealed class CodeTests
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
     public void Each_further_edit_of_a_role_is_what_the_checker_judges()
     {
         const string Role = "SingleDecreePaxos/Acceptor.cs";
@@ -74,7 +74,6 @@ public sealed class CodeTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    [Trait("Tier", "CI")]
     public void The_lines_of_the_last_turn_are_marked(bool isSteered)
     {
         var files = SourcesOf("own.json");

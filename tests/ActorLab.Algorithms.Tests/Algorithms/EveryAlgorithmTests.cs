@@ -7,9 +7,14 @@ namespace ActorLab.Tests;
 /// <summary>A small check and a few seeds of every algorithm's first scenario. The larger ones are in its own folder.</summary>
 public sealed class EveryAlgorithmTests
 {
-    /// <summary>The two generals are left out, because no protocol solves their problem.</summary>
+    /// <summary>These are there to show a property break.</summary>
+    private static readonly string[] MeantToFail = ["two-generals", "lying-raft"];
+
+    /// <summary>With their default parameters, these assume reliable links and no crash.</summary>
+    private static readonly string[] WithoutFaults = ["snapshot", "lai-yang", "termination", "mutex", "ping-pong"];
+
     public static TheoryData<string> Names =>
-        [.. BuiltIn.Algorithms.All.Select(algorithm => algorithm.Families[0].Name).Where(name => name != "two-generals")];
+        [.. BuiltIn.Algorithms.All.Select(algorithm => algorithm.Families[0].Name).Except(MeantToFail)];
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -24,10 +29,11 @@ public sealed class EveryAlgorithmTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Three_seeds_with_faults_break_no_property(string name)
+    public void Three_seeds_break_no_property(string name)
     {
         var time = TimeSpan.FromSeconds(6);
-        var request = new SimulationRequest(name, new Dictionary<string, int>(), 1, time, time / 2, "all", null);
+        var faults = WithoutFaults.Contains(name) ? "none" : "all";
+        var request = new SimulationRequest(name, new Dictionary<string, int>(), 1, time, time / 2, faults, null);
         var (scenario, options) = request.Build(BuiltIn.Algorithms);
 
         var runs = Seeds.Of(3).Select(seed => Simulator.Run(scenario, options with { Seed = seed })).ToList();

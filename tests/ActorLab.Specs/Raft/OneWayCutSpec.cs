@@ -4,6 +4,7 @@ namespace ActorLab.Specs;
 /// Claim: when only one direction of links is cut, the cluster keeps or regains exactly one leader that works, whichever
 /// side is deaf (thesis, 6.2 and 9.6: CheckQuorum and PreVote).
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class OneWayCutSpec(ITestOutputHelper output)
 {
     [Fact(Timeout = LabSpec.Limit)]
@@ -22,7 +23,6 @@ public sealed class OneWayCutSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
-    [Trait("Tier", "CI")]
     public async Task A_leader_that_hears_nobody_makes_way()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3);

@@ -7,6 +7,7 @@ namespace ActorLab.Specs;
 /// Claim: a transfer over three nodes happens on all of them or on none, wherever its coordinator crashes and however links are
 /// cut (AC1 to AC5, Bernstein et al. 1987), and no money is made or lost.
 /// </summary>
+[Trait("Tier", "CI")]
 public sealed class CommitSpec(ITestOutputHelper output)
 {
     private const long Funds = 100;
@@ -41,7 +42,6 @@ public sealed class CommitSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
-    [Trait("Tier", "CI")]
     public async Task Nodes_that_crash_and_links_that_are_cut_under_load_make_no_money_and_lose_none()
     {
         await using var spec = await Start();

@@ -4,6 +4,7 @@ namespace ActorLab.Tests.Seeded;
 
 /// <summary>Each strategy reaches an order that the uniform one does not, and all keep to what the manual assumes.</summary>
 [Collection(nameof(PatchedRuntime))]
+[Trait("Tier", "CI")]
 public sealed class StrategyTests(PatchedRuntime runtime)
 {
     private const int Seeds = 60;

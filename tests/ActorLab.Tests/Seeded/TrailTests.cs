@@ -5,6 +5,7 @@ namespace ActorLab.Tests.Seeded;
 
 /// <summary>The departures of a run are its whole schedule, whichever strategy has made it.</summary>
 [Collection(nameof(PatchedRuntime))]
+[Trait("Tier", "CI")]
 public sealed class TrailTests(PatchedRuntime runtime)
 {
     private const int Seeds = 30;

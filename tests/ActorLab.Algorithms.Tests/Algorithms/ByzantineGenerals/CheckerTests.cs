@@ -96,6 +96,7 @@ public sealed class CheckerTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Four_generals_with_opinions_agree_whatever_the_fourth_says()
     {
         var result = ModelChecker.Check(GeneralsScenario.Agreement(new GeneralsOptions(4, Lies: NoSilence)));

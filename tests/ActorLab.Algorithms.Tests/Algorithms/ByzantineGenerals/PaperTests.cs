@@ -92,6 +92,7 @@ public sealed class PaperTests(ITestOutputHelper output)
     [InlineData(4, "IC2", 1)]
     [InlineData(5, "", 1)]
     [InlineData(5, "IC1", 2)]
+    [Trait("Tier", "CI")]
     public void Section_3_both_sides_of_the_bound(int number, string broken, int placement)
     {
         var row = Vectors.GetProperty("cases")[number];

@@ -56,6 +56,7 @@ public sealed class ValencyTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void A_rotating_coordinator_can_be_kept_bivalent_for_ever()
     {
         var result = ModelChecker.Valency(CoordinatorScenario.Of(new CoordinatorOptions()));

@@ -36,6 +36,7 @@ public sealed class BoundTests
         Simulate(family, new(values, FaultOptions.All, time: 10), Seeds.Of(5)).RequireHolds(Seeds.Reproduce(nameof(BoundTests)));
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void A_hundred_thousand_transactions_within_the_bound_are_in_order()
     {
         var summary = Simulate("commit-wait", new("nodes=5 bound=7 skew=7", FaultOptions.All, time: 10, quiet: 0.5), Seeds.Of(55));

@@ -30,6 +30,7 @@ public sealed class GuestSimulationTests(ITestOutputHelper output)
     };
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Two_hundred_seeds_of_every_fault_break_no_property()
     {
         var summary = Simulator.RunMany(AskedOften(PaxosScenario.Of(Three)), Stormy, Seeds.Of(200));
@@ -42,6 +43,7 @@ public sealed class GuestSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void An_acceptor_that_forgets_its_promise_is_caught()
     {
         var summary = Simulator.RunMany(AskedOften(Wrong.Of(

@@ -4,6 +4,7 @@ using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;
 
+[Trait("Tier", "CI")]
 public sealed class DataFolderTests : IDisposable
 {
     private static readonly LabShape Five = new(5, "sqlite");

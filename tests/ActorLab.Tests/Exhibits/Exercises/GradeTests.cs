@@ -8,6 +8,7 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.Lab;
 
 /// <summary>The proof that <c>lab grade</c> grades. The part on processes needs a student's program: see <c>.ci/packages</c>.</summary>
+[Trait("Tier", "CI")]
 public sealed class GradeTests(ITestOutputHelper output)
 {
     public static TheoryData<string> Tasks => [.. Submission.Tasks.Select(task => task.Name)];
@@ -198,7 +199,6 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Accidents))]
-    [Trait("Tier", "CI")]
     public async Task A_solution_that_loops_or_throws_gets_one_sentence(string words)
     {
         var accident = Mistake.Accidents.Single(one => one.Name == words);

@@ -10,6 +10,7 @@ namespace ActorLab.Tests.Nakamoto;
 public sealed class OddsTests
 {
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Double_spending_follows_the_exact_odds()
     {
         var races = await Run(new DoubleSpend(20, 3), 500);
@@ -30,13 +31,16 @@ public sealed class OddsTests
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
+    [Trait("Tier", "CI")]
     public async Task A_long_race_tells_how_a_shorter_wait_would_have_ended(int z) => Assert.Equal(
         (await Run(new DoubleSpend(30, z), 40)).Select(race => race.IsReversed), (await Run(new DoubleSpend(30, 6), 40)).Select(race => race.Outrun >= z));
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task A_majority_always_wins() => Assert.All(await Run(new DoubleSpend(60, 10), 40), race => Assert.True(race.IsReversed));
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void The_simulator_decides_the_claims_about_frequency()
     {
         var scenario = RaceScenario.DoubleSpending.With(("share", 20), ("confirmations", 1), ("within", 25));

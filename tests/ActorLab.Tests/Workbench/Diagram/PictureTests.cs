@@ -74,6 +74,7 @@ public sealed class PictureTests
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void A_crash_within_a_turn_is_an_event_and_the_restart_ends_it()
     {
         var drawing = new Drawing(Samples.OfViolation(
