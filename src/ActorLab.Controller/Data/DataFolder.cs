@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
 using ActorLab.Console;
@@ -43,7 +44,7 @@ public sealed partial class DataFolder : IDisposable
     /// <summary>Where nodes write their turns for the live verdict, as long as the lab is up.</summary>
     public string Feeds => Path.Combine(Root, LabFiles.Feeds);
 
-    /// <summary>What the nodes show each other: see <see cref="LabCertificate"/>.</summary>
+    /// <summary>What the nodes show each other in a lab with TLS: see <see cref="LabCertificate"/>.</summary>
     public string Certificate => Path.Combine(Root, LabCertificate.FileName);
 
     public string NodeFolder(string node) => Path.Combine(Root, node);
@@ -76,7 +77,6 @@ public sealed partial class DataFolder : IDisposable
 
             RequireShape(root, shape);
             folder.Update(_ => RunFile.Read(root) ?? RunFile.For(shape));
-            folder.MakeCertificate();
             return folder;
         }
         catch
@@ -185,7 +185,7 @@ public sealed partial class DataFolder : IDisposable
     }
 
     /// <summary>A new one at each start of the lab: no node of an earlier one runs any more, and it never grows old.</summary>
-    private void MakeCertificate()
+    internal void MakeCertificate()
     {
         try
         {
@@ -194,6 +194,10 @@ public sealed partial class DataFolder : IDisposable
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new BadInput($"The lab's certificate cannot be written to {Certificate} ({e.Message}). {Remedy}");
+        }
+        catch (CryptographicException e)
+        {
+            throw new BadInput($"This system cannot make the certificate that TLS needs ({e.Message}): start the lab without --tls.");
         }
     }
 

@@ -30,6 +30,11 @@ internal sealed class LabParts : IAsyncDisposable
         Folder = folder;
         Log = log;
         (var hocon, Limits) = HoconOf(Options);
+        if (NodeSystem.HasTls(hocon) || options.Machines is { Spread: true })
+        {
+            folder.MakeCertificate();
+        }
+
         HasResolver = options.Programs is not null || ShardingSetup.HasResolver(hocon);
         Setup = new NodePreparation(folder, Options, token.File);
         Nodes = new NodeClient(node => Setup.Ports[node].ControlPort, token.Text) { Piped = options.Piped };

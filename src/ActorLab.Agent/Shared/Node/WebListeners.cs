@@ -46,8 +46,15 @@ internal sealed class WebListeners(int firstPort)
     /// <summary>The public way, <c>ConfigureHttpsDefaults</c>, holds only until the program calls it too.</summary>
     private static void OfferCertificate(KestrelServerOptions kestrel)
     {
-        Set(DotNetInternals.KestrelCertificate, NewCertificate());
         Set(DotNetInternals.KestrelHasCertificate, true);
+        try
+        {
+            Set(DotNetInternals.KestrelCertificate, NewCertificate());
+        }
+        catch (CryptographicException)
+        {
+            // Wine cannot make the key. Plain HTTP needs none, and for HTTPS Kestrel reports the missing certificate.
+        }
 
         void Set(string name, object value)
         {

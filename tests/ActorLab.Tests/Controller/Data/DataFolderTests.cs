@@ -172,7 +172,7 @@ public sealed class DataFolderTests : IDisposable
 
         Open(fresh: true).Dispose();
 
-        Assert.Equal(["lab.json", "lab.lock", "lab.pfx"], Directory.GetFileSystemEntries(_root).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        Assert.Equal(["lab.json", "lab.lock"], Directory.GetFileSystemEntries(_root).Select(Path.GetFileName).Order(StringComparer.Ordinal));
     }
 
     [LinuxFact]
@@ -191,6 +191,7 @@ public sealed class DataFolderTests : IDisposable
         File.SetUnixFileMode(fresh, everybody);
         using var folder = DataFolder.Open(fresh, Five, fresh: false);
         Assert.Equal((owner, owner, false), (File.GetUnixFileMode(fresh), File.GetUnixFileMode(node), folder.OthersMayRead));
+        folder.MakeCertificate();
         Assert.Equal((UnixFileMode)0b110_000_000, File.GetUnixFileMode(folder.Certificate));
     }
 
