@@ -11,7 +11,7 @@ public sealed partial class PrivateMemberTests
     private static readonly string[] MayReflect =
     [
         // The tables, and what looks up their rows.
-        "AkkaInternals", "AkkaMember", "DotNetInternals", "DotNetInternals.Network", "RuntimeMember", "WebListeners",
+        "AkkaInternals", "AkkaMember", "DotNetInternals", "DotNetInternals.Network", "RuntimeMember", "WebListeners", "WindowsTermination",
 
         // Protected members, which are part of a public API.
         "StoreClasses", "FaultyJournals", "FieldsShape",

@@ -9,6 +9,11 @@ internal static class ProcessEntry
     public static void Begin(AgentConfig config)
     {
         Lifeline.Hold(config.ParentPid);
+        if (OperatingSystem.IsWindows())
+        {
+            WindowsTermination.Listen();
+        }
+
         AssemblyFallback.Install(config.Drivers);
         AkkaVersion.Require(AkkaUse.Agent, needsCluster: true);
         Attach(config);

@@ -97,7 +97,7 @@ internal sealed class Orchestrator(IAppHosts hosts, TimeSpan joinLimit)
             (FaultAction Begin, FaultAction End) actions = dice.Below(3) switch
             {
                 0 => (new FaultAction.Crash(host), new FaultAction.Restart(host)),
-                1 when !OperatingSystem.IsWindows() => (new FaultAction.Pause(host), new FaultAction.Resume(host)),
+                1 => (new FaultAction.Pause(host), new FaultAction.Resume(host)),
                 _ => (new FaultAction.Cut(Partition.Isolate(all.Add(host), host)), new FaultAction.Heal()),
             };
             var lasts = dice.UpTo(patience);

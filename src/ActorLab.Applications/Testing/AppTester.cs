@@ -157,7 +157,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
     {
         var given = request.ReadPlan();
         AppFaults.Require(given, nodes, FaultHosts.ApplicationProcesses, named.UsesPostgres);
-        var pace = AppFaults.PaceFor(request.Time, patience).PausingIf(Posix.HasSignals) with { HasDatabase = named.UsesPostgres };
+        var pace = AppFaults.PaceFor(request.Time, patience) with { HasDatabase = named.UsesPostgres };
         AppFaults.RequireOlder(given, _application!);
         var faults = request.FaultsOn(FaultHosts.ApplicationProcesses);
         faults = _application!.Demands.Scenario.Length > 0 ? faults with { NamedBeforeAll = null } : faults;

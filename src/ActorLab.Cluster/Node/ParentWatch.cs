@@ -5,8 +5,8 @@ namespace ActorLab.Cluster;
 
 /// <summary>
 /// Sees to it that no node outlives its launcher. On Linux the kernel kills this process when the launcher's thread that
-/// started it ends: SIGKILL, because it is the one signal that also ends a process that is paused. Everywhere a timer
-/// looks whether the launcher still runs.
+/// started it ends: SIGKILL, because it is the one signal that also ends a process that is paused. On Windows the launcher's
+/// job object does the same. Everywhere a timer looks whether the launcher still runs.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ParentWatch : IDisposable
@@ -43,11 +43,11 @@ public sealed class ParentWatch : IDisposable
             return null;
         }
 
-        if (!OperatingSystem.IsLinux())
+        if (!OperatingSystem.IsLinux() && !OperatingSystem.IsWindows())
         {
             say("This system sends no signal when the launcher dies: the node looks once a second, and not while it is paused.");
         }
-        else if (DieWithParent(PrSetPDeathSig, SigKill, 0, 0, 0) != 0)
+        else if (OperatingSystem.IsLinux() && DieWithParent(PrSetPDeathSig, SigKill, 0, 0, 0) != 0)
         {
             say($"The kernel refused to end this node with its launcher (error {Marshal.GetLastPInvokeError()}): the node looks once a second.");
         }

@@ -82,36 +82,18 @@ public sealed class NodeProcess : INodeProcess
     }
 
     /// <summary>Freezes the process until <see cref="Resume"/>.</summary>
-    public Task Pause()
-    {
-        Paused = true;
-        if (Alive)
-        {
-            Posix.Send(Pid, Signal.Stop);
-        }
+    public Task Pause() => Freeze(true);
 
-        return Task.CompletedTask;
-    }
-
-    public Task Resume()
-    {
-        if (Alive)
-        {
-            Posix.Send(Pid, Signal.Continue);
-        }
-
-        Paused = false;
-        return Task.CompletedTask;
-    }
+    public Task Resume() => Freeze(false);
 
     /// <summary>Asks the process to end, lets it go on if it is frozen, and kills it after the limit.</summary>
     /// <returns>Whether it ended by itself.</returns>
     public async Task<bool> Stop(TimeSpan limit)
     {
         EndExpected = true;
-        if (Posix.HasSignals && Alive)
+        if (Alive)
         {
-            Posix.Send(Pid, Signal.Terminate);
+            using var request = AskToStop();
             await Resume().ConfigureAwait(false);
             if (await Task.WhenAny(Exited, Task.Delay(limit)).ConfigureAwait(false) == Exited)
             {
@@ -143,6 +125,39 @@ public sealed class NodeProcess : INodeProcess
     /// <summary>The sentence with which a process ended because it was marked as down; null if it ended otherwise.</summary>
     internal static NodeEnding? DowningIn(IReadOnlyList<string> lines) =>
         lines.Select(NodeEnding.In).FirstOrDefault(ending => ending is not null);
+
+    /// <returns>What must stay open until the process has ended, if anything.</returns>
+    private IDisposable? AskToStop()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return WindowsStopEvent.Set(Pid);
+        }
+
+        Posix.Send(Pid, Signal.Terminate);
+        return null;
+    }
+
+    private Task Freeze(bool isFrozen)
+    {
+        var wasFrozen = Paused;
+        Paused = isFrozen;
+        if (!Alive)
+        {
+            return Task.CompletedTask;
+        }
+
+        if (!OperatingSystem.IsWindows())
+        {
+            Posix.Send(Pid, isFrozen ? Signal.Stop : Signal.Continue);
+        }
+        else if (isFrozen != wasFrozen)
+        {
+            WindowsSuspension.Set(_process, isFrozen);
+        }
+
+        return Task.CompletedTask;
+    }
 
     private async Task<int> Watch(StreamWriter output, Action<int> ended)
     {

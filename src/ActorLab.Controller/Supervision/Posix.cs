@@ -27,7 +27,7 @@ public enum Signal
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class Posix
 {
-    /// <summary>Whether processes can be frozen here, which <c>node pause</c> needs.</summary>
+    /// <summary>Whether <see cref="Send"/> works on this system.</summary>
     public static bool HasSignals => !OperatingSystem.IsWindows();
 
     /// <summary>Sends a signal.</summary>

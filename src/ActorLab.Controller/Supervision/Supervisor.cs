@@ -118,7 +118,7 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     public Task Pause(string node) => Locked(node, async slot =>
     {
-        var process = RunningWithSignals(slot, "pause");
+        var process = Running(slot);
         if (process.Paused)
         {
             throw new CommandFailed($"{node} is already paused: node resume {node} resumes it.");
@@ -130,7 +130,7 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     public Task Resume(string node) => Locked(node, async slot =>
     {
-        var process = RunningWithSignals(slot, "resume");
+        var process = Running(slot);
         if (!process.Paused)
         {
             throw new CommandFailed($"{node} is not paused.");
@@ -254,8 +254,4 @@ public sealed partial class Supervisor : IAsyncDisposable
         { Alive: true } process => process,
         _ => throw new CommandFailed($"{slot.Name} is down: node start {slot.Name} starts it."),
     };
-
-    private static INodeProcess RunningWithSignals(NodeSlot slot, string verb) => Posix.HasSignals
-        ? Running(slot)
-        : throw new CommandFailed($"node {verb} needs SIGSTOP and SIGCONT, which Windows does not have: use node kill and node start instead.");
 }

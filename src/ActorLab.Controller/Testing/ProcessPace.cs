@@ -18,7 +18,7 @@ internal static class ProcessPace
     {
         var usual = UsualFor(time);
         var promised = test.Within(test.ClockError > TimeSpan.Zero ? usual : usual with { ClockEvery = TimeSpan.Zero });
-        return new FaultPace(usual, promised).PausingIf(Posix.HasSignals);
+        return new FaultPace(usual, promised);
     }
 
     /// <summary>The faults under which the simulator catches a mutant, slowed down where processes cannot follow.</summary>

@@ -21,9 +21,14 @@ internal static class NodeCommand
         // Ctrl-C in the launcher's terminal is the launcher's to answer: it ends its nodes in order.
         Posix.LeaveTerminalGroup();
         Posix.KeepPrivate();
+        var stopped = OperatingSystem.IsWindows() ? WindowsStopEvent.Listen() : CancellationToken.None;
         try
         {
-            return await NodeProgram.Run(NodeConfig.Read(path), AlgorithmIndex.Catalogue, CancellationToken.None).ConfigureAwait(false);
+            return await NodeProgram.Run(NodeConfig.Read(path), AlgorithmIndex.Catalogue, stopped).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (stopped.IsCancellationRequested)
+        {
+            return 0; // it was still starting
         }
         catch (NodeRefusal e)
         {

@@ -23,8 +23,16 @@ internal static class ProcessGroups
         return ChildProcesses.Start(start);
     }
 
-    public static void Send(Process process, Signal signal)
+    /// <summary>Pauses or resumes a program. Without <c>setsid</c>, its children keep running.</summary>
+    public static void Freeze(Process process, bool isFrozen)
     {
+        if (OperatingSystem.IsWindows())
+        {
+            WindowsSuspension.Set(process, isFrozen);
+            return;
+        }
+
+        var signal = isFrozen ? Signal.Stop : Signal.Continue;
         var reachedGroup = ChildProcesses.Setsid is not null && Posix.Send(-process.Id, signal);
         if (!reachedGroup && !process.HasExited)
         {

@@ -119,7 +119,7 @@ internal sealed class ProgramProcess : INodeProcess
         Paused = isFrozen;
         if (!_process.HasExited)
         {
-            ProcessGroups.Send(_process, isFrozen ? Signal.Stop : Signal.Continue);
+            ProcessGroups.Freeze(_process, isFrozen);
         }
 
         return Task.CompletedTask;

@@ -119,11 +119,6 @@ internal sealed class ProgramTester(
         var byTurns = Nemesis.Kinds.SelectMany(kind => FaultPlanner.ByTurns(nodes, kind, request.Seed, request.Time, Nemesis.Interval));
         var plan = FaultPlanner.Merge(given, drawn.Schedule.Concat(byTurns.Take(FaultJson.MostScheduled + 1)), request.Time);
         FaultStriker.RequirePossible(plan);
-        if (!Posix.HasSignals && plan.Schedule.FirstOrDefault(fault => fault.Action is FaultAction.Pause) is { } pause)
-        {
-            throw new BadInput($"The test cannot strike \"{FaultWords.Of(pause.Action)}\": Windows cannot pause a process.");
-        }
-
         return plan;
     }
 

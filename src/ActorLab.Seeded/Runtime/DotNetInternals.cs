@@ -179,7 +179,10 @@ internal static partial class DotNetInternals
     [MemberOf("Microsoft.AspNetCore.Connections.CorrelationIdGenerator", "Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets")]
     public const string LastConnectionId = "_lastId";
 
-    // Set by the agent.
+    // Set or called by the agent.
+
+    [MemberOf("System.Runtime.InteropServices.PosixSignalRegistration", IsWindowsOnly = true)]
+    public const string HandleConsoleEvent = "HandlerRoutine(Int32)";
 
     [MemberOf($"{Kestrel}.KestrelServerOptions", Kestrel)]
     public const string KestrelCertificate = "DevelopmentCertificate";
@@ -291,7 +294,10 @@ internal static partial class DotNetInternals
 
         public bool IsUnixOnly { get; init; }
 
+        public bool IsWindowsOnly { get; init; }
+
         /// <summary>Two rows for members with the same name differ in their trailing spaces.</summary>
-        public RuntimeMember Named(string row) => new(type, row.TrimEnd(), assembly) { Versions = (Since, Until), IsUnixOnly = IsUnixOnly };
+        public RuntimeMember Named(string row) =>
+            new(type, row.TrimEnd(), assembly) { Versions = (Since, Until), IsUnixOnly = IsUnixOnly, IsWindowsOnly = IsWindowsOnly };
     }
 }

@@ -21,10 +21,13 @@ internal sealed record RuntimeMember(string Type, string Name, string Assembly =
     /// <summary>Whether the .NET of Windows lacks it.</summary>
     public bool IsUnixOnly { get; init; }
 
+    /// <summary>Whether the lab uses it only on Windows.</summary>
+    public bool IsWindowsOnly { get; init; }
+
     public bool IsExpectedHere => IsExpectedIn(Environment.Version, isUnix: !OperatingSystem.IsWindows());
 
     public bool IsExpectedIn(Version runtime, bool isUnix) =>
-        Versions.Since <= runtime.Major && runtime.Major <= Versions.Until && (isUnix || !IsUnixOnly);
+        Versions.Since <= runtime.Major && runtime.Major <= Versions.Until && (isUnix ? !IsWindowsOnly : !IsUnixOnly);
 
     /// <exception cref="CannotSimulate">The running .NET lacks it.</exception>
     public MemberInfo Require() => Found.GetOrAdd(this, member => member.Find());

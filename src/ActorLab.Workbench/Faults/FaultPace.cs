@@ -14,7 +14,4 @@ internal sealed record FaultPace(FaultOptions Usual, FaultOptions All)
 
     /// <summary>Whether the run has the lab's own PostgreSQL.</summary>
     public bool HasDatabase { get; init; }
-
-    /// <summary>Takes pauses out of <c>all</c> on a system that cannot pause a process.</summary>
-    public FaultPace PausingIf(bool canPause) => canPause ? this : this with { All = All with { PauseEvery = TimeSpan.Zero } };
 }

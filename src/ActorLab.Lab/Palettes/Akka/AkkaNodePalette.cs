@@ -40,8 +40,6 @@ internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, NodeSta
     protected virtual async Task Stop(CommandContext c, string node)
     {
         var ended = await Supervisor.Stop(node).ConfigureAwait(false);
-        c.Line(Cell.Strong(node), ended ? " stopped"
-            : !Posix.HasSignals ? " was killed: Windows cannot ask a process to stop"
-            : $" did not stop within {StopLimit} and was killed");
+        c.Line(Cell.Strong(node), ended ? " stopped" : $" did not stop within {StopLimit} and was killed");
     }
 }

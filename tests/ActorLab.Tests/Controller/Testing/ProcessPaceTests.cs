@@ -26,13 +26,10 @@ public sealed class ProcessPaceTests
         }
     }
 
-    [Theory]
-    [InlineData("all", true, true)]
-    [InlineData("all", false, false)]
-    [InlineData("all,pause", false, true)]
-    public void All_faults_are_those_that_the_system_can_strike(string names, bool canPause, bool pauses)
+    [Fact]
+    public void All_faults_include_pauses()
     {
-        var options = FaultList.Parse(names, FaultHosts.RoleProcesses).OptionsAt(FaultPace.OfSimulator.PausingIf(canPause));
-        Assert.Equal(pauses, options.PauseEvery > TimeSpan.Zero);
+        var options = FaultList.Parse("all", FaultHosts.RoleProcesses).OptionsAt(FaultPace.OfSimulator);
+        Assert.True(options.PauseEvery > TimeSpan.Zero);
     }
 }
