@@ -103,6 +103,12 @@ internal static class WorkerStart
             }
         }
 
+        if (OperatingSystem.IsWindows())
+        {
+            // Wine 8 crashes when an exception passes two of reflection's native frames, as one from Main does. Emitted calls have none.
+            properties["Switch.System.Reflection.ForceEmitInvoke"] = true;
+        }
+
         var file = Path.Combine(scratch, $"{Guid.NewGuid():N}.runtimeconfig.json");
         File.WriteAllText(file, root.ToJsonString());
         return file;
