@@ -9,7 +9,7 @@ internal sealed class InMemoryStores(string folder, string node) : LabStores(fol
     protected override LabDatabase Create(string name)
     {
         // All hosts share it, so it is on SQLite's own file system, and not on the host's.
-        var shared = OperatingSystem.IsWindows() ? "" : "?vfs=unix";
+        var shared = OperatingSystem.IsWindows() ? "?vfs=win32" : "?vfs=unix";
         var connection = $"Data Source={Path.GetFileName(Folder)}-{name}{shared};Mode=Memory;Cache=Shared";
         var database = new LabDatabase(connection, $"SQLite in memory, {name}");
         var world = World.Current;

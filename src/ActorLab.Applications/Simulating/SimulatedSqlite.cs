@@ -53,7 +53,7 @@ internal static unsafe class SimulatedSqlite
                 Close(handle);
             }
         });
-        if (_original is not null && !OperatingSystem.IsWindows())
+        if (_original is not null)
         {
             var own = FileSystemOf(process.Name);
             process.BeforeStep = () => MakeDefault(own);
@@ -104,9 +104,13 @@ internal static unsafe class SimulatedSqlite
             if (HookSwitch.IsOn)
             {
                 // What the user's last run has left in a write-ahead log belongs to the database.
-                FileHooks.ForWriting($"{path}-wal");
-                path = FileHooks.ForWriting(Path.GetFullPath(path));
+                ProcessFiles.ForWriting($"{path}-wal");
+                path = ProcessFiles.ForWriting(Path.GetFullPath(path));
                 World.Current.Process.Disk?.Unsynced?.Ignore(path);
+                if (OperatingSystem.IsWindows())
+                {
+                    path = WindowsPaths.WithPrefix(path); // the path of a copy is much longer than the program's
+                }
             }
 
             fixed (byte* mapped = Encoding.UTF8.GetBytes($"{path}\0"))

@@ -47,6 +47,11 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
             throw new BadInput("A simulation reaches no real database: leave --journal out.");
         }
 
+        if (OperatingSystem.IsWindows())
+        {
+            remark("warning: on Windows, native code and finalizers bypass the virtual disk, and can change your real files");
+        }
+
         var dotnet = Task.Run(
             () => Precompiler.RequireRuntime(folder => remark($"making a private copy of .NET, once, in {folder}"), stopped),
             CancellationToken.None);

@@ -17,8 +17,11 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
 
     private static readonly string[] Devices = ["/dev", "/proc", "/sys"];
 
+    private static readonly StringComparison Comparison =
+        OperatingSystem.IsWindows() ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+
     /// <summary>The paths at and below which only the copy counts. One that has no copy is deleted.</summary>
-    private readonly HashSet<string> _changed = [];
+    private readonly HashSet<string> _changed = new(StringComparer.FromComparison(Comparison));
     private long _copiedBytes;
 
     /// <summary>Null unless the host may lose power in this run.</summary>
@@ -26,10 +29,12 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
 
     /// <summary>Whether a path is this file or folder, or lies below it.</summary>
     public static bool IsWithin(string path, string root) =>
-        path.StartsWith(root, StringComparison.Ordinal) && (path.Length == root.Length || path[root.Length] == '/');
+        path.StartsWith(root, Comparison) && (path.Length == root.Length || path[root.Length] == Path.DirectorySeparatorChar);
 
     /// <summary>Whether it cannot be copied. <c>/dev/shm</c> is an ordinary folder.</summary>
-    public static bool IsDevice(string path) => Array.Exists(Devices, root => IsWithin(path, root)) && !IsWithin(path, "/dev/shm");
+    public static bool IsDevice(string path) => OperatingSystem.IsWindows()
+        ? WindowsPaths.IsStream(path)
+        : Array.Exists(Devices, root => IsWithin(path, root)) && !IsWithin(path, "/dev/shm");
 
     public static void CopyContents(FileInfo file, string to)
     {
@@ -45,7 +50,7 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
     }
 
     /// <returns>Where the file or folder really is.</returns>
-    public string ForReading(string path) => SharedPlace(path) ?? (IsChanged(Plain(path)) ? folder + path : path);
+    public string ForReading(string path) => SharedPlace(path) ?? (IsChanged(Plain(path)) ? CopyOf(path) : path);
 
     /// <returns>Where it really is from now on. What is there has been copied.</returns>
     /// <exception cref="IOException">There is too much to copy.</exception>
@@ -57,7 +62,7 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
         }
 
         var plain = Plain(path);
-        if (!plain.StartsWith('/') || IsDevice(plain))
+        if (!Path.IsPathRooted(plain) || IsDevice(plain))
         {
             return path;
         }
@@ -66,13 +71,13 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
         {
             if (Path.GetDirectoryName(plain) is { } parent && Directory.Exists(parent))
             {
-                Directory.CreateDirectory(folder + parent);
+                Directory.CreateDirectory(CopyOf(parent));
             }
 
             Copy(plain, isDeep: true);
         }
 
-        return folder + path;
+        return CopyOf(path);
     }
 
     /// <returns>A real folder with the same entries.</returns>
@@ -80,22 +85,24 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
     public string ForListing(string path)
     {
         var plain = Plain(path);
-        if (SharedPlace(path) is null && !IsChanged(plain) && Directory.Exists(folder + plain))
+        if (SharedPlace(path) is null && !IsChanged(plain) && Directory.Exists(CopyOf(plain)))
         {
             foreach (var entry in Directory.GetFileSystemEntries(plain))
             {
                 Copy(entry, isDeep: false);
             }
 
-            return folder + path;
+            return CopyOf(path);
         }
 
         return ForReading(path);
     }
 
-    public bool IsCopy(string realPath) => realPath.StartsWith($"{folder}/", StringComparison.Ordinal);
+    public bool IsCopy(string realPath) => realPath.StartsWith($"{folder}{Path.DirectorySeparatorChar}", Comparison);
 
     private static string Plain(string path) => Path.TrimEndingDirectorySeparator(path);
+
+    private string CopyOf(string path) => OperatingSystem.IsWindows() ? WindowsPaths.Below(folder, path) : folder + path;
 
     private string? SharedPlace(string path) =>
         shared.FirstOrDefault(one => IsWithin(path, one.Path)) is { } found ? found.Place + path[found.Path.Length..] : null;
@@ -124,7 +131,7 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
 
         if (Directory.Exists(path))
         {
-            Directory.CreateDirectory(folder + path);
+            Directory.CreateDirectory(CopyOf(path));
             if (!isDeep)
             {
                 return;
@@ -152,6 +159,6 @@ internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> share
                 $"A simulated node may change at most {MaxCopiedBytes >> 20} MB of real files, and {file} is beyond that.");
         }
 
-        CopyContents(file, folder + file.FullName);
+        CopyContents(file, CopyOf(file.FullName));
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace ActorLab.Seeded;
 
@@ -9,6 +10,11 @@ internal static class EscapeHooks
     [Hook(DotNetInternals.SocketContext)]
     public static object UseRealSocket(object handle) =>
         throw World.Current.Escape("makes a rare call of a socket", "use Send and Receive");
+
+    /// <summary>Its completions would arrive on a thread outside the run.</summary>
+    [Hook(DotNetInternals.WindowsBindHandle)]
+    public static ThreadPoolBoundHandle UseOverlappedIo(SafeHandle handle) =>
+        throw World.Current.Escape("uses overlapped I/O, as for a named pipe or a rare call of a socket", "use Send and Receive on TCP");
 
     [Hook("System.Diagnostics.Process", "Start()", assembly: "System.Diagnostics.Process")]
     public static bool StartProcess(object process) =>

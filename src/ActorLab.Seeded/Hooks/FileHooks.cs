@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using static ActorLab.Seeded.ProcessFiles;
 
 namespace ActorLab.Seeded;
 
@@ -11,14 +12,9 @@ internal static class FileHooks
     private const int ChangingFlags = 0x1 | 0x2 | 0x20 | 0x80;
     private const int NoSuchFile = 2;
 
-    /// <summary>How far the system's clock for files may lag behind the real one.</summary>
-    private static readonly TimeSpan ClockSlack = TimeSpan.FromMilliseconds(100);
     private static readonly ConditionalWeakTable<SafeHandle, OpenFile> OpenFiles = [];
 
     private static SimulatedProcess Own => World.Current.Process;
-
-    /// <returns>The real path of a file that the calling process is about to change.</returns>
-    public static string ForWriting(string path) => Map(path, (disk, one) => disk.ForWriting(one));
 
     [Hook(DotNetInternals.OpenFile, IsBefore = true)]
     public static void Open(ref string path, ref int flags, ref int mode) =>
@@ -113,7 +109,7 @@ internal static class FileHooks
     public static void ReadLink(ref ReadOnlySpan<char> path) => path = ForReading(path.ToString());
 
     [Hook(DotNetInternals.OpenFolder, IsBefore = true)]
-    public static void List(ref string path) => path = Map(path, (disk, one) => disk.ForListing(one));
+    public static void List(ref string path) => path = ForListing(path);
 
     /// <summary>For a folder that exists, the call only fails, so nothing needs to be copied.</summary>
     [Hook(DotNetInternals.MakeFolder, IsBefore = true)]
@@ -151,6 +147,7 @@ internal static class FileHooks
     }
 
     [Hook(DotNetInternals.GetDirectory)]
+    [Hook(DotNetInternals.WindowsGetDirectory)]
     public static string CurrentDirectory() => Own.Environment.Directory ?? HookSwitch.Outside(Directory.GetCurrentDirectory);
 
     [Hook(DotNetInternals.SetDirectory)]
@@ -188,38 +185,6 @@ internal static class FileHooks
         {
             World.Current.Lack ??= $"A file watcher never fires in a simulation, and one is started{HookSwitch.Outside(Caller.Here)}.";
         }
-    }
-
-    private static string ForReading(string path) => Map(path, (disk, one) => disk.ForReading(one));
-
-    /// <summary>Gives a copy that has been written since the last look the time of its process's clock.</summary>
-    /// <returns>Its real path.</returns>
-    private static string Dated(string path)
-    {
-        var real = ForReading(path);
-        var now = World.Epoch.AddTicks(Own.Clock(World.Current.Now.Ticks));
-        using var outside = new HookSwitch.Off();
-        if (Own.Disk?.IsCopy(real) == true && Path.Exists(real) && IsOfThisRun(File.GetLastWriteTimeUtc(real)))
-        {
-            File.SetLastWriteTimeUtc(real, now);
-        }
-
-        return real;
-    }
-
-    private static bool IsOfThisRun(DateTime real) =>
-        real >= World.Current.RealStart - ClockSlack && real <= HookSwitch.Outside(() => DateTime.UtcNow);
-
-    private static string Map(string path, Func<VirtualDisk, string, string> map)
-    {
-        if (Own.Disk is not { } disk)
-        {
-            return path;
-        }
-
-        var full = Path.IsPathRooted(path) || path.Length == 0 ? path : Path.GetFullPath(path);
-        using var outside = new HookSwitch.Off();
-        return Own.IsDead ? throw new ProcessEnded() : map(disk, full);
     }
 
     /// <param name="Path">As the program knows it.</param>

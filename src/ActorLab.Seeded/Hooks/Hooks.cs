@@ -15,7 +15,7 @@ internal static class Hooks
         typeof(HashHooks), typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks),
         typeof(EscapeHooks), typeof(StaticFieldHooks), typeof(LoadingHooks), typeof(MutexHooks), typeof(RegisteredWaitHooks),
         typeof(UsageHooks), typeof(DatagramHooks), typeof(SharedCacheHooks), typeof(DisguiseHooks), typeof(StackTraceHooks),
-        typeof(RequestHooks),
+        typeof(RequestHooks), typeof(WindowsFileHooks),
     ];
 
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
@@ -93,6 +93,10 @@ internal static class Hooks
         listener.Start();
         await client.ConnectAsync((IPEndPoint)listener.LocalEndpoint).ConfigureAwait(false);
         Require(listener.Pending() && client.Client.Handle >= SimulatedNetwork.FirstDescriptor, "sockets");
+        if (OperatingSystem.IsWindows())
+        {
+            TryOutDisk(world);
+        }
 
         void Hold(Action work)
         {
@@ -100,6 +104,32 @@ internal static class Hooks
             {
                 work();
             }
+        }
+    }
+
+    /// <summary>On Windows only the hooks protect the user's files, so no program runs until they are seen to work.</summary>
+    private static void TryOutDisk(World world)
+    {
+        var folder = HookSwitch.Outside(() => Directory.CreateTempSubdirectory("actorlab-trial-"));
+        try
+        {
+            var real = folder.CreateSubdirectory("real").FullName;
+            var disk = new VirtualDisk(Path.Combine(folder.FullName, "disk"), []);
+            var (first, second) = (Path.Combine(real, "first"), Path.Combine(real, "second"));
+            File.WriteAllText(first, "real");
+            world.As(new SimulatedProcess(world, "trial") { Disk = disk }, () =>
+            {
+                File.AppendAllText(first, " changed");
+                File.Copy(first, second);
+                File.Delete(first);
+                File.Move(second, first);
+                Directory.CreateDirectory(second);
+            });
+            Require(File.ReadAllText(first) == "real" && !Path.Exists(second), "the virtual disk");
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
         }
     }
 

@@ -84,11 +84,6 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
         {
             process.Environment.AppData[name] = value;
         }
-
-        if (OperatingSystem.IsWindows())
-        {
-            Environment.CurrentDirectory = _folder; // no hook gives it one of its own there
-        }
     }
 
     public string FileFor(string library)
