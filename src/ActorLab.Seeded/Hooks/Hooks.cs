@@ -25,7 +25,8 @@ internal static class Hooks
         from hook in method.GetCustomAttributes<HookAttribute>().OrderBy(one => $"{one.Target}", StringComparer.Ordinal).Index()
         where hook.Item.Target.IsExpectedIn(runtime, isUnix)
         let name = $"{owner.Name}_{method.Name}{hook.Index}"
-        select (method, new HookSite(name, hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis, hook.Item.IsAfter));
+        let site = new HookSite(name, hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis, hook.Item.IsAfter)
+        select (method, site with { ParameterCount = method.GetParameters().Length });
 
     /// <summary>Call it once, at the start of a process that runs on the <see cref="PrivateRuntime"/>.</summary>
     /// <exception cref="CannotSimulate">A private member is missing, or a hook has no effect.</exception>

@@ -50,6 +50,13 @@ internal static unsafe class SocketHooks
         (blocks, isListening, isSocket) = (socket.Blocks, socket.IsListening, true);
     }
 
+    /// <summary>On Windows the method is not static.</summary>
+    [Hook(DotNetInternals.WindowsDescribeSocket)]
+    public static void DescribeOnWindows(
+        object self, SafeSocketHandle handle, out AddressFamily family, out SocketType type, out ProtocolType protocol, out bool blocks,
+        out bool isListening, out bool isSocket) =>
+        Describe(handle, out family, out type, out protocol, out blocks, out isListening, out isSocket);
+
     [Hook(DotNetInternals.CloseSocket)]
     public static void Close(object self, bool isAbortive)
     {

@@ -31,6 +31,7 @@ internal static class Patcher
             {
                 var pointer = AddField(table, hook.Name, core.TypeSystem.IntPtr);
                 var method = Find(modules[hook.Target.Assembly], hook.Target);
+                RequireFit(method, hook);
                 if (hook.IsAfter)
                 {
                     Append(method, isOn, pointer);
@@ -78,6 +79,17 @@ internal static class Patcher
         module.GetType(wanted.Type.Replace('+', '/'))?.Methods.FirstOrDefault(method => method.HasBody
             && $"{method.Name}({string.Join(',', method.Parameters.Select(one => one.ParameterType.Name))})" == wanted.Name)
         ?? throw new MissingMethodException($"{wanted}");
+
+    /// <summary>A method may be static on only some systems. A hook that got the wrong arguments would corrupt the heap.</summary>
+    private static void RequireFit(MethodDefinition method, HookSite hook)
+    {
+        var passesResult = hook.IsAfter && method.ReturnType.MetadataType != MetadataType.Void;
+        var passed = method.Parameters.Count + (method.HasThis ? 1 : 0) + (passesResult ? 1 : 0);
+        if (hook.ParameterCount is { } expected && passed != expected)
+        {
+            throw new MissingMethodException($"{hook.Target} in the form that {hook.Name} expects");
+        }
+    }
 
     private static void Fix(MethodDefinition method, Instruction value) =>
         method.Body = new MethodBody(method) { Instructions = { value, Instruction.Create(OpCodes.Ret) } };

@@ -109,9 +109,12 @@ internal static partial class DotNetInternals
     [MemberOf(SocketPal, Sockets)]
     public const string GetLinger = "GetLingerOption(SafeSocketHandle,LingerOption&)";
 
-    [MemberOf($"{Sockets}.Socket", Sockets)]
+    [MemberOf($"{Sockets}.Socket", Sockets, IsUnixOnly = true)]
     public const string DescribeSocket =
         "LoadSocketTypeFromHandle(SafeSocketHandle,AddressFamily&,SocketType&,ProtocolType&,Boolean&,Boolean&,Boolean&)";
+
+    [MemberOf($"{Sockets}.Socket", Sockets, IsWindowsOnly = true)]
+    public const string WindowsDescribeSocket = $"{DescribeSocket} ";
 
     [MemberOf($"{Sockets}.SafeSocketHandle", Sockets)]
     public const string CloseSocket = "CloseAsIs(Boolean)";

@@ -51,4 +51,8 @@ internal sealed record RuntimeMember(string Type, string Name, string Assembly =
 /// <param name="IsBefore">Whether the method's own code still runs, after the hook.</param>
 /// <param name="ChangesThis">Whether the hook may put another object in the place of <c>this</c>.</param>
 /// <param name="IsAfter">Whether the hook runs after the method's own code.</param>
-internal sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore = false, bool ChangesThis = false, bool IsAfter = false);
+internal sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore = false, bool ChangesThis = false, bool IsAfter = false)
+{
+    /// <summary>How many parameters the hook has; null if that is not checked.</summary>
+    public int? ParameterCount { get; init; }
+}
