@@ -90,7 +90,7 @@ internal sealed class JobRunner(WorkerSetup setup)
 
         if (Directory.Exists(run.Hosts.Folder))
         {
-            Directory.Delete(run.Hosts.Folder, recursive: true);
+            FileTree.Delete(run.Hosts.Folder);
         }
 
         // A run that holds is undecided all the same if it does not repeat.

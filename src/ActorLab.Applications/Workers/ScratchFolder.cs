@@ -14,7 +14,7 @@ internal sealed class ScratchFolder : IDisposable
 
     public void Dispose()
     {
-        Directory.Delete(Path, recursive: true);
+        FileTree.Delete(Path);
         _sweeper?.Kill();
         _sweeper?.Dispose();
     }

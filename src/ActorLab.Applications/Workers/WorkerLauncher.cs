@@ -49,7 +49,8 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
 
         if (OperatingSystem.IsWindows())
         {
-            remark("warning: on Windows, native code and finalizers bypass the virtual disk, and can change your real files");
+            // Not a remark, which a terminal overwrites with the next one.
+            System.Console.Error.WriteLine("Warning: on Windows, native code and finalizers in a simulation can change your real files.");
         }
 
         var dotnet = Task.Run(
