@@ -138,12 +138,8 @@ internal static class ChildProcesses
         {
             var mark = Guard?.Mark(start) ?? "";
             var process = Process.Start(start)!;
-            if (OperatingSystem.IsWindows())
-            {
-                WindowsJob.Add(process);
-            }
-
-            Running[process] = new Child(process.Id, mark, graceSeconds);
+            var job = OperatingSystem.IsWindows() ? WindowsJob.Around(process) : null;
+            Running[process] = new Child(process.Id, mark, graceSeconds, job);
             TellGuard();
 
             // The search for descendants must not delay those who wait for the exit.
@@ -160,6 +156,7 @@ internal static class ChildProcesses
             if (Running.Remove(process, out var child))
             {
                 Guard?.KillDescendants(child.Pid, child.Mark);
+                child.Job?.Dispose();
                 TellGuard();
             }
         }
@@ -168,5 +165,5 @@ internal static class ChildProcesses
     private static void TellGuard() => Guard?.Watch(
         Running.Values.Select(child => child.Pid), Running.Values.Select(child => child.GraceSeconds).DefaultIfEmpty().Max());
 
-    private sealed record Child(int Pid, string Mark, int GraceSeconds);
+    private sealed record Child(int Pid, string Mark, int GraceSeconds, IDisposable? Job);
 }
