@@ -52,7 +52,7 @@ public sealed class LabCommands : CommandHandlerActor
     {
         try
         {
-            var text = new StringWriter();
+            var text = new StringWriter { NewLine = "\n" };
             var renderer = new PlainRenderer(text, text);
             var exit = ExitCode.Success;
             await foreach (var output in client.Execute(call, CancellationToken.None))

@@ -28,7 +28,7 @@ internal static class KeptStory
             DiagramFile.Write(lines, Bounded(picture));
         }
 
-        using var words = new StringWriter();
+        using var words = new StringWriter { NewLine = "\n" };
         write(new PlainRenderer(words, TextWriter.Null));
         return new RecordedStory(exit, words.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries), packed.ToArray());
     }
