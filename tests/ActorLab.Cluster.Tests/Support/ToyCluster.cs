@@ -168,5 +168,13 @@ internal sealed class TemporaryFolder : IDisposable
 {
     public string Path { get; } = Directory.CreateTempSubdirectory("actorlab-").FullName;
 
-    public void Dispose() => Directory.Delete(Path, recursive: true);
+    public void Dispose()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools(); // idle connections hold files open, which Windows does not delete
+        }
+
+        Directory.Delete(Path, recursive: true);
+    }
 }

@@ -5,6 +5,7 @@ using Akka.Configuration;
 using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Config;
 using LinqToDB;
+using Microsoft.Data.Sqlite;
 
 namespace ActorLab.Tests.Applications;
 
@@ -25,7 +26,11 @@ public sealed class StoreGuardTests : IDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorlab-test-");
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose()
+    {
+        SqliteConnection.ClearAllPools(); // idle connections hold files open, which Windows does not delete
+        _folder.Delete(recursive: true);
+    }
 
     [Fact]
     public void Every_SQL_store_goes_to_the_lab_and_a_query_reads_its_journal()

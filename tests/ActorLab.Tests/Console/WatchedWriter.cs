@@ -7,7 +7,7 @@ internal sealed class WatchedWriter : TextWriter
 {
     private readonly StringBuilder _text = new();
 
-    public WatchedWriter() => CoreNewLine = ['\n'];
+    public WatchedWriter() => NewLine = "\n";
 
     public override Encoding Encoding => Encoding.UTF8;
 

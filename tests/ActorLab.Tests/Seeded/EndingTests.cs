@@ -20,6 +20,10 @@ public sealed class EndingTests(PatchedRuntime runtime) : IDisposable
     [Theory]
     [InlineData("returns", 0)]
     [InlineData("exits", 0)]
+    public Task A_simulated_process_exits_as_a_real_one(string ending, int signal) =>
+        A_simulated_process_ends_as_a_real_one(ending, signal);
+
+    [UnixTheory("A simulated process has the signals and the exit codes of Unix.")]
     [InlineData("asserts", 0)]
     [InlineData("throws", 0)]
     [InlineData("waits", Kill)]

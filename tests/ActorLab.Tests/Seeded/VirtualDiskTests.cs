@@ -21,7 +21,7 @@ public sealed class VirtualDiskTests : IDisposable
         }
     }
 
-    [Fact]
+    [UnixFact("On Windows a link needs a privilege, and a handle for reading cannot set a date: see WindowsDiskTests.")]
     public async Task Every_kind_of_change_stays_on_its_host_and_survives_a_restart()
     {
         var before = Contents(_users);

@@ -53,6 +53,7 @@ public sealed class ReleasedJournalTests
         }
         finally
         {
+            SqliteConnection.ClearAllPools(); // idle connections hold files open, which Windows does not delete
             Directory.Delete(folder, recursive: true);
         }
     }

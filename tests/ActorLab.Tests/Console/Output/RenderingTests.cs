@@ -27,7 +27,8 @@ public class RenderingTests
         {
             renderer.Show(output);
         }
-        return errors.ToString().Length == 0 ? writer.ToString() : $"{writer}!{errors}";
+        var shown = errors.ToString().Length == 0 ? writer.ToString() : $"{writer}!{errors}";
+        return shown.Replace(Environment.NewLine, "\n", StringComparison.Ordinal); // Spectre ignores the writer's NewLine
     }
 
     [Fact]

@@ -125,7 +125,8 @@ public sealed class DataFolderTests : IDisposable
 
         var refusal = Assert.Throws<BadInput>(() => Open(fresh: true));
 
-        Assert.Contains(string.Join('/', mine.Split('/').Take(mine.StartsWith("n1/mine/", StringComparison.Ordinal) ? 2 : 3)), refusal.Message, StringComparison.Ordinal);
+        var named = mine.Split('/').Take(mine.StartsWith("n1/mine/", StringComparison.Ordinal) ? 2 : 3);
+        Assert.Contains(string.Join(Path.DirectorySeparatorChar, named), refusal.Message, StringComparison.Ordinal);
         Assert.True(File.Exists(path));
         Assert.True(File.Exists(Path.Combine(_root, "n2", "journal.db")));
     }

@@ -254,7 +254,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     {
         var error = new StringWriter();
         Assert.Equal(2, await LabCommandLine.Run(line.Split(' '), error));
-        Assert.Contains(sentence, error.ToString(), StringComparison.Ordinal);
+        Assert.Contains(MissingFolder.AsOnThisSystem(sentence), error.ToString(), StringComparison.Ordinal);
     }
 
     private static void AssertPasses(Grade grade) =>

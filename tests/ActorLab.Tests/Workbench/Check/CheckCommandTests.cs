@@ -48,7 +48,7 @@ public sealed class CheckCommandTests
     {
         var error = new StringWriter();
         Assert.Equal(2, await LabCommandLine.Run(line.Split(' '), error));
-        Assert.Contains(sentence, error.ToString(), StringComparison.Ordinal);
+        Assert.Contains(MissingFolder.AsOnThisSystem(sentence), error.ToString(), StringComparison.Ordinal);
         Assert.Single(error.ToString().TrimEnd().Split('\n'));
     }
 

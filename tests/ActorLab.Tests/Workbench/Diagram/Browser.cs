@@ -9,7 +9,7 @@ public sealed class BrowserFactAttribute : FactAttribute
 {
     public BrowserFactAttribute()
     {
-        if (!File.Exists(Browser.Chromium))
+        if (!Browser.IsInstalled)
         {
             Skip = $"There is no {Browser.Chromium}: apt-get install chromium.";
         }
@@ -25,9 +25,12 @@ public sealed class Browser : IAsyncLifetime
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
+    /// <summary>Wine sees the file too, but cannot drive it.</summary>
+    public static bool IsInstalled => !OperatingSystem.IsWindows() && File.Exists(Chromium);
+
     public async Task InitializeAsync()
     {
-        if (!File.Exists(Chromium))
+        if (!IsInstalled)
         {
             return;
         }

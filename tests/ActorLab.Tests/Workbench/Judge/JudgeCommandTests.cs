@@ -102,7 +102,7 @@ public sealed class JudgeCommandTests : IDisposable
     {
         var error = new StringWriter();
         Assert.Equal(2, await LabCommandLine.Run(line.Split(' '), error));
-        Assert.Contains(sentence, error.ToString(), StringComparison.Ordinal);
+        Assert.Contains(MissingFolder.AsOnThisSystem(sentence), error.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]

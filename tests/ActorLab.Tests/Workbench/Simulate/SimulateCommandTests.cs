@@ -41,7 +41,7 @@ public sealed class SimulateCommandTests
     {
         var error = new StringWriter();
         Assert.Equal(2, await LabCommandLine.Run(line.Split(' '), error));
-        Assert.Contains(sentence, error.ToString(), StringComparison.Ordinal);
+        Assert.Contains(MissingFolder.AsOnThisSystem(sentence), error.ToString(), StringComparison.Ordinal);
         Assert.Single(error.ToString().TrimEnd().Split('\n'));
     }
 
