@@ -23,6 +23,7 @@ internal static unsafe class SimulatedSqlite
     private static nint _default;
 
     /// <summary>Call it once in a worker.</summary>
+    /// <exception cref="CannotSimulate">On Windows, SQLite cannot be given the hosts' files.</exception>
     public static void Install()
     {
         if (Environment.Is64BitProcess && ProgramContext.SqliteLibrary is { } path && NativeLibrary.TryLoad(path, out var library))
@@ -30,6 +31,11 @@ internal static unsafe class SimulatedSqlite
             _original = ((delegate* unmanaged<byte*, nint*>)NativeLibrary.GetExport(library, "sqlite3_vfs_find"))(null);
             _register = (delegate* unmanaged<nint, int, int>)NativeLibrary.GetExport(library, "sqlite3_vfs_register");
             _setRollbackHook = (delegate* unmanaged<nint, nint, nint, nint>)NativeLibrary.GetExport(library, "sqlite3_rollback_hook");
+        }
+        else if (OperatingSystem.IsWindows())
+        {
+            throw new CannotSimulate(
+                "The lab cannot load its SQLite, so a program would write its real databases: reinstall the lab, on a 64-bit .NET.");
         }
     }
 

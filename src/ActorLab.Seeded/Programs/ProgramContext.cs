@@ -45,7 +45,8 @@ internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 
     /// <summary>The lab's SQLite, which all programs get, because they share its databases in memory.</summary>
     public static string? SqliteLibrary { get; } = ProgramAssemblies.Listed(ProgramAssemblies.NativeFolders).Where(Directory.Exists)
-        .SelectMany(folder => Directory.EnumerateFiles(folder, "*e_sqlite3.*")).FirstOrDefault();
+        .SelectMany(Directory.EnumerateFiles) // Wine 8 finds nothing for a pattern that ends in ".*"
+        .FirstOrDefault(file => Path.GetFileName(file).Contains("e_sqlite3.", StringComparison.Ordinal));
 
     public Assembly Program { get; }
 
