@@ -146,11 +146,7 @@ internal sealed class ConsoleConnection(Socket socket) : IDisposable
         try
         {
             // A short one fits into the system's buffer, even if the lab does not read.
-            var sent = request.Length <= BufferBytes ? socket.Send(request) : 0;
-            while (sent < request.Length)
-            {
-                sent += await socket.SendAsync(request.AsMemory(sent), stopped).ConfigureAwait(false);
-            }
+            _ = request.Length <= BufferBytes ? socket.Send(request) : await socket.SendAsync(request, stopped).ConfigureAwait(false);
         }
         catch (SocketException)
         {
