@@ -37,6 +37,7 @@ internal static class AssemblyFallback
                 .Where(File.Exists).Select(context.LoadFromAssemblyPath).FirstOrDefault(),
         };
         AssemblyLoadContext.Default.ResolvingUnmanagedDll += (_, name) => name != "e_sqlite3" ? 0 : drivers.Where(Directory.Exists)
-            .SelectMany(folder => Directory.EnumerateFiles(folder, $"*{name}.*")).Select(NativeLibrary.Load).FirstOrDefault();
+            .SelectMany(Directory.EnumerateFiles).Where(file => Path.GetFileName(file).Contains($"{name}.", StringComparison.Ordinal))
+            .Select(NativeLibrary.Load).FirstOrDefault();
     }
 }
