@@ -42,6 +42,8 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           dotnet-version: 10.0.x
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.part == 'wine'
       - run: .ci/run ${{ matrix.part && '--weekly' }} ${{ matrix.part }}
 
   other-systems:

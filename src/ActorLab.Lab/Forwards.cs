@@ -8,7 +8,6 @@ using ActorLab.Lab;
 [assembly: TypeForwardedTo(typeof(CheckFamily))]
 [assembly: TypeForwardedTo(typeof(CheckRequest))]
 [assembly: TypeForwardedTo(typeof(CheckTarget))]
-[assembly: TypeForwardedTo(typeof(Classics))]
 [assembly: TypeForwardedTo(typeof(DataFolder))]
 [assembly: TypeForwardedTo(typeof(ActorLab.Lab.Etcd.AlarmRequest))]
 [assembly: TypeForwardedTo(typeof(ActorLab.Lab.Etcd.AlarmResponse))]

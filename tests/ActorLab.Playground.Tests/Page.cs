@@ -8,13 +8,13 @@ namespace ActorLab.Tests.Playground;
 /// <summary>The playground's engine in this process, asked as its page asks it.</summary>
 internal sealed class Page
 {
-    private static readonly string Holders = Gallery.HoldersOf(Classics.All).ToJsonString();
+    private static readonly string Holders = Gallery.HoldersOf(ClassicList.All).ToJsonString();
 
     private readonly Engine _engine = new(name => File.ReadAllBytes(Assembly.Load(name).Location), _ => { });
 
     public Page() => Use("{}");
 
-    public static AlgorithmSet Algorithms { get; } = new(() => Classics.All);
+    public static AlgorithmSet Algorithms { get; } = new(() => ClassicList.All);
 
     public JsonNode Frame { get; private set; } = new JsonObject();
 

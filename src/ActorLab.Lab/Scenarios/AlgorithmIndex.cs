@@ -51,7 +51,7 @@ public static class AlgorithmIndex
     internal static Seq<(string Name, Delegate Build)> Reserved =>
         [.. RegisterModels.All.Select(family => (family.Name, (Delegate)family.Build)), .. ModelList.All.Select(family => (family.Name, (Delegate)family.Build))];
 
-    private static IEnumerable<Algorithm> InOrder => _given ??= Classics.OneByOne();
+    private static IEnumerable<Algorithm> InOrder => _given ??= ClassicList.OneByOne();
 
     /// <summary>A family or a mutant, by name or alias.</summary>
     /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>

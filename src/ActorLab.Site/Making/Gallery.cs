@@ -8,7 +8,7 @@ internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algor
 {
     /// <summary>The type whose static property is an algorithm. Of several, the one that needs the least of a real cluster.</summary>
     public static Type HolderOf(Algorithm algorithm) => (
-        from assembly in algorithm.Families.Select(family => family.Build.Method.Module.Assembly).Append(typeof(Classics).Assembly)
+        from assembly in algorithm.Families.Select(family => family.Build.Method.Module.Assembly).Append(typeof(ClassicList).Assembly)
             .Distinct()
         from type in assembly.GetTypes()
         where !type.ContainsGenericParameters

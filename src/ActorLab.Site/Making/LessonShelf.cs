@@ -25,7 +25,7 @@ internal static class LessonShelf
 
     private static JsonObject SourceOf(Course course, LessonPlan plan)
     {
-        var owner = Classics.All.FirstOrDefault(algorithm => algorithm.Lessons.Any(lesson => lesson.Name == plan.Name));
+        var owner = ClassicList.All.FirstOrDefault(algorithm => algorithm.Lessons.Any(lesson => lesson.Name == plan.Name));
         return new JsonObject
         {
             ["name"] = plan.Name,

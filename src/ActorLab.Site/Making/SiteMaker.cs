@@ -40,7 +40,7 @@ internal static partial class SiteMaker
             site.Add($"editor/{name}", () => File.ReadAllBytes(file));
         }
 
-        var algorithms = new AlgorithmSet(() => Classics.All);
+        var algorithms = new AlgorithmSet(() => ClassicList.All);
         var packs = new Packs(inputs, site, isPublished).Add();
         var gallery = new Gallery(inputs, site, algorithms, isPublished).Add();
         Openings.Add(inputs, site, gallery);

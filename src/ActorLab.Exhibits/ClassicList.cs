@@ -39,12 +39,12 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>The algorithms that ship with the lab, in the order in which people read of them. Nothing else names them all.</summary>
-public static class Classics
+internal static class ClassicList
 {
     public static Seq<Algorithm> All => [.. OneByOne()];
 
     /// <summary>Each is built when its turn comes, so a search that ends early does not pay for the rest.</summary>
-    internal static IEnumerable<Algorithm> OneByOne()
+    public static IEnumerable<Algorithm> OneByOne()
     {
         yield return RaftAlgorithm.Value;
         yield return MultiPaxosAlgorithm.Value;
