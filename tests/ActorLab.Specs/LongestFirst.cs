@@ -7,6 +7,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
 {
     private static readonly string[] Longest =
     [
+        nameof(Released.ReleasedAppSpecs), nameof(Released.ReleasedLabSpecs), nameof(Applications.StoreSpecs),
         nameof(Processes.EveryAlgorithmSpecs), nameof(Seeded.BugSearchSpecs), nameof(Seeded.SeededClusterSpecs),
         nameof(Seeded.SimulatedMachineSpecs), nameof(Seeded.SimulatedPostgresSpecs), nameof(Seeded.TestProjectSpecs),
         nameof(Pages.PageSpecs), nameof(Playground.PlaygroundSpecs), nameof(Machines.MachineSpecs),

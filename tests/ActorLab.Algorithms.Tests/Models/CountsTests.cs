@@ -46,10 +46,10 @@ public sealed class CountsTests
         return data;
     }
 
-    public static TheoryData<string, long, long> Rows()
+    public static TheoryData<string, long, long> Rows(bool areLarge)
     {
         var data = new TheoryData<string, long, long>();
-        foreach (var row in Lines().Where(row => row[0] == "tla"))
+        foreach (var row in Lines().Where(row => row[0] == "tla" && (long.Parse(row[3]) > 10_000) == areLarge))
         {
             data.Add(row[1], long.Parse(row[3]), row[4] == "-" ? -1 : long.Parse(row[4]));
         }
@@ -58,8 +58,14 @@ public sealed class CountsTests
     }
 
     [Theory]
-    [MemberData(nameof(Rows))]
+    [MemberData(nameof(Rows), true)]
     [Trait("Tier", "Weekly")]
+    public void A_large_model_has_the_worlds_of_its_original(string row, long distinct, long generated) =>
+        A_model_has_the_worlds_of_its_original(row, distinct, generated);
+
+    [Theory]
+    [MemberData(nameof(Rows), false)]
+    [Trait("Tier", "CI")]
     public void A_model_has_the_worlds_of_its_original(string row, long distinct, long generated)
     {
         var result = Models.First(model => row.StartsWith(model.Key, StringComparison.Ordinal)).Value(Whole);

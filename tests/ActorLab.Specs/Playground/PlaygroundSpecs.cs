@@ -153,7 +153,6 @@ public sealed class PlaygroundSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "Weekly")]
     public async Task Code_in_a_link_runs_only_when_asked_and_costs_at_most_its_worker()
     {
         await using var site = await ServedSite.Start();

@@ -9,7 +9,7 @@ namespace ActorLab.Specs.Processes;
 /// Checkpoints of disks in PostgreSQL: what they replace is deleted, and neither a node's end nor the database's own, in the
 /// middle of one, loses what was acknowledged.
 /// </summary>
-[Trait("Tier", "Weekly")]
+[Trait("Tier", "CI")]
 public sealed class PostgresCheckpointSpecs
 {
     private const int CheckpointRows = 8;
@@ -54,6 +54,7 @@ public sealed class PostgresCheckpointSpecs
     }
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_database_that_ends_in_the_middle_of_a_checkpoint_takes_nothing_with_it()
     {
         await using var database = await PostgresServer.Start();

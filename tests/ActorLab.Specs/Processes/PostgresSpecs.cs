@@ -152,7 +152,6 @@ public sealed class PostgresSpecs
     [InlineData("postgres=Host=127.0.0.1;Port=1;Username=lab;Password=secret", ExitCode.Failed, "The PostgreSQL database cannot be used")]
     [InlineData("postgres=Hosst=127.0.0.1;Password=secret", ExitCode.BadInput, "cannot be read")]
     [InlineData("postgres=Username=lab;Password=secret", ExitCode.BadInput, "names no Host")]
-    [Trait("Tier", "Weekly")]
     public async Task A_database_that_cannot_be_used_is_one_sentence_without_its_password(string store, int exit, string sentence)
     {
         var folder = LabProcess.NewFolder();

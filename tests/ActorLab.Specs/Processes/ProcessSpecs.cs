@@ -130,7 +130,6 @@ public sealed class ProcessSpecs
     }
 
     [Fact]
-    [Trait("Tier", "Weekly")]
     public async Task A_node_whose_disk_was_memory_does_not_come_back_without_its_promises()
     {
         await using var lab = await LabProcess.Start("--nodes=3", "--store=memory");

@@ -11,7 +11,6 @@ namespace ActorLab.Specs.Processes;
 public sealed class SharedMachineSpecs
 {
     [Fact]
-    [Trait("Tier", "Weekly")]
     public async Task With_TLS_nodes_find_each_other_and_links_are_cut_and_healed()
     {
         await using var lab = await LabProcess.Start("--nodes=3", "--store=memory", "--tls");
@@ -56,7 +55,6 @@ public sealed class SharedMachineSpecs
     }
 
     [ProgramFact("etcdctl", "etcd-client")]
-    [Trait("Tier", "Weekly")]
     public async Task The_printed_line_for_etcdctl_works_as_it_stands_and_shows_nobody_the_token()
     {
         var folder = LabProcess.NewFolder();

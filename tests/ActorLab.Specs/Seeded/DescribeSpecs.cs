@@ -55,6 +55,17 @@ public sealed class DescribeSpecs : IDisposable
         Assert.Contains("overwrites no file", await _here.Lab(2, "describe", "Notes"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_program_that_cannot_start_is_undecided()
+    {
+        Write("Broken/Broken.csproj", """
+            <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>
+            """);
+        Write("Broken/Program.cs", """throw new System.Exception("The licence has expired.");""");
+
+        Assert.Contains("expired", await _here.Lab(3, "describe", "Broken"), StringComparison.Ordinal);
+    }
+
     public void Dispose() => _here.Dispose();
 
     private void Write(string name, string text)

@@ -81,7 +81,6 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Weekly")]
     public Task Nor_has_one_of_a_test_method() => Spill(1, ["simulate", "--app", Apps.Stories, "--test=Spiller.Fails"]);
 
     [Theory]

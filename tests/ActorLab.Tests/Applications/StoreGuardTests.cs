@@ -72,6 +72,20 @@ public sealed class StoreGuardTests : IDisposable
         Assert.Equal(isShared ? 1 : 2, Stores.Select(path => config.GetString($"{path}.connection-string")).Distinct().Count());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_connection_that_is_given_in_code_stays_only_with_the_users_own_journal(bool keepsJournal)
+    {
+        var setup = new MultiDataOptionsSetup();
+        setup.AddDataOptions(Stores[0], new DataOptions().UseConnectionString("Data Source=real"));
+        var settings = new Settings(null, Own, ActorSystemSetup.Create(setup));
+
+        StoreGuard.Require(settings, new LabStores(_folder.FullName, "n1") { KeepsJournal = keepsJournal });
+
+        Assert.Equal(keepsJournal, settings.Setup.Get<MultiDataOptionsSetup>().HasValue);
+    }
+
     [Fact]
     public void Unless_the_user_asks_for_their_own()
     {

@@ -5,7 +5,7 @@ using ActorLab.Programs;
 namespace ActorLab.Tests.Programs;
 
 /// <summary>Each workload on real processes: the correct nodes hold, and each wrong one is caught by the right finding.</summary>
-[Trait("Tier", "Weekly")]
+[Trait("Tier", "CI")]
 public sealed class WorkloadRunTests : IDisposable
 {
     private const string Beyond = " (beyond Maelstrom)";
@@ -30,6 +30,7 @@ public sealed class WorkloadRunTests : IDisposable
         Task.WhenAll(variants.Prepend(": ").Select(one => one.Split(": ")).Select(one => Expect(workload, one[0], one[1], FaultPlan.None)));
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public Task What_was_cut_off_must_be_sent_again()
     {
         var cut = FaultPlan.None with { Schedule = [new(TimeSpan.Zero, new FaultAction.Cut([Link.Parse("n0>n1")]))] };

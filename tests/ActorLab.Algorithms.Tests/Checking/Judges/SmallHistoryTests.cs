@@ -30,6 +30,7 @@ public sealed class SmallHistoryTests : IDisposable
         "set", "add [a 1]; add [b 2]; read [a nil] = [a [1]]; read [b nil] = [b [1 2]]", "broken: For key b, a read by process 3 shows 1")]
     [InlineData(
         "counter", "add 2; add 3 ?; add 9 !; read = 2; read = 5", "holds: 2 reads of 1 acknowledged add: each is within its bounds.")]
+    [InlineData("counter", "add 2; add 9 !; read = 11", "broken: A read by process 2 returned 11")]
     [InlineData("counter", "add 2; read = 0; read = 2", "broken: A read by process 1 returned 0, but the adds before it sum to 2.")]
     [InlineData("counter", "add 2; read = 0; final read = 2", "holds: 2 reads")]
     [InlineData(

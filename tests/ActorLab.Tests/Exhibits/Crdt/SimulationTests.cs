@@ -7,11 +7,16 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.Crdt;
 
 /// <summary>Updates of every type at all replicas, from seeds.</summary>
-[Trait("Tier", "Weekly")]
 public sealed class SimulationTests(ITestOutputHelper output)
 {
     [Fact]
-    public void Three_hundred_seeds_of_every_fault_converge()
+    public void Three_seeds_of_every_fault_converge() => Converge(3);
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public void Three_hundred_seeds_of_every_fault_converge() => Converge(300);
+
+    private void Converge(int seeds)
     {
         var scenario = CrdtScenario.Family.With(("updates", 0));
         var summary = Simulator.RunMany(
@@ -23,7 +28,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
                 Faults = FaultOptions.All,
                 Clients = AlgorithmIndex.Family("crdt").Load(scenario)! with { Until = TimeSpan.FromSeconds(3) },
             },
-            Seeds.Of(300));
+            Seeds.Of(seeds));
         output.WriteLine(summary.RequireHolds(Seeds.Reproduce($"Crdt.{nameof(SimulationTests)}")));
     }
 }
