@@ -14,7 +14,8 @@ internal static class LessonPalette
     public static Palette For(LessonSession lesson) => new(Name, "Guided lessons in this lab: predict, do, see, why.",
     [
         Of("list", "Lists the lessons.", AlgorithmIndex.Course.List),
-        Of("start", "Opens a lesson. It changes nothing before lesson next.", c => Start(lesson, AlgorithmIndex.Course.Find(c.Text("name")), c)) with
+        Of("start", "Opens a lesson. It changes nothing before lesson next.",
+            c => Start(lesson, AlgorithmIndex.Course.Find(c.Text("name")), c)) with
         {
             Parameters = [Parameter.Text("name", "one from lesson list", 100)],
             Example = "lesson start locks",

@@ -34,7 +34,8 @@ public sealed partial class CourseTests
     [InlineData("2pc", "two-phase-commit")]
     [InlineData("single-decree-paxos", "paxos")]
     [InlineData("transactions", "acid")]
-    public void The_name_of_an_algorithm_means_its_first_lesson(string name, string lesson) => Assert.Equal(lesson, AlgorithmIndex.Course.Find(name).Name);
+    public void The_name_of_an_algorithm_means_its_first_lesson(string name, string lesson) =>
+        Assert.Equal(lesson, AlgorithmIndex.Course.Find(name).Name);
 
     [GeneratedRegex(@"(?m)^\| \[.*\| `lab learn ([a-z-]+)` \|")]
     private static partial Regex Row();

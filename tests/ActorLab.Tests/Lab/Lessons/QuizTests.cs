@@ -21,7 +21,8 @@ public sealed class QuizTests
 
     public static TheoryData<string> TrickNames => [.. Tricks.Keys];
 
-    private static IEnumerable<Prediction> Questions => AlgorithmIndex.Course.All.SelectMany(plan => plan.Steps).Select(step => step.Prediction!);
+    private static IEnumerable<Prediction> Questions =>
+        AlgorithmIndex.Course.All.SelectMany(plan => plan.Steps).Select(step => step.Prediction!);
 
     /// <summary>A trick that does much worse than chance also helps, since it rules an answer out.</summary>
     [Theory]
