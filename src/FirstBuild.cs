@@ -23,6 +23,10 @@ public sealed class FirstBuild : Microsoft.Build.Utilities.Task
         // Nobody minds its pauses, so it collects seldom, after 128 MB a heap, and never in the background.
         Environment.SetEnvironmentVariable("DOTNET_GCgen0size", "8000000");
         Environment.SetEnvironmentVariable("DOTNET_gcConcurrent", "0");
+        if (Environment.ProcessorCount <= 2)
+        {
+            Environment.SetEnvironmentVariable("DOTNET_gcServer", "0");
+        }
 
         // In a terminal MSBuild shows its own timer. In a pipe, dotnet run prints nothing until the build is done.
         if (ShowProgress && Console.IsOutputRedirected)
