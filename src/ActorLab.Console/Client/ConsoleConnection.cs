@@ -146,7 +146,11 @@ internal sealed class ConsoleConnection(Socket socket) : IDisposable
         try
         {
             // A short one fits into the system's buffer, even if the lab does not read.
-            _ = request.Length <= BufferBytes ? socket.Send(request) : await socket.SendAsync(request, stopped).ConfigureAwait(false);
+            var sent = request.Length <= BufferBytes ? socket.Send(request) : 0;
+            while (sent < request.Length)
+            {
+                sent += await socket.SendAsync(request.AsMemory(sent), stopped).ConfigureAwait(false);
+            }
         }
         catch (SocketException)
         {
