@@ -30,6 +30,9 @@ internal sealed class StaticSite
         return site;
     }
 
+    public static CommandFailed UnusablePort(int port) =>
+        new($"Port {port} cannot be used: choose another with --port, or any free one with --port 0.");
+
     public void Add(string path, Func<byte[]> make) => _files.Add(path, new Lazy<byte[]>(make));
 
     public void Add(string path, Func<string> make) => Add(path, () => Encoding.UTF8.GetBytes(make()));
@@ -76,7 +79,7 @@ internal sealed class StaticSite
         }
         catch (Exception error) when (error is IOException or System.Net.Sockets.SocketException)
         {
-            throw new CommandFailed($"Port {port} cannot be used: choose another with --port, or any free one with --port 0.");
+            throw UnusablePort(port);
         }
 
         System.Console.WriteLine($"The playground is at {server.Urls.First()}/ until you press Ctrl-C.");

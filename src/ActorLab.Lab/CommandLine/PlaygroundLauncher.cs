@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using ActorLab.Console;
 
 namespace ActorLab.Lab;
@@ -23,6 +25,11 @@ internal static class PlaygroundLauncher
 
     private static async Task<int> BuildAndPlay(string project, PlayRequest request)
     {
+        if (request.Folder is null)
+        {
+            RequireFree(request.Port);
+        }
+
         await System.Console.Error.WriteLineAsync("Building the playground from this clone.").ConfigureAwait(false);
         var option = request.Folder is { } folder ? $"--out={Path.GetFullPath(folder)}" : $"--port={request.Port}";
         using var signals = new StopSignals();
@@ -31,5 +38,19 @@ internal static class PlaygroundLauncher
         await ChildProcesses.EndAndWait(site).ConfigureAwait(false);
         var wasServedUntilStopped = request.Folder is null && signals.Token.IsCancellationRequested;
         return wasServedUntilStopped ? ExitCode.Success : site.ExitCode;
+    }
+
+    /// <summary>The server would refuse it too, but only after the build.</summary>
+    private static void RequireFree(int port)
+    {
+        try
+        {
+            using var listener = new TcpListener(IPAddress.Loopback, port);
+            listener.Start();
+        }
+        catch (SocketException)
+        {
+            throw StaticSite.UnusablePort(port);
+        }
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using ActorLab.Lab;
 using ActorLab.Specs.Live;
@@ -10,6 +11,19 @@ namespace ActorLab.Specs.Playground;
 [Trait("Tier", "CI")]
 public sealed class CloneSpecs
 {
+    [Fact]
+    public async Task A_taken_port_is_refused_before_the_build()
+    {
+        using var taken = new TcpListener(IPAddress.Loopback, 0);
+        taken.Start();
+        var port = ((IPEndPoint)taken.LocalEndpoint).Port;
+
+        var result = await ChildProcesses.Run(OwnProgram.StartInfo("play", $"--port={port}"), CancellationToken.None);
+
+        Assert.Equal(1, result.ExitCode);
+        Assert.StartsWith($"Port {port} cannot be used", Assert.Single(result.Errors), StringComparison.Ordinal);
+    }
+
     [ProgramFact("chromium", "chromium")]
     public async Task It_serves_runs_and_puzzles_and_no_other_file_until_it_is_ended()
     {
