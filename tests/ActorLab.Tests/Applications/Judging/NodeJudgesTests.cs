@@ -138,6 +138,9 @@ public sealed class NodeJudgesTests
         var findings = GapExcuses.Apply(result, [judge], [new(actor, gapAt, gapAt + 10, "", null)], staysBroken: false, default);
         Assert.Equal(RunVerdict.Broken, result.Verdict);
         Assert.Equal(isExplained ? RunVerdict.Holds : RunVerdict.Broken, Assert.Single(findings).Verdict);
+
+        var whenGapsCount = GapExcuses.Apply(result, [judge], [new(actor, gapAt, gapAt + 10, "", null)], staysBroken: true, default);
+        Assert.Equal(RunVerdict.Broken, Assert.Single(whenGapsCount).Verdict);
     }
 
     [Fact]
