@@ -9,6 +9,9 @@ namespace ActorLab.Applications;
 /// </summary>
 internal sealed class CompilerServer : IDisposable
 {
+    /// <summary>MSBuild's variable for the name of a compiler server.</summary>
+    private const string NameVariable = "SharedCompilationId";
+
     private readonly string _program;
     private readonly Process _process;
 
@@ -22,6 +25,9 @@ internal sealed class CompilerServer : IDisposable
 
     /// <summary>The pipe on which builds reach it.</summary>
     public string Name { get; } = $"actorlab-{Guid.NewGuid():N}";
+
+    /// <summary>A server that the lab's caller keeps running for many commands, as a CI script may.</summary>
+    private static string? CallersServer => Environment.GetEnvironmentVariable(NameVariable) is { Length: > 0 } name ? name : null;
 
     /// <summary>Starts the compiler of the SDK that builds in a folder.</summary>
     /// <returns>Null if it cannot be found, which only costs time.</returns>
@@ -40,9 +46,10 @@ internal sealed class CompilerServer : IDisposable
         return File.Exists(program) ? new(program) : null;
     }
 
-    /// <summary>Has a build use the server of this name, or none, and leave no process of its own behind.</summary>
+    /// <summary>Has a build use the server of this name, or the caller's, or none, and leave no process of its own behind.</summary>
     public static void AddSwitches(ProcessStartInfo build, string? name)
     {
+        name ??= CallersServer;
         if (name is null)
         {
             build.ArgumentList.Add("--disable-build-servers");
@@ -52,14 +59,15 @@ internal sealed class CompilerServer : IDisposable
         // As variables, because the build of a single file refuses MSBuild's switches.
         build.Environment["MSBUILDDISABLENODEREUSE"] = "1";
         build.Environment["UseRazorBuildServer"] = "false";
-        build.Environment["SharedCompilationId"] = name;
+        build.Environment[NameVariable] = name;
     }
 
-    /// <summary>Turns off two things in .NET that cost a compiler or a build more time than they gain.</summary>
+    /// <summary>Turns off what costs a compiler or a build more time in .NET than it gains.</summary>
     public static ProcessStartInfo Tune(ProcessStartInfo start)
     {
         start.Environment.TryAdd("DOTNET_TieredPGO", "0");
         start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
+        start.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "7D0"); // hexadecimal: optimise only what is called 2,000 times
         return start;
     }
 
