@@ -18,7 +18,8 @@ internal static class ChildProcesses
     private static readonly Lazy<BlockingCollection<Action>> Starts = new(StartParentThread);
 
     /// <summary>The program that runs another in a session of its own; null where there is none.</summary>
-    public static string? Setsid { get; } = ((string[])["/usr/bin/setsid", "/bin/setsid"]).FirstOrDefault(File.Exists);
+    public static string? Setsid { get; } =
+        OperatingSystem.IsWindows() ? null : ((string[])["/usr/bin/setsid", "/bin/setsid"]).FirstOrDefault(File.Exists);
 
     /// <summary>Starts a child. When it exits, what it has left running is killed, so that its pipes close.</summary>
     /// <exception cref="Win32Exception">It cannot be started.</exception>

@@ -50,6 +50,12 @@ internal static class EnvironmentHooks
     public static IDictionary Variables()
     {
         var all = new Hashtable();
+        if (OperatingSystem.IsWindows())
+        {
+            // A default host would write its warnings to the real event log, which waits for a mutex in native code.
+            all["Logging__EventLog__LogLevel__Default"] = "None";
+        }
+
         foreach (var name in HookSwitch.Outside(Environment.GetEnvironmentVariables).Keys.Cast<string>().Union(Own.Variables.Keys))
         {
             if ((Own.Variables.TryGetValue(name, out var own) ? own : Inherited(name)) is { } value)
