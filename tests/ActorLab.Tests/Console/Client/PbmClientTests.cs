@@ -71,7 +71,7 @@ public sealed class PbmClientTests
         server.Start();
         using var client = new PbmClient(new PbmAddress("127.0.0.1", ((IPEndPoint)server.LocalEndpoint).Port), () => "token");
         var outputs = Task.Run(() => client.Execute(Any, CancellationToken.None).ToBlockingEnumerable().ToList());
-        using var socket = await server.AcceptSocketAsync();
+        using var socket = server.AcceptSocket(); // Under Wine, the asynchronous call can end the process.
         await socket.SendAsync(Encoding.UTF8.GetBytes(answer));
         socket.Shutdown(SocketShutdown.Send);
         return await outputs;
