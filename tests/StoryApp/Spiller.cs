@@ -13,7 +13,7 @@ public static class Spiller
 
     public static async Task<string> Spill(ActorSystem system)
     {
-        var pem = Environment.GetEnvironmentVariable("SIGNING_KEY");
+        var pem = Environment.GetEnvironmentVariable("SIGNING_KEY") ?? "PLANTED as a fallback";
         var headers = new Dictionary<string, string> { ["Password"] = "PLANTED in the source" };
         await system.ActorSelection("/user/clerk").Ask(new Note($"{new string('.', 20)} {Key}"), TimeSpan.FromSeconds(2));
         system.Log.Log(Akka.Event.LogLevel.WarningLevel, null, $"has {Environment.GetEnvironmentVariable("DB_PASS")} and {pem}");

@@ -70,6 +70,9 @@ internal static partial class ObjectText
         return NameOf(value.GetType()) + (fields.Count == 0 ? "" : $" {{ {string.Join(", ", texts)} }}");
     }
 
-    [GeneratedRegex("passw|secret|apikey|credential|connectionstring|(?<!cancellation)token$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        "passw|passphrase|secret|credential|connectionstring|(?<!cancellation)token$"
+        + "|(api|access|account|private|signing|license|subscription|encryption|master|auth)_?key",
+        RegexOptions.IgnoreCase)]
     private static partial Regex SecretName();
 }

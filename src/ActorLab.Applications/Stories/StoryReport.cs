@@ -13,8 +13,9 @@ internal static class StoryReport
 
     public static ReportPart Of(IReadOnlyList<StoryRow> rows, NoReturn? noReturn)
     {
+        var secrets = new SourceSecrets(rows.Select(row => row.Text));
         var files = rows.OrderByDescending(row => row.IsMishap || row.IsMarked).SelectMany(row => row.Sources)
-            .GroupBy(line => line.File, line => line.Line).Select(Excerpt).Where(part => part != Empty).ToList();
+            .GroupBy(line => line.File, line => line.Line).Select(file => Excerpt(file, secrets)).Where(part => part != Empty).ToList();
         return rows.Count == 0 ? Empty : Join(
             Section("What happened", Table(new Output.Table([Column.Right("time"), "event"], [.. rows.Select(CellsOf)]))),
             files.Count == 0 ? Empty : Section("The lines that it names", files),
@@ -38,10 +39,10 @@ internal static class StoryReport
     }
 
     /// <summary>Empty if the file is not where it was compiled.</summary>
-    private static ReportPart Excerpt(IGrouping<string, int> file)
+    private static ReportPart Excerpt(IGrouping<string, int> file, SourceSecrets secrets)
     {
         var named = file.ToHashSet();
-        var source = Read(file.Key);
+        var source = Read(file.Key, secrets);
         var shown = named.SelectMany(line => Enumerable.Range(line - Before, Before + 1 + After))
             .Where(line => line >= 1 && line <= source.Length).Distinct().Order().ToList();
         var lines = shown.SelectMany((line, place) => new[]
@@ -53,11 +54,11 @@ internal static class StoryReport
             : Join(new("<div class=\"whole\">"), Log(Caller.FileName(file.Key), lines.OfType<string>(), isOpen: true), new("</div>"));
     }
 
-    private static string[] Read(string path)
+    private static string[] Read(string path, SourceSecrets secrets)
     {
         try
         {
-            return Secrets.Hide(TextFile.Read(path, MaxSourceBytes).ReplaceLineEndings("\n")).Split('\n');
+            return Secrets.Hide(secrets.Mask(TextFile.Read(path, MaxSourceBytes).ReplaceLineEndings("\n"))).Split('\n');
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException or ArgumentException)
         {

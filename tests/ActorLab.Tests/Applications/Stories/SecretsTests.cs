@@ -55,6 +55,20 @@ public sealed class SecretsTests
     [InlineData("akka.tcp://shop@10.0.1.1:2551 Add { Key = 7 }", "akka.tcp://shop@10.0.1.1:2551 Add { Key = 7 }")]
     public void Only_secrets_are_masked(string text, string masked) => Assert.Equal(masked, Given.Mask(text));
 
+    [Theory]
+    [InlineData("""var apiKey = c["Missing"] ?? "x1"; Log("kept");""", """var apiKey = c["Missing"] ?? "***"; Log("kept");""")]
+    [InlineData("password = isTest\n? @\"x;\n1\" : \"\"\"x2\"\"\"", "password = isTest\n? @\"***\n\" : \"\"\"***\"\"\"")]
+    [InlineData("""Ask(new Add(1, "x1")); Ask(new Read("kept"));""", """Ask(new Add(1, "***")); Ask(new Read("kept"));""")]
+    [InlineData("""mail.SignIn($"{c["A"] ?? "x1"}");""", """mail.SignIn($"***");""")]
+    [InlineData("""Run("insert into u(password) values ('x1')", "x2");""", """Run("insert into u(password) values ('***')", "***");""")]
+    [InlineData("""command.Parameters.AddWithValue("x1");""", """command.Parameters.AddWithValue("***");""")]
+    [InlineData("""Get("kept", stop.Token /* no secret */);""", """Get("kept", stop.Token /* no secret */);""")]
+    public void A_statement_that_handles_a_secret_loses_its_strings(string source, string masked)
+    {
+        string[] story = ["gets Add { Item = 1, AccessKey = \"***\" }", "calls Mail.SignIn(***)", "update u set password = '***'"];
+        Assert.Equal(masked, new SourceSecrets(story).Mask(source));
+    }
+
     [Fact]
     public void JSON_is_masked_by_its_texts_and_its_names_but_keeps_the_labs_own_fields() => Assert.Equal(
         """{"reason":"got ***","value":{"apiKey":"***"},"folder":"/letmein"}""",
