@@ -13,6 +13,9 @@ internal sealed class TestResults
     private string? _skipReason;
     private bool _hasPassed;
 
+    /// <summary>Stands before the message of a failure.</summary>
+    public string Remark { get; init; } = "";
+
     public static void Print(string? output)
     {
         foreach (var line in output?.Split('\n') ?? [])
@@ -24,7 +27,7 @@ internal sealed class TestResults
     public void Passed() => _hasPassed = true;
 
     public void Failed(string? type, string? message, string? stack) =>
-        _failure ??= new TestFailed((type ?? "").Split('.', '+')[^1], message ?? "", stack ?? "");
+        _failure ??= new TestFailed((type ?? "").Split('.', '+')[^1], Remark + message, stack ?? "");
 
     public void Skipped(string? reason) => _skipReason ??= reason ?? "";
 
@@ -77,6 +80,12 @@ internal static class TestFramework
                 var results = new TestResults();
                 await test.Run(results).ConfigureAwait(false);
                 results.RequirePassed();
+                break;
+            case TestTask.RunOne { Row: var (fullName, place) }
+                when _tests.Values.Where(one => one.Listed.FullName == fullName).ElementAtOrDefault(place) is { } row:
+                var ofRow = new TestResults { Remark = $"(in this run the row is {NameOfRow(row.Listed)}) " };
+                await row.Run(ofRow).ConfigureAwait(false);
+                ofRow.RequirePassed();
                 break;
             case TestTask.RunOne run:
                 AgentEvent.Refuse($"It has no test called {run.Name}.");

@@ -8,7 +8,7 @@ using static ActorLab.Lab.ReportPart;
 namespace ActorLab.Applications;
 
 /// <summary>One schedule of one test. The run holds if the test passes.</summary>
-internal sealed partial class TestRun(SimulatedRun run, TestJob job, Subject.Tests tests)
+internal sealed partial class TestRun(SimulatedRun run, TestJob job, Subject.Tests tests, TestTask.RunOne task)
 {
     private const int MaxLogLines = 300;
     private const int MaxMessages = 30;
@@ -28,7 +28,6 @@ internal sealed partial class TestRun(SimulatedRun run, TestJob job, Subject.Tes
             began = TraceRing.Now;
             run.Begin(describe: _ => "");
             var skew = job.BeginsToday ? world.RealStart - World.Epoch : TimeSpan.Zero;
-            var task = new TestTask.RunOne(tests.Method, job.Test);
             thrown = await TestProcesses.Start(run.Hosts, tests, task, run.Recording, skew).ConfigureAwait(false);
             world.Log.Mix(thrown?.GetType().Name ?? "");
         });

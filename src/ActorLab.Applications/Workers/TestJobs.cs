@@ -14,6 +14,8 @@ internal sealed class TestJobs(JobRunner runner, Application application, Subjec
 
     private string? _listAsJson;
 
+    private List<ListedTest> Listed => field ??= AgentJson.Read<List<ListedTest>>(_listAsJson ?? "[]");
+
     /// <summary>Lists the tests.</summary>
     public void WarmUp() => runner.WarmUp(List);
 
@@ -22,18 +24,22 @@ internal sealed class TestJobs(JobRunner runner, Application application, Subjec
     private TestOutcome Do(TestJob job)
     {
         using var processor = ProcessorClaim.Take(WorkerStart.ProcessorFolder);
+        var task = new TestTask.RunOne(tests.Method, job.Test) { Row = RowOf(job.Test) };
         var isFirstRun = !application.Request.LoadsAfresh && _warm.Add(job.Test);
         if (isFirstRun && job.NeedsWarmUp)
         {
-            var task = new TestTask.RunOne(tests.Method, job.Test);
             runner.WarmUp(
                 (hosts, recording) => TestProcesses.Start(hosts, tests, task, recording), mayEscape: true, scheduling: FirstComeOrder);
         }
 
         var request = new TestRequest(job.Test, new Dictionary<string, string>(), job.Seed, TimeSpan.Zero);
         var run = runner.Prepare(job, application, job.Scheduling with { HasTrail = true }, request);
-        return runner.Do(run, new TestRun(run, job, tests).Do);
+        return runner.Do(run, new TestRun(run, job, tests, task).Do);
     }
+
+    private (string FullName, int Place)? RowOf(string name) => Listed.Find(test => test.Name == name) is { } row
+        ? (row.FullName, Listed.FindAll(test => test.FullName == row.FullName).IndexOf(row))
+        : null;
 
     private async Task List(SimulatedHosts hosts, RunRecording recording)
     {

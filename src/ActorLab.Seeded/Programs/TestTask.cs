@@ -8,5 +8,9 @@ internal abstract record TestTask(string? Method)
     public sealed record ListAll(string? Method, Action<string> Listed) : TestTask(Method);
 
     /// <summary>Run the test that has this name in the list.</summary>
-    public sealed record RunOne(string? Method, string Name) : TestTask(Method);
+    public sealed record RunOne(string? Method, string Name) : TestTask(Method)
+    {
+        /// <summary>Its method and its place among the rows of that. It finds a row whose arguments differ in each listing.</summary>
+        public (string FullName, int Place)? Row { get; init; }
+    }
 }

@@ -42,6 +42,13 @@ public sealed class TestProjectSpecs : IDisposable
         (await Simulate(1, "Xunit2", "--filter=Kind=Features", "--runs=4")).Select(test => (string)test["status"]!));
 
     [Fact]
+    public async Task A_row_with_random_arguments_is_found_in_every_load() => Assert.Collection(
+        (await Simulate(1, "Xunit2", "--filter=RandomRows", "--runs=2", "--shrink-time=0", "--load-afresh"))
+            .Select(test => $"{test["status"]} {test["sentence"]} {test["details"]}").Order(StringComparer.Ordinal),
+        second => Assert.Matches("(?s)^alwaysFailing .*in this run the row is .*False", second),
+        first => Assert.Matches("^stable", first));
+
+    [Fact]
     public async Task A_test_that_spoils_its_process_costs_only_itself() => Assert.Collection(
         (await Simulate(1, "Xunit2", "--filter=Troubles", "--runs=2"))
             .Select(test => $"{test["status"]} {test["sentence"]} {test["details"]}"),
