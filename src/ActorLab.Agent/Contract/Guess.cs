@@ -23,6 +23,12 @@ internal sealed record Guess(string Name, string Shape)
     /// <summary>Of a route, with <see cref="Hole"/> for the key.</summary>
     public string Path { get; init; } = "";
 
+    /// <summary>The registry key that a message goes to; null for a route.</summary>
+    public string? Actor { get; init; }
+
+    /// <summary>Of the classes that may be behind that key, those that handle the message.</summary>
+    public string[] Handlers { get; init; } = [];
+
     /// <summary>Whether nothing says that this actor takes this message. Then it is not worth a word if it does not.</summary>
     public bool IsBlind { get; init; }
 
@@ -39,4 +45,7 @@ internal sealed record GuessOrder(string[] Assemblies, Dictionary<string, string
 internal sealed record TrialOrder(string Name, int Key, TimeSpan Limit)
 {
     public const string NoAnswer = "it got no answer";
+
+    /// <summary>A node of the same program may have other routes and actors.</summary>
+    public const string NotOnEveryNode = "not every node of its program has it";
 }

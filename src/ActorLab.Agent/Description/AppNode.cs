@@ -31,6 +31,8 @@ public sealed class AppNode
 
     internal Func<string, IReadOnlyList<ServiceRequest>> ReceivedBy { get; init; } = _ => [];
 
+    internal bool HasSystem => _system is not null;
+
     internal bool HasRegistry => _system is not null && AssemblyFallback.Has("Akka.Hosting");
 
     /// <summary>Sends a request to this node's web server. Any status below 500 is an answer: a program may rightly say no.</summary>

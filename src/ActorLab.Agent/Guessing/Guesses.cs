@@ -1,7 +1,10 @@
 namespace ActorLab.Agent;
 
 /// <summary>A guess, and what its <see cref="Guess.Code"/> does for a key.</summary>
-internal sealed record SendableGuess(Guess Guess, Func<AppNode, int, Task<object>>? Send = null);
+internal sealed record SendableGuess(Guess Guess, Func<AppNode, int, Task<object>>? Send = null)
+{
+    public static SendableGuess LeftOut(string name, string why) => new(new Guess(name, "") { WhyNot = why });
+}
 
 /// <summary>What <c>lab describe</c> can send to one process.</summary>
 internal sealed class Guesses
@@ -15,9 +18,14 @@ internal sealed class Guesses
     {
         var routes = services is null ? [] : RouteGuesses.Of(services);
         var messages = node.HasRegistry ? new MessageGuesses(order).Of(node.System) : [];
-        foreach (var one in routes.Concat(messages))
+        var regions = node.HasSystem ? UnregisteredRegions(node) : [];
+
+        // Types of two namespaces may have one name, and so may routes that differ in a constraint.
+        var all = routes.Concat(messages).Concat(regions).DistinctBy(one => (one.Guess.Name, one.Guess.Code));
+        foreach (var (place, one) in all.GroupBy(one => one.Guess.Name).SelectMany(namesakes => namesakes.Index()))
         {
-            _found.TryAdd(one.Guess.Name, one);
+            var name = place == 0 ? one.Guess.Name : $"{one.Guess.Name} #{place + 1}";
+            _found.TryAdd(name, one with { Guess = one.Guess with { Name = name } });
         }
 
         return [.. _found.Values.Select(one => one.Guess)];
@@ -27,7 +35,7 @@ internal sealed class Guesses
     /// <exception cref="OperationRefusedException">There was none. Its message is a clause that says why.</exception>
     public async Task<object> Send(AppNode node, TrialOrder order)
     {
-        var send = _found.GetValueOrDefault(order.Name)?.Send ?? throw new OperationRefusedException($"{node.Name} does not have it");
+        var send = _found.GetValueOrDefault(order.Name)?.Send ?? throw new OperationRefusedException(TrialOrder.NotOnEveryNode);
         try
         {
             return await Task.Run(() => send(node, order.Key)).WaitAsync(order.Limit).ConfigureAwait(false);
@@ -42,4 +50,9 @@ internal sealed class Guesses
             });
         }
     }
+
+    private static IEnumerable<SendableGuess> UnregisteredRegions(AppNode node) =>
+        ActorTree.HostingRegions((Akka.Actor.ExtendedActorSystem)node.System)
+            .Except(node.HasRegistry ? MessageGuesses.Registered(node.System) : [])
+            .Select(region => SendableGuess.LeftOut($"The region {region.Path.Name}", "it is not in Akka.Hosting's registry"));
 }

@@ -9,19 +9,18 @@ internal sealed class MessageGuesses(GuessOrder order)
 {
     private readonly List<Type> _ownTypes = [.. order.Assemblies.SelectMany(TypesOf)];
 
+    public static IEnumerable<IActorRef> Registered(ActorSystem system) => ActorRegistry.For(system).Select(entry => entry.Value);
+
     public IEnumerable<SendableGuess> Of(ActorSystem system)
     {
         var entries = ActorRegistry.For(system).OrderBy(one => one.Key.FullName, StringComparer.Ordinal)
             .Select(one => (one.Key, Actor: one.Value, Class: ClassOf(one.Key, one.Value))).ToList();
 
         // A region or a proxy under a marker does not say what is behind it. That may be any other actor, and the trial will tell.
-        var others = order.Handled.Keys.Except(entries.Select(one => one.Class)).ToList();
-        return
-            from entry in entries
-            let classes = entry.Class is null ? others : [entry.Class]
-            from message in classes.SelectMany(one => order.Handled[one!]).SelectMany(Kinds).Distinct()
-            where message.IsVisible && (entry.Class is not null || _ownTypes.Contains(message))
-            select GuessOf(entry.Key, entry.Actor, message, isBlind: entry.Class is null);
+        var others = order.Handled.Keys.Except(entries.Select(one => one.Class)).OfType<string>().ToList();
+        return entries.SelectMany(entry =>
+            GuessesFor(entry.Key, entry.Actor, entry.Class is null ? others : [entry.Class], isBlind: entry.Class is null)
+                .DefaultIfEmpty(SendableGuess.LeftOut(entry.Key.Name, "the lab found no message that it handles")));
     }
 
     private static Type[] TypesOf(string assembly)
@@ -36,14 +35,19 @@ internal sealed class MessageGuesses(GuessOrder order)
         }
     }
 
-    private static SendableGuess GuessOf(Type key, IActorRef actor, Type message, bool isBlind)
+    private static SendableGuess GuessOf(Type key, IActorRef actor, Type message, string[] handlers, bool isBlind)
     {
         var parameters = MadeUpObject.MakersOf(message).FirstOrDefault()?.GetParameters() ?? [];
         var shape = string.Join(", ", parameters.Select(one => $"{one.ParameterType.Name.Split('`')[0]} {one.Name}"));
-        var guess = new Guess($"{message.Name} to {key.Name}", shape.Length == 0 ? "" : $"({shape})") { IsBlind = isBlind };
-        if (!key.IsVisible)
+        var guess = new Guess($"{message.Name} to {key.Name}", shape.Length == 0 ? "" : $"({shape})")
         {
-            return new(guess with { WhyNot = $"{key.Name} is not public" });
+            Actor = key.FullName,
+            Handlers = handlers,
+            IsBlind = isBlind,
+        };
+        if (!key.IsVisible || !message.IsVisible)
+        {
+            return new(guess with { WhyNot = $"{(key.IsVisible ? "it" : key.Name)} is not public" });
         }
 
         return MadeUpObject.Of(message) is { } made
@@ -52,6 +56,14 @@ internal sealed class MessageGuesses(GuessOrder order)
                 async (node, number) => await node.Send(actor, made.Make(number)))
             : new(guess with { WhyNot = "the lab cannot make one up" });
     }
+
+    /// <summary>A private message is one that an actor sends only to itself.</summary>
+    private IEnumerable<SendableGuess> GuessesFor(Type key, IActorRef actor, List<string> classes, bool isBlind) =>
+        from handler in classes
+        from message in order.Handled[handler].SelectMany(Kinds)
+        where !message.IsNestedPrivate && (!isBlind || _ownTypes.Contains(message))
+        group handler by message into handlers
+        select GuessOf(key, actor, handlers.Key, [.. handlers], isBlind);
 
     /// <returns>Null unless the key or the actor is one of the program's own actor classes.</returns>
     private string? ClassOf(Type key, IActorRef actor) =>

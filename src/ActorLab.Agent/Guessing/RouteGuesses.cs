@@ -20,10 +20,12 @@ internal static class RouteGuesses
     public static IEnumerable<SendableGuess> Of(IServiceProvider services) =>
         from endpoint in (services.GetService<EndpointDataSource>()?.Endpoints ?? []).OfType<RouteEndpoint>()
         where IsOfProgram(endpoint)
-        from method in MethodsOf(endpoint).Intersect(Methods)
-        where method == "GET" || !TakesForm(endpoint)
+        from method in MethodsOf(endpoint).Intersect(Methods).DefaultIfEmpty()
+        let path = $"/{endpoint.RoutePattern.RawText?.TrimStart('/')}"
         orderby Array.IndexOf(Methods, method)
-        select GuessOf(endpoint, method, services);
+        select method is null ? SendableGuess.LeftOut(path, "it names no usual HTTP method, like a hub or a health check")
+            : method != "GET" && TakesForm(endpoint) ? SendableGuess.LeftOut($"{method} {path}", "it takes a form")
+            : GuessOf(endpoint, method, services);
 
     /// <summary>Not the files, the API's documents and the fallbacks that frameworks add.</summary>
     private static bool IsOfProgram(RouteEndpoint endpoint) =>

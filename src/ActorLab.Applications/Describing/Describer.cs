@@ -63,6 +63,7 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
         var plain = await Try(profiles).ConfigureAwait(false);
         if (plain.Survey.Trouble is null)
         {
+            plain.Draft.Notes.AddRange(draft.Notes.Except(plain.Draft.Notes).Select(note => $"With {name}: {note}").ToList());
             return plain;
         }
 
@@ -96,6 +97,11 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
         while (draft.TryAddServers(survey.Hosts) || draft.TrySeedNodes(survey))
         {
             survey = await Survey(draft).ConfigureAwait(false);
+        }
+
+        if (draft is { SqlFile: { } unused, UsesPostgres: false })
+        {
+            draft.Notes.Add($"{UsersRepository.Shown(unused)} is not loaded, because no program asked for PostgreSQL.");
         }
 
         return (draft, survey with { Guesses = [.. survey.Guesses.Select(WithoutSecret)] });

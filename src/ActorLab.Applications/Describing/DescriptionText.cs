@@ -11,8 +11,6 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
 {
     public const string Example = "NothingIsLost";
 
-    private const int MaxLeftOut = 30;
-
     private bool HasSeveralPrograms => draft.Groups.DistinctBy(group => group.Library).Count() > 1;
 
     private List<Tried> Kept => [.. survey.Guesses.Where(one => one.IsKept())];
@@ -24,7 +22,7 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
         var projects = draft.Groups.Select(group => Path.Combine(RealFolder.Of(group.Project), Path.GetFileName(group.Project)))
             .Select(project => Path.GetRelativePath(RealFolder.Of(file), project).Replace('\\', '/'));
         string[] example = ["// To find lost writes, fill this in below, and call it:", $"// {Example}();"];
-        IEnumerable<string>[] parts = [Nodes(), Operations(), LeftOut(), Services(), example];
+        IEnumerable<string>[] parts = [LeftOut(), Nodes(), Operations(), Services(), example];
         var body = parts.Select(part => string.Join('\n', part.Select(line => $"        {line}"))).Where(part => part.Length > 0);
         var key = Kept.Exists(one => one.Guess.Code!.Contains(Guess.KeyCode, StringComparison.Ordinal))
             ? $"\n    private static int Key(long n) => (int)(n % {Guess.Keys}) + 1;\n"
@@ -116,8 +114,12 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
         }
     }
 
-    private IEnumerable<string> LeftOut() => survey.Guesses.Where(one => one.Guess is { WhyNot: not null, IsBlind: false }).Take(MaxLeftOut)
-        .Select(one => Comment(Lab.Secrets.Hide($"Left out: {one.Guess.Name}: {one.Guess.WhyNot}")));
+    private IEnumerable<string> LeftOut()
+    {
+        var omissions = new Omissions(survey);
+        return omissions.Failures.Select(line => $"Failed: {line}").Concat(draft.Notes).Concat(omissions.NotReached).Distinct()
+            .Select(line => Comment(Lab.Secrets.Hide(line)));
+    }
 
     private IEnumerable<string> Services() => survey.Hosts.Select(address => address.Split(':')).Where(parts => parts is [_, "80" or "443"])
         .Select(parts => parts[0]).Distinct().Where(host => Uri.CheckHostName(host) == UriHostNameType.Dns && host != "localhost")

@@ -61,17 +61,23 @@ internal sealed class Draft
         }
 
         var counts = CountsOf(programs, libraries);
-        var firstNodes = programs.Select((one, place) => (one.Name, Node: $"n{counts[..place].Sum() + 1}")).DistinctBy(one => one.Name);
+        var firstNodes = programs
+            .SelectMany((one, place) => one.Aliases.Prepend(one.Name).Select(host => (Host: host, Node: $"n{counts[..place].Sum() + 1}")))
+            .DistinctBy(one => one.Host);
         _settings = new ProgramSettings(composition, firstNodes.ToDictionary(), given);
         var groups = programs.Select((one, place) => GroupOf(one, libraries[one.Project], counts[place], given)).ToList();
-        Groups = Merged(groups.Zip(programs, (group, one) => group with { IsAddressed = _settings.Addressed.Contains(one.Name) }));
+        Groups = Merged(groups.Zip(
+            programs, (group, one) => group with { IsAddressed = _settings.Addressed.Overlaps(one.Aliases.Prepend(one.Name)) }));
         NoteStandIns();
         SqlFile = given.SqlFile ?? (composition.SqlFiles is [var only] ? only : null);
         _asksForPostgres = given.SqlFile is not null;
         if (SqlFile is null && composition.SqlFiles.Count > 1)
         {
-            Notes.Add("Several files fill its PostgreSQL: put them into one, and give that with --sql.");
+            var files = string.Join(", ", composition.SqlFiles.Select(UsersRepository.Shown));
+            Notes.Add($"Its PostgreSQL starts empty, because several files fill it: put {files} into one, and give that with --sql.");
         }
+
+        NoteHostsWithoutNodes([.. programs.SelectMany(one => one.Aliases.Prepend(one.Name))]);
     }
 
     public List<DraftGroup> Groups { get; }
@@ -167,9 +173,23 @@ internal sealed class Draft
     {
         var names = Groups.SelectMany(group => group.Variables)
             .Where(one => one.Value.Value.Contains(ProgramSettings.StandIn, StringComparison.Ordinal)).Select(one => one.Key);
-        if (string.Join(", ", names.Distinct()) is { Length: > 0 } listed)
+        var ofArguments = Groups
+            .Where(group => group.Arguments.Any(word => word.Contains(ProgramSettings.StandIn, StringComparison.Ordinal)))
+            .Select(group => $"the arguments of {group.Program}");
+        if (string.Join(", ", names.Concat(ofArguments).Distinct()) is { Length: > 0 } listed)
         {
-            Notes.Add($"These variables get a made-up secret: {listed}.");
+            Notes.Add($"A made-up secret replaces the real one in {listed}.");
+        }
+    }
+
+    /// <summary>Only web addresses are pointed at nodes.</summary>
+    private void NoteHostsWithoutNodes(HashSet<string> hosts)
+    {
+        var names = Groups.SelectMany(group => group.Variables)
+            .Where(one => one.Value.Value.Split(':') is [var host, var port] && hosts.Contains(host) && port.All(char.IsAsciiDigit));
+        if (string.Join(", ", names.Select(one => one.Key).Distinct()) is { Length: > 0 } listed)
+        {
+            Notes.Add($"The host in {listed} is copied as it is, although the lab calls its nodes n1, n2 and so on.");
         }
     }
 
@@ -208,7 +228,7 @@ internal sealed class Draft
 
     private DraftGroup GroupOf(ComposedProgram program, string library, int count, AppRequest given)
     {
-        var arguments = ProgramSettings.WithoutSecrets([.. program.Arguments, .. given.Arguments]);
+        var arguments = _settings.OfArguments([.. program.Arguments, .. given.Arguments]);
         var group = new DraftGroup(program.Project, library, count) { Arguments = arguments };
         foreach (var (name, value) in program.Variables.Where(one => !ProgramSettings.IsLeftToLab(one.Key)).Concat(given.Environment))
         {

@@ -32,14 +32,7 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
 
     private static readonly string[] OfRedisAddress = ["user", "password", "ssl", "sslHost", "sslProtocols", "serviceName", "tunnel"];
 
-    /// <summary>A secret under one name is one under any. A plain word is left out, since it may name a user or a database too.</summary>
-    private readonly HashSet<string> _secrets =
-    [
-        .. composition.Programs
-            .SelectMany(one => GivenSecrets.Of(new AppRequest([]) { Environment = one.Variables, Arguments = one.Arguments }))
-            .Concat(GivenSecrets.Of(given))
-            .Where(secret => secret.Any(char.IsAsciiDigit) && secret.Any(char.IsLetter)),
-    ];
+    private readonly DraftSecrets _secrets = new(composition, given);
 
     /// <summary>The programs that others have the address of, by their host names.</summary>
     public HashSet<string> Addressed { get; } = [];
@@ -47,15 +40,14 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
     /// <summary>In the lab, a web server listens on port 8080 without TLS, and no debugger or profiler is attached.</summary>
     public static bool IsLeftToLab(string name) => OfListener().IsMatch(name);
 
-    public static string[] WithoutSecrets(IReadOnlyList<string> arguments) =>
-        [.. GivenSecrets.Without(new AppRequest([]) { Arguments = arguments }).Arguments.Select(WithStandIns)];
+    public string[] OfArguments(IReadOnlyList<string> arguments) =>
+        [.. _secrets.Mask(arguments).Select(argument => WebAddress().Replace(WithStandIns(argument), ToNode))];
 
     /// <param name="name">Of the variable.</param>
     /// <param name="value">As it was written.</param>
     /// <param name="hasNpgsql">Whether the program can talk to PostgreSQL.</param>
-    public Setting Of(string name, string value, bool hasNpgsql) => _secrets.Contains(value)
-        ? Setting.Of(StandIn)
-        : (hasNpgsql ? OfPostgres(value) : null) ?? OfRedis(name, value) ?? Setting.Of(WebAddress().Replace(Clean(name, value), ToNode));
+    public Setting Of(string name, string value, bool hasNpgsql) =>
+        (hasNpgsql ? OfPostgres(value) : null) ?? OfRedis(name, value) ?? Setting.Of(WebAddress().Replace(Clean(name, value), ToNode));
 
     /// <returns>Null unless it is a connection string of Npgsql.</returns>
     public Setting? OfPostgres(string value)
@@ -109,9 +101,6 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
         return new($"{RedisAddress.Host}:{RedisAddress.Port}{options}", code);
     }
 
-    private static string Clean(string name, string value) => WithStandIns(
-        GivenSecrets.Without(new AppRequest([]) { Environment = new Dictionary<string, string> { [name] = value } }).Environment[name]);
-
     private static string WithStandIns(string masked) => masked.Replace(Secrets.Masked, StandIn, StringComparison.Ordinal);
 
     [GeneratedRegex(
@@ -122,6 +111,8 @@ internal sealed partial class ProgramSettings(Composition composition, IReadOnly
 
     [GeneratedRegex(@"\bhttps?://(?<host>[\w.-]+)(:\d+)?")]
     private static partial Regex WebAddress();
+
+    private string Clean(string name, string value) => WithStandIns(_secrets.Mask(name, value));
 
     private string ToNode(Match address)
     {

@@ -4,7 +4,7 @@ namespace ActorLab.Applications;
 
 /// <summary>Asks for one run without faults that tries all guesses of the agents. The answer is a <see cref="Survey"/>.</summary>
 /// <param name="Orders">For each program, by its path.</param>
-/// <param name="LeftOut">The guesses that earlier runs have ruled out, which are not sent again.</param>
+/// <param name="LeftOut">The guesses that earlier runs have ruled out or seen to break a judge, which are not sent again.</param>
 internal sealed record SurveyJob(Dictionary<string, GuessOrder> Orders, Tried[] LeftOut) : Job;
 
 /// <summary>A guess, and how the nodes of its program took it.</summary>
@@ -15,10 +15,22 @@ internal sealed record Tried(string Program, Guess Guess)
     /// <summary>Each status, or class of an answer, once.</summary>
     public string[] Answers { get; init; } = [];
 
-    /// <summary>What a judge said that this route broke with no fault; null if it broke none.</summary>
+    /// <summary>What a judge said that this guess broke with no fault; null if it broke none.</summary>
     public string? Breaks { get; init; }
 
+    /// <summary>The first exception of an actor during its trial; null if there was none.</summary>
+    public string? Thrown { get; init; }
+
+    /// <summary>Whether it is left out because the program failed at it, rather than ignored it or turned it away.</summary>
+    public bool HasFailed { get; init; }
+
     public bool IsKept() => Guess.WhyNot is null;
+
+    /// <summary>Whether both go to one actor, or both are routes of one program.</summary>
+    public bool HasSameTarget(Tried other) => Program == other.Program && Guess.Actor == other.Guess.Actor;
+
+    /// <summary>Like <see cref="LeftOut"/>, for a reason that the user must see even if the guess was blind.</summary>
+    public Tried LeftOutAndListed(string why) => this with { Guess = Guess with { WhyNot = why, IsBlind = false } };
 
     public Tried LeftOut(string why) => this with { Guess = Guess with { WhyNot = why } };
 }
@@ -31,9 +43,12 @@ internal sealed record Survey(Tried[] Guesses, string[] Hosts)
     /// <summary>Why the application does not start, or does not keep running by itself; null if it does.</summary>
     public string? Trouble { get; init; }
 
+    /// <summary>What each judge said that was broken before the first guess.</summary>
+    public string[] BrokenAtStart { get; init; } = [];
+
     /// <summary>Whether Cluster Bootstrap was to form the cluster.</summary>
     public bool Bootstraps { get; init; }
 
-    /// <summary>If a guess has cut the run short: that one, and all others that are ruled out so far. Otherwise null.</summary>
+    /// <summary>If a guess has cut the run short: that one, and all others that are settled so far. Otherwise null.</summary>
     public Tried[]? LeftOut { get; init; }
 }

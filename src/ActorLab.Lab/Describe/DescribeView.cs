@@ -7,8 +7,6 @@ namespace ActorLab.Lab;
 /// <summary>What <c>lab describe</c> shows in the terminal.</summary>
 internal sealed class DescribeView(IRenderer renderer)
 {
-    private const int MaxLines = 50;
-
     private readonly OutputWriter _output = new(renderer.Show);
 
     public void Remark(string text) => renderer.Show(new Output.Progress(Secrets.Hide(text)));
@@ -16,6 +14,10 @@ internal sealed class DescribeView(IRenderer renderer)
     public void Show(Described described)
     {
         var (file, _, draft, survey) = described;
+        var omissions = new Omissions(survey);
+        Rows("failed", omissions.Failures);
+        Rows("note", draft.Notes);
+        Rows("not reached", omissions.NotReached.Concat(survey.Hosts.Select(address => $"{address} was asked for, and refused")));
         Rows("read", draft.Files.Select(UsersRepository.Shown));
         Rows("nodes", draft.Groups.Select(group => $"{group.Count} of {group.Program}"
             + (group.Variables.Count == 0 ? "" : $", with {string.Join(", ", group.Variables.Keys)}")));
@@ -26,14 +28,12 @@ internal sealed class DescribeView(IRenderer renderer)
             from variable in nodes.Variables
             where variable.Value.Code.Contains(ProgramSettings.StandIn, StringComparison.Ordinal)
             select $"{variable.Key} has a stand-in");
-        var shown = survey.Guesses.Where(one => one.IsKept() || !one.Guess.IsBlind).ToLookup(one => one.Guess.Method is null, LineOf);
+        var shown = survey.Guesses.Where(one => one.IsKept()).ToLookup(one => one.Guess.Method is null, LineOf);
         Rows("routes", shown[false]);
         Rows("messages", shown[true]);
-        Rows("hosts", survey.Hosts.Select(address => $"{address} was asked for, and refused"));
-        Rows("note", draft.Notes);
         if (survey.Trouble is null)
         {
-            ShowJudges(draft, survey.Guesses.Count(one => one.IsKept()));
+            ShowJudges(draft, survey.Guesses.Count(one => one.IsKept()), omissions.FailuresLeftOut);
         }
 
         Rows("wrote", [survey.Trouble is null ? file : $"{file}, without operations. Correct it, or delete it and describe again."]);
@@ -41,13 +41,10 @@ internal sealed class DescribeView(IRenderer renderer)
 
     public void ShowNext(Described described) => Rows("next", [described.Command]);
 
-    private static string LineOf(Tried tried) => tried.Guess.Name
-        + (tried.Guess.Shape.Length == 0 ? "" : $" with {SafeText.Shorten(tried.Guess.Shape, 200)}")
-        + (!tried.IsKept() ? $" is left out: {tried.Guess.WhyNot}"
-            : tried.Breaks is { } sentence ? $" -> {Secrets.Shorten(sentence, 400)}"
-            : $" -> {string.Join(", ", tried.Answers)}");
+    private static string LineOf(Tried tried) =>
+        $"{Omissions.Shown(tried.Guess)} -> {(tried.Breaks is null ? string.Join(", ", tried.Answers) : "fails, see above")}";
 
-    private void ShowJudges(Draft draft, int operations)
+    private void ShowJudges(Draft draft, int operations, int failures)
     {
         List<string> judged = ["no process ends by itself"];
         if (draft.HasCluster)
@@ -63,8 +60,11 @@ internal sealed class DescribeView(IRenderer renderer)
         }
 
         Rows("judged", draft.HasCluster || operations > 0 ? judged : ["nothing yet: a run is undecided until you add an operation"]);
+        string[] unseen = failures == 0 ? []
+            : [$"what failed above and is left out ({Counted.Of(failures, "request")}): no run sends that, so all runs may hold"];
         Rows("not judged",
         [
+            .. unseen,
             operations == 0 ? "anything that clients see, because no route or message became an operation" : "what the answers say",
             $"whether acknowledged writes survive: fill in {DescriptionText.Example} for that",
         ]);
@@ -72,11 +72,9 @@ internal sealed class DescribeView(IRenderer renderer)
 
     private void Rows(string name, IEnumerable<string> lines)
     {
-        var all = lines.Distinct().ToList();
-        foreach (var (place, line) in all.Take(MaxLines).Index())
+        foreach (var (place, line) in lines.Distinct().Index())
         {
-            var more = place == MaxLines - 1 && all.Count > MaxLines ? $"; and {all.Count - MaxLines:N0} more" : "";
-            _output.Line(Cell.Dim((place == 0 ? name : "").PadRight(12)), Secrets.Hide(line) + more);
+            _output.Line(Cell.Dim((place == 0 ? name : "").PadRight(12)), Secrets.Hide(line));
         }
     }
 }

@@ -47,12 +47,75 @@ public sealed class DescribeSpecs : IDisposable
         Assert.Matches("POST /retire is left out: after it, n. exited", output);
         Assert.Matches("GET /admin is left out: .* sign in", output);
         Assert.Matches("/text is left out: .* 500 .*KeyNotFoundException", output);
+        Assert.Matches("(?ms)^failed .*/retire.*^note .*^not reached .*/admin.*^read .*all runs may hold", output);
         Assert.Contains("weather.example:443", output, StringComparison.Ordinal);
         Assert.DoesNotContain(
             "hunter2", output + await File.ReadAllTextAsync(Path.Combine(_here.Folder, "Notes.cs")), StringComparison.Ordinal);
         Assert.Matches(
             "(?s)2 seeds: all hold.*No judge reads", await _here.Lab(0, "simulate", "--app", "Notes.cs", "--runs=2", "--threads=1"));
         Assert.Contains("overwrites no file", await _here.Lab(2, "describe", "Notes"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task Every_region_gets_operations_and_a_message_that_fails_is_listed_first()
+    {
+        string[] regions = ["Cows", "Hens", "Pigs"];
+        var version = typeof(Akka.Hosting.ActorRegistry).Assembly.GetName().Version!.ToString(3);
+        Write("Farm/Farm.csproj", $"""
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <ItemGroup><PackageReference Include="Akka.Cluster.Hosting" Version="{version}" /></ItemGroup>
+            </Project>
+            """);
+        Write("Farm/Program.cs", """
+            global using Akka.Actor;
+            using Akka.Cluster.Hosting; using Akka.Cluster.Sharding; using Akka.Hosting; using Akka.Remote.Hosting;
+            var builder = Host.CreateApplicationBuilder(args);
+            builder.Services.AddAkka("farm", akka => akka.WithRemoting("localhost", 4053)
+                .WithClustering(new ClusterOptions { SeedNodes = ["akka.tcp://farm@localhost:4053"] })
+                .WithShardRegion<Cows>("cows", _ => Props.Create<Cows.Entity>(), Only<Cows.Message>(), new ShardOptions())
+                .WithShardRegion<Hens>("hens", _ => Props.Create<Hens.Entity>(), Only<Hens.Message>(), new ShardOptions())
+                .WithShardRegion<Pigs>("pigs", _ => Props.Create<Pigs.Entity>(), Only<Pigs.Message>(), new ShardOptions())
+                .WithShardRegion<Owls>("owls", _ => Props.Empty, Only<Owls>(), new ShardOptions())
+                .WithActors((system, _) =>
+                    ClusterSharding.Get(system).Start("bees", Props.Empty, ClusterShardingSettings.Create(system), Only<Owls>())));
+            builder.Build().Run();
+            static IMessageExtractor Only<T>() => HashCodeMessageExtractor.Create(3, message => message is T ? "one" : null);
+            public class Owls;
+            public record Kick : Cows.Message;
+            public class Egg { public int Weight => throw new NotSupportedException("It is too fragile to send."); }
+            public record Tickle : Pigs.Message;
+            public record Lay : Hens.Message;
+            """);
+        foreach (var region in regions)
+        {
+            Write($"Farm/{region}.cs", $$"""
+                public class {{region}}
+                {
+                    public abstract record Message;
+                    {{string.Concat(Enumerable.Range(1, 7).Select(number => $"public record Feed{number} : Message;"))}}
+                    public class Entity : ReceiveActor
+                    {
+                        public Entity() => Receive<Message>(message =>
+                        {
+                            Sender.Tell((object)message switch { Kick => throw new FormatException("Moo."), Lay => new Egg(), _ => 1 });
+                            if ((object)message is Tickle) throw new FormatException("Oink.");
+                        });
+                    }
+                }
+                """);
+        }
+
+        var output = await _here.Lab(0, "describe", "Farm");
+        var description = await File.ReadAllTextAsync(Path.Combine(_here.Folder, "Farm.cs"));
+        Assert.All(regions, region => Assert.Matches($@"(?s)(new {region}\.Feed.*?){{7}}", description));
+        Assert.Matches("(?m)^failed +Lay to Hens is kept.*Serialization breaks", output);
+        Assert.Matches("(?ms)Kick to Cows is left out.*FormatException.*^not reached Owls gets no.*region bees.*^nodes ", output);
+        Assert.Matches("Tickle to Pigs is answered and kept.*FormatException: Oink", output);
+        Assert.DoesNotContain("Kick to Hens", output, StringComparison.Ordinal);
+        Assert.Contains(
+            "Serialization", await _here.Lab(1, "simulate", "--app=Farm.cs", "--faults=none", "--seed=1"), StringComparison.Ordinal);
     }
 
     [Fact]

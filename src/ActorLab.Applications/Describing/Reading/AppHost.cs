@@ -6,9 +6,10 @@ namespace ActorLab.Applications;
 /// Reads the source of an Aspire AppHost, and gives each program the variables that Aspire would. It does not run the AppHost, which would
 /// read its user secrets and need its containers.
 /// </summary>
-internal sealed class AppHost(string path, UsersRepository repository)
+internal sealed partial class AppHost(string path, UsersRepository repository)
 {
     private const string Password = Secrets.Masked;
+    private const int MaxNesting = 10;
 
     /// <summary>The connection string of each kind of server. {0} is its host, and {1} a database.</summary>
     private static readonly Dictionary<string, string> Servers = new()
@@ -30,76 +31,116 @@ internal sealed class AppHost(string path, UsersRepository repository)
 
     /// <summary>Aspire's own calls that change nothing that a program sees, by how their names begin.</summary>
     private static readonly string[] Harmless =
-        ["WaitFor", "WithExternal", "WithHttp", "WithUrl", "WithEndpoint", "Publish", "Exclude", "WithCommand", "WithIcon", "WithParent"];
+    [
+        "WaitFor", "WithExternal", "WithHttp", "WithUrl", "WithEndpoint", "Publish", "Exclude", "WithCommand", "WithIcon", "WithParent",
+        "GetEndpoint", "WithLifetime", "WithDataVolume", "WithDataBindMount", "WithHostPort", "WithContainerName", "WithPgAdmin",
+        "WithPgWeb", "WithRedisInsight", "WithRedisCommander", "RunAsContainer",
+    ];
 
     private readonly Composition _composition = new([], []);
     private readonly Dictionary<string, Resource> _variables = [];
     private readonly List<string> _notStarted = [];
     private readonly List<string> _notRead = [];
+    private SourceConstants _constants = null!;
+    private string? _builder;
+    private int _nesting;
 
     public Composition Read()
     {
-        var folder = Path.GetDirectoryName(path)!;
-        string[] sources = UsersRepository.IsProject(path) ? [.. Directory.GetFiles(folder, "*.cs").Order(StringComparer.Ordinal)] : [path];
-        if (sources.FirstOrDefault(one => UsersRepository.TextOf(one).Contains("CreateBuilder", StringComparison.Ordinal)) is { } main)
+        if (AppHostSource.MainOf(path) is not { } main)
         {
-            _composition.Files.Add(main);
-            CallChains.In(UsersRepository.Read(main)).ForEach(Follow);
+            return _composition;
         }
 
-        if (_notStarted.Count > 0)
+        _composition.Files.Add(main);
+        var tokens = CallChains.TokensOf(UsersRepository.Read(main));
+        var others = AppHostSource.FilesOf(path, repository).Except([main]).Select(UsersRepository.TextOf).Select(CallChains.TokensOf);
+        _constants = new SourceConstants(tokens, others, expression => ResourceOf(expression)?.Text());
+        var chains = CallChains.In(tokens);
+        _builder = chains.Find(chain => chain.Calls[0].Method == "CreateBuilder")?.Variable;
+        foreach (var chain in chains)
         {
-            _composition.Notes.Add(Composition.NotStarted(_notStarted));
+            if (Follow(chain) is { } resource && chain.Variable is not null)
+            {
+                _variables[chain.Variable] = resource;
+            }
         }
 
-        if (_notRead.Count > 0)
-        {
-            _composition.Notes.Add(
-                $"The lab does not run the AppHost, so it does not know what these do: {string.Join(", ", _notRead.Distinct())}.");
-        }
-
+        SetServiceAddresses();
+        _composition.Secrets.AddRange(_constants.Secrets);
+        _composition.Note(_notStarted, names => $"The lab does not start {names}.");
+        _composition.Note(_notRead, names => $"The lab does not run the AppHost, so it does not know what these do: {names}.");
+        _composition.Note(
+            tokens.Intersect(["if", "switch", "for", "foreach", "while"]).Select(keyword => $"\"{keyword}\""),
+            names => $"The lab does not follow the AppHost's {names}: it takes every statement once.");
         return _composition;
     }
 
-    private void Follow(CallChain chain)
+    /// <summary>With <c>env</c>, an endpoint's port becomes a variable.</summary>
+    private static bool IsHarmless(ChainedCall call) =>
+        Harmless.Any(start => call.Method.StartsWith(start, StringComparison.Ordinal)) && !call.Names.Contains("env");
+
+    /// <returns>Null unless the chain ends with a resource.</returns>
+    private Resource? Follow(CallChain chain)
     {
         var resource = _variables.GetValueOrDefault(chain.Receiver);
         foreach (var call in chain.Calls)
         {
-            if (call.Method.StartsWith("Add", StringComparison.Ordinal) && call.TextAt(0) is { } name)
+            var isOfBuilder = chain.Receiver == _builder
+                || call.Method is "AddProject" or "AddCSharpApp" || Servers.ContainsKey(call.Method);
+            var adds = call.Method.StartsWith("Add", StringComparison.Ordinal);
+            if (adds && (resource is null ? isOfBuilder : resource.Program is null))
             {
-                resource = Add(resource, call, name);
+                resource = Add(resource, call);
             }
-            else if (resource?.Program is { } program)
+            else if (resource is null)
             {
-                Change(program, call);
+                NoteIfItMatters(call, isOfBuilder);
+            }
+            else if (!(resource.Program is null ? TryChangeServer(resource, call) : TryChangeProgram(resource, call)))
+            {
+                _notRead.Add($"{Shown(call)} of {resource.Name}");
             }
         }
 
-        if (chain.Variable is not null && resource is not null)
+        return resource;
+    }
+
+    /// <summary>A call on something unknown matters if it looks like Aspire's, or is handed the builder or a resource.</summary>
+    private void NoteIfItMatters(ChainedCall call, bool isOfBuilder)
+    {
+        var matters = isOfBuilder || call.Method.StartsWith("With", StringComparison.Ordinal)
+            || call.Arguments.SelectMany(tokens => tokens).Any(token => token == _builder || _variables.ContainsKey(token));
+        if (matters && !IsHarmless(call) && call.Method is not ("Build" or "Run" or "RunAsync" or "ConfigureAwait"))
         {
-            _variables[chain.Variable] = resource;
+            _notRead.Add(Shown(call));
         }
     }
 
-    private Resource Add(Resource? parent, ChainedCall call, string name)
+    private Resource? Add(Resource? parent, ChainedCall call)
     {
-        if (parent is not null)
+        var name = call.Argument(0, "name") is [var only] && _variables.ContainsKey(only) ? null : TextOf(call, 0, "name");
+        if (call.Method is "AddProject" or "AddCSharpApp")
         {
-            return parent with { Name = name, Database = call.TextAt(1) ?? name };
+            return AddProgram(call, name);
         }
 
-        if (call.Method is "AddProject" or "AddCSharpApp" && ProjectOf(call) is { } project)
+        if (name is null)
         {
-            _composition.Programs.Add(LaunchProfile.Read(name, project, _composition));
-            return new(name) { Program = _composition.Programs[^1] };
+            _notRead.Add(Shown(call));
+            return null;
+        }
+
+        if (parent is not null)
+        {
+            return parent with { Name = name, Database = TextOf(call, 1, "databaseName") ?? name };
         }
 
         if (call.Method is "AddParameter")
         {
             // Without a value here, it comes from the AppHost's own settings or secrets.
-            var isSecret = call.Arguments.Count > 2 || SecretSpellings.PartsOf(name, "any text").Count > 0;
-            return new(name) { Value = isSecret ? Password : call.TextAt(1) ?? Password };
+            var isSecret = call.Argument(3, "secret") is not ([] or ["false"]) || SecretSpellings.PartsOf(name, "any text").Count > 0;
+            return new(name) { Value = isSecret ? Password : TextOf(call, 1, "value") ?? Password };
         }
 
         var format = Servers.GetValueOrDefault(call.Method);
@@ -113,54 +154,62 @@ internal sealed class AppHost(string path, UsersRepository repository)
         return new(name) { Host = name, Format = format };
     }
 
-    private string? ProjectOf(ChainedCall call)
+    /// <returns>Whether the call was understood, or concerns something that the lab does not start anyway.</returns>
+    private bool TryChangeServer(Resource server, ChainedCall call)
     {
-        var named = call.TypeArgument is null && call.TextAt(1) is { } written ? UsersRepository.Beside(path, written) : null;
-        return repository.Projects
-            .Where(project => project == named || Path.GetDirectoryName(project) == named
-                || Path.GetFileNameWithoutExtension(project).Replace('.', '_').Replace('-', '_').Replace(' ', '_') == call.TypeArgument)
-            .MinBy(project => Path.GetRelativePath(path, project).Length);
-    }
-
-    private void Change(ComposedProgram program, ChainedCall call)
-    {
-        var other = _variables.GetValueOrDefault(call.TokenAt(0) ?? "");
-        switch (call.Method)
+        var isPostgres = _composition.PostgresHosts.Contains($"{server.Host}");
+        var target = call.Method switch
         {
-            case "WithReplicas" when int.TryParse(call.TokenAt(0), out var replicas) && replicas > 0:
-                program.Replicas = replicas;
-                break;
-            case "WithEnvironment" when call.TextAt(0) is { } name && (call.TextAt(1) ?? ValueOf(call.Arguments[^1])) is { } value:
-                program.Variables[name] = value;
-                break;
-            case "WithReference" when other?.Program is not null:
-                program.Variables[$"services__{other.Name}__http__0"] = other.Text()!;
-                break;
-            case "WithReference" when other?.Text() is { } connection:
-                program.Variables[$"ConnectionStrings__{call.TextAt(1) ?? other.Name}"] = connection;
-                break;
-            case "WithArgs" when call.Arguments.Select((_, place) => call.TextAt(place)).ToList() is var words && !words.Contains(null):
-                program.Arguments.AddRange(words!);
-                break;
-            case "WaitForCompletion" when other?.Program is { } job && _composition.Programs.Remove(job):
-                _composition.Notes.Add(Composition.LeftOutJob(job.Name));
-                break;
-            case var method when !Harmless.Any(start => method.StartsWith(start, StringComparison.Ordinal)):
-                _notRead.Add($"{method}({(other?.Name ?? call.TextAt(0))}) of {program.Name}");
-                break;
-            default:
-                break; // it is for the dashboard, the order of starts or publishing
+            "WithInitFiles" or "WithInitBindMount" => Composition.InitFolder,
+            "WithBindMount" => $"{TextOf(call, 1, "target")}",
+            _ => "",
+        };
+        if (isPostgres && target.StartsWith(Composition.InitFolder, StringComparison.Ordinal) && TextOf(call, 0, "source") is { } source)
+        {
+            _composition.AddInitFiles(server.Name, UsersRepository.Beside(path, source), target);
+            return true;
         }
+
+        return IsHarmless(call) || !(isPostgres || _composition.RedisHosts.Contains($"{server.Host}"));
     }
 
-    private string? ValueOf(string[] tokens) => tokens is [_] or [_, ".", "GetEndpoint", "(", _, ")"]
-        ? _variables.GetValueOrDefault(tokens[0])?.Text()
-        : null;
+    private string? TextOf(ChainedCall call, int place, string parameter) => _constants.TextOf(call.Argument(place, parameter));
+
+    /// <summary>A variable, an endpoint of one, or a resource that is added on the spot.</summary>
+    private Resource? ResourceOf(string[] expression)
+    {
+        if (expression is [var variable])
+        {
+            return _variables.GetValueOrDefault(variable);
+        }
+
+        if (_nesting == MaxNesting || CallChains.In(expression) is not [var chain] || chain.Length != expression.Length
+            || chain.Calls.SkipLast(1).Any(call => call.Method == "GetEndpoint"))
+        {
+            return null;
+        }
+
+        _nesting++;
+        var resource = Follow(chain);
+        _nesting--;
+        return resource;
+    }
+
+    /// <summary>Quotes no string but the name of a variable, since any other may be a secret.</summary>
+    private string Shown(ChainedCall call)
+    {
+        var first = string.Concat(call.Arguments.FirstOrDefault() ?? []);
+        var name = call.Method == "WithEnvironment" ? TextOf(call, 0, "name") : null;
+        var isName = first.All(letter => char.IsLetterOrDigit(letter) || letter is '.' or '_');
+        return $"{call.Method}({name ?? (isName ? first : "...")})";
+    }
 
     /// <summary>A program, a parameter, a server, or a database on a server.</summary>
     private sealed record Resource(string Name)
     {
         public ComposedProgram? Program { get; init; }
+
+        public List<string> Endpoints { get; } = ["http", "https"];
 
         public string? Value { get; init; }
 

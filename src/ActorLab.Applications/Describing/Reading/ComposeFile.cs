@@ -1,191 +1,136 @@
-using System.Text.RegularExpressions;
-using ActorLab.Lab;
-
 namespace ActorLab.Applications;
 
-/// <summary>
-/// Reads a compose file with its override file. It opens no <c>.env</c> file, because that is where people keep their secrets.
-/// </summary>
-internal sealed partial class ComposeFile(string file, UsersRepository repository)
+/// <summary>Makes programs and servers of the services of a compose file, and notes whatever it does not take.</summary>
+internal sealed class ComposeFile(string file, UsersRepository repository)
 {
     private const int MaxServices = 200;
 
-    private readonly Composition _composition = new([file], []);
+    /// <summary>The attributes that decide what the lab starts.</summary>
+    private static readonly string[] Taken = ["image", "build", "environment", "command", "entrypoint", "deploy", "scale"];
+
+    /// <summary>Attributes that are read elsewhere, or concern only the container. Any other one gets a note.</summary>
+    private static readonly string[] Harmless =
+    [
+        "extends", "depends_on", "hostname", "container_name", "networks", "ports", "expose", "restart", "healthcheck", "labels",
+        "logging", "platform", "pull_policy", "tty", "stdin_open", "init", "user", "develop", "cpus", "mem_limit", "shm_size",
+    ];
+
+    private readonly Composition _composition = new([], []);
 
     /// <exception cref="Console.BadInput">It is not YAML.</exception>
     public Composition Read()
     {
-        var changes = Path.ChangeExtension(file, $".override{Path.GetExtension(file)}");
-        if (File.Exists(changes))
+        var model = new ComposeLoader(_composition).Load(file);
+        var all = model["services"].Entries.Select(entry => new ComposeService(entry.Key, entry.Value, file)).ToList();
+        var services = all.FindAll(service => service["profiles"].IsEmpty);
+        var jobs = services.SelectMany(service => service["depends_on"].Entries)
+            .Where(entry => entry.Value["condition"].Text == "service_completed_successfully").Select(entry => entry.Key).ToHashSet();
+        var programs = repository.Programs.ToList();
+        var others = new List<ComposeService>();
+        foreach (var service in services.Take(MaxServices))
         {
-            _composition.Files.Add(changes);
-        }
-
-        var roots = _composition.Files.ConvertAll(Yaml.Read);
-        var services = roots.SelectMany(root => root["services"].Entries).Take(MaxServices).ToLookup(one => one.Key, one => one.Value);
-        var jobs = services.SelectMany(service => service).SelectMany(part => part["depends_on"].Entries)
-            .Where(one => one.Value["condition"].Text == "service_completed_successfully").Select(one => one.Key).ToHashSet();
-        var others = new List<string>();
-        foreach (var service in services.Select(parts => new Service(parts.Key, [.. parts])).Where(one => one["profiles"].Node is null))
-        {
-            if (ProjectOf(service) is not { } project)
-            {
-                others.AddRange(TryAddServer(service) ? [] : [service.Name]);
-            }
-            else if (jobs.Contains(service.Name))
+            var project = service.ProjectAmong(programs);
+            if (project is not null && jobs.Contains(service.Name))
             {
                 _composition.Notes.Add(Composition.LeftOutJob(service.Name));
             }
-            else
+            else if (project is not null)
             {
                 AddProgram(service, project);
             }
+            else if (!TryAddServer(service, model["configs"]))
+            {
+                others.Add(service);
+            }
         }
 
-        if (others.Count > 0)
-        {
-            _composition.Notes.Add(Composition.NotStarted(others));
-        }
-
-        if (roots.Exists(root => root["include"].Node is not null)
-            || services.Any(parts => parts.Any(one => one["extends"].Node is not null)))
-        {
-            _composition.Notes.Add($"What {Path.GetFileName(file)} includes or extends was not read.");
-        }
-
+        _composition.Secrets.AddRange(all.SelectMany(
+            service => GivenSecrets.Of(new AppRequest([]) { Environment = VariablesOf(service), Arguments = service.Words })));
+        NoteNotStarted(others.Where(service => service["build"].IsEmpty), "");
+        NoteNotStarted(others.Where(service => !service["build"].IsEmpty), ", whose build does not lead to one .NET project");
+        NoteNotStarted(all.Except(services), ", because it turns on no compose profile");
+        NoteNotStarted(services.Skip(MaxServices), $", because it reads only {MaxServices} services");
+        NoteOtherFiles();
         return _composition;
     }
 
-    /// <summary>Gives each <c>${NAME}</c> its default, or a mask if it is a secret.</summary>
-    /// <param name="text">A value of the file.</param>
-    /// <param name="unknown">Gets the names without a default, which become empty.</param>
-    internal static string Interpolate(string text, List<string> unknown) => Interpolation().Replace(text, match =>
+    /// <summary>A variable whose whole value is unknown stays unset, so that the program's own default applies.</summary>
+    private static OrderedDictionary<string, string> VariablesOf(ComposeService service) => new(
+        service["environment"].Entries.Where(entry => entry.Value is not { Text: "", Unset.Count: > 0 })
+            .Select(entry => KeyValuePair.Create(entry.Key, $"{entry.Value.Text}")));
+
+    private void NoteNotStarted(IEnumerable<ComposeService> services, string reason) =>
+        _composition.Note(services.Select(service => service.Name), names => $"The lab does not start {names}{reason}.");
+
+    private void NoteOtherFiles()
     {
-        var name = match.Groups["name"].Value;
-        if (match.Value == "$$" || SecretSpellings.PartsOf(name, "any text").Count > 0)
+        var variants = Directory.GetFiles(Path.GetDirectoryName(file)!, "*compose*.y*ml").Except(_composition.Files)
+            .Except(repository.ComposeFiles).Order(StringComparer.Ordinal);
+        _composition.Note(variants.Select(UsersRepository.Shown), names => $"The lab did not read {names}, which Compose needs -f for.");
+        _composition.Note(
+            _composition.Files.Select(read => UsersRepository.Beside(read, ".env")).Where(File.Exists).Select(UsersRepository.Shown),
+            names => $"The lab does not open {names}, so each ${{NAME:-default}} has its default.");
+    }
+
+    private void NoteIgnored(ComposeService service, string[] taken) => _composition.Note(
+        service.Attributes.Entries.Where(entry => !entry.Value.IsEmpty && !entry.Key.StartsWith("x-", StringComparison.Ordinal))
+            .Select(entry => entry.Key).Except(taken).Except(Harmless)
+            .Select(key => key == "volumes" ? $"volumes ({string.Join(", ", service[key].Mapping.Keys)})" : key),
+        names => $"{service.Name} runs without its {names}.");
+
+    private bool TryAddServer(ComposeService service, ComposeValue configs)
+    {
+        var isPostgres = service.Image is "postgres" or "postgresql" or "postgis" or "pgvector" or "timescaledb";
+        if (!isPostgres && service.Image is not ("redis" or "redis-stack" or "redis-stack-server" or "valkey" or "garnet"))
         {
-            return match.Value == "$$" ? "$" : Secrets.Masked;
+            return false;
         }
 
-        if (!match.Groups["default"].Success)
+        (isPostgres ? _composition.PostgresHosts : _composition.RedisHosts).AddRange(service.Aliases.Prepend(service.Name));
+        NoteIgnored(service, ["image", "environment", "env_file", "secrets", "deploy", "volumes", "configs"]);
+        var mounts = service["volumes"].Entries
+            .Concat(service["configs"].Entries.Select(entry => KeyValuePair.Create(entry.Key, configs[$"{entry.Value.Text}"]["file"])));
+        foreach (var (target, source) in mounts.OrderBy(mount => mount.Key, StringComparer.Ordinal))
         {
-            unknown.Add(name);
+            if (isPostgres && target.StartsWith(Composition.InitFolder, StringComparison.Ordinal))
+            {
+                _composition.AddInitFiles(service.Name, source.Unset.Count == 0 ? source.FullPath : null, target);
+            }
+            else if (Path.HasExtension(target))
+            {
+                _composition.Notes.Add($"{service.Name} runs without its {target}.");
+            }
         }
 
-        return match.Groups["default"].Value;
-    });
+        return true;
+    }
 
-    private static string Plain(string? text) => Interpolate(text ?? "", []);
-
-    /// <summary>Such as <c>shop</c> for <c>registry.example/team/shop:1.2</c>.</summary>
-    private static string ImageOf(Service service) => Plain(service["image"].Text).Split('/')[^1].Split(':', '@')[0];
-
-    /// <summary>A command that names a program replaces the image's own. Any other one is arguments.</summary>
-    private static List<string> ArgumentsIn(Yaml command)
+    private void AddProgram(ComposeService service, string project)
     {
-        var written = command.Text is { } line ? LaunchProfile.WordsOf(line) : command.Items.Select(item => item.Text);
-        return written.Select(Plain).ToList() switch
+        var replicas = service["deploy"]["replicas"].Text ?? service["scale"].Text;
+        var program = new ComposedProgram(service.Name, project)
         {
-            ["dotnet", var library, .. var arguments] when library.EndsWith(".dll", StringComparison.Ordinal) => arguments,
-            ["dotnet" or "sh" or "bash" or ['/' or '.', ..], ..] => [],
-            var words => words,
+            Replicas = int.TryParse(replicas, out var count) ? count : null,
+            Variables = VariablesOf(service),
+            Arguments = service.Arguments ?? [],
+            Aliases = [.. service.Aliases],
         };
-    }
-
-    private static string Letters(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
-
-    [GeneratedRegex(@"\$\$|\$(?<name>[A-Za-z_]\w*)|\$\{(?<name>\w+)(:?-(?<default>[^}]{0,1000})|:?[?+][^}]{0,1000})?\}")]
-    private static partial Regex Interpolation();
-
-    [GeneratedRegex(@"<(ContainerRepository|ContainerImageName|AssemblyName)>(?<name>[^<]+)<")]
-    private static partial Regex NameInProject();
-
-    [GeneratedRegex(@"^\s*(ENTRYPOINT|CMD|RUN dotnet publish).*", RegexOptions.Multiline)]
-    private static partial Regex StartLine();
-
-    private static IEnumerable<string> NamesOf(string project) => NameInProject().Matches(UsersRepository.TextOf(project))
-        .Select(match => match.Groups["name"].Value.Split('/')[^1]).Append(Path.GetFileNameWithoutExtension(project));
-
-    /// <summary>The one that its Dockerfile starts, the only one beside that file, or the one that is named like its image.</summary>
-    private string? ProjectOf(Service service)
-    {
-        var build = service["build"];
-        if (build.Node is null)
+        if (program.Replicas <= 0)
         {
-            return repository.Programs.Where(project => NamesOf(project).Any(name => Letters(name) == Letters(ImageOf(service))))
-                .MinBy(project => Path.GetRelativePath(file, project).Length);
+            _composition.Notes.Add($"{service.Name} is left out, because it has no replicas.");
+            return;
         }
 
-        var context = UsersRepository.Beside(file, Plain(build.Text ?? build["context"].Text ?? "."));
-        var dockerfile = UsersRepository.Beside(Path.Combine(context, "Dockerfile"), Plain(build["dockerfile"].Text ?? "Dockerfile"));
-        var text = UsersRepository.TextOf(dockerfile);
-        var words = StartLine().Matches(text).SelectMany(line => line.Value.Split(' ', '"', '/', '\\', '\r')).ToHashSet();
-        var within = repository.Programs.Where(project => UsersRepository.IsWithin(project, context)).ToList();
-        var named = within.FindAll(project =>
-            words.Contains(Path.GetFileName(project)) || NamesOf(project).Any(name => words.Contains($"{name}.dll")));
-        var beside = within.FindAll(project => UsersRepository.IsWithin(project, Path.GetDirectoryName(dockerfile)!));
-        return named is [var started] ? started
-            : beside is [var only] && (text.Length == 0 || text.Contains("dotnet", StringComparison.Ordinal)) ? only
-            : null;
-    }
-
-    private bool TryAddServer(Service service)
-    {
-        var image = ImageOf(service);
-        var hosts = image is "postgres" or "postgresql" or "postgis" or "pgvector" or "timescaledb" ? _composition.PostgresHosts
-            : image is "redis" or "redis-stack" or "redis-stack-server" or "valkey" or "garnet" ? _composition.RedisHosts
-            : null;
-        hosts?.AddRange(new[] { service.Name, service["hostname"].Text, service["container_name"].Text }.OfType<string>());
-        foreach (var volume in service["volumes"].Items)
+        _composition.Programs.Add(program);
+        if (replicas is not null && program.Replicas is null)
         {
-            var paths = volume.Text?.Split(':') ?? [$"{volume["source"].Text}", $"{volume["target"].Text}"];
-            if (paths is [var source, var target, ..] && target.StartsWith("/docker-entrypoint-initdb.d", StringComparison.Ordinal))
-            {
-                var path = UsersRepository.Beside(file, source);
-                var files = Directory.Exists(path) ? Directory.GetFiles(path) : [path];
-                _composition.SqlFiles.AddRange(
-                    files.Where(one => hosts == _composition.PostgresHosts && Path.GetExtension(one) == ".sql" && File.Exists(one)));
-            }
+            _composition.Notes.Add($"The lab cannot tell how many replicas {service.Name} has.");
         }
 
-        return hosts is not null;
-    }
-
-    private void AddProgram(Service service, string project)
-    {
-        var replicas = Plain(service["deploy"]["replicas"].Text ?? service["scale"].Text);
-        var program = new ComposedProgram(service.Name, project) { Replicas = int.TryParse(replicas, out var count) ? count : null };
-        var unknown = new List<string>();
-        foreach (var environment in service.Parts.Select(part => part["environment"]))
-        {
-            var listed = environment.Items.Select(item => $"{item.Text}".Split('=', 2))
-                .Select(pair => (pair[0], pair.ElementAtOrDefault(1)));
-            foreach (var (name, written) in environment.Entries.Select(one => (one.Key, one.Value.Text)).Concat(listed))
-            {
-                var value = Interpolate(written ?? $"${{{name}}}", unknown);
-                if (value.Length > 0 || written == "")
-                {
-                    program.Variables[name] = value;
-                }
-            }
-        }
-
-        program.Arguments.AddRange(ArgumentsIn(service["command"]));
-        if (unknown.Count > 0 || service["env_file"].Node is not null)
-        {
-            var lacking = unknown.Count > 0 ? string.Join(", ", unknown.Distinct()) : "the variables of its env_file";
-            _composition.Notes.Add($"{service.Name} lacks {lacking}, because the lab reads no .env file.");
-        }
-
-        if (program.Replicas is null or > 0)
-        {
-            _composition.Programs.Add(program);
-        }
-    }
-
-    /// <summary>A service as each file has it. The last file that says something wins.</summary>
-    private sealed record Service(string Name, Yaml[] Parts)
-    {
-        public Yaml this[string key] => Parts.Select(part => part[key]).LastOrDefault(value => value.Node is not null);
+        _composition.Note(
+            Taken.SelectMany(attribute => service[attribute].AllUnset()),
+            names => $"{service.Name} lacks {names}, because the lab reads no .env file.");
+        NoteIgnored(service, service.Arguments is null ? [.. Taken.Except(["command", "entrypoint"])] : Taken);
+        _composition.Note(service.OnlyInDockerfile(), names => $"{service.Name} runs without its Dockerfile's {names}.");
     }
 }

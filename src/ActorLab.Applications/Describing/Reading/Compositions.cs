@@ -6,6 +6,7 @@ namespace ActorLab.Applications;
 /// <summary>Finds the ways to run what a user has named.</summary>
 internal static class Compositions
 {
+    private const int MaxUnusedShown = 3;
     private const string Needs = "lab describe needs a project, a folder, a compose file or an AppHost.";
 
     /// <returns>The nearest compose file or AppHost that has all named projects, if there is one; and then the launch profiles.</returns>
@@ -17,9 +18,11 @@ internal static class Compositions
         var repository = new UsersRepository(folder);
         if (named is [var file] && IsComposition(file))
         {
-            return Read(file, repository) is { Programs.Count: > 0 } composition
+            var composition = Read(file, repository);
+            var refusal = $"{Shown(file)} has no program whose .NET project the lab can find: name the projects.";
+            return composition.Programs.Count > 0
                 ? [composition]
-                : throw new BadInput($"{Shown(file)} has no program whose .NET project the lab can find: name the projects.");
+                : throw new BadInput(Lab.Secrets.Shorten(string.Join(' ', composition.Notes.Prepend(refusal)), 2_000));
         }
 
         if (named.Find(IsComposition) is { } among)
@@ -29,24 +32,39 @@ internal static class Compositions
 
         List<string> projects = [.. named.SelectMany(ProgramsIn).Distinct()];
         var profiles = LaunchProfile.Of(projects);
-        foreach (var candidate in repository.AppHosts.Concat(repository.ComposeFiles).OrderBy(one => StepsUp(folder, one)))
+        var unreadable = new List<string>();
+        var unused = repository.AppHosts.Concat(repository.ComposeFiles).OrderBy(one => StepsUp(folder, one)).ToList();
+        List<Composition> found = [profiles];
+        foreach (var candidate in unused.ToList())
         {
             try
             {
                 var composition = Read(candidate, repository);
-                var has = projects.ConvertAll(project => composition.Programs.Exists(one => one.Project == project));
-                if (named.Exists(Directory.Exists) ? has.Contains(true) : !has.Contains(false))
+                var lacking = projects.Except(composition.Programs.Select(program => program.Project)).ToList();
+                if (named.Exists(Directory.Exists) ? lacking.Count < projects.Count : lacking.Count == 0)
                 {
-                    return [composition, profiles];
+                    composition.Note(lacking.Select(Shown), names => $"No node runs {names}.");
+                    unused.Remove(candidate);
+                    found.Insert(0, composition);
+                    break;
                 }
             }
             catch (BadInput e)
             {
-                profiles.Notes.Add(e.Message);
+                unreadable.Add(e.Message);
+                unused.Remove(candidate);
             }
         }
 
-        return [profiles];
+        var more = unused.Count > MaxUnusedShown ? $" and {unused.Count - MaxUnusedShown:N0} more" : "";
+        foreach (var composition in found)
+        {
+            composition.Notes.AddRange(unreadable);
+            composition.Note(
+                unused.Take(MaxUnusedShown).Select(Shown), names => $"The lab did not use {names}{more}. Name such a file to describe it.");
+        }
+
+        return found;
     }
 
     private static int StepsUp(string folder, string file) =>

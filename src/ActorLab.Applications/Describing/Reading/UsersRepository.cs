@@ -25,7 +25,7 @@ internal sealed partial class UsersRepository
             ?? (above.Contains(Environment.CurrentDirectory) ? Environment.CurrentDirectory : folder);
 
         // The named folder is listed by itself too, in case the limits hide it.
-        _files = [.. FilesBelow(folder).Union(FilesBelow(root)).Order(StringComparer.Ordinal)];
+        _files = [.. FilesBelow(folder, SaysWhatRuns).Union(FilesBelow(root, SaysWhatRuns)).Order(StringComparer.Ordinal)];
     }
 
     public IEnumerable<string> Projects => _files.Where(IsProject);
@@ -34,7 +34,10 @@ internal sealed partial class UsersRepository
     public IEnumerable<string> Programs => Projects.Where(project => TextOf(project) is var text && Runs().IsMatch(text)
         && !NoProgram().IsMatch(text));
 
-    public IEnumerable<string> ComposeFiles => _files.Where(file => ComposeName().IsMatch(Path.GetFileName(file)));
+    /// <summary>Those of one folder come in the order in which Compose prefers them.</summary>
+    public IEnumerable<string> ComposeFiles => _files.Where(file => ComposeName().IsMatch(Path.GetFileName(file)))
+        .OrderBy(file => Path.ChangeExtension(file, null), StringComparer.Ordinal)
+        .ThenBy(file => Path.GetFileName(file) == "docker-compose.yaml");
 
     /// <summary>Projects, and single files.</summary>
     public IEnumerable<string> AppHosts => _files.Where(IsAppHost)
@@ -61,8 +64,16 @@ internal sealed partial class UsersRepository
     }
 
     /// <summary>The full path that a file means by a relative one, which may have been written on Windows.</summary>
-    public static string Beside(string file, string path) => Path.TrimEndingDirectorySeparator(
-        Path.GetFullPath(path.Replace('\\', '/').Replace('\0', ' '), Path.GetDirectoryName(file)!));
+    public static string Beside(string file, string path) => Within(Path.GetDirectoryName(file)!, path);
+
+    /// <summary>Like <see cref="Beside"/>, for a path that is relative to a folder.</summary>
+    public static string Within(string folder, string path) =>
+        Path.TrimEndingDirectorySeparator(Path.GetFullPath(path.Replace('\\', '/').Replace('\0', ' '), folder));
+
+    /// <summary>The C# files in a project's folder, and then those below it.</summary>
+    public static IEnumerable<string> SourcesOf(string project) =>
+        FilesBelow(Path.GetDirectoryName(project)!, name => Path.GetExtension(name) == ".cs")
+            .OrderBy(file => Above(file).Count()).ThenBy(file => file, StringComparer.Ordinal);
 
     /// <summary>A path as the user would type it.</summary>
     public static string Shown(string path) => Path.GetRelativePath(Environment.CurrentDirectory, path);
@@ -94,7 +105,10 @@ internal sealed partial class UsersRepository
         }
     }
 
-    private static FileSystemEnumerable<string> FilesBelow(string root)
+    private static bool SaysWhatRuns(string name) =>
+        IsProject(name) || ComposeName().IsMatch(name) || name.Equals("apphost.cs", StringComparison.OrdinalIgnoreCase);
+
+    private static FileSystemEnumerable<string> FilesBelow(string root, Func<string, bool> isWanted)
     {
         var folders = 0;
         var options = Options;
@@ -102,8 +116,7 @@ internal sealed partial class UsersRepository
         return new(root, (ref entry) => entry.ToFullPath(), options)
         {
             ShouldRecursePredicate = (ref entry) => !Skipped.Contains(entry.FileName.ToString()) && ++folders < MaxFolders,
-            ShouldIncludePredicate = (ref entry) => !entry.IsDirectory && entry.FileName.ToString() is var name
-                && (IsProject(name) || ComposeName().IsMatch(name) || name.Equals("apphost.cs", StringComparison.OrdinalIgnoreCase)),
+            ShouldIncludePredicate = (ref entry) => !entry.IsDirectory && isWanted(entry.FileName.ToString()),
         };
     }
 

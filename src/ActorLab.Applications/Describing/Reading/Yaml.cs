@@ -15,6 +15,9 @@ internal readonly record struct Yaml(YamlNode? Node)
         ? scalar.Value
         : null;
 
+    /// <summary>Such as <c>!reset</c>; null if it has none.</summary>
+    public string? Tag => Node is { Tag.IsEmpty: false } ? Node.Tag.Value : null;
+
     public IEnumerable<Yaml> Items => (Node as YamlSequenceNode)?.Children.Select(item => new Yaml(item)) ?? [];
 
     /// <summary>With those that <c>&lt;&lt;</c> merges in.</summary>
@@ -22,8 +25,9 @@ internal readonly record struct Yaml(YamlNode? Node)
 
     public Yaml this[string key] => Entries.FirstOrDefault(one => one.Key == key).Value;
 
+    /// <returns>Its documents.</returns>
     /// <exception cref="BadInput">It is not YAML.</exception>
-    public static Yaml Read(string file)
+    public static List<Yaml> Read(string file)
     {
         var text = UsersRepository.Read(file);
         try
@@ -40,7 +44,7 @@ internal readonly record struct Yaml(YamlNode? Node)
 
             var stream = new YamlStream();
             stream.Load(new StringReader(text));
-            return new(stream.Documents.FirstOrDefault()?.RootNode);
+            return [.. stream.Documents.Select(document => new Yaml(document.RootNode))];
         }
         catch (Exception e) when (e is YamlException or ArgumentException or InvalidOperationException)
         {

@@ -83,7 +83,8 @@ public sealed class CompositionTests : IDisposable
         Assert.Equal([("api", 3), ("web", 2)], composition.Programs.Select(one => (one.Name, one.Replicas ?? 0)));
         Assert.Equal("ConnectionStrings__Main=Host=pg;Database=orders_db", Variables(composition.Programs[0]));
         Assert.Equal(
-            "services__api__http__0=http://api ConnectionStrings__cache=cache:6379 Stripe=*** Motto=say \"hi\" // )",
+            "ConnectionStrings__cache=cache:6379 Stripe=*** Motto=say \"hi\" // ) "
+            + "services__api__http__0=http://api services__api__https__0=http://api",
             Variables(composition.Programs[1]));
         Assert.Matches("migrate is left out.*WithOurDefaults", string.Concat(composition.Notes));
     }

@@ -25,6 +25,9 @@ public sealed class DraftTests : IDisposable
     [InlineData("Jwt__Key", "hunter2", $"\"{StandIn}\"")]
     [InlineData("Upstream", "bob:password", $"\"bob:{StandIn}\"")]
     [InlineData("Upstream", "ann@example.com:hunter2", $"\"ann@example.com:{StandIn}\"")]
+    [InlineData("Upstream", "ann:BlueKettleRiver", $"\"ann:{StandIn}\"")]
+    [InlineData("Users", "ann:kettle,bob:blue-river", $"\"ann:{StandIn},bob:{StandIn}\"")]
+    [InlineData("Sidecar", "redis:alpine", "\"redis:alpine\"")]
     [InlineData("Store", "bob:hunter@db:3306/shop", $"\"bob:{StandIn}@db:3306/shop\"")]
     [InlineData("Broker", "kafka:29092", "\"kafka:29092\"")]
     [InlineData("Image", "shop:1.2.3-alpine", "\"shop:1.2.3-alpine\"")]
@@ -56,7 +59,36 @@ public sealed class DraftTests : IDisposable
 
         var draft = new Draft(_composition, _libraries, new AppRequest([]) { Environment = given });
         Assert.All(draft.Groups[0].Variables.Values, setting => Assert.Equal(StandIn, setting.Value));
-        Assert.Equal("These variables get a made-up secret: MAIL_PASSWORD, MAIL, BUS_TOKEN, BUS.", draft.Notes.Single());
+        Assert.Equal(
+            "A made-up secret replaces the real one in MAIL_PASSWORD, MAIL, BUS_TOKEN, BUS.",
+            new ActorLab.Lab.Secrets([]).Mask(draft.Notes.Single()));
+    }
+
+    [Fact]
+    public void A_password_of_letters_is_not_copied_from_an_argument_or_from_inside_a_value()
+    {
+        _composition.Secrets.AddRange(["BlueKettleRiver", "postgres"]);
+        var shop = Add("shop");
+        shop.Variables["LOGIN"] = "postgres/BlueKettleRiver";
+        shop.Arguments.AddRange(["-u", "ann:kettle", "--as=bob:kettle", "BlueKettleRiver"]);
+
+        var draft = NewDraft();
+        Assert.Equal($"postgres/{StandIn}", draft.Groups[0].Variables["LOGIN"].Value);
+        Assert.Equal(["-u", $"ann:{StandIn}", $"--as=bob:{StandIn}", StandIn], draft.Groups[0].Arguments);
+        Assert.EndsWith("LOGIN, the arguments of shop.", draft.Notes.Single(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_alias_leads_to_its_node_and_an_address_that_does_not_is_noted()
+    {
+        var web = Add("web");
+        web.Arguments.Add("--api=http://back:80");
+        web.Variables["PEER"] = "api:4053";
+        Add("api").Aliases.Add("back");
+
+        var draft = NewDraft();
+        Assert.Equal(("--api=http://n2:8080", true), (draft.Groups[0].Arguments[0], draft.Groups[1].IsAddressed));
+        Assert.StartsWith("The host in PEER", draft.Notes.Single(), StringComparison.Ordinal);
     }
 
     [Fact]
