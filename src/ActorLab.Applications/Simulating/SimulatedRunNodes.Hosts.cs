@@ -1,12 +1,15 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
 // The faults of a node's host and of Redis.
 internal sealed partial class SimulatedRunNodes
 {
+    private Dice _diskDice = World.Current.DiceFor(DiceStream.PowerLoss);
+
     private void StrikeHost(FaultAction.HostFault fault)
     {
         if (fault.Trouble == HostTrouble.Resets)
@@ -18,7 +21,7 @@ internal sealed partial class SimulatedRunNodes
         }
         else if (_cluster[fault.Node] is { Process.IsDead: false } node)
         {
-            if (fault.Trouble == HostTrouble.LosesPower && node.Process.Disk!.Unsynced?.LosePower() is { Count: > 0 } files)
+            if (fault.Trouble == HostTrouble.LosesPower && node.Process.Disk!.Unsynced?.LosePower(ref _diskDice) is { Count: > 0 } files)
             {
                 _cluster.Recording.Note(node.Name, TraceKind.Note, $"{node.Name} loses what it had not synced of {NamesOf(files)}");
             }

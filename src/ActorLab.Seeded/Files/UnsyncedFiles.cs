@@ -4,8 +4,8 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorLab.Seeded;
 
 /// <summary>
-/// Remembers what a loss of power would leave of the files that one host writes: their contents at the last sync. Names need no sync,
-/// because .NET has no call that syncs a folder. So a file that is renamed before it is synced keeps its new name, and loses its data.
+/// Remembers the last sync of each file that one host writes, for <see cref="PowerLossOutcomes"/>. Names need no sync,
+/// because .NET has no call that syncs a folder. So a file that is renamed before it is synced keeps its new name, and may lose its data.
 /// </summary>
 internal sealed class UnsyncedFiles : IDisposable
 {
@@ -65,6 +65,16 @@ internal sealed class UnsyncedFiles : IDisposable
         }
     }
 
+    /// <summary>Call it when a program sets the length of a file, as opening with <see cref="FileMode.Create"/> does.</summary>
+    public void Truncated(SafeHandle handle, long length)
+    {
+        using var outside = new HookSwitch.Off();
+        if (LibC.InodeOfFile(PathOf(handle)) is { } inode)
+        {
+            _byInode.GetValueOrDefault(inode)?.Truncated(length);
+        }
+    }
+
     /// <summary>Call it just before a handle is closed.</summary>
     public void Closing(SafeHandle handle)
     {
@@ -95,18 +105,18 @@ internal sealed class UnsyncedFiles : IDisposable
         }
     }
 
-    /// <summary>Gives every file the contents of its last sync. Call it just before the host's process is killed.</summary>
-    /// <returns>The names of the files that this has changed, sorted.</returns>
-    public List<string> LosePower()
+    /// <summary>Draws what is left of every file. Call it just before the host's process is killed.</summary>
+    /// <returns>The files that this has changed, sorted, such as <c>state.json (now empty)</c>.</returns>
+    public List<string> LosePower(ref Dice dice)
     {
         using var outside = new HookSwitch.Off();
         var changed = new List<string>();
         foreach (var file in _byInode.Values)
         {
             // A file that has lost the name under which it was opened may still have another, so it is reverted too.
-            if (file.Revert() && NameOf(file.Handle) is { } name)
+            if (file.Revert(ref dice) is { } outcome && NameOf(file.Handle) is { } name)
             {
-                changed.Add(name);
+                changed.Add($"{name} ({outcome})");
             }
         }
 
@@ -142,6 +152,7 @@ internal sealed class UnsyncedFiles : IDisposable
     {
         /// <summary>Null if the file was too large.</summary>
         private byte[]? _synced;
+        private long _minLength;
 
         public SafeFileHandle Handle => handle;
 
@@ -150,21 +161,36 @@ internal sealed class UnsyncedFiles : IDisposable
         public void Sync()
         {
             _synced = Contents();
+            _minLength = _synced?.Length ?? 0;
             Writers.RemoveAll(writer => writer.Handle.IsClosed);
         }
 
-        /// <returns>Whether that has changed it.</returns>
-        public bool Revert()
+        public void Truncated(long length) => _minLength = Math.Min(_minLength, length);
+
+        /// <returns>What has become of the file; null if it has lost nothing.</returns>
+        public string? Revert(ref Dice dice)
         {
             var isSynced = Writers.Exists(writer => writer is { WritesThrough: true, Handle.IsClosed: false });
-            if (isSynced || _synced is null || Contents() is not { } written || written.AsSpan().SequenceEqual(_synced))
+            if (isSynced || _synced is null || Contents() is not { } written)
             {
-                return false;
+                return null;
             }
 
-            RandomAccess.SetLength(handle, _synced.Length);
-            RandomAccess.Write(handle, _synced, fileOffset: 0);
-            return true;
+            var left = PowerLossOutcomes.Draw(_synced, written, (int)Math.Min(_minLength, written.Length), ref dice);
+            if (left.AsSpan().SequenceEqual(written))
+            {
+                return null;
+            }
+
+            RandomAccess.SetLength(handle, left.Length);
+            RandomAccess.Write(handle, left, fileOffset: 0);
+            return left switch
+            {
+                [] => "now empty",
+                _ when left.AsSpan().SequenceEqual(_synced) => "as last synced",
+                _ when written.AsSpan().StartsWith(left) => "cut short",
+                _ => "partly old",
+            };
         }
 
         private byte[]? Contents()

@@ -68,6 +68,9 @@ internal static class FileHooks
     [Hook(DotNetInternals.SyncFile, IsBefore = true)]
     public static void Sync(ref SafeFileHandle handle) => Own.Disk?.Unsynced?.Synced(handle);
 
+    [Hook(DotNetInternals.TruncateFile, IsBefore = true)]
+    public static void Truncate(ref SafeFileHandle handle, ref long length) => Own.Disk?.Unsynced?.Truncated(handle, length);
+
     /// <summary>The call does not say which file is mapped, so it counts for all.</summary>
     [Hook(DotNetInternals.SyncMapping, IsBefore = true)]
     public static void SyncMapping(ref nint address, ref ulong length, ref int flags) => Own.Disk?.Unsynced?.SyncAll();

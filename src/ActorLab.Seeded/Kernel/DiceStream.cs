@@ -25,4 +25,7 @@ internal enum DiceStream
 
     /// <summary>Which connections a fault resets, and when.</summary>
     Resets = 13,
+
+    /// <summary>What a loss of power leaves of each file.</summary>
+    PowerLoss = 14,
 }

@@ -74,6 +74,9 @@ internal static partial class DotNetInternals
     [MemberOf(Unix, IsUnixOnly = true)]
     public const string SyncFile = "FSync(SafeFileHandle)";
 
+    [MemberOf(Unix, IsUnixOnly = true)]
+    public const string TruncateFile = "FTruncate(SafeFileHandle,Int64)";
+
     [MemberOf(Unix, "System.IO.MemoryMappedFiles", IsUnixOnly = true)]
     public const string SyncMapping = "MSync(IntPtr,UInt64,MemoryMappedSyncFlags)";
 

@@ -3,7 +3,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Tests.Seeded;
 
-/// <summary>A loss of power leaves every file with the contents of its last sync, under its newest name.</summary>
+/// <summary>A loss of power leaves every file as a real file system could, under its newest name.</summary>
 [Collection(nameof(PatchedRuntime))]
 public sealed class PowerLossTests(PatchedRuntime runtime) : IDisposable
 {
@@ -18,14 +18,12 @@ public sealed class PowerLossTests(PatchedRuntime runtime) : IDisposable
             File.WriteAllText("new", "lost");
             WriteAndSync("appended", "kept");
             File.AppendAllText("appended", " lost");
-            WriteAndSync("overwritten", "old");
-            File.WriteAllText("overwritten", "new");
             var open = new FileStream("open", FileMode.Create, FileAccess.Write, FileShare.None);
             open.Write("lost"u8);
             open.Flush();
         });
-        Assert.Equal(["appended", "new", "open", "overwritten"], host.LosePower());
-        Assert.Equal("appended=kept new= open= overwritten=old", host.Contents());
+        Assert.Equal(["appended (as last synced)", "new (now empty)", "open (now empty)"], host.LosePower());
+        Assert.Equal("appended=kept new= open=", host.Contents());
         return Task.CompletedTask;
     });
 
@@ -42,7 +40,7 @@ public sealed class PowerLossTests(PatchedRuntime runtime) : IDisposable
             File.WriteAllText("draft", "new");
             File.Move("draft", "wrong", overwrite: true);
         });
-        Assert.Equal(["wrong"], host.LosePower());
+        Assert.Equal(["wrong (now empty)"], host.LosePower());
         Assert.Equal("right=new wrong=", host.Contents());
         return Task.CompletedTask;
     });
@@ -89,7 +87,57 @@ public sealed class PowerLossTests(PatchedRuntime runtime) : IDisposable
         Assert.Equal("log=old", host.Contents());
     });
 
+    [Fact]
+    public Task A_file_that_is_overwritten_is_old_new_or_empty() => Run(static world =>
+    {
+        var host = new Machine(world);
+        Assert.Equal(["", "new", "old"], Outcomes(host, "old", () => File.WriteAllText("file", "new")));
+        Assert.Equal(["", "old"], Outcomes(host, "old", () => File.WriteAllText("file", "old")));
+        Assert.Equal(["", "new", "old"], Outcomes(host, "old", () =>
+        {
+            WriteAndSync("draft", "new");
+            File.Copy("draft", "file", overwrite: true);
+            File.Delete("draft");
+        }));
+        Assert.Equal(["o", "old", "one"], Outcomes(host, "old", () =>
+        {
+            using var file = File.OpenHandle("file", access: FileAccess.Write);
+            RandomAccess.SetLength(file, 1);
+            RandomAccess.Write(file, "ne"u8, 1);
+        }));
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public Task Pages_reach_the_disk_one_by_one_and_untouched_ones_stay() => Run(static world =>
+    {
+        var host = new Machine(world);
+        Assert.Equal([Pages("a"), Pages("ab"), Pages("abc")], Outcomes(host, Pages("a"), () => File.AppendAllText("file", Pages("bc"))));
+        Assert.Equal([Pages("aaa"), Pages("aba"), Pages("baa"), Pages("bba")], Outcomes(host, Pages("aaa"), () =>
+        {
+            using var file = new StreamWriter(File.OpenWrite("file"));
+            file.Write(Pages("bb"));
+        }));
+        return Task.CompletedTask;
+    });
+
     public void Dispose() => _root.Delete(recursive: true);
+
+    private static string Pages(string letters) => string.Concat(letters.Select(letter => new string(letter, PowerLossOutcomes.PageBytes)));
+
+    private static List<string> Outcomes(Machine host, string synced, Action write)
+    {
+        var outcomes = new SortedSet<string>(StringComparer.Ordinal);
+        for (var loss = 0; loss < 80; loss++)
+        {
+            host.Do(() => WriteAndSync("file", synced));
+            host.Do(write);
+            host.LosePower();
+            outcomes.Add(host.Contents()["file=".Length..]);
+        }
+
+        return [.. outcomes];
+    }
 
     private static void WriteAndSync(string path, string text)
     {
@@ -108,6 +156,7 @@ public sealed class PowerLossTests(PatchedRuntime runtime) : IDisposable
         private readonly World _world;
         private readonly VirtualDisk _disk;
         private SimulatedProcess _process;
+        private Dice _dice = new(1);
 
         public Machine(World world)
         {
@@ -122,7 +171,7 @@ public sealed class PowerLossTests(PatchedRuntime runtime) : IDisposable
 
         public List<string> LosePower()
         {
-            var changed = _disk.Unsynced!.LosePower();
+            var changed = _disk.Unsynced!.LosePower(ref _dice);
             _process.Exit(SimulatedProcess.Killed);
             _process = Start();
             return changed;
