@@ -71,6 +71,10 @@ internal static class ThreadHooks
     [Hook(Threads, "get_IsThreadPoolThread()")]
     public static bool IsOfPool(object self) => self == Thread.CurrentThread && World.Current.Find(Thread.CurrentThread) is null;
 
+    /// <summary>When a task is waited for, the real pool would start its own threads inside the run, unless it has them already.</summary>
+    [Hook(DotNetInternals.NotifyBlocked)]
+    public static bool NotifyBlocked() => false;
+
     [Hook(Threads, "Sleep(Int32)")]
     public static void Sleep(int millis)
     {

@@ -26,6 +26,9 @@ internal static partial class DotNetInternals
     [MemberOf(WorkQueue)]
     public const string EnqueueUrgent = "EnqueueAtHighPriority(Object)";
 
+    [MemberOf("System.Threading.ThreadPool")]
+    public const string NotifyBlocked = "NotifyThreadBlocked()";
+
     [MemberOf(Timer)]
     public const string ChangeTimer = "Change(UInt32,UInt32)";
 
