@@ -61,6 +61,9 @@ internal enum AgentEventKind
 
     /// <summary>The program has tried to reach a server outside the lab. The subject is its host, mostly with a port.</summary>
     ReachedOut,
+
+    /// <summary>A background service has stopped its host. The text is a clause that begins with "threw".</summary>
+    ServiceFailed,
 }
 
 /// <summary>

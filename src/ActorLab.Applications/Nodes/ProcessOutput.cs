@@ -103,6 +103,9 @@ internal sealed class ProcessOutput : IDisposable
             case AgentEventKind.Refusal:
                 _refusals[node] = told.Text;
                 return $"{node}{NodeProgram.RefusalWords}{told.Text}";
+            case AgentEventKind.ServiceFailed:
+                _thrown.TryAdd(node, $"It {Secrets.Shorten(told.Text, 500)}.");
+                return null;
             case AgentEventKind.Killed:
                 _supervisor.Lives.OrderCrash(node, $"{node} was killed {told.Text}; node start {node} starts it again");
                 return null;

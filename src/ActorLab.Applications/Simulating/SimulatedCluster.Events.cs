@@ -79,7 +79,11 @@ internal sealed partial class SimulatedCluster
         Recording.Hear(node.Name, told);
         node.IsOrdered |= told.Kind == AgentEventKind.Killed;
         node.Cause ??= told.Kind == AgentEventKind.Ending ? AgentReports.CauseOf(told.Subject) : null;
-        if (told.Kind == AgentEventKind.Refusal)
+        if (told.Kind == AgentEventKind.ServiceFailed)
+        {
+            node.ServiceFailure ??= HookSwitch.Outside(() => Secrets.Shorten(told.Text, 500));
+        }
+        else if (told.Kind == AgentEventKind.Refusal)
         {
             _world.End(DoesNotStart(node, told.Text));
         }
@@ -95,11 +99,11 @@ internal sealed partial class SimulatedCluster
         Reports.Judges.Ended(node.Name, TraceRing.Now);
         var cause = uncaught?.GetBaseException();
         var where = _isUp && cause is not null ? Caller.WhereThrown(cause) : ""; // at the start, the advice has the line
-        var how = cause is null
+        var how = node.ServiceFailure ?? (cause is null
             ? $"exited with code {code}{LastWords(node)}"
-            : $"threw {cause.GetType().Name}{where}: {SafeText.Shorten(cause.Message.TrimEnd('.'), 400)}";
+            : $"threw {cause.GetType().Name}{where}: {SafeText.Shorten(cause.Message.TrimEnd('.'), 400)}");
         Recording.Print(_world.Driver, uncaught?.ToString(), node.Name);
-        Recording.Note(node.Name, code == 0 ? TraceKind.Stop : TraceKind.Crash, node switch
+        Recording.Note(node.Name, code == 0 && node.ServiceFailure is null ? TraceKind.Stop : TraceKind.Crash, node switch
         {
             { IsOrdered: true } => code == SimulatedProcess.Killed ? $"{node.Name} is killed" : $"{node.Name} has stopped",
             { Cause: { } why } => $"{node.Name} ends, because {why}",

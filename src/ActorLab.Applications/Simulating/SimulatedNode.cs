@@ -51,6 +51,9 @@ internal sealed class SimulatedNode
     /// <summary>Why the cluster ends it; null unless it does.</summary>
     public string? Cause { get; set; }
 
+    /// <summary>See <see cref="AgentEventKind.ServiceFailed"/>; null if no service has failed.</summary>
+    public string? ServiceFailure { get; set; }
+
     /// <summary>Whether it has been seen in a cluster.</summary>
     public bool HasJoined { get; set; }
 

@@ -23,10 +23,12 @@ internal sealed class GenericHostObserver : IObserver<DiagnosticListener>, IObse
         {
             case ({ } node, ("HostBuilding", IHostBuilder builder)):
                 builder.ConfigureServices((_, services) => node.Configure(services));
+                builder.ConfigureServices((_, services) => services.AddSingleton(new BackgroundServiceWatch(services)));
                 break;
             case ({ } node, ("HostBuilt", IHost host)):
                 var started = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted;
                 node.OnHostBuilt(host.Services, () => started.IsCancellationRequested);
+                host.Services.GetService<BackgroundServiceWatch>()?.Start(host.Services);
                 break;
             default:
                 break; // another event
