@@ -27,7 +27,8 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     public StormOutcome Do()
     {
         var trouble = run.Hosts.Run(Play);
-        var record = RecordOf(trouble is null ? _result! : CutShortBy(trouble));
+        var result = trouble is null ? _result! : CutShortBy(trouble);
+        var record = RecordOf(_cluster?.Redis?.Caveats.Apply(result) ?? result);
         return new StormOutcome(record)
         {
             Storm = record.Verdict == RunVerdict.Holds && run.Job.Report is null ? null : storm,

@@ -1,5 +1,6 @@
 using System.Net;
 using ActorLab.Agent;
+using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Seeded;
 
@@ -33,6 +34,8 @@ internal sealed class SimulatedRedis
 
     public Host Host { get; }
 
+    public GarnetCaveats Caveats { get; } = new();
+
     public bool HasTrouble => _troubles.Count > 0;
 
     /// <summary>The connections and packets that its faults have met.</summary>
@@ -50,6 +53,7 @@ internal sealed class SimulatedRedis
         server.Print = line =>
         {
             _recording.Print(server, line);
+            Caveats.Hear(line, TraceRing.Now);
             if (line == Ready)
             {
                 _world.Post(_world.Driver, listens.SetResult);

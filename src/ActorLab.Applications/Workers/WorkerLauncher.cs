@@ -69,7 +69,8 @@ internal sealed class WorkerLauncher : IWorkerSource, IDisposable
 
             if (application.RedisUse != RedisUse.None)
             {
-                application = application with { Redis = await RedisProgram.Require(remark, stopped).ConfigureAwait(false) };
+                var redis = await RedisProgram.Require(request.Apps[0], remark, stopped).ConfigureAwait(false);
+                application = application with { Redis = redis };
             }
 
             var runtime = await dotnet.ConfigureAwait(false);

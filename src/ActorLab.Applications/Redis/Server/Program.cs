@@ -1,63 +1,46 @@
-// The private Redis of a simulated run. The lab builds this file with Garnet when an application first needs it: see RedisProgram.
+// The private Redis of a simulated run. The lab builds this folder with Garnet when an application first needs it: see RedisProgram.
+// Garnet keeps the data, and runs single commands and Lua. The rest is done here, because there Garnet differs from Redis.
+using System.Globalization;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Garnet;
-using Garnet.server;
-using Garnet.server.Auth;
-using Garnet.server.Auth.Settings;
+using ActorLab.RedisServer;
 
-var port = int.Parse(args[0]);
-var tlsPort = int.Parse(args[1]);
+CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 var trustedSubject = args[2];
-string[] settings =
-[
-    "--bind", "0.0.0.0", "--port", $"{port}", "--protected-mode", "no", "--lua", "-q",
-    "--memory", "64m", "--page", "1m", "--index", "256k", "--pubsub-pagesize", "1m",
-
-    // The append-only file stands for the replica. It is up to a second behind, and the next process starts from it.
-    "--aof", "--aof-commit-freq", "1000", "--aof-memory", "4m", "--aof-page-size", "2m", "--recover",
-    "--checkpointdir", "/var/lib/redis", "--device-type", "RandomAccess",
-];
-using var server = new GarnetServer(settings, authenticationSettingsOverride: new AnyPassword());
-server.Start();
+var address = IPAddress.Parse(args.ElementAtOrDefault(3) ?? "0.0.0.0");
+var server = new Server(args.ElementAtOrDefault(4) ?? "/var/lib/actorlab-redis");
 
 // Hosted servers speak TLS on a second port.
 var certificate = new Lazy<X509Certificate2>(() => new CertificateRequest(trustedSubject, ECDsa.Create(), HashAlgorithmName.SHA256)
     .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200)));
-var listener = new TcpListener(IPAddress.Any, tlsPort);
-listener.Start();
+Task[] loops = [Listen(int.Parse(args[0]), isSecure: false), Listen(int.Parse(args[1]), isSecure: true), server.Replicate()];
 Console.WriteLine("ready");
-while (true)
+await await Task.WhenAny(loops);
+
+async Task Listen(int port, bool isSecure)
 {
-    _ = Relay(await listener.AcceptTcpClientAsync());
-}
-
-async Task Relay(TcpClient client)
-{
-    using var secure = new SslStream(client.GetStream());
-    using var plain = new TcpClient();
-    await secure.AuthenticateAsServerAsync(certificate.Value);
-    await plain.ConnectAsync(IPAddress.Loopback, port);
-    await Task.WhenAny(secure.CopyToAsync(plain.GetStream()), plain.GetStream().CopyToAsync(secure));
-}
-
-/// <summary>Accepts any password, and also none, so that an application can keep its connection string.</summary>
-internal sealed class AnyPassword : IAuthenticationSettings, IGarnetAuthenticator
-{
-    public bool IsAuthenticated => true;
-
-    public bool CanAuthenticate => true;
-
-    public bool HasACLSupport => false;
-
-    public bool Authenticate(ReadOnlySpan<byte> password, ReadOnlySpan<byte> username) => true;
-
-    public IGarnetAuthenticator CreateAuthenticator(StoreWrapper storeWrapper) => this;
-
-    public void Dispose()
+    var listener = new TcpListener(address, port);
+    listener.Start();
+    while (true)
     {
+        _ = Serve(await listener.AcceptSocketAsync(), isSecure);
+    }
+}
+
+async Task Serve(Socket socket, bool isSecure)
+{
+    using (socket)
+    {
+        socket.NoDelay = true;
+        using Stream stream = isSecure ? new SslStream(new NetworkStream(socket)) : new NetworkStream(socket);
+        if (stream is SslStream secure)
+        {
+            await secure.AuthenticateAsServerAsync(certificate.Value);
+        }
+
+        await new Connection(server).Serve(stream);
     }
 }
