@@ -19,8 +19,8 @@ public sealed class BackgroundServiceSpecs : IDisposable
         Assert.Matches($"Nodes Keep Running: n. {cause}", await Simulate(1, job));
 
     [Fact]
-    public async Task So_does_one_on_processes() =>
-        Assert.Matches(Threw, await _here.Lab(1, ["test", .. App, "--env=JOB=throw", "--env=DELAY=15000", "--time=40s"]));
+    public async Task So_does_one_on_processes() => Assert.Matches(
+        Threw, await _here.Lab(1, "test", "--app", Apps.Source("Libraries/ClusteredWorker"), "--nodes=1", "--faults=none", "--time=25s"));
 
     [Theory]
     [InlineData("stream", 3, "Garnet .* does not have XADD, so the run cannot be judged")]

@@ -24,7 +24,7 @@ public sealed class Sweeper(IConfiguration settings) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Delay(settings.GetValue("DELAY", 2_000), stoppingToken);
+        await Task.Delay(2_000, stoppingToken);
         switch (settings["JOB"])
         {
             case "throw":
