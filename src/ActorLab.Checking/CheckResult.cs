@@ -39,6 +39,9 @@ public sealed record Verdict(Property Property, VerdictKind Kind, Story? Story, 
 {
     /// <summary>Whether a goal that was never reached may lie beyond a bound of the search, or need events that the setting lacks.</summary>
     internal bool IsInconclusive { get; init; }
+
+    /// <summary>Whether the property was not judged only because nothing happened that tests it.</summary>
+    internal bool IsUntested { get; init; }
 }
 
 /// <summary>A step that threw an exception: a violated <see cref="Invariant"/>, or a bug in the role or model.</summary>
@@ -83,9 +86,16 @@ public sealed record CheckResult(
     /// <summary>The memory used by the tables of worlds at the end, in bytes.</summary>
     public long MemoryBytes { get; init; }
 
-    /// <summary>Whether the exploration was complete, no step failed, and every selected property holds or was reached.</summary>
-    public bool Passed => Complete && Failure is null && Verdicts.All(verdict =>
-        verdict.Kind is VerdictKind.Holds or VerdictKind.Reached or VerdictKind.Skipped);
+    /// <summary>
+    /// Whether the exploration was complete, no step failed, and every selected property holds or was reached. A property that nothing
+    /// tested is left out, provided that another one holds.
+    /// </summary>
+    public bool Passed => Complete && Failure is null && !TestedNothing && Verdicts.All(verdict =>
+        verdict.IsUntested || verdict.Kind is VerdictKind.Holds or VerdictKind.Reached or VerdictKind.Skipped);
+
+    /// <summary>Whether some property was not tested, and no other holds.</summary>
+    internal bool TestedNothing =>
+        Verdicts.Any(verdict => verdict.IsUntested) && Verdicts.All(verdict => verdict.Kind != VerdictKind.Holds);
 
     /// <summary>A shortest path to a violation or a failed step; null if there is none.</summary>
     public Story? Counterexample =>

@@ -7,7 +7,7 @@ internal static class BenOrOnCluster
 {
     public static ClusterForm Form { get; } = new(
         "ben-or", "Ben-Or: consensus by coin toss, among processes that crash or lie.",
-        request => HostScenario.Of(request.Nodes.ToSet()).AboutAnswers())
+        request => HostScenario.Of(request.Nodes.ToSet()))
     {
         FirstCommand = "ben-or decide --inputs 0,1,1",
         Test = new TestForm { Load = HostScenario.LoadOf },

@@ -62,13 +62,14 @@ public static class BenOrScenario
 
         var processes = NodeId.Range(options.Processes).Select(node => new Address(node, "process")).ToSeq();
         Seq<int> coin = options.Coin == BenOrOptions.FairCoin ? [0, 1] : [options.Coin];
+        var properties = ConsensusProperties.All.AlsoAssuming(Premises.EnoughNodes(options.Processes, 2, options.T));
         var scenario = new Scenario
         {
             Name = "ben-or",
             Illustration = BenOrFigures.Illustration,
             Placements = processes
                 .Select(at => new Placement(at, RoleBinding.Of(process(processes, options.T, coin, options.Inputs)))).ToSeq(),
-            Properties = options.Rounds == 0 ? ConsensusProperties.All : ConsensusProperties.All.Add(BenOrRounds.AtMost(options.Rounds)),
+            Properties = options.Rounds == 0 ? properties : properties.Add(BenOrRounds.AtMost(options.Rounds)),
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),
             Network = new Network(NoOpDeliversVanish: true),
             Faults = new FaultBudget(Crashes: options.Crashes),

@@ -35,7 +35,8 @@ public static class ByzantineScenario
         var loyal = BenOrScenario.Of(new BenOrOptions(n, given["t"]), (all, t, _, _) => process(all, t, inputs)) with
         {
             Name = Name,
-            Properties = [ConsensusProperties.Agreement, ConsensusProperties.Validity, AllDecide],
+            Properties = Seq.Of(ConsensusProperties.Agreement, ConsensusProperties.Validity, AllDecide)
+                .OnlyAssuming(Premise.AtMostTraitors(given["t"]), Premises.EnoughNodes(n, 5, given["t"]), Premise.DurableDisks),
             Constraint = TakeTurns,
         };
         var strategies = BenOrLies.Strategies(loyal.Nodes);

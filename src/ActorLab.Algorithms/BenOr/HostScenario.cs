@@ -7,6 +7,15 @@ public static class HostScenario
 {
     private static readonly Seq<string> Strategies = [.. BenOrLies.Strategies([]).Select(strategy => strategy.Name)];
 
+    private static readonly Coverage Decision = Coverage.When("decision", world => Decided(world).Any());
+
+    private static readonly Premise WithinBound = new(
+        "a run has no more traitors than its protocol tolerates",
+        (world, faults) => Decided(world).Select(part => part.Instance.Plan)
+            .Select(plan => Premise.TooManyFaulty(plan.Traitors.Count, plan.Nodes.Count, "nodes", plan.IsByzantine ? plan.T : 0)
+                ?? Premises.EnoughNodes(plan.Nodes.Count, plan.IsByzantine ? 5 : 2, plan.T).Breach(world, faults))
+            .FirstOrDefault(breach => breach is not null));
+
     public static OperationKind Operation { get; } = new(
         "decide",
         "Runs the protocol once, and shows who decided what in which round.",
@@ -40,9 +49,17 @@ public static class HostScenario
         Properties =
         [
             new Property.Always("Agreement", "No two loyal processes decide on different values.", world =>
-                Decided(world).GroupBy(part => part.Instance).All(same => same.DistinctBy(part => part.Decision!.Value).Count() == 1)),
+                Decided(world).GroupBy(part => part.Instance).All(same => same.DistinctBy(part => part.Decision!.Value).Count() == 1))
+            {
+                Covers = Decision,
+                Assumes = [WithinBound, Premise.DurableDisks],
+            },
             new Property.Always("Validity", "What is decided is the input of a loyal process.", world =>
-                Decided(world).All(part => part.Instance.Plan.IsLoyalInput(part.Decision!.Value))),
+                Decided(world).All(part => part.Instance.Plan.IsLoyalInput(part.Decision!.Value)))
+            {
+                Covers = Decision,
+                Assumes = [WithinBound, Premise.DurableDisks],
+            },
         ],
     };
 

@@ -17,22 +17,30 @@ internal static class BroadcastProperties
 {
     public const string Agreement = "Agreement", Validity = "Validity";
 
-    private static readonly Coverage Delivery = new("delivery", world => world.All<BroadcastState>().Sum(one => one.State.Disk.Delivered));
+    private static readonly Coverage Delivery =
+        Coverage.When("delivery", world => world.All<BroadcastState>().Any(process => process.State.Disk.Delivered > 0));
+
+    private static readonly Coverage LaterDelivery =
+        Coverage.When("later delivery", world => world.All<BroadcastState>().Any(process => process.State.Disk.Delivered > 1));
+
+    private static readonly Coverage OfOneOrigin = Coverage.When(
+        "later delivery from one origin", world => world.Observed(Deliveries.Observer).Logs.Values.Any(log => log.Any(id => id.Number > 1)));
 
     private static readonly Seq<Property> Ladder =
     [
-        Never(Deliveries.NoDuplication, "No process delivers a message twice."),
+        Never(Deliveries.NoDuplication, Delivery, "No process delivers a message twice."),
         new Property.Always(
             Agreement, "If a running process has a message, every other running one has it too, or a running process keeps sending it.",
-            world => Stranded(world) is null) { Covers = Delivery, Explain = Stranded },
-        Never(Deliveries.Fifo, "The messages of one origin are delivered in the order in which it broadcast them."),
-        Never(Deliveries.Causal, "A message is delivered after all that its origin had delivered when it broadcast it."),
-        Never(Deliveries.Total, "All processes deliver the same messages in the same order, although some may lag."),
+            world => Stranded(world) is null)
+        {
+            Covers = Delivery,
+            Assumes = Premise.CrashFaults,
+            Explain = Stranded,
+        },
+        Never(Deliveries.Fifo, OfOneOrigin, "The messages of one origin are delivered in the order in which it broadcast them."),
+        Never(Deliveries.Causal, LaterDelivery, "A message is delivered after all that its origin had delivered when it broadcast it."),
+        Never(Deliveries.Total, LaterDelivery, "All processes deliver the same messages in the same order, although some may lag."),
     ];
-
-    /// <summary>An order shows only in what a process delivers after its first message.</summary>
-    public static Coverage LaterDelivery { get; } =
-        new("later delivery", world => world.All<BroadcastState>().Sum(one => Math.Max(0, one.State.Disk.Delivered - 1)));
 
     public static Property AllDeliver { get; } = new Property.Sometimes(
         "All Deliver", "Every process delivers something.", world => world.All<BroadcastState>().All(one => one.State.Disk.Delivered > 0));
@@ -47,7 +55,11 @@ internal static class BroadcastProperties
     public static Property ValidityOf(Rung rung) => new Property.Temporal(
         Validity, "What a running process has broadcast, every running process eventually delivers. Total order also needs its sequencer.",
         Formula.AlwaysEventually(new Formula.Now("nothing is outstanding", world =>
-            (rung == Rung.TotalOrder && !world.IsUp(world.Addresses[0])) || HasAllArrived(world))));
+            (rung == Rung.TotalOrder && !world.IsUp(world.Addresses[0])) || HasAllArrived(world))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static bool HasAllArrived(IWorld world)
     {
@@ -56,10 +68,11 @@ internal static class BroadcastProperties
         return running.TrueForAll(node => !seen.Due.Find(node).Any(id => running.Contains(id.Origin)));
     }
 
-    private static Property.Always Never(string name, string claim) =>
+    private static Property.Always Never(string name, Coverage coverage, string claim) =>
         new(name, claim, world => !world.Observed(Deliveries.Observer).Anomalies.ContainsKey(name))
         {
-            Covers = Delivery,
+            Covers = coverage,
+            Assumes = Premise.CrashFaults,
             Explain = world => world.Observed(Deliveries.Observer).Anomalies.Find(name),
         };
 

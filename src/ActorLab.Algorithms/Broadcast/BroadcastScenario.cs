@@ -54,7 +54,7 @@ internal static class BroadcastScenario
     public static Scenario With(ScenarioArguments given, Func<Set<NodeId>, BestEffortBroadcast> process)
     {
         var nodes = NodeId.Range(given["nodes"]);
-        var scenario = Of(nodes, process(nodes), given) with
+        return Of(nodes, process(nodes), given) with
         {
             Workload =
             [
@@ -68,9 +68,6 @@ internal static class BroadcastScenario
             // To its receiver, a packet that was resent is only one that came late.
             Constraint = world => world.All<BroadcastState>().All(one => one.State.Resends == 0),
         };
-        return given["messages"] > 1
-            ? scenario
-            : scenario.Requiring(BroadcastProperties.LaterDelivery, Deliveries.Fifo, Deliveries.Causal, Deliveries.Total);
     }
 
     private static ClientLoad LoadOf(Scenario scenario) => new(

@@ -50,14 +50,13 @@ public static class CampScenario
             throw new FormatException(sentence);
         }
 
-        scenario = scenario with
+        return scenario with
         {
             Workload = workload,
             Properties = workload.IsEmpty ? scenario.Properties : scenario.Properties.Add(new Property.Sometimes(
                 "Is Fought", "A battle is over, and all generals have reported on it.",
                 world => world.All<CampState>().Any(camp => camp.State.Last is { Missing.IsEmpty: true }))),
         };
-        return scenario.AboutAnswersIfIdle();
     }
 
     private static Scenario Of(Seq<NodeId> generals, Drill drill, Func<Seat, Drill, Camp>? camp = null)

@@ -7,6 +7,8 @@ namespace ActorLab.Algorithms.ByzantineGenerals;
 /// <param name="council">Who they are.</param>
 public sealed class GeneralsProperties(Council council)
 {
+    internal bool IsSigned { get; init; }
+
     /// <summary>Section 1, where one commands.</summary>
     public Seq<Property> OfOneCommander =>
     [
@@ -14,6 +16,8 @@ public sealed class GeneralsProperties(Council council)
             "IC1", "All loyal lieutenants obey the same order.",
             world => Decisions(world, council.Generals.Where(general => !council.Commanders.Contains(general))).Count <= 1)
         {
+            Covers = Coverage.When("second loyal lieutenant who obeys", world => Obeying(world) > 1),
+            Assumes = GeneralsPremises.Of(council, IsSigned),
             Explain = Obeyed,
         },
         new Property.Always(
@@ -21,6 +25,10 @@ public sealed class GeneralsProperties(Council council)
             world => council.Commanders.All(commander => OrderOf(world, commander) is not { } order
                 || Decisions(world, council.Generals).All(decision => decision == order)))
         {
+            Covers = Coverage.When(
+                "lieutenant who obeys a loyal commander",
+                world => Obeying(world) > 0 && council.Commanders.Any(commander => OrderOf(world, commander) is not null)),
+            Assumes = GeneralsPremises.Of(council, IsSigned),
             Explain = world => string.Concat(council.Commanders.Select(commander =>
                 $"the loyal commander {commander} ordered {OrderOf(world, commander)}, but ")) + Obeyed(world),
         },
@@ -35,11 +43,13 @@ public sealed class GeneralsProperties(Council council)
         InTheEnd(
             "No Own Ways", "Loyal generals who disagree do not each follow their own opinion.",
             world => Opinions(world).Count <= 1
-                || world.All<Loyal>().Any(loyal => loyal.State.Decision != OrderOf(world, loyal.Address.Node))),
+                || world.All<Loyal>().Any(loyal => loyal.State.Decision != OrderOf(world, loyal.Address.Node)),
+            Coverage.When("decision from different opinions", world => HaveAllDecided(world) && Opinions(world).Count > 1)),
         InTheEnd("Agreement", "All loyal generals make the same decision.", world => Decisions(world, council.Generals).Count <= 1),
         InTheEnd(
             "Validity", "If all loyal generals have the same opinion, then this is what they decide.",
-            world => Opinions(world) is not [var same] || Decisions(world, council.Generals).All(decision => decision == same)),
+            world => Opinions(world) is not [var same] || Decisions(world, council.Generals).All(decision => decision == same),
+            Coverage.When("decision from equal opinions", world => HaveAllDecided(world) && Opinions(world).Count == 1)),
         InTheEnd(
             "Same Vector", "All loyal generals agree on each general's opinion.",
             world => Decided(world).Select(loyal => loyal.Orders).Distinct().Count() <= 1),
@@ -78,9 +88,11 @@ public sealed class GeneralsProperties(Council council)
     /// <summary>How many traitors there are.</summary>
     public static int Traitors(IWorld world) => world.All<GeneralState.Traitor>().Count();
 
-    private static Property.Always InTheEnd(string name, string claim, Func<IWorld, bool> holds) =>
+    private Property.Always InTheEnd(string name, string claim, Func<IWorld, bool> holds, Coverage? coverage = null) =>
         new(name, claim, world => !HaveAllDecided(world) || holds(world))
         {
+            Covers = coverage ?? Coverage.When("decision of all loyal generals", HaveAllDecided),
+            Assumes = GeneralsPremises.Of(council, IsSigned),
             Explain = world => string.Join("; ", world.All<Loyal>().Select(loyal =>
                 $"the loyal {loyal.Address.Node}, whose opinion is {OrderOf(world, loyal.Address.Node)}, takes the opinions to be "
                 + $"{string.Join(' ', loyal.State.Orders.Values)} and decides {loyal.State.Decision}")),
@@ -101,6 +113,9 @@ public sealed class GeneralsProperties(Council council)
 
     private static IEnumerable<Loyal> Decided(IWorld world) =>
         world.All<Loyal>().Select(loyal => loyal.State).Where(loyal => loyal.Decision is not null);
+
+    private int Obeying(IWorld world) =>
+        world.All<Loyal>().Count(loyal => loyal.State.Decision is not null && !council.Commanders.Contains(loyal.Address.Node));
 
     private string Obeyed(IWorld world) => string.Join(" and ", world.All<Loyal>()
         .Where(loyal => loyal.State.Decision is not null && !council.Commanders.Contains(loyal.Address.Node))

@@ -109,7 +109,7 @@ public static class GeneralsScenario
         }
 
         var keys = new KeyRing(nodes, Family.Name);
-        var properties = new GeneralsProperties(plan.Council);
+        var properties = new GeneralsProperties(plan.Council) { IsSigned = signed };
         return Seated(nodes, general => RoleBinding.Of(plan.RoleOf(keys.SignerOf(general), keys.Public))) with
         {
             RoundsCommute = !signed, // Of two signed messages with one order the first is passed on.

@@ -37,7 +37,7 @@ public static class SignedScenario
         var keys = new KeyRing(generals, Family.Name);
         var isSure = options.Placement != TraitorPlacement.Any;
         var traitors = GeneralsScenario.TraitorsOf(options, generals);
-        var properties = new GeneralsProperties(council);
+        var properties = new GeneralsProperties(council) { IsSigned = true };
         return GeneralsScenario.Seated(generals, RoleOf) with
         {
             Name = Family.Name,

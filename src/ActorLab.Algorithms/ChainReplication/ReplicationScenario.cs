@@ -52,7 +52,10 @@ internal static class ReplicationScenario
                 new Property.Always(
                     UpdatePropagation, "No server of the chain is ahead of its predecessor.", world => Overtaker(world) is null)
                 {
-                    Covers = Coverage.Answers,
+                    Covers = Coverage.When(
+                        "write that was passed on",
+                        world => world.All<ChainServerState>().Count(server => server.State.Disk.Copy.Version > 0) > 1),
+                    Assumes = Premise.CrashFaults,
                     Explain = Overtaker,
                 },
                 RegisterProperties.ActsAsOneCopy,

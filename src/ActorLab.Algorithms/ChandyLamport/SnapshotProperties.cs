@@ -34,7 +34,8 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
                 "If a snapshot shows no work in any process or channel, no process has work now or later.",
                 world => Complete(world).All(one => one.Total <= Money && (one.Total > 0 || IsIdle(world))))
             {
-                Covers = Snapshots,
+                Covers = Coverage.When("snapshot without work", world => Complete(world).Any(snapshot => snapshot.Total == 0)),
+                Assumes = Premise.CrashFaults,
                 Explain = world => Complete(world).Any(one => one.Total > Money)
                     ? "a snapshot shows more work than there ever was"
                     : "a snapshot shows no work, although a process still has some",
@@ -45,6 +46,7 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
                 world => Complete(world).All(one => one.Total == Money))
             {
                 Covers = Snapshots,
+                Assumes = Premise.CrashFaults,
                 Explain = world => Complete(world).Where(one => one.Total != Money).Select(one =>
                     $"snapshot {one.Id} has {one.InAccounts} in accounts and {one.InFlight} in channels, but the bank has {Money}").First(),
             },
@@ -52,7 +54,11 @@ public sealed record SnapshotProperties(Set<NodeId> Members, long Money, bool Sp
             SnapshotsComplete, "Every snapshot eventually completes, unless a node stays down.",
             Formula.AlwaysEventually(new Formula.Now(
                 "no snapshot is in progress, or a node is down",
-                world => world.Addresses.Any(address => !world.IsUp(address)) || IsQuiet(world)))),
+                world => world.Addresses.Any(address => !world.IsUp(address)) || IsQuiet(world))))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premise.CrashFaults,
+        },
         .. Witnesses.Where(one => one.Name switch
         {
             MoneyInFlight => Moves,

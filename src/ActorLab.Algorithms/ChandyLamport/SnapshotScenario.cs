@@ -75,7 +75,13 @@ public static class SnapshotScenario
         IsLossy = true,
     });
 
-    public static Scenario Of(SnapshotOptions options) => Of(options, account => RoleBinding.Of(new ChandyLamportProcess(account)));
+    public static Scenario Of(SnapshotOptions options)
+    {
+        var scenario = Of(options, account => RoleBinding.Of(new ChandyLamportProcess(account)));
+        return options.IsLossy
+            ? scenario
+            : scenario with { Properties = scenario.Properties.AlsoAssuming(Premises.FifoLinks(options.IsFifo), Premise.ReliableNetwork) };
+    }
 
     /// <summary>With accounts of another make.</summary>
     internal static Scenario Of(SnapshotOptions options, Func<AccountOptions, RoleBinding> process)

@@ -43,7 +43,11 @@ public static class CommitWaitScenario
         [
             new Property.Always(
                 ExternalConsistency, "A transaction that begins after another became visible does not get an earlier timestamp.",
-                world => world.Observed(Order).Violation is null) { Covers = Coverage.Answers },
+                world => world.Observed(Order).Violation is null)
+            {
+                Covers = Coverage.When("transaction that follows another", world => world.Observed(Order).WasTested),
+                Assumes = [.. Premise.CrashFaults, Premise.BoundedClocks],
+            },
             new Property.Sometimes("One Follows Another", "A transaction commits that began after another became visible.", world => world.Observed(Order).WasTested),
         ],
         ValidEnd = world => world.Running<CommitterState>().All(one => one.State.Waiting.IsEmpty),

@@ -9,6 +9,8 @@ public static class ConsensusProperties
         "Agreement", "No two processes decide on different values.",
         world => Decisions(world).Distinct().Count() <= 1)
     {
+        Covers = Coverage.When("second decision", world => Decisions(world).Count() > 1),
+        Assumes = Premise.CrashFaults,
         Explain = WhoDecidedWhat,
     };
 
@@ -16,6 +18,8 @@ public static class ConsensusProperties
         "Validity", "The decision is some process's input.",
         world => Decisions(world).All(world.All<IConsensusState>().Select(process => process.State.Disk.Input).Contains))
     {
+        Covers = EachDecision,
+        Assumes = Premise.CrashFaults,
         Explain = world => $"{WhoDecidedWhat(world)}, although the inputs were "
             + string.Join(", ", world.All<IConsensusState>().Select(process => process.State.Disk.Input).OfType<int>()),
     };
@@ -29,11 +33,15 @@ public static class ConsensusProperties
     public static readonly Property Termination = new Property.Temporal(
         "Termination", "Every process that does not crash eventually decides.",
         new Formula.Eventually(new Formula.Now("all that are up have decided", world => world.Running<IConsensusState>().All(
-            process => process.State.Disk.Decided is not null || process.State.IsRetired))));
+            process => process.State.Disk.Decided is not null || process.State.IsRetired))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = [.. Premise.CrashFaults, Premise.ReliableNetwork],
+    };
 
     public static Seq<Property> All { get; } = [Agreement, Validity, ZeroIsDecided, OneIsDecided, Termination];
 
-    internal static Coverage EachDecision { get; } = new("decision", world => Decisions(world).Count());
+    internal static Coverage EachDecision => new("decision", world => Decisions(world).Count());
 
     /// <summary>For <see cref="Scenario.Decision"/>.</summary>
     public static object? DecisionOf(object state) => (state as IConsensusState)?.Disk.Decided;

@@ -15,8 +15,7 @@ public static class HybridAlgorithm
     };
 
     private static ClusterForm Form => new(HybridScenario.Name, HybridScenario.Family.Summary, request => HybridScenario.Of(
-        request.Nodes.ToSet(), request.Parameters.FindOr(HybridScenario.Offset.Name, HybridScenario.Offset.Default), offset => new HybridProcess(offset))
-        .AboutAnswers())
+        request.Nodes.ToSet(), request.Parameters.FindOr(HybridScenario.Offset.Name, HybridScenario.Offset.Default), offset => new HybridProcess(offset)))
     {
         FirstCommand = "hybrid event",
         Test = new TestForm { ClockError = TimeSpan.FromMilliseconds(100) },

@@ -15,6 +15,8 @@ public static class HybridProperties
     [
         new Property.Always(ClockCondition, "An event has a higher timestamp than every event that happened before it.", world => world.Observed(Observer).IsOrdered)
         {
+            Covers = Coverage.Answers,
+            Assumes = Premise.CrashFaults,
             Explain = LastEvents,
         },
         new Property.Always(
@@ -22,6 +24,8 @@ public static class HybridProperties
             world => world.All<HybridState>().All(one => one.State.Disk.Clock.Wall >= one.State.Disk.Physical)
                 && world.Observed(Observer).Last.Values.All(last => last.Stamp.Wall <= last.HighestPhysical + maxOffset))
         {
+            Covers = Coverage.Answers,
+            Assumes = Premise.CrashFaults,
             Explain = LastEvents,
         },
         new Property.Sometimes(

@@ -53,12 +53,16 @@ internal static class KingScenario
             Name = Name,
             Illustration = KingFigures.Illustration,
             Placements = [.. realm.Nodes.Select(node => new Placement(MeetingForm.MemberAt(node), loyal.Contains(node) ? faithful : liar))],
-            Properties = KingProperties.For(isOpen: inputs.IsEmpty || firstKingChooses),
+            Properties = KingProperties.For(isOpen: inputs.IsEmpty || firstKingChooses).OnlyAssuming(
+                new Premise(
+                    $"at most {Counted.Of(f, "node is", "nodes are")} faulty",
+                    (_, faults) => Premise.TooManyFaulty(traitors + loyal.Intersect(faults.Stopped).Count, n, "nodes", f)),
+                Premises.EnoughNodes(n, 3, f)),
             Assumption = KingProperties.Synchrony(loyal),
             Timing = Timing.SynchronousRounds,
             RoundsCommute = true,
             ValidEnd = world => world.Running<KingState>().All(one => one.State.IsDone),
             Decision = ConsensusProperties.DecisionOf,
-        }.About(ConsensusProperties.EachDecision);
+        };
     }
 }

@@ -10,7 +10,7 @@ internal static class LeaseOnCluster
 {
     public static ClusterForm Form { get; } = new(
         LeaseScenario.Name, LeaseScenario.Family.Summary,
-        request => LeaseScenario.OnNodes(request.Nodes.ToSet(), request.Parameters, RaftSettings.Read(request.Settings)).AboutAnswers())
+        request => LeaseScenario.OnNodes(request.Nodes.ToSet(), request.Parameters, RaftSettings.Read(request.Settings)))
     {
         Parameters = LeaseScenario.Settings,
         ShapedBy = RaftSettings.Keys,

@@ -21,9 +21,17 @@ public static class LeaseProperties
     [
         new Property.Always(
             NoLateWrite, "A former holder never overwrites what a newer holder wrote.",
-            world => world.Running<FileState>().All(file => TokenOf(file.State) == world.Observed(Newest))),
+            world => world.Running<FileState>().All(file => TokenOf(file.State) == world.Observed(Newest)))
+        {
+            Covers = Coverage.When("write under a second token", world => world.All<FileState>().Any(file =>
+                file.State.Disk.Recent.DistinctBy(attempt => attempt.Write.Token).Count() > 1)),
+            Assumes = Premise.CrashFaults,
+        },
         new Property.Always(TokensRise, "Of two holders, the later one has the higher token.", AreRising)
         {
+            Covers = Coverage.When("second holder", world => world.All<LockClientState>().Select(client => client.State.Known.Holder)
+                .Where(holder => holder is not null).Distinct().Count() > 1),
+            Assumes = Premise.CrashFaults,
             Explain = world => string.Join(", and then ", world.All<LockClientState>().Select(client => client.State.Known)
                 .Where(record => record.Holder is not null).OrderBy(record => record.Version)
                 .Select(record => $"{record.Holder} got token {record.Token}").Distinct()),
@@ -39,7 +47,11 @@ public static class LeaseProperties
         NobodyWaitsForever, "Once all nodes are up, every waiting client gets the lock, even if its holder had crashed.",
         Formula.AlwaysEventually(new Formula.Now(
             "nobody waits, or a node is down",
-            world => !world.Addresses.All(world.IsUp) || world.All<LockClientState>().All(client => client.State.Request is null))));
+            world => !world.Addresses.All(world.IsUp) || world.All<LockClientState>().All(client => client.State.Request is null))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     private static long TokenOf(FileState file) => file.Disk.Content?.Write.Token ?? 0;
 

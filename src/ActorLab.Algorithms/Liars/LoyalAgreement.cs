@@ -12,6 +12,8 @@ internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer)
     public Property Property => new Property.Always(
         Name, "No two loyal replicas execute different commands at the same place in the log.", world => world.Observed(observer).Conflict is null)
     {
+        Covers = Coverage.When("executed command", world => !world.Observed(observer).Entries.IsEmpty),
+        Assumes = Premise.CrashFaults,
         Explain = world => Explain(Name, world),
     };
 

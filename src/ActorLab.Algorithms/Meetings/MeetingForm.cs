@@ -17,6 +17,13 @@ internal static class MeetingForm
         new("tolerate", "how many may be faulty; by default just under a third", 8, Optional: true) { Range = (0, 3) },
     ];
 
+    private static Premise WithinBound { get; } = new(
+        "a run has no more traitors than it tolerates, and fewer than a third",
+        (world, faults) => ConvenerIn(world).Minutes?.Tally.Plan is { Traitors.IsEmpty: false } plan
+            ? Premise.TooManyFaulty(plan.Traitors.Count, plan.Nodes.Count, "nodes", plan.T)
+                ?? Premises.EnoughNodes(plan.Nodes.Count, 3, plan.T).Breach(world, faults)
+            : null);
+
     public static Address MemberAt(NodeId node) => new(node, MemberRole);
 
     /// <summary>A member on each node, and the convener on the first.</summary>
@@ -46,6 +53,7 @@ internal static class MeetingForm
             new(property, claim, world => ConvenerIn(world).Minutes is not { } minutes || !isJudged(minutes) || holds(minutes.Tally))
             {
                 Covers = new Coverage("run", world => ConvenerIn(world).Judged),
+                Assumes = [WithinBound, Premise.DurableDisks],
                 Explain = world => $"{ConvenerIn(world).Minutes}{fault}",
             };
     }

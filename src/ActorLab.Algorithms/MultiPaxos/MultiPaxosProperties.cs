@@ -13,16 +13,16 @@ public sealed class MultiPaxosProperties(int majority)
 
     public Seq<Property> All =>
     [
-        Never(MultiPaxosRecord.Consistency, "In each slot only a single command is chosen."),
-        Never(MultiPaxosRecord.Nontriviality, "Only a command that a client asked for may be chosen, or a no-op."),
-        Never(MultiPaxosRecord.OneValuePerBallot, "No two commands are accepted in one slot under one number."),
+        Never(MultiPaxosRecord.Consistency, Chosen, "In each slot only a single command is chosen."),
+        Never(MultiPaxosRecord.Nontriviality, Chosen, "Only a command that a client asked for may be chosen, or a no-op."),
+        Never(MultiPaxosRecord.OneValuePerBallot, Accepted, "No two commands are accepted in one slot under one number."),
         Never(
-            MultiPaxosRecord.ChosenStays,
+            MultiPaxosRecord.ChosenStays, AcceptedAgain,
             "When a command is chosen in a slot, every one that is accepted there under a higher number is the same."),
         Never(
-            MultiPaxosRecord.TruthfulLearning,
+            MultiPaxosRecord.TruthfulLearning, Executed,
             "A learner never executes a command in a slot unless it actually has been chosen there."),
-        Never(MultiPaxosRecord.LedgersAgree, "No two learners execute different commands in one slot."),
+        Never(MultiPaxosRecord.LedgersAgree, ExecutedTwice, "No two learners execute different commands in one slot."),
         new Property.Sometimes(
             "A Command Is Chosen", "A majority accepts a client's command.",
             world => IsChosen(world, command => command is not LogCommand.NoOp)),
@@ -36,9 +36,26 @@ public sealed class MultiPaxosProperties(int majority)
             world => world.Observed(Record).CaughtUp),
     ];
 
-    private Property.Always Never(string name, string claim) =>
+    private static Coverage ExecutedTwice => Coverage.When(
+        "slot that two learners executed", world => world.All<LearnerState>().Count(learner => learner.State.Executed > 0) > 1);
+
+    private Coverage Executed => new("executed command", world => world.Observed(Record).Executed.Count);
+
+    private Coverage Accepted => Coverage.When("accepted command", world => !world.Observed(Record).Slots.IsEmpty);
+
+    private Coverage Chosen => Coverage.When("chosen command", world => IsChosen(world, _ => true));
+
+    /// <summary>Only a later ballot could replace a chosen command.</summary>
+    private Coverage AcceptedAgain => Coverage.When(
+        "later ballot after a chosen command",
+        world => world.Observed(Record).Slots.Find(1)?.Chosen is { } first
+            && world.All<LeaderState>().Any(leader => leader.State.Phase == LeaderPhase.Leading && leader.State.Highest > first.Number));
+
+    private Property.Always Never(string name, Coverage coverage, string claim) =>
         new(name, claim, world => !world.Observed(Record).Breaches.Contains(name))
         {
+            Covers = coverage,
+            Assumes = Premise.CrashFaults,
             Explain = world => name is MultiPaxosRecord.TruthfulLearning or MultiPaxosRecord.LedgersAgree ? null : Votes(world),
         };
 
@@ -68,12 +85,20 @@ public static class MultiPaxosLiveness
     public static readonly Property.Temporal ALeaderStays = new(
         "A Leader Stays",
         "Eventually one running leader is distinguished, and all the others know it.",
-        Formula.EventuallyAlways(new Formula.Now("one leads and all know it", OneLeads)));
+        Formula.EventuallyAlways(new Formula.Now("one leads and all know it", OneLeads)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Property.Temporal LedgersFill = new(
         "Ledgers Fill",
         "Every running learner keeps catching up with everything the leader has proposed.",
-        Formula.AlwaysEventually(new Formula.Now("all that is proposed is executed everywhere", AllIsExecuted)));
+        Formula.AlwaysEventually(new Formula.Now("all that is proposed is executed everywhere", AllIsExecuted)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Seq<Property> All = [ALeaderStays, LedgersFill];
 

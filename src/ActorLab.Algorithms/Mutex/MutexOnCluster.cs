@@ -14,7 +14,7 @@ internal static class MutexOnCluster
 
     public static ClusterForm Of(MutexVariant variant, string authors, Func<ScenarioRequest, Scenario> build) => new(
         variant.Name, $"A counter that nodes increment one at a time, by {authors}'s mutual exclusion.",
-        request => build(request).AboutAnswers())
+        build)
     {
         FirstCommand = $"{variant.Name} increment --clients 8 --times 100",
         Live = MutexLive.Form,

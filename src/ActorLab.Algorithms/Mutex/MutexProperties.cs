@@ -17,10 +17,18 @@ public static class MutexProperties
     [
         new Property.Always(
             MutualExclusion, "At most one process is inside the critical section.",
-            world => Processes(world).Count(process => process.Disk.Phase == Phase.Inside) <= 1),
+            world => Processes(world).Count(process => process.Disk.Phase == Phase.Inside) <= 1)
+        {
+            Covers = Coverage.Turns("critical section", MutexProcess.Enters),
+            Assumes = Premise.CrashFaults,
+        },
         new Property.Always(
             RequestsInOrder, "The process inside has an earlier request than any waiting process: a lower sequence number, or the same and a lower node.", AreInOrder)
         {
+            Covers = Coverage.When(
+                "request that waits while another is served",
+                world => Seq.Of(Phase.Inside, Phase.Waiting).All(phase => Processes(world).Any(process => process.Disk.Phase == phase))),
+            Assumes = Premise.CrashFaults,
             Explain = world => string.Join(", and ", world.All<MutexState>().Where(one => one.State.Disk.Phase != Phase.Outside)
                 .Select(one => $"{one.Address.Node} {(one.State.Disk.Phase == Phase.Inside ? "is inside" : "waits")} "
                     + $"with request {one.State.Disk.Requests.Number()}")),
@@ -29,6 +37,8 @@ public static class MutexProperties
             NoIncrementIsLost, "The counter equals the number of increments.",
             world => world.All<CounterState>().All(counter => counter.State.Disk.Count == counter.State.Disk.Writes))
         {
+            Covers = new("increment", world => world.All<CounterState>().Sum(counter => counter.State.Disk.Writes)),
+            Assumes = Premise.CrashFaults,
             Explain = world => world.All<CounterState>()
                 .Select(one => $"the counter is {one.State.Disk.Count} after {Counted.Of(one.State.Disk.Writes, "increment")}").First(),
         },
@@ -37,7 +47,11 @@ public static class MutexProperties
             Formula.AlwaysEventually(new Formula.Now(
                 "nobody waits, or a node is down",
                 world => world.Addresses.Any(address => !world.IsUp(address))
-                    || Processes(world).All(process => process.Disk.Phase != Phase.Waiting)))),
+                    || Processes(world).All(process => process.Disk.Phase != Phase.Waiting))))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premise.CrashFaults,
+        },
     ];
 
     public static Property TieIsBroken { get; } = new Property.Sometimes(

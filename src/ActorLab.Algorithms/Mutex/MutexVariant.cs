@@ -39,7 +39,13 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
             Properties = given["entries"] < 2 ? Properties : Properties.AddRange(Witnesses),
             Network = new Network(FifoPerLink: NeedsFifo && given.IsOn("fifo")),
         };
-        return (given["lossy"] == 1 ? scenario.OverReliableLinks() : scenario).AboutAnswersIfIdle();
+        if (given.IsOn("lossy"))
+        {
+            return scenario.OverReliableLinks();
+        }
+
+        var properties = scenario.Properties.AlsoAssuming(Premise.ReliableNetwork);
+        return scenario with { Properties = NeedsFifo ? properties.AlsoAssuming(Premises.FifoLinks(given.IsOn("fifo"))) : properties };
     }
 
     private Scenario Of(Set<NodeId> nodes, Func<MutexOptions, MutexProcess> process)

@@ -32,9 +32,7 @@ internal static class PbftOnCluster
     private static Scenario Build(ScenarioRequest request)
     {
         var given = new ScenarioArguments(PbftScenario.Name, Parameters, request.Parameters);
-        var checkpoints = new Coverage("stable checkpoint", world => world.All<ReplicaState>().Count(replica => replica.State.Low > 0));
-        return PbftScenario.Of(GroupOf(request), given.IsOn("signatures")).About(checkpoints, PbftProperties.CheckpointsAgree)
-            .AboutAnswers();
+        return PbftScenario.Of(GroupOf(request), given.IsOn("signatures"));
     }
 
     internal static string RoleOf(ReplicaState replica) =>

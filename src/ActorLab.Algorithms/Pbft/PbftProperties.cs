@@ -36,9 +36,20 @@ public static class PbftProperties
             Properties =
             [
                 Agreement.Property,
-                new Property.Always(Validity, "A loyal replica accepts only requests that a client signed.", world => world.Observed(genuine)),
-                new Property.Always(CommitsSurvive, "A batch that a loyal replica executed keeps its number in every later view.", Survive),
-                new Property.Always(CheckpointsAgree, "The checkpoints of loyal replicas have the same digest for the same number.", SameStates),
+                new Property.Always(Validity, "A loyal replica accepts only requests that a client signed.", world => world.Observed(genuine))
+                {
+                    Covers = Coverage.Turns("logged request", turn => NewlyLogged(turn).Any()),
+                },
+                new Property.Always(CommitsSurvive, "A batch that a loyal replica executed keeps its number in every later view.", Survive)
+                {
+                    Covers = Coverage.When("view change after an execution", HasLaterView),
+                },
+                new Property.Always(CheckpointsAgree, "The checkpoints of loyal replicas have the same digest for the same number.", SameStates)
+                {
+                    Covers = Coverage.When(
+                        "checkpoint at two replicas",
+                        world => world.All<ReplicaState>().Count(replica => replica.State.Low > 0 || !replica.State.Tentative.IsEmpty) > 1),
+                },
             ],
         };
     }
@@ -60,13 +71,38 @@ public static class PbftProperties
     /// <summary>For a closed model.</summary>
     internal static Property AllExecute(int f) => new Property.Temporal(
         Progress, "Eventually f + 1 loyal replicas have executed every request, which is enough for a client.",
-        new Formula.Eventually(new Formula.Now("f + 1 have executed all", world => world.All<ReplicaState>().Count(one => one.State.Waiting.IsEmpty) > f)));
+        new Formula.Eventually(new Formula.Now("f + 1 have executed all", world => world.All<ReplicaState>().Count(one => one.State.Waiting.IsEmpty) > f)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = [Premise.AtMostTraitors(f), Premise.ReliableNetwork],
+    };
 
     /// <summary>For simulated runs with clients.</summary>
     internal static Property AllKeepUp(PbftGroup group) => new Property.Temporal(
         Progress, "Once the network is quiet, every loyal replica catches up and executes the requests that it waits for.",
         group.Replicas.Select(at => Formula.AlwaysEventually(new Formula.Now($"{at.Node} is up to date", world => IsUpToDate(world, at))))
-            .Aggregate((all, one) => all & one));
+            .Aggregate((all, one) => all & one))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = PremisesOf(group),
+    };
+
+    internal static Seq<Premise> PremisesOf(PbftGroup group) =>
+    [
+        Premise.AtMostTraitors(group.F),
+        Premises.EnoughNodes(group.Nodes.Count, 3, group.F),
+        Premise.OfSetting(
+            "any two quorums share a loyal replica",
+            (2 * group.Quorum) - group.Nodes.Count > group.F,
+            $"two quorums of {group.Quorum} among {group.Nodes.Count} need not share a loyal replica"),
+        Premise.DurableDisks,
+    ];
+
+    private static bool HasLaterView(IWorld world)
+    {
+        var latest = world.All<ReplicaState>().Max(replica => replica.State.Disk.NewView?.View);
+        return latest is not null && world.All<ReplicaState>().Any(replica => replica.State.Recent.Any(done => done.View < latest));
+    }
 
     private static bool IsUpToDate(IWorld world, Address at) => !world.IsUp(at) || world.StateAt(at) is not ReplicaState replica
         || (replica.Waiting.IsEmpty && world.Running<ReplicaState>().All(other => other.State.Low <= replica.Executed));

@@ -107,7 +107,9 @@ public static class PbftScenario
             ValidEnd = ValidEnds.Anywhere, // Progress judges the ends.
             Highlights = HighlightOf,
         };
-        return PbftProperties.Judged(scenario, keys[group.Nodes[0]]).WithTurncoats(PbftGroup.ReplicaRole, PbftLies.For(keys), traitors);
+        scenario = PbftProperties.Judged(scenario, keys[group.Nodes[0]]);
+        scenario = scenario with { Properties = scenario.Properties.OnlyAssuming(PbftProperties.PremisesOf(group)) };
+        return scenario.WithTurncoats(PbftGroup.ReplicaRole, PbftLies.For(keys), traitors);
     }
 
     private static Scenario Closed(Scenario scenario, PbftGroup group, ScenarioArguments given)

@@ -8,7 +8,11 @@ public static class PingPongProperties
     public static readonly Property DeltaWithinOne = new Property.Always(
         "Delta Within One",
         "The counts of the two players differ by one at most.",
-        world => Counts(world) is var counts && counts.Max() - counts.Min() <= 1);
+        world => Counts(world) is var counts && counts.Max() - counts.Min() <= 1)
+    {
+        Covers = new("hit", world => Counts(world).Sum()),
+        Assumes = Premise.CrashFaults,
+    };
 
     public static Property ReachesLast(int last) => new Property.Sometimes(
         "Reaches The Last", $"Both players count to {last}.", IsOver(last));

@@ -56,9 +56,7 @@ internal static class StakeOnCluster
     };
 
     private static Scenario Build(ScenarioRequest request) =>
-        StakeScenario.For(request.Nodes.ToSet(), new ScenarioArguments(StakeScenario.Name, Parameters, request.Parameters)).Build().About(
-            new("finalized epoch", world => world.All<ValidatorState>().Select(one => one.State.Finalized.Epoch).DefaultIfEmpty().Max()),
-            StakeProperties.AccountableSafety, StakeProperties.FinalIsFinal);
+        StakeScenario.For(request.Nodes.ToSet(), new ScenarioArguments(StakeScenario.Name, Parameters, request.Parameters)).Build();
 
     private static OperationKind OfNode(string name, string summary, Seq<OperationParameter> parameters, Func<Map<string, string>, object> build) =>
         new(name, summary, parameters, Validator.RoleName, build) { NamesNode = true };

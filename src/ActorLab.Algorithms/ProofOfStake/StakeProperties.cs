@@ -23,19 +23,28 @@ public static class StakeProperties
     [
         new Property.Always(
             AccountableSafety, "If conflicting checkpoints are finalized, the two chains convict at least a third of the stake.",
-            world => Conflicts(world).All(pair => ConvictAThird(pair.Lower, pair.Higher))),
+            world => Conflicts(world).All(pair => ConvictAThird(pair.Lower, pair.Higher)))
+        {
+            Covers = Finalized,
+            Assumes = [Premise.DurableDisks],
+        },
         OfEach(TwoThirdsJustify, "A justified checkpoint has the votes of two thirds of the forward and of the rear set.", HasItsVotes,
-            "takes a checkpoint with fewer votes for justified"),
+            "takes a checkpoint with fewer votes for justified", Highest("justified epoch", state => state.Registry.Justified.Epoch)),
         new Property.Always(FinalIsFinal, "A node never leaves a checkpoint that it has seen finalized.", world => !world.Observed(Reverted))
         {
+            Covers = Finalized,
+            Assumes = [Premise.DurableDisks],
             Explain = _ => "a node has changed to a branch without the checkpoint that it had seen finalized",
         },
         OfEach(NoForgedRewards, "No node follows a block that overpays its proposer.", state => state.Tree.Head.Value.Block.Reward <= StakeRules.Reward,
-            "follows a block whose proposer has taken more than the reward"),
+            "follows a block whose proposer has taken more than the reward",
+            Highest("block", state => state.Tree.Head.Height)),
         new Property.Always(
             HonestStakeIsSafe, "There is never evidence against a validator that follows the protocol.",
             world => States(world).SelectMany(state => state.Pool.Values.OfType<Evidence>()).All(evidence => !IsHonest(world, evidence.Validator)))
         {
+            Covers = Coverage.When("vote", world => States(world).Any(state => state.Pool.Values.OfType<Vote>().Any())),
+            Assumes = [Premise.DurableDisks],
             Explain = world => States(world).SelectMany(state => state.Pool.Values.OfType<Evidence>())
                 .Where(evidence => IsHonest(world, evidence.Validator))
                 .Select(evidence => $"there is evidence against {evidence.Validator}, which was never told to cheat").First(),
@@ -51,7 +60,11 @@ public static class StakeProperties
     internal static Property Resumes { get; } = new Property.Temporal(
         FinalityResumes, "Once the faults have ended, finality catches up with the head on every node.",
         Formula.AlwaysEventually(new Formula.Now("finality is at most two epochs behind", world =>
-            world.Running<ValidatorState>().All(one => one.State is { IsStalled: false, Finalized.Epoch: > 0 }))));
+            world.Running<ValidatorState>().All(one => one.State is { IsStalled: false, Finalized.Epoch: > 0 }))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = [Premise.DurableDisks],
+    };
 
     /// <summary>Who has sent conflicting votes to a node that was up ever since: an offence that nobody saw goes unpunished.</summary>
     internal static Observer<Map<NodeId, NodeId>> Witnessed { get; } = new("witnessed", default, (seen, turn) => turn.Input switch
@@ -67,6 +80,8 @@ public static class StakeProperties
         world => world.All<ValidatorState>().All(one => !world.Observed(Witnessed).TryGetValue(one.Address.Node, out var offender)
             || one.State.Registry.DepositOf(offender) == 0 || one.State.Pool.Values.OfType<Evidence>().Any(evidence => evidence.Validator == offender)))
     {
+        Covers = Coverage.When("offence", world => !world.Observed(Witnessed).IsEmpty),
+        Assumes = [Premise.DurableDisks],
         Explain = world => string.Join("; ", world.Observed(Witnessed)
             .Select(seen => $"{seen.Key} was sent two conflicting votes of {seen.Value}")) + ", but evidence is missing",
     };
@@ -74,7 +89,13 @@ public static class StakeProperties
     internal static Property Punishes { get; } = new Property.Temporal(
         OffendersAreSlashed, "Once the faults have ended, a validator that was seen to break a commandment has no deposit left.",
         Formula.AlwaysEventually(new Formula.Now("no offender has a deposit", world => world.Running<ValidatorState>()
-            .All(one => !world.Observed(Witnessed).TryGetValue(one.Address.Node, out var offender) || one.State.Registry.DepositOf(offender) == 0))));
+            .All(one => !world.Observed(Witnessed).TryGetValue(one.Address.Node, out var offender) || one.State.Registry.DepositOf(offender) == 0))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = [Premise.DurableDisks],
+    };
+
+    private static Coverage Finalized => Highest("finalized epoch", state => state.Finalized.Epoch);
 
     /// <summary>The pairs of nodes whose finalized checkpoints are on different branches.</summary>
     public static IEnumerable<(ValidatorState Lower, ValidatorState Higher)> Conflicts(IWorld world) =>
@@ -107,14 +128,18 @@ public static class StakeProperties
         return Enumerable.Range(before.Dynasty - 1, 2).All(dynasty => 3 * before.StakeOf(voters, dynasty) >= 2 * before.TotalStake(dynasty));
     }
 
+    private static Coverage Highest(string noun, Func<ValidatorState, long> number) => new(noun, world => States(world).Max(number));
+
     private static bool IsHonest(IWorld world, NodeId node) => world.All<ValidatorState>().Any(one => one.Address.Node == node && !one.State.Disk.HasCheated);
 
     private static IEnumerable<NodeId> Slashed(Registry registry) => registry.Members.Where(one => one.Value.SlashedFor is not null).Select(one => one.Key);
 
     private static IEnumerable<ValidatorState> States(IWorld world) => world.All<ValidatorState>().Select(one => one.State);
 
-    private static Property.Always OfEach(string name, string claim, Func<ValidatorState, bool> holds, string flaw) => new(name, claim, world => States(world).All(holds))
+    private static Property.Always OfEach(string name, string claim, Func<ValidatorState, bool> holds, string flaw, Coverage coverage) => new(name, claim, world => States(world).All(holds))
     {
+        Covers = coverage,
+        Assumes = [Premise.DurableDisks],
         Explain = world => $"{world.All<ValidatorState>().First(one => !holds(one.State)).Address.Node} {flaw}",
     };
 }

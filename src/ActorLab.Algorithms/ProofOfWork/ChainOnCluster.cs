@@ -40,9 +40,7 @@ internal static class ChainOnCluster
     {
         var given = new ScenarioArguments(ChainScenario.Name, Parameters, request.Parameters);
         var difficulty = new Difficulty(Difficulty.BitsFor(1 << 8), 16, TimeSpan.FromMilliseconds(given["spacing"])) { First = Difficulty.BitsFor(1 << 15) };
-        return new ChainScenario(request.Nodes.ToSet(), difficulty) { Slice = 500, IsAuto = given.IsOn("auto") }.Build()
-            .About(Coverage.Answers, ChainProperties.OnlyOwnersSpend, ChainProperties.PaymentsReturn)
-            .About(new("block", world => world.All<MinerState>().Select(miner => miner.State.Tree.Head.Height).DefaultIfEmpty().Max()));
+        return new ChainScenario(request.Nodes.ToSet(), difficulty) { Slice = 500, IsAuto = given.IsOn("auto") }.Build();
     }
 
     private static Seq<Fact> Inspect(MinerState state) =>

@@ -12,10 +12,20 @@ public static class ChainProperties
     public const string PaymentsReturn = "Payments Return";
     public const string EveryoneCatchesUp = "Everyone Catches Up";
 
+    private static readonly Coverage Blocks = new("block", world => world.All<MinerState>().Max(miner => miner.State.Tree.Head.Height));
+
+    private static readonly Coverage Confirmations = Coverage.Turns("confirmation", turn => MovedPayments(turn).Adopted);
+
+    private static readonly Coverage DroppedPayments = Coverage.Turns("dropped payment", turn => MovedPayments(turn).Dropped);
+
     public static Property CatchingUp { get; } = new Property.Temporal(
         EveryoneCatchesUp, "Once the faults have ended, all nodes reach chains of equal work.",
         Formula.AlwaysEventually(new Formula.Now(
-            "all have equal work", world => world.Running<MinerState>().Select(miner => miner.State.Tree.Head.Weight).Distinct().Count() <= 1)));
+            "all have equal work", world => world.Running<MinerState>().Select(miner => miner.State.Tree.Head.Weight).Distinct().Count() <= 1)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = [Premise.DurableDisks],
+    };
 
     public static Property Reorganises { get; } = new Property.Sometimes(
         "A Reorganisation", "A node drops blocks for a branch with more work.", world => Reorganisations(world).Any());
@@ -35,19 +45,21 @@ public static class ChainProperties
         [
             Audited(
                 NoDoubleSpending, "On each node's chain, the unspent coins add up to exactly what was issued.",
-                "has coins that were never issued"),
+                "has coins that were never issued", Blocks),
             Audited(
                 OnlyOwnersSpend, "Every confirmed payment is signed by the owner of its coins.",
-                "has a forged payment"),
+                "has a forged payment", Confirmations),
             Audited(
                 ProofOfWork, "Every block on a node's chain has a hash that meets its target.",
-                "has a block without that work"),
+                "has a block without that work", Blocks),
             Audited(
                 PaymentsReturn, "A payment of a dropped block returns to the mempool if its coins are unspent.",
-                "lacks a payment, and has forgotten that payment"),
+                "lacks a payment, and has forgotten that payment", DroppedPayments),
             new Property.Always(MostWork, "A node follows the branch with the most work that it knows.", world => world.All<MinerState>()
                 .Select(miner => miner.State.Tree).All(tree => tree.Tips.All(tip => tree[tip].Weight <= tree.Head.Weight)))
             {
+                Covers = Blocks,
+                Assumes = [Premise.DurableDisks],
                 Explain = world => (
                     from miner in world.All<MinerState>()
                     let tree = miner.State.Tree
@@ -57,9 +69,11 @@ public static class ChainProperties
             },
         ];
 
-        Property Audited(string name, string claim, string flaw) =>
+        Property Audited(string name, string claim, string flaw, Coverage coverage) =>
             new Property.Always(name, claim, world => !world.Observed(audit).Contains(name))
             {
+                Covers = coverage,
+                Assumes = [Premise.DurableDisks],
                 Explain = _ => $"a node has adopted a chain that {flaw}",
             };
     }
@@ -72,6 +86,18 @@ public static class ChainProperties
         yield return (OnlyOwnersSpend, adopted.SelectMany(node => node.Value.Payments).All(rules.IsSignedByOwner));
         yield return (ProofOfWork, adopted.All(node => rules.Difficulty.Refusal(node.Value.Header) is null));
         yield return (PaymentsReturn, !dropped.SelectMany(node => node.Value.Payments).Any(payment => payment.Inputs.All(after.Mempool.Coins.Contains)));
+    }
+
+    /// <summary>Whether a turn added a payment to its node's chain, and whether it took one off.</summary>
+    private static (bool Adopted, bool Dropped) MovedPayments(Happening turn)
+    {
+        if (turn is not { Before: MinerState before, After: MinerState after } || before.Tree.Best.Last == after.Tree.Best.Last)
+        {
+            return (false, false);
+        }
+
+        var (_, adopted, dropped) = after.Tree.RouteTo(before.Tree.Best.Last);
+        return (adopted.SelectMany(node => node.Value.Payments).Any(), dropped.SelectMany(node => node.Value.Payments).Any());
     }
 
     private static IEnumerable<Reorganisation> Reorganisations(IWorld world) => world.All<MinerState>().SelectMany(miner => miner.State.Reorganisations);

@@ -75,7 +75,7 @@ public sealed record ChainScenario(Set<NodeId> Nodes, Difficulty Difficulty)
         var (scenario, blocks, payments) = (plan.Build(), given["blocks"], given["payments"]);
         var mined = new Observer<int>("mined", 0, (count, turn) => turn.Input is Input.Deliver { Message: NonceSearch } ? count + 1 : count);
         Seq<Property> witnesses = blocks < 3 ? [] : payments < 2 ? [ChainProperties.Reorganises] : [ChainProperties.Reorganises, ChainProperties.LosesAPayment];
-        scenario = scenario with
+        return scenario with
         {
             Workload =
             [
@@ -89,7 +89,6 @@ public sealed record ChainScenario(Set<NodeId> Nodes, Difficulty Difficulty)
             Constraint = world => world.Observed(mined) <= blocks && world.Observed(Syncs.Count) <= given[Syncs.Bound.Name],
             ValidEnd = _ => false, // Miners never stop.
         };
-        return scenario.AboutAnswersIfIdle(ChainProperties.OnlyOwnersSpend, ChainProperties.PaymentsReturn);
     }
 
     private Seq<ChainMessage> Forgeries()

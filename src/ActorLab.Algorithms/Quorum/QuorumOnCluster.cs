@@ -59,7 +59,7 @@ internal static class QuorumOnCluster
     {
         var given = new ScenarioArguments(QuorumScenario.Name, Parameters, request.Parameters);
         var ring = QuorumScenario.RingOf(request.Nodes.ToSet(), given);
-        return QuorumScenario.Of(ring, QuorumScenario.LevelOf(ring, given), given.IsOn(QuorumScenario.Repair.Name)).AboutAnswers();
+        return QuorumScenario.Of(ring, QuorumScenario.LevelOf(ring, given), given.IsOn(QuorumScenario.Repair.Name));
     }
 
     private static Cell SettingOf(ScenarioRequest request)

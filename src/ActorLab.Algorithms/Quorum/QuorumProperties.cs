@@ -25,9 +25,9 @@ public static class QuorumProperties
     /// <summary>These need strict quorums and, in this order: R + W > N; 2W > N; R + W > N and write-back.</summary>
     public static Seq<Property> Ordering { get; } =
     [
-        OfAnswers(NoStaleRead, "A read returns nothing older than a write that finished before it began."),
-        OfAnswers(NoLostUpdate, "A write gets a higher version than every write that finished before it began."),
-        OfAnswers(ReadsNeverGoBack, "A read returns nothing older than a read that finished before it began."),
+        OfAnswers(NoStaleRead, KeysRead, "A read returns nothing older than a write that finished before it began."),
+        OfAnswers(NoLostUpdate, KeysWritten, "A write gets a higher version than every write that finished before it began."),
+        OfAnswers(ReadsNeverGoBack, KeysRead, "A read returns nothing older than a read that finished before it began."),
     ];
 
     /// <summary>These hold with any quorums, even sloppy ones.</summary>
@@ -36,6 +36,8 @@ public static class QuorumProperties
         new Property.Always(OneValuePerVersion, "Copies with the same version have the same value.", world => LastChanged(world).All(
             key => CopiesOf(world, key).Distinct().CountBy(copy => copy.Version).All(values => values.Value == 1)))
         {
+            Covers = KeysWritten,
+            Assumes = Premise.CrashFaults,
             Explain = world => string.Join("; ", LastChanged(world)
                 .Select(key => $"the copies of {key} are {string.Join(" and ", CopiesOf(world, key).Distinct())}")),
         },
@@ -43,6 +45,8 @@ public static class QuorumProperties
             WritesAreDurable, "A finished write, or a newer one, is on some node's disk.",
             world => world.Observed(Observer).Keys.All(key => CopiesOf(world, key.Key).Any(copy => !key.Value.Written.IsAfter(copy.Version))))
         {
+            Covers = KeysWritten,
+            Assumes = Premise.CrashFaults,
             Explain = world => world.Observed(Observer).Keys
                 .Where(key => CopiesOf(world, key.Key).All(copy => key.Value.Written.IsAfter(copy.Version)))
                 .Select(key => $"version {key.Value.Written} of {key.Key} was acknowledged, but no node has it").First(),
@@ -54,10 +58,18 @@ public static class QuorumProperties
     [
         new Property.Temporal(
             EveryRequestEnds, "Once the faults have ended, no user waits forever while a quorum is up.",
-            Formula.AlwaysEventually(new Formula.Now("nobody waits", NobodyWaits))),
+            Formula.AlwaysEventually(new Formula.Now("nobody waits", NobodyWaits)))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premise.CrashFaults,
+        },
         new Property.Temporal(
             HintsReachHome, "Once the faults have ended, stand-ins hand over all that they hold for nodes that are up.",
-            Formula.AlwaysEventually(new Formula.Now("no hints are left", world => !Owed(world).Any(world.IsUp)))),
+            Formula.AlwaysEventually(new Formula.Now("no hints are left", world => !Owed(world).Any(world.IsUp))))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premise.CrashFaults,
+        },
     ];
 
     public static Property ReadMeetsWrite { get; } = new Property.Sometimes(
@@ -85,11 +97,27 @@ public static class QuorumProperties
         },
     });
 
-    internal static Coverage KeysWritten { get; } =
+    internal static Coverage KeysWritten =>
         new("written key", world => world.Observed(Observer).Keys.Values.Count(key => key.Written.IsAfter(VersionTag.Zero)));
 
-    internal static Coverage KeysRead { get; } =
+    internal static Coverage KeysRead =>
         new("read key", world => world.Observed(Observer).Keys.Values.Count(key => key.Read.IsAfter(VersionTag.Zero)));
+
+    /// <summary>What a property assumes of the quorums, where all requests use the same ones.</summary>
+    internal static Seq<Premise> PremisesOf(string property, Ring ring, QuorumLevel level)
+    {
+        var (read, write) = (level.Read, level.Write);
+        var strict = Premise.OfSetting("quorums are strict", !level.Sloppy, "sloppy quorums need not overlap");
+        var overlap = Premise.OfSetting(
+            "R + W > N", read + write > ring.Replicas, $"it needs R + W > N, and has R = {read}, W = {write} and N = {ring.Replicas}");
+        var writeBack = Premise.OfSetting("reads write back", level.WriteBack, "reads do not write back what they return");
+        return property switch
+        {
+            NoStaleRead or NoLostUpdate => [strict, overlap],
+            ReadsNeverGoBack => [strict, overlap, writeBack],
+            _ => [],
+        };
+    }
 
     internal static IEnumerable<QuorumRequest> Requests(IWorld world) => world.Running<CoordinatorState>().SelectMany(one => one.State.Open.Values);
 
@@ -103,8 +131,12 @@ public static class QuorumProperties
 
     private static IEnumerable<Copy> CopiesOf(IWorld world, string key) => world.All<ReplicaState>().Select(one => one.State.Disk.RowOf(key).Copy);
 
-    private static Property.Always OfAnswers(string name, string claim) =>
-        new(name, claim, world => !world.Observed(Observer).Broken.ContainsKey(name)) { Covers = Coverage.Answers };
+    private static Property.Always OfAnswers(string name, Coverage coverage, string claim) =>
+        new(name, claim, world => !world.Observed(Observer).Broken.ContainsKey(name))
+        {
+            Covers = coverage,
+            Assumes = Premise.CrashFaults,
+        };
 
     private static Answers Observe(Answers answers, Happening turn) => turn.Effects.OfType<Effect.Report>().Aggregate(
         answers, (seen, report) => report.Event switch

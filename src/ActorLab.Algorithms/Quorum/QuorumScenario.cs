@@ -84,8 +84,12 @@ public static class QuorumScenario
         var ring = RingOf(NodeId.Range(given["nodes"]), given);
         var level = LevelOf(ring, given) with { WriteBack = given.IsOn("writeback"), Sloppy = given.IsOn("sloppy") };
         var (puts, gets, readers, retries) = (given["puts"], given["gets"], given["readers"], Math.Max(given["retries"], given["sloppy"]));
+        properties = [.. properties.Select(property => property with
+        {
+            Assumes = property.Assumes.AddRange(QuorumProperties.PremisesOf(property.Name, ring, level)),
+        })];
         properties = puts > 0 && gets > 0 ? properties.Add(QuorumProperties.ReadMeetsWrite) : properties;
-        var planned = Of(ring, level, given.IsOn(Repair.Name)) with
+        return Of(ring, level, given.IsOn(Repair.Name)) with
         {
             Workload =
             [
@@ -98,17 +102,6 @@ public static class QuorumScenario
             Constraint = world => QuorumProperties.Requests(world).All(request => request.Retries <= retries)
                 && QuorumProperties.Requests(world).Count(request => !request.IsWrite && request.Phase != RequestPhase.Repair) <= readers,
         };
-        if (gets == 0)
-        {
-            planned = planned.Requiring(QuorumProperties.KeysRead, QuorumProperties.NoStaleRead, QuorumProperties.ReadsNeverGoBack);
-        }
-
-        if (puts == 0)
-        {
-            planned = planned.Requiring(QuorumProperties.KeysWritten, [.. properties.Select(property => property.Name)]);
-        }
-
-        return planned;
     }
 
     /// <summary>Users on all nodes who read and write a few keys. Each write has its own value, so that a judge can tell them apart.</summary>

@@ -16,12 +16,20 @@ public static class RaftLiveness
     public static readonly Property.Temporal ALeaderStays = new(
         "A Leader Stays",
         "Eventually a running server is the leader, and all running members know it.",
-        Formula.EventuallyAlways(new Formula.Now("one leads and all know it", OneLeads)));
+        Formula.EventuallyAlways(new Formula.Now("one leads and all know it", OneLeads)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Property.Temporal LogsCommit = new(
         "Logs Commit",
         "Everything in the leader's log is eventually committed, and all running members learn that.",
-        Formula.AlwaysEventually(new Formula.Now("all of the leader's log is committed everywhere", AllIsCommitted)));
+        Formula.AlwaysEventually(new Formula.Now("all of the leader's log is committed everywhere", AllIsCommitted)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Seq<Property> All = [ALeaderStays, LogsCommit];
 

@@ -46,18 +46,31 @@ public static class RaftProperties
     public static readonly Property.Always ElectionSafety = new(
         "Election Safety",
         "At most one leader can be elected in a given term.",
-        world => world.Observed(LeadersByTerm).OnePerTerm);
+        world => world.Observed(LeadersByTerm).OnePerTerm)
+    {
+        Covers = new("election", world => world.Observed(LeadersByTerm).ByTerm.Count),
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Property.Always LeaderAppendOnly = new(
         "Leader Append-Only",
         "A leader never overwrites or deletes entries in its log; it only appends new entries.",
-        world => world.Observed(LeadersByTerm).AppendOnly);
+        world => world.Observed(LeadersByTerm).AppendOnly)
+    {
+        Covers = Coverage.When("log entry", world => !world.Observed(EntriesWritten).ByIndex.IsEmpty),
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Property.Always LogMatching = new(
         "Log Matching",
         "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through "
         + "the given index.",
-        world => world.Observed(EntriesWritten).Match);
+        world => world.Observed(EntriesWritten).Match)
+    {
+        Covers = Coverage.When(
+            "replicated entry", world => world.All<RaftState>().Count(server => server.State.Log.LastIndex > 0) > 1),
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Property.Always LeaderCompleteness = new(
         "Leader Completeness",
@@ -65,6 +78,8 @@ public static class RaftProperties
         + "higher-numbered terms.",
         world => world.Observed(EntriesCommitted).Complete)
     {
+        Covers = Coverage.When("election after a commit", HasElectionAfterCommit),
+        Assumes = Premise.CrashFaults,
         Explain = world => (
             from leader in world.All<RaftState>()
             where leader.State.Role == ServerRole.Leader
@@ -81,13 +96,23 @@ public static class RaftProperties
         "State Machine Safety",
         "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a "
         + "different log entry for the same index.",
-        world => world.Observed(EntriesApplied).Same);
+        world => world.Observed(EntriesApplied).Same)
+    {
+        Covers = Coverage.When(
+            "entry that two servers applied",
+            world => world.All<RaftState>().Count(server => server.State.LastApplied > 0) > 1),
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Property.Always SnapshotsAgree = new(
         "Snapshots Agree",
         "All servers with a snapshot through an index have the same state machine, sessions and members there, and go on from "
         + "them.",
-        world => world.Observed(SnapshotsTaken).Agree);
+        world => world.Observed(SnapshotsTaken).Agree)
+    {
+        Covers = Coverage.When("snapshot", world => !world.Observed(SnapshotsTaken).ByIndex.IsEmpty),
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly Property.Sometimes LeaderElected = new(
         "a leader is elected", "Some server is the leader.", world => !world.Observed(LeadersByTerm).ByTerm.IsEmpty);
@@ -119,6 +144,12 @@ public static class RaftProperties
         after = (happening.After as RaftState)!;
         return after is not null;
     }
+
+    /// <summary>The judge of a long run forgets the first entries, and so may know only when the last one was committed.</summary>
+    private static bool HasElectionAfterCommit(IWorld world) =>
+        world.Observed(LeadersByTerm).ByTerm is { Count: > 1 } leaders
+        && world.Observed(EntriesCommitted).ByIndex is { IsEmpty: false } committed
+        && (committed[0] ?? committed.Last)?.Term < leaders.Keys.Last();
 
     /// <summary>No server will have an entry again that all of them have cut from their logs.</summary>
     private static Func<object, IWorld, object> Compacting<T>(Func<T, long, T> compact)

@@ -16,12 +16,13 @@ internal static class RegisterProperties
         OneCopy, "An operation sees every write that was answered or read before it began.",
         world => world.Observed(Observer).Breach is null)
     {
-        Covers = Coverage.Answers,
+        Covers = Writes,
+        Assumes = Premise.CrashFaults,
         Explain = world => world.Observed(Observer).Breach,
     };
 
     /// <summary>Each write has the next version.</summary>
-    public static Coverage Writes { get; } = new("write", world => world.Observed(Observer).Newest.Version);
+    public static Coverage Writes => new("write", world => world.Observed(Observer).Newest.Version);
 
     /// <summary>This judge sees values, but no versions.</summary>
     public static HistoryGuarantee Linearizable { get; } = HistoryGuarantee.Linearizable.As(KvStore.Instance, operation => operation with

@@ -52,10 +52,6 @@ internal static class RegisterScenario
         var (writes, maxBeats) = (given["writes"], given["beats"]);
         var beats = new Observer<int>(
             "beats", 0, (count, turn) => count <= maxBeats && turn.Input is Input.Expire(var timer) && timer == Beat ? count + 1 : count);
-        if (writes == 0)
-        {
-            scenario = scenario.Requiring(RegisterProperties.Writes, RegisterProperties.OneCopy);
-        }
 
         return scenario with
         {

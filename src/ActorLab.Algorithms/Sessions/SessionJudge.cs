@@ -32,7 +32,12 @@ internal static class SessionJudge
 
     private static Property.Always Within(string name, string claim, string promise, Coverage covers)
     {
-        return new(name, claim, world => Breach(world) is null) { Covers = covers, Explain = Breach };
+        return new(name, claim, world => Breach(world) is null)
+        {
+            Covers = covers,
+            Assumes = Premise.CrashFaults,
+            Explain = Breach,
+        };
 
         string? Breach(IWorld world) => world.Observed(Observer).Sessions.Where(session => session.Value.Broken.ContainsKey(promise))
             .Select(session => $"in the session of {session.Key}, {session.Value.Broken[promise]}").FirstOrDefault();

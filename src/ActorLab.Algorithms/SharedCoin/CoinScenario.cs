@@ -30,7 +30,7 @@ internal static class CoinScenario
             Name = Name,
             Illustration = CoinFigures.Illustration,
             Placements = [.. coin.Nodes.Select(node => new Placement(MeetingForm.MemberAt(node), RoleBinding.Of(new Tosser(coin))))],
-            Properties = PropertiesOf(coin.T),
+            Properties = PropertiesOf(coin.Nodes.Count, coin.T),
             Network = new Network(NoOpDeliversVanish: true),
             ValidEnd = world => world.Running<TosserState>().All(one => one.State.Toss is null or { Step: TossStep.Done }),
             Constraint = world => TakeTurns(world.Running<TosserState>().Select(one => one.State.Toss).OfType<Toss>().Select(ProgressOf)),
@@ -64,18 +64,20 @@ internal static class CoinScenario
             && (one.Index < listener || one.Item.Step == slowest));
     }
 
-    private static Seq<Property> PropertiesOf(int t) =>
+    private static Seq<Property> PropertiesOf(int processes, int t) =>
     [
         new Property.Always(
             CommonCoins, "At least t + 1 local coins are seen by every process that finishes.",
             world => Done(world) is var done && (done.Count == 0 || SeenByAll(done).Count > t))
         {
             Covers = Result,
+            Assumes = [.. Premise.CrashFaults, Premises.EnoughNodes(processes, 3, t)],
             Explain = world => string.Join(" and ", Done(world).Select(one => $"{one.Node} saw the coins of {one.Toss.Seen.Keys.ToSet()}")),
         },
         new Property.Always(CommonZero, "A process gets 0 exactly if it has seen a local coin that is 0.", world => Misled(world) is null)
         {
             Covers = Result,
+            Assumes = Premise.CrashFaults,
             Explain = Misled,
         },
         AllGet(0),

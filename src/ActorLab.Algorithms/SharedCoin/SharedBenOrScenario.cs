@@ -44,7 +44,7 @@ internal static class SharedBenOrScenario
             Network = new Network(NoOpDeliversVanish: true),
             Decision = ConsensusProperties.DecisionOf,
             Constraint = world => IsWithin(world, rounds),
-        }.About(ConsensusProperties.EachDecision);
+        };
     }
 
     /// <summary>

@@ -11,14 +11,11 @@ internal static class DecreeOnCluster
 {
     private const string Name = "decree";
 
-    private static readonly Coverage Accepted = new(
-        "accepted proposal", world => world.All<AcceptorState>().Count(acceptor => acceptor.State.Disk.Accepted is not null));
-
     public static ClusterForm Form { get; } = new(
         Name,
         "Single-decree Paxos: proposers, acceptors and learners that choose one value, for good.",
         request => request.Parameters.IsEmpty
-            ? PaxosScenario.OnNodes(request.Nodes.Count).About(Accepted) with { Name = Name }
+            ? PaxosScenario.OnNodes(request.Nodes.Count) with { Name = Name }
             : throw new FormatException($"{Name} takes no parameters: check:{PaxosScenario.Name} takes those of lab check {PaxosScenario.Name}."))
     {
         FirstCommand = "decree propose blue",

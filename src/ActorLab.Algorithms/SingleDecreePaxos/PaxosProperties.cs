@@ -32,12 +32,16 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
         new Property.Always(
             "Consistency", "Only a single value is chosen.", world => Chosen(world).Take(2).Count() <= 1)
         {
+            Covers = ChosenValue,
+            Assumes = Premise.CrashFaults,
             Explain = world => $"both {string.Join(" and ", Chosen(world))} are chosen: {Votes(world)}",
         },
         new Property.Always(
             "Nontriviality", "Only a value that has been proposed may be chosen.",
             world => Chosen(world).All(options.Clients > 0 ? world.Observed(Asked).Contains : proposed.Contains))
         {
+            Covers = ChosenValue,
+            Assumes = Premise.CrashFaults,
             Explain = world => $"a value that nobody proposed is chosen: {Votes(world)}",
         },
         new Property.Always(
@@ -45,6 +49,9 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
             world => world.All<LearnerState>().All(learner =>
                 learner.State.Learned is null || Chosen(world).Contains(learner.State.Learned)))
         {
+            Covers = Coverage.When(
+                "learned value", world => world.All<LearnerState>().Any(learner => learner.State.Learned is not null)),
+            Assumes = Premise.CrashFaults,
             Explain = world => world.All<LearnerState>().Where(one => one.State.Learned is { } value && !Chosen(world).Contains(value))
                 .Select(one => $"{one.Address.Node} has learned {one.State.Learned}, which no majority accepted in one ballot").First(),
         },
@@ -52,12 +59,17 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
             "One Value Per Ballot", "No two values are accepted under one number.",
             world => world.Observed(Acceptances).Values.All(values => values.Count == 1))
         {
+            Covers = new("accepted proposal", world => world.Observed(Acceptances).Count),
+            Assumes = Premise.CrashFaults,
             Explain = Votes,
         },
         new Property.Always(
             "A Chosen Value Stays",
             "When a value is chosen, every one that is accepted under a higher number is the same.", Stays)
         {
+            Covers = Coverage.When("later ballot after a chosen value", world => world.Observed(Acceptances).Values.SkipLast(1)
+                .Any(ballot => ballot.Values.Any(acceptors => acceptors.Count > options.Acceptors / 2))),
+            Assumes = Premise.CrashFaults,
             Explain = Votes,
         },
         new Property.Sometimes("A Value Is Chosen", "A majority accepts a proposal.", world => Chosen(world).Any()),
@@ -76,7 +88,13 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
     public Property.Temporal InTheEnd => new(
         "A Value Is Chosen In The End", "Once a proposer has been asked for a value, a majority eventually accepts a proposal.",
         new Formula.Now("a proposer was asked", world => world.All<ProposerState>().Any(proposer => proposer.State.Disk.Round > 0))
-            .LeadsTo(new Formula.Now("a value is chosen", world => Chosen(world).Any())));
+            .LeadsTo(new Formula.Now("a value is chosen", world => Chosen(world).Any())))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
+
+    private Coverage ChosenValue => new("chosen value", world => Chosen(world).Count());
 
     /// <summary>
     /// Section 2.3, where the acceptors that run can still tell: see <see cref="Learner"/>. It is a property of scenarios
@@ -86,7 +104,11 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
         LearnersLearnInTheEnd, "When a value is chosen, every learner eventually learns it, unless it is down.",
         new Formula.Now("a value is chosen", world => Chosen(world).Any()).LeadsTo(new Formula.Now(
             "every learner that runs knows it",
-            world => world.Running<LearnerState>().All(learner => learner.State.Learned is not null))));
+            world => world.Running<LearnerState>().All(learner => learner.State.Learned is not null))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     /// <summary>It goes on until it is told: else for ever.</summary>
     private Property.Temporal ProposerIsTold => ProposerIsToldOf(NodeId.Range(options.Proposers).Last());
@@ -96,7 +118,11 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
         new Formula.Now("a value is chosen", world => Chosen(world).Any()).LeadsTo(new Formula.Now(
             "the persistent proposer has stopped or is down",
             world => world.Running<ProposerState>().All(proposer => proposer.Address.Node != last
-                || proposer.State.Phase is not (ProposerPhase.Preparing or ProposerPhase.Accepting)))));
+                || proposer.State.Phase is not (ProposerPhase.Preparing or ProposerPhase.Accepting)))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     /// <summary>P2b of section 2.2.</summary>
     private bool Stays(IWorld world)

@@ -35,13 +35,15 @@ internal static class SpannerProperties
             world => world.Observed(Seen).WrongAudit is null)
         {
             Covers = new("audit", world => world.Observed(Seen).Audits),
+            Assumes = Premise.CrashFaults,
             Explain = world => world.Observed(Seen).WrongAudit,
         },
         new Property.Always(
             TxProperties.ExternalConsistency, "A transaction that begins after another has committed does not get an earlier timestamp.",
             world => world.Observed(Order).Violation is null)
         {
-            Covers = new("commit", world => world.Observed(Seen).Commits),
+            Covers = new("ordered commit", world => world.Observed(Order).WasTested ? world.Observed(Seen).Commits : 0),
+            Assumes = [.. Premise.CrashFaults, Premise.BoundedClocks],
             Explain = world => world.Observed(Order).Violation,
         },
         new Property.Always(
@@ -49,6 +51,7 @@ internal static class SpannerProperties
             world => world.Observed(Sent).Early is null)
         {
             Covers = new("vote", world => world.Observed(Sent).Count),
+            Assumes = Premise.CrashFaults,
             Explain = world => world.Observed(Sent).Early,
         },
     ];
@@ -67,7 +70,11 @@ internal static class SpannerProperties
 
     public static Property Progress { get; } = new Property.Temporal(
         TxProperties.EveryTransactionEnds, "While every group has a majority up, no lock, vote or split stays for ever.",
-        Formula.AlwaysEventually(new Formula.Now("all is quiet", world => GroupsOf(world).All(IsQuiet) || LacksMajority(world))));
+        Formula.AlwaysEventually(new Formula.Now("all is quiet", world => GroupsOf(world).All(IsQuiet) || LacksMajority(world))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static Property Splits(Layout layout) => new Property.Sometimes(
         "A Range Splits", "A spare group has taken over keys.",

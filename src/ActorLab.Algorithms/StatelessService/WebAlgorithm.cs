@@ -42,7 +42,7 @@ public static class WebAlgorithm
     private static Scenario Build(ScenarioRequest request)
     {
         var (nodes, millis) = (request.Nodes.ToSet(), request.Parameters.FindOr(WebScenario.Timeout.Name, WebScenario.Timeout.Default));
-        return WebScenario.Of(nodes, new Balancer(nodes, TimeSpan.FromMilliseconds(millis))).AboutAnswers();
+        return WebScenario.Of(nodes, new Balancer(nodes, TimeSpan.FromMilliseconds(millis)));
     }
 
     private static OperationAnswer Answer(WebReply reply) => OperationAnswer.Ok(new JsonObject

@@ -30,7 +30,11 @@ public static class WebScenario
 
     private static readonly Property Progress = new Property.Temporal(
         EveryRequestIsAnswered, "A balancer that stays up answers every request.",
-        Formula.AlwaysEventually(new Formula.Now("nobody waits", world => !Open(world).Any())));
+        Formula.AlwaysEventually(new Formula.Now("nobody waits", world => !Open(world).Any())))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static readonly ScenarioFamily Family = new(
         Name, "A stateless service behind a balancer: a node that dies costs one retry.",
@@ -63,10 +67,15 @@ public static class WebScenario
         Observers = [WrongAnswer],
         Properties =
         [
-            new Property.Always(OneRetryAtMost, "A balancer tries no request more than twice.", world => Open(world).All(open => open.Retries <= 1)),
+            new Property.Always(OneRetryAtMost, "A balancer tries no request more than twice.", world => Open(world).All(open => open.Retries <= 1))
+            {
+                Covers = Coverage.When("retry", world => Open(world).Any(open => open.Retries > 0)),
+                Assumes = Premise.CrashFaults,
+            },
             new Property.Always(AnswersAreRight, "The factors multiply to the number that the user gave.", world => world.Observed(WrongAnswer).Length == 0)
             {
                 Covers = Coverage.Answers,
+                Assumes = Premise.CrashFaults,
             },
             new Property.Sometimes("A Request Is Retried", "A server does not answer in time.", world => Open(world).Any(open => open.Retries > 0)),
         ],

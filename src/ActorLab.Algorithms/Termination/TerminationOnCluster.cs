@@ -14,7 +14,7 @@ internal static class TerminationOnCluster
         TerminationScenario.Name,
         "Nodes do tasks and pass them on; snapshots detect when all work is done.",
         request => request.Parameters.IsEmpty
-            ? TerminationScenario.OnNodes(request.Nodes.Count).AboutAnswers()
+            ? TerminationScenario.OnNodes(request.Nodes.Count)
             : TerminationScenario.Family.With(request.Parameters))
     {
         Parameters = TerminationScenario.Family.Parameters,

@@ -19,6 +19,8 @@ public static class TerminationProperties
             world => !world.Observed(WorkRecord.Observer).Claimed
                 || world.All<WorkerState>().All(worker => worker.State.Disk.Account.Balance == 0))
         {
+            Covers = Coverage.When("detection", world => world.Observed(WorkRecord.Observer).Claimed),
+            Assumes = Premise.CrashFaults,
             Explain = world => world.All<WorkerState>().Where(worker => worker.State.Disk.Account.Balance > 0)
                 .Select(worker => $"termination has been announced, although {worker.Address.Node} still has work").First(),
         },
@@ -28,7 +30,11 @@ public static class TerminationProperties
                 "nobody watches, or a node is down",
                 world => world.Addresses.Any(address => !world.IsUp(address))
                     || world.All<WorkerState>().All(worker =>
-                        worker.State is { Watchers.IsEmpty: true, Disk.Watch: not { Found: null } })))),
+                        worker.State is { Watchers.IsEmpty: true, Disk.Watch: not { Found: null } }))))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premise.CrashFaults,
+        },
         new Property.Sometimes(
             WorkOnItsWay, "A snapshot finds all processes passive, and work in a channel.",
             world => world.All<WorkerState>().Any(worker => worker.State.Disk.Account.Collected.Values.Any(one =>

@@ -23,8 +23,7 @@ internal static class ThreePhaseOnCluster
     public static ClusterForm Form { get; } = new(
         ThreePhaseScenario.Name, ThreePhaseScenario.Family.Summary,
         request => ThreePhaseScenario.OnNodes(
-            new SiteOptions(request.Nodes.ToSet(), TimeSpan.FromMilliseconds(request.Parameters.FindOr(Timeout.Name, Timeout.Default))))
-            .AboutAnswers())
+            new SiteOptions(request.Nodes.ToSet(), TimeSpan.FromMilliseconds(request.Parameters.FindOr(Timeout.Name, Timeout.Default)))))
     {
         Parameters = [Timeout],
         FirstCommand = "three-phase transfer --from a@n1 --to b@n2 --amount 10",

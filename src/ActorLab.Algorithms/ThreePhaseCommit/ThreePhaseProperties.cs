@@ -23,6 +23,8 @@ public static class ThreePhaseProperties
     /// <summary>The transactions that are under way or went wrong.</summary>
     internal static readonly Observer<Map<TransactionId, Progress>> Transactions = new("transactions", default, Fold);
 
+    private static readonly Coverage Commits = Coverage.When("commit", world => Disks(world).Any(disk => !disk.Committed.IsEmpty));
+
     internal static Property AllCommit { get; } = new Property.Sometimes(
         "All Commit", "Every site has committed a transfer.", world => Disks(world).All(disk => !disk.Committed.IsEmpty));
 
@@ -33,25 +35,49 @@ public static class ThreePhaseProperties
     [
         new Property.Always(
             Agreement, "No site commits a transaction that another aborts.",
-            world => world.Observed(Transactions).Values.All(one => one.Committed.IsEmpty || one.Aborted.IsEmpty)),
+            world => world.Observed(Transactions).Values.All(one => one.Committed.IsEmpty || one.Aborted.IsEmpty))
+        {
+            Covers = Coverage.Turns("decision", turn => HighlightOf(turn) is not null),
+            Assumes = [.. Premise.CrashFaults, Premise.ReliableNetwork],
+        },
         new Property.Always(
             Unanimity, "A site commits only if all voted Yes.",
-            world => world.Observed(Transactions).Values.All(one => one.Committed.IsEmpty || one.Yes == one.Sites)),
+            world => world.Observed(Transactions).Values.All(one => one.Committed.IsEmpty || one.Yes == one.Sites))
+        {
+            Covers = Commits,
+            Assumes = Premise.CrashFaults,
+        },
         new Property.Always(
             MoneyIsConserved, "The balances, with what is committed but not yet entered, add up to the opening total.",
-            world => Disks(world).Sum(disk => MoneyOn(disk, world.Observed(Transactions))) == options.Funds * options.Accounts * options.Sites.Count),
+            world => Disks(world).Sum(disk => MoneyOn(disk, world.Observed(Transactions))) == options.Funds * options.Accounts * options.Sites.Count)
+        {
+            Covers = Commits,
+            Assumes = [.. Premise.CrashFaults, Premise.ReliableNetwork],
+        },
         new Property.Always(
             NoOverdraft, "Every account covers what is held on it.",
-            world => Disks(world).All(disk => disk.Balances.All(account => account.Value >= disk.Accounts().HeldOf(account.Key)))),
+            world => Disks(world).All(disk => disk.Balances.All(account => account.Value >= disk.Accounts().HeldOf(account.Key))))
+        {
+            Covers = Coverage.When("Yes vote", world => !world.Observed(Transactions).IsEmpty),
+            Assumes = Premise.CrashFaults,
+        },
         new Property.Temporal(
             NonBlocking, "A site that does not crash decides, even if the others stay down.",
             Formula.AlwaysEventually(new Formula.Now(
                 "no operational site is in doubt",
-                world => world.Running<SiteState>().All(site => site.State.Disk.Open.Keys.All(site.State.Recovered.Contains))))),
+                world => world.Running<SiteState>().All(site => site.State.Disk.Open.Keys.All(site.State.Recovered.Contains)))))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = [.. Premise.CrashFaults, Premise.ReliableNetwork],
+        },
         new Property.Temporal(
             Recovery, "Once all sites are back, all decide.",
             Formula.AlwaysEventually(new Formula.Now(
-                "no site is in doubt, or one is down", world => !world.Addresses.All(world.IsUp) || Disks(world).All(disk => disk.Open.IsEmpty)))),
+                "no site is in doubt, or one is down", world => !world.Addresses.All(world.IsUp) || Disks(world).All(disk => disk.Open.IsEmpty))))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premise.CrashFaults,
+        },
     ];
 
     /// <summary>Marks the turns in which a site decides.</summary>

@@ -47,7 +47,7 @@ public static class ThreePhaseScenario
         var scenario = Of(options, site(options));
         var transfer = Transfer(nodes[^1], nodes.Remove(nodes[^1]), Amount);
         var canCommit = given["transfers"] > 0 && options.Funds >= Amount * transfer.To.Count;
-        scenario = scenario with
+        return scenario with
         {
             Workload = [.. Enumerable.Range(1, given["transfers"]).Select(number => new PlannedOperation(Site.At(nodes[0]), new Invoke(number, transfer)))],
             Faults = new FaultBudget(given["crashes"], given["drops"]),
@@ -58,7 +58,6 @@ public static class ThreePhaseScenario
                 .. canCommit && given["crashes"] > 0 && nodes.Count > 2 ? ThreePhaseProperties.Backups : [],
             ],
         };
-        return scenario.AboutAnswersIfIdle();
     }
 
     private static Scenario Of(SiteOptions options, Site site)

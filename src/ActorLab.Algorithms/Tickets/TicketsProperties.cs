@@ -16,8 +16,9 @@ public static class TicketsProperties
 
     public static Seq<Property> All { get; } =
     [
-        Never(NoTicketTwice, "No two users get the same number from one dispenser.", answers => answers.HasDuplicate),
-        Never(NoStaleAnswer, "No answer is lower than a ticket that was handed out before the question.", answers => answers.HasStale),
+        Never(NoTicketTwice, "No two users get the same number from one dispenser.", answers => answers.HasDuplicate, LaterTickets),
+        Never(NoStaleAnswer, "No answer is lower than a ticket that was handed out before the question.", answers => answers.HasStale,
+            Coverage.Answers),
     ];
 
     public static Seq<Property> Witnesses { get; } =
@@ -34,14 +35,22 @@ public static class TicketsProperties
     /// <summary>For the simulator, where timers keep their times. If they may fire at any moment, two regions can take over from each other for ever.</summary>
     public static Property Progress { get; } = new Property.Temporal(
         EveryRequestIsAnswered, "Once the faults have ended, no user waits forever.",
-        Formula.AlwaysEventually(new Formula.Now("nobody waits", world => world.Running<TicketClientState>().All(client => client.State.Open.IsEmpty))));
+        Formula.AlwaysEventually(new Formula.Now("nobody waits", world => world.Running<TicketClientState>().All(client => client.State.Open.IsEmpty))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     /// <summary>The first ticket of a dispenser cannot be a duplicate.</summary>
-    internal static Coverage LaterTickets { get; } =
+    internal static Coverage LaterTickets =>
         new("later ticket", world => world.Observed(Observer).Taken.Values.Sum(tickets => Math.Max(0, tickets.Count - 1)));
 
-    private static Property.Always Never(string name, string claim, Func<Answers, bool> isBroken) =>
-        new(name, claim, world => !isBroken(world.Observed(Observer))) { Covers = Coverage.Answers };
+    private static Property.Always Never(string name, string claim, Func<Answers, bool> isBroken, Coverage coverage) =>
+        new(name, claim, world => !isBroken(world.Observed(Observer)))
+        {
+            Covers = coverage,
+            Assumes = Premise.CrashFaults,
+        };
 
     private static Answers Observe(Answers answers, Happening turn) => turn.Effects.OfType<Effect.Report>().Aggregate(
         answers, (seen, report) => report.Event switch

@@ -42,7 +42,7 @@ public static class TicketsScenario
     private static Scenario With(ScenarioArguments given)
     {
         var (nodes, takes, epochs) = (NodeId.Range(given["nodes"]), given["takes"], given["epochs"]);
-        var scenario = OnNodes(nodes) with
+        return OnNodes(nodes) with
         {
             Workload =
             [
@@ -57,7 +57,6 @@ public static class TicketsScenario
             Constraint = world => world.Entities<DispenserDisk>(Dispenser.Kind).Values.All(row => row.Owner.Epoch <= epochs)
                 && world.All<TicketClientState>().All(client => client.State.Open.Values.All(request => request.Waited == TimeSpan.Zero)),
         };
-        return takes > 1 ? scenario : scenario.Requiring(TicketsProperties.LaterTickets, TicketsProperties.NoTicketTwice);
 
         PlannedOperation Planned(int i, string role, object command) => new(new Address(nodes[i % nodes.Count], role), new Invoke(i + 1, command));
     }

@@ -25,19 +25,28 @@ public static class TxProperties
     internal static Observer<TxGraph> Graph { get; } = new("dependencies", new TxGraph(), (graph, turn) => graph.After(turn));
 
     private static readonly Coverage Audits = new("audit", world => world.Observed(Ledger).Audits);
-    private static readonly Coverage Reads = new("read from a snapshot", world => world.Observed(Ledger).Reads.Count);
-    private static readonly Coverage Writes = new("committed write", world => world.Observed(Ledger).Commits.Count);
+    private static readonly Coverage Reads =
+        Coverage.Turns("snapshot read", turn => turn.Before is TxState before && TxLedger.ReadIn(turn, before) is not null);
 
     public static Seq<Property> All { get; } =
     [
         Unbroken(NoDirtyReads, "From read committed up, nobody reads another transaction's uncommitted value.", Reads),
         Unbroken(MoneyIsConserved, "From snapshot isolation up, every audit finds that the accounts add up to 0.", Audits),
         Unbroken(SnapshotReads, "From read committed up, a read sees exactly the commits up to its timestamp, and its own writes.", Reads),
-        Unbroken(FirstCommitterWins, "From snapshot isolation up, two concurrent transactions never both write the same key.", Writes),
-        Unbroken(ExternalConsistency, "A strict-serializable transaction sees every one that finished before it began.", Writes),
+        Unbroken(FirstCommitterWins, "From snapshot isolation up, two concurrent transactions never both write the same key.",
+            CommitsAt(TxLevel.SnapshotIsolation)),
+        Unbroken(ExternalConsistency, "A strict-serializable transaction sees every one that finished before it began.",
+            CommitsAt(TxLevel.StrictSerializable)) with
+        {
+            Assumes = [.. Premise.CrashFaults, Premise.BoundedClocks],
+        },
         new Property.Always(
             LocksAreReleased, "A range holds no lock for a transaction that it knows to have ended.",
-            world => Ranges(world).All(range => !range.Disk.Locks.Values.Any(held => range.Disk.HasEnded(held.Holder)))),
+            world => Ranges(world).All(range => !range.Disk.Locks.Values.Any(held => range.Disk.HasEnded(held.Holder))))
+        {
+            Covers = Coverage.When("lock", world => Ranges(world).Any(range => !range.Disk.Locks.IsEmpty)),
+            Assumes = Premise.CrashFaults,
+        },
     ];
 
     public static Property Commits { get; } =
@@ -49,7 +58,11 @@ public static class TxProperties
     public static Property Progress { get; } = new Property.Temporal(
         EveryTransactionEnds, "Once faults and load have ended, no session, lock or vote is left.",
         Formula.AlwaysEventually(new Formula.Now("all is quiet", world => world.Running<TxState>().All(node => node.State.Sessions.IsEmpty)
-            && Ranges(world).All(range => range is { Waiting.IsEmpty: true, Disk: { Locks.IsEmpty: true, Prepared.IsEmpty: true } }))));
+            && Ranges(world).All(range => range is { Waiting.IsEmpty: true, Disk: { Locks.IsEmpty: true, Prepared.IsEmpty: true } }))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     public static HistoryGuarantee GuaranteeOf(TxLevel level) =>
         new HistoryGuarantee.Isolated(IsolationLevel.All.Single(known => known.Name == level.Name())) { TxnOf = TxnOf };
@@ -69,9 +82,10 @@ public static class TxProperties
         Observers = scenario.Observers.Add(Graph),
         Properties =
         [
-            .. scenario.Properties.Select(property => property is Property.Always always ? always with { Covers = CoverageOf(property.Name) } : property),
+            .. scenario.Properties,
             new Property.Always(Mutant.Isolation, "The transactions satisfy serializable.", world => world.Observed(Graph).Cycle is null)
             {
+                Assumes = Premise.CrashFaults,
                 Covers = new("committed transaction", world => world.Observed(Graph).CommitsFrom(TxLevel.ReadCommitted) - world.Observed(Graph).TooOld)
                 {
                     LeftOut = world => LeftOutOf(world.Observed(Graph)),
@@ -88,16 +102,10 @@ public static class TxProperties
         var (_, evidence) => evidence,
     };
 
-    private static Coverage CoverageOf(string property) => property switch
-    {
-        NoDirtyReads or SnapshotReads => CommitsFrom(TxLevel.ReadCommitted),
-        FirstCommitterWins => CommitsFrom(TxLevel.SnapshotIsolation),
-        ExternalConsistency => CommitsFrom(TxLevel.StrictSerializable),
-        MoneyIsConserved => Audits,
-        _ => Coverage.Answers,
-    };
-
-    private static Coverage CommitsFrom(TxLevel level) => new("such transaction", world => world.Observed(Graph).CommitsFrom(level));
+    private static Coverage CommitsAt(TxLevel level) => Coverage.Turns(
+        "such transaction",
+        turn => turn is { Before: TxState before, After: TxState after }
+            && after.Disk.Stamps.Keys.Any(id => !before.Disk.Stamps.ContainsKey(id) && before.Sessions[id].Level >= level));
 
     private static string? LeftOutOf(TxGraph graph)
     {
@@ -131,7 +139,11 @@ public static class TxProperties
     };
 
     private static Property.Always Unbroken(string name, string claim, Coverage coverage) =>
-        new(name, claim, world => !world.Observed(Ledger).Breaches.ContainsKey(name)) { Covers = coverage };
+        new(name, claim, world => !world.Observed(Ledger).Breaches.ContainsKey(name))
+        {
+            Covers = coverage,
+            Assumes = Premise.CrashFaults,
+        };
 
     private static IEnumerable<RangeState> Ranges(IWorld world) => world.Running<RegionState<RangeState, RangeDisk, TxMessage>>()
         .SelectMany(region => region.State.Slots.Values).Select(slot => slot.Resident?.State).OfType<RangeState>();

@@ -83,7 +83,13 @@ public static class TrueTimeScenario
         [
             new Property.Always(
                 HoldsTrueTime, "Once any node has said that a time has passed, none says that it is still to come.",
-                world => world.Observed(Order).Violation is null) { Covers = Coverage.Answers },
+                world => world.Observed(Order).Violation is null)
+            {
+                Covers = Coverage.When("answer that follows another", world => world.Observed(Order).WasTested),
+                Assumes = [new Premise("most masters are right", (_, faults) => Premise.TooManyFaulty(
+                    masters.Take(wrong).Union(masters.Intersect(faults.WrongClocks)).Count(), masters.Count, "masters",
+                    (masters.Count - 1) / 2))],
+            },
             wrong > 0
                 ? new Property.Sometimes("A Master Is Outvoted", "A daemon rejects a master.", world => world.All<DaemonState>().Any(one => !one.State.Outvoted.IsEmpty))
                 : new Property.Sometimes("Answers Are Compared", "The time is told twice in a row.", world => world.Observed(Order).WasTested),

@@ -31,7 +31,10 @@ internal static class TwoGeneralsProperties
     public static Property.Always Agreement { get; } = Always(
         "Agreement", "Both generals attack, or neither does.",
         camps => !(camps.OneAttacks && camps.OneStays),
-        camps => $"{camps.Attacker} attacks alone: he cannot tell that {Camps.NameOf(camps.Arrived + 1)} never arrived");
+        camps => $"{camps.Attacker} attacks alone: he cannot tell that {Camps.NameOf(camps.Arrived + 1)} never arrived") with
+    {
+        Assumes = [.. Premise.CrashFaults, Premise.ReliableNetwork],
+    };
 
     public static Property.Always Validity { get; } = Always(
         "Validity", "If every messenger arrives, both attack.",
@@ -48,5 +51,10 @@ internal static class TwoGeneralsProperties
         world => Camps.In(world) is { Commander.Attacks: true, Ally.Attacks: true });
 
     private static Property.Always Always(string name, string claim, Func<Camps, bool> holds, Func<Camps, string> explain) =>
-        new(name, claim, world => holds(Camps.In(world))) { Covers = Coverage.Answers, Explain = world => explain(Camps.In(world)) };
+        new(name, claim, world => holds(Camps.In(world)))
+        {
+            Covers = Coverage.Answers,
+            Assumes = Premise.CrashFaults,
+            Explain = world => explain(Camps.In(world)),
+        };
 }

@@ -18,7 +18,7 @@ internal static class CommitOnCluster
         CommitScenario.Name,
         "Two-phase commit: transfers between accounts on several nodes, all or nothing.",
         request => request.Parameters.IsEmpty
-            ? CommitScenario.Of(request.Nodes.Count, Options).AboutAnswers()
+            ? CommitScenario.Of(request.Nodes.Count, Options)
             : CommitScenario.Family.With(request.Parameters))
     {
         Parameters = CommitScenario.Family.Parameters,

@@ -28,6 +28,8 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
             Conservation,
             "The balances, plus what is committed but not yet applied, add up to the opening total.", IsConserved)
         {
+            Covers = Commits,
+            Assumes = Premise.CrashFaults,
             Explain = Balances,
         },
         new Property.Always(
@@ -35,6 +37,8 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
             world => world.All<ParticipantState<ParticipantDisk>>().All(one => one.State.Disk.Balances.All(account =>
                 account.Value >= one.State.Disk.HeldOf(account.Key))))
         {
+            Covers = Reached("Yes vote", course => !course.Yes.IsEmpty),
+            Assumes = Premise.CrashFaults,
             Explain = Balances,
         },
     ];
@@ -42,13 +46,17 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
     /// <summary>What holds whatever transactions change.</summary>
     public static Seq<Property> Agreement =>
     [
-        OfCourses(AC1, "All processes that reach a decision reach the same one."),
-        OfCourses(AC2, "A process cannot reverse its decision after it has reached one."),
-        OfCourses(AC3, "The Commit decision can only be reached if all processes voted Yes."),
+        OfCourses(AC1, "All processes that reach a decision reach the same one.",
+            Reached("second decision", course => course.Decisions.Count > 1)),
+        OfCourses(AC2, "A process cannot reverse its decision after it has reached one.",
+            Reached("decision", course => !course.Decisions.IsEmpty)),
+        OfCourses(AC3, "The Commit decision can only be reached if all processes voted Yes.", Commits),
         OfCourses(
             AC4,
             "If there are no failures and all processes voted Yes, then the decision will be to Commit. "
-            + "Here a failure is only a timeout or crash of the coordinator before it decides."),
+            + "Here a failure is only a timeout or crash of the coordinator before it decides.",
+            Reached("undisturbed decision after all voted Yes",
+                course => course is { IsUnanimous: true, Disturbed: false, Decisions.IsEmpty: false })),
     ];
 
     /// <summary>What comes true where every node that crashed starts again.</summary>
@@ -56,7 +64,11 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
         AC5, "If all failures are repaired and no new ones occur for long enough, all processes reach a decision.",
         Formula.AlwaysEventually(new Formula.Now(
             "some node is down, or no process waits for a decision",
-            world => NobodyWaits(world) || !world.Addresses.All(world.IsUp))));
+            world => NobodyWaits(world) || !world.Addresses.All(world.IsUp))))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     /// <summary>
     /// What two-phase commit does not have (section 7.4: a process can be blocked). For explorations in which a node may
@@ -64,7 +76,11 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
     /// </summary>
     public static readonly Property.Temporal NonBlocking = new(
         "Non-Blocking", "Running processes reach a decision, even if others stay down.",
-        Formula.AlwaysEventually(new Formula.Now("no running process waits for a decision", NobodyWaits)));
+        Formula.AlwaysEventually(new Formula.Now("no running process waits for a decision", NobodyWaits)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = Premise.CrashFaults,
+    };
 
     /// <summary>The interesting cases of a transfer over several nodes.</summary>
     public static readonly Seq<Property> Cases =
@@ -95,6 +111,8 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
         "Told By A Peer", "A participant in doubt learns the decision from another participant.",
         world => world.Observed(CommitObserver.Helped));
 
+    private static Coverage Commits => Reached("commit", course => course.Has(Decision.Commit));
+
     /// <summary>Which claims a transaction breaks.</summary>
     internal static IEnumerable<string> BrokenBy(Course course)
     {
@@ -120,8 +138,15 @@ public sealed class CommitProperties(CommitOptions options, Set<NodeId> particip
         }
     }
 
-    private static Property.Always OfCourses(string name, string claim) =>
-        new(name, claim, world => !world.Observed(CommitObserver.Courses).Broken.Contains(name));
+    private static Property.Always OfCourses(string name, string claim, Coverage coverage) =>
+        new(name, claim, world => !world.Observed(CommitObserver.Courses).Broken.Contains(name))
+        {
+            Covers = coverage,
+            Assumes = Premise.CrashFaults,
+        };
+
+    private static Coverage Reached(string noun, Func<Course, bool> isOne) =>
+        Coverage.When(noun, world => world.Observed(CommitObserver.Courses).ById.Values.Any(isOne));
 
     private bool IsConserved(IWorld world)
     {

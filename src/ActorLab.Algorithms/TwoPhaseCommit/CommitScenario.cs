@@ -87,7 +87,7 @@ public static class CommitScenario
         };
         var scenario = Of(coordinators, participants, options, roles);
         var withCrashes = given["crashes"] > 0 && given["transfers"] > 0;
-        scenario = scenario with
+        return scenario with
         {
             Workload = Enumerable.Range(1, given["transfers"])
                 .Select(number => Plan(number, given, coordinators, participants)).ToSeq(),
@@ -104,8 +104,6 @@ public static class CommitScenario
                 ? scenario.Fairness
                 : [.. scenario.Fairness.Where(one => one != Fairness.EveryRestart)],
         };
-        var paysItself = given["legs"] == 1 && given["accounts"] == 1; // Such a transfer is refused.
-        return paysItself ? scenario.AboutAnswers() : scenario.AboutAnswersIfIdle();
     }
 
     private static Scenario Of(Set<NodeId> coordinators, Set<NodeId> participants, CommitOptions options, CommitRoles roles) =>

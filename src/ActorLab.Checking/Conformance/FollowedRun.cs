@@ -53,6 +53,9 @@ public sealed class FollowedRun
     /// <summary>Measures what the listeners of <see cref="Reported"/> keep, in bytes.</summary>
     internal Func<long> MeasureHistories { get; init; } = () => 0;
 
+    /// <summary>Returns the faults that have struck the run up to a time.</summary>
+    internal Func<long, FaultsSoFar> FaultsUntil { get; init; } = _ => new();
+
     /// <inheritdoc cref="RunJudge.EvidenceFor"/>
     internal (long Count, string Sentence) EvidenceFor(Property.Always property) => _judge.EvidenceFor(property);
 
@@ -218,7 +221,9 @@ public sealed class FollowedRun
 
         foreach (var verdict in _judge.Look(null))
         {
-            _breaches[verdict.Property] = new Since(at, new BreachWords(_scenario, _form, _world).Of(verdict, where, turn));
+            var headline = verdict.Property.HeadlineOfFailure(_world, FaultsUntil(at));
+            var breach = new BreachWords(_scenario, _form, _world).Of(verdict, where, turn);
+            _breaches[verdict.Property] = new Since(at, $"{headline} {breach}".TrimStart());
         }
 
         if (_judge.Looks % LooksBeforeForgetting == 0)

@@ -9,7 +9,6 @@ internal sealed class RecordedWorld : IWorld
     private readonly Dictionary<Address, object> _states = [];
     private readonly HashSet<Address> _up = [];
     private readonly object[] _observed;
-    private long _answers;
 
     public RecordedWorld(Scenario scenario)
     {
@@ -18,6 +17,9 @@ internal sealed class RecordedWorld : IWorld
         ObservedBefore = [.. _observed];
         Addresses = Seq.ToSeq(scenario.Placements.Select(placement => placement.Address).Order());
     }
+
+    /// <summary>A turn, as observers see it.</summary>
+    public event Action<Happening>? Happened;
 
     /// <inheritdoc />
     public Seq<Address> Addresses { get; }
@@ -52,8 +54,8 @@ internal sealed class RecordedWorld : IWorld
     {
         _states[happening.Where] = happening.After;
         _up.Add(happening.Where);
-        _answers += happening.Effects.Count(effect => effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Outcome.Ok } });
         var seen = _scenario.Seen(happening);
+        Happened?.Invoke(seen);
         for (var i = 0; i < _observed.Length; i++)
         {
             ObservedBefore[i] = _observed[i];
@@ -62,13 +64,6 @@ internal sealed class RecordedWorld : IWorld
     }
 
     public void Crashes(Address address) => _up.Remove(address);
-
-    /// <summary>How many of the things that an invariant is about there have been.</summary>
-    public long CountOf(Coverage coverage) => coverage.Count?.Invoke(this) ?? _answers;
-
-    /// <summary>How many of them were judged, and what was left out.</summary>
-    public string SentenceOf(Coverage coverage) =>
-        $"{(CountOf(coverage) is > 0 and var count ? $"Judged on {Counted.Of(count, coverage.Noun)}." : $"No {coverage.Noun} has been judged yet.")} {coverage.LeftOut(this)}".TrimEnd();
 
     /// <summary>See <see cref="Observer.Forget"/>.</summary>
     public void Forget()

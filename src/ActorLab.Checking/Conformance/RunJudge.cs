@@ -11,6 +11,7 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
 {
     private readonly List<Property> _open = [.. scenario.Properties.Where(property => property is Property.Always or Property.Sometimes)];
     private readonly Dictionary<Property, RecordedVerdict> _decided = [];
+    private readonly Dictionary<Property, RunEvidence> _evidence = WatchEvidence(scenario, world);
 
     /// <summary>How many worlds were judged.</summary>
     public long Looks { get; private set; }
@@ -32,6 +33,11 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
         }
 
         Looks++;
+        foreach (var evidence in _evidence.Values)
+        {
+            evidence.See(world);
+        }
+
         for (var i = _open.Count - 1; i >= 0; i--)
         {
             if (Decide(_open[i], turn) is { } verdict)
@@ -48,9 +54,24 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
     public void Close() => _open.Clear();
 
     /// <summary>How much an invariant was judged on, and a sentence that says so.</summary>
-    public (long Count, string Sentence) EvidenceFor(Property.Always property) => property.Covers is { } covers
-        ? (world.CountOf(covers), world.SentenceOf(covers))
+    public (long Count, string Sentence) EvidenceFor(Property.Always property) => _evidence.TryGetValue(property, out var evidence)
+        ? evidence.Describe(world)
         : (Looks, $"Judged after each of {Looks:N0} turns.");
+
+    private static Dictionary<Property, RunEvidence> WatchEvidence(Scenario scenario, RecordedWorld world)
+    {
+        var all = new Dictionary<Property, RunEvidence>();
+        foreach (var property in scenario.Properties.OfType<Property.Always>())
+        {
+            if (RunEvidence.For(property) is { } evidence)
+            {
+                all[property] = evidence;
+                world.Happened += evidence.See;
+            }
+        }
+
+        return all;
+    }
 
     /// <summary>The verdict on a property that no world decided.</summary>
     private RecordedVerdict Undisputed(Property property) => property switch

@@ -66,10 +66,9 @@ internal sealed partial class CheckRun
 
     private void RemarkOnUnjudged(Seq<Verdict> verdicts, bool standsStill)
     {
-        var unjudged = verdicts.Where(verdict => verdict.Kind == VerdictKind.NotJudged).Select(verdict => verdict.Property).ToList();
-        foreach (var invariant in unjudged.OfType<Property.Always>())
+        foreach (var property in verdicts.Where(verdict => verdict.IsUntested).Select(verdict => verdict.Property))
         {
-            _remarks.Add($"{invariant.Name} was not judged, because no world has any {invariant.Covers!.Noun}.");
+            _remarks.Add($"{property.Name} was not judged, because no world has any {property.TestedBy!.Noun}.");
         }
 
         foreach (var goal in verdicts.Where(verdict => verdict.IsInconclusive))
@@ -77,7 +76,7 @@ internal sealed partial class CheckRun
             _remarks.Add($"{goal.Property.Name} was not reached, but the setting may be too small for it: that decides nothing.");
         }
 
-        if (!unjudged.Exists(property => property is Property.Temporal))
+        if (!verdicts.Any(verdict => verdict is { Kind: VerdictKind.NotJudged, IsUntested: false, Property: Property.Temporal }))
         {
             return;
         }

@@ -184,7 +184,7 @@ internal sealed partial class CheckRun
         var kind = (decided, complete) switch
         {
             (not null, _) => broken ? VerdictKind.Violated : VerdictKind.Reached,
-            (null, true) when explorer.Distinct == 0 || explorer.LacksEvidenceFor(property) => VerdictKind.NotJudged,
+            (null, true) when explorer.Distinct == 0 => VerdictKind.NotJudged,
             (null, true) => broken ? VerdictKind.Holds : VerdictKind.NeverReached,
             (null, false) => VerdictKind.Undecided,
         };
@@ -202,12 +202,16 @@ internal sealed partial class CheckRun
     /// <summary>A setting that is too small shows neither that a goal is out of reach, nor that anything makes progress.</summary>
     private Seq<Verdict> Weighed(Seq<Verdict> verdicts, Explorer explorer)
     {
+        verdicts = Seq.ToSeq(verdicts.Select((verdict, i) => verdict.Kind == VerdictKind.Holds && explorer.LacksEvidenceFor(i)
+            ? verdict with { Kind = VerdictKind.NotJudged, IsUntested = true }
+            : verdict));
         var isIdle = IsIdle(verdicts);
         var isBounded = explorer.LeavesConstraint || _space is RoleSpace { Clocks: not null };
         return Seq.ToSeq(verdicts.Select(verdict => verdict switch
         {
             { Kind: VerdictKind.NeverReached } when isIdle || isBounded => verdict with { IsInconclusive = true },
-            { Kind: VerdictKind.Holds, Property: Property.Temporal } when isIdle => verdict with { Kind = VerdictKind.NotJudged },
+            { Kind: VerdictKind.Holds, Property: Property.Temporal { Covers: null } } when isIdle =>
+                verdict with { Kind = VerdictKind.NotJudged },
             _ => verdict,
         }));
     }

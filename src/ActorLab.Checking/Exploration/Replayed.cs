@@ -21,6 +21,21 @@ public sealed class Replayed
     /// <summary>Reads the last world.</summary>
     internal T InTheEnd<T>(Func<IWorld, T> read) => _judge.ReadLast(read);
 
+    /// <inheritdoc cref="Property.HeadlineOfFailure"/>
+    internal string? HeadlineOf(Property violated)
+    {
+        var faults = new FaultsSoFar
+        {
+            Stopped = NodesOf(step => step.Kind == StepKind.Crash || step.Torn is not null),
+            WrongClocks = NodesOf(step => step is { Clock: { } clock, Time.TotalMicroseconds: var now }
+                && (now < clock.Earliest || now > clock.Latest)),
+            LostMessages = Story.Steps.Any(step => step.Kind == StepKind.Drop),
+        };
+        return InTheEnd(world => violated.HeadlineOfFailure(world, faults));
+
+        Set<NodeId> NodesOf(Func<StoryStep, bool> isFault) => Story.Steps.Where(isFault).Select(step => step.Where.Node).ToSet();
+    }
+
     /// <summary>The number of steps after which no run avoids the violation; 0 if none ever did.</summary>
     internal int PointOfNoReturn(Property.Always property) => _judge.PointOfNoReturn(property);
 

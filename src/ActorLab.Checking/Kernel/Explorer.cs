@@ -143,8 +143,7 @@ internal sealed partial class Explorer : IDisposable
     }
 
     /// <summary>Whether no explored world or step has an event that this property is about. It must have been asked for.</summary>
-    public bool LacksEvidenceFor(Property property) =>
-        property is Property.Always { Covers: { } covers } && Array.TrueForAll(_workers, worker => worker.Verifier.Evidence.Lacks(covers));
+    public bool LacksEvidenceFor(int property) => Array.TrueForAll(_workers, worker => worker.Verifier.Evidence.Lacks(property));
 
     /// <summary>The ordinals of the steps that lead to a world, that of the start first.</summary>
     public List<int> PathTo(long world)

@@ -10,7 +10,7 @@ internal sealed partial class Successors(StateSpace space)
 {
     private readonly StateSpace _space = space;
     private readonly TailKind _tail = space.Tail;
-    private readonly List<int> _answers = [];
+    private readonly List<(int Step, int Property)> _tests = [];
     private int[] _world = new int[64];
     private int _length;
     private Fingerprint _fingerprint;
@@ -38,8 +38,8 @@ internal sealed partial class Successors(StateSpace space)
     /// <summary>The steps that fail or change the world, in order.</summary>
     public ReadOnlySpan<int> Moves => _moves.AsSpan(0, _moveCount);
 
-    /// <summary>The steps that give a successful answer to a user.</summary>
-    public IReadOnlyList<int> Answers => _answers;
+    /// <summary>The steps that test a property: see <see cref="Core.Coverage"/>.</summary>
+    public IReadOnlyList<(int Step, int Property)> Tests => _tests;
 
     /// <summary>The world that the steps lead out of.</summary>
     public ReadOnlySpan<int> World => _world.AsSpan(0, _length);
@@ -57,7 +57,7 @@ internal sealed partial class Successors(StateSpace space)
         _fingerprint = fingerprint;
         _used = 0;
         _moveCount = 0;
-        _answers.Clear();
+        _tests.Clear();
         Count = 0;
     }
 
@@ -88,8 +88,8 @@ internal sealed partial class Successors(StateSpace space)
         NewEntry(label, detail);
     }
 
-    /// <summary>The step gives a successful answer to a user.</summary>
-    public void Answer() => _answers.Add(Count);
+    /// <summary>The step tests the property with this index.</summary>
+    public void Test(int property) => _tests.Add((Count, property));
 
     /// <summary>The value of a slot after what the step wrote so far.</summary>
     public int Read(int slot)

@@ -92,9 +92,9 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
             Candidates.End(chunk, parent);
         }
 
-        if (Verifier.Evidence.SeeksAnswer)
+        if (Verifier.Evidence.SeeksTurns)
         {
-            SeekAnswer(successors);
+            SeekEvidence(successors);
         }
 
         // A step back to the world itself needs no look-up. Starts have no such world, and representatives have other fingerprints.
@@ -128,16 +128,16 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
         return count;
     }
 
-    /// <summary>An answer that leads outside the constraint is no evidence, because the world after it is not judged.</summary>
-    private void SeekAnswer(Successors successors)
+    /// <summary>A step that leads outside the constraint is no evidence, because the world after it is not judged.</summary>
+    private void SeekEvidence(Successors successors)
     {
-        for (var i = 0; i < successors.Answers.Count; i++)
+        for (var i = 0; i < successors.Tests.Count; i++)
         {
-            var step = successors.Answers[i];
-            if (Verifier.IsInside(_representative is null ? successors.Build(step) : _representative.WorldAt(step)))
+            var (step, property) = successors.Tests[i];
+            if (Verifier.Evidence.SeeksTurnFor(property) && !successors.HasFailedAt(step)
+                && Verifier.IsInside(_representative is null ? successors.Build(step) : _representative.WorldAt(step)))
             {
-                Verifier.Evidence.SeeAnswer();
-                return;
+                Verifier.Evidence.SeeTurnFor(property);
             }
         }
     }

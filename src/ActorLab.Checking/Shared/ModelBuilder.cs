@@ -118,6 +118,17 @@ public sealed class ModelBuilder(string name)
     /// <summary>Adds a temporal formula that must hold for every fair behaviour.</summary>
     public void Temporal(string name, string claim, Formula formula) => Add(new Property.Temporal(name, claim, formula));
 
+    /// <summary>
+    /// Declares what must have happened for the named properties to be tested: see <see cref="Coverage.When"/>. Add the properties first.
+    /// </summary>
+    /// <exception cref="ArgumentException">A name is not that of a safety or temporal property.</exception>
+    public void Covers(string noun, Func<State, bool> condition, params string[] properties) =>
+        Cover(Coverage.When(noun, Lift(condition)), properties);
+
+    /// <summary>Adds a temporal formula that is judged only if some world has to wait for it: see <see cref="Coverage.Waiting"/>.</summary>
+    public void Liveness(string name, string claim, Formula formula) =>
+        Add(new Property.Temporal(name, claim, formula) { Covers = Coverage.Waiting });
+
     /// <summary>Creates a named state predicate for use in temporal formulas.</summary>
     public Formula Now(string name, Func<State, bool> holds) => new Formula.Now(name, Lift(holds));
 
@@ -209,6 +220,20 @@ public sealed class ModelBuilder(string name)
 
         _slots.Add(new SlotOfModel(name, variable, key, tables =>
             [.. values.Select(((ValueTable<T>)tables[variable]).Of)]));
+    }
+
+    private void Cover(Coverage coverage, string[] properties)
+    {
+        foreach (var property in properties)
+        {
+            var index = _properties.FindIndex(known => known.Name == property);
+            _properties[index] = _properties.ElementAtOrDefault(index) switch
+            {
+                Property.Always always => always with { Covers = coverage },
+                Property.Temporal temporal => temporal with { Covers = coverage },
+                _ => throw new ArgumentException($"The model {name} has no safety or temporal property '{property}'."),
+            };
+        }
     }
 
     private void Add(Property property)

@@ -39,6 +39,21 @@ internal sealed class FaultDiary(Supervisor supervisor, FaultPlans plans)
         return [.. Lives().Select(OfNode).Concat(OfEdits(plans.Edits, nodes)).OrderBy(fault => fault.At)];
     }
 
+    /// <summary>The faults that were in force at some time in a span, as the premises of properties read them.</summary>
+    public FaultsSoFar Between(long from, long to, TimeSpan clockBound)
+    {
+        var actions = InForceFrom(All(), from).Where(fault => fault.At <= to).Select(fault => fault.Action).ToList();
+        return new FaultsSoFar
+        {
+            Stopped = actions.OfType<FaultAction.Crash>().Select(crash => crash.Node)
+                .Concat(actions.OfType<FaultAction.Pause>().Select(pause => pause.Node)).ToSet(),
+            WrongClocks = actions.OfType<FaultAction.Clock>().Where(clock => clock.Offset.Duration() > clockBound)
+                .Select(clock => clock.Node).ToSet(),
+            LostMessages = actions.Exists(action => action is FaultAction.Cut or FaultAction.Flap)
+                || actions.OfType<FaultAction.SetLinks>().SelectMany(links => links.Rules).OfType<LinkRule.Drop>().Any(),
+        };
+    }
+
     /// <summary>Those in force at a moment, and all later ones.</summary>
     public static IEnumerable<DatedFault> InForceFrom(IReadOnlyList<DatedFault> faults, long from) =>
         faults.Where(fault => fault.At < from).GroupBy(fault => fault.Subject, (_, same) => same.Last()).Where(fault => fault.Trouble is not null)

@@ -28,6 +28,8 @@ internal sealed class RunWatch : IDisposable
     private volatile IReadOnlyList<LiveVerdict> _verdicts;
     private long _through;
     private long _lastEnd;
+    private long? _firstTurnAt;
+    private TimeSpan _clockBound;
 
     public RunWatch(WatchedRun watched, DataFolder folder, LabMachines machines, FaultDiary diary)
     {
@@ -42,7 +44,12 @@ internal sealed class RunWatch : IDisposable
             _histories.Add(judge.Follow(SearchTime));
         }
 
-        _run = new FollowedRun(Scenario, watched.Form) { MeasureHistories = () => _histories.Sum(history => history.MeasureBytes()) };
+        _run = new FollowedRun(Scenario, watched.Form)
+        {
+            MeasureHistories = () => _histories.Sum(history => history.MeasureBytes()),
+            FaultsUntil = at => diary.Between(_firstTurnAt ?? at, at, _clockBound),
+        };
+        _run.Ran += NoteTimes;
         _run.Ran += Recent.Add;
         _run.Kept += Recent.Keep;
         _run.Reported += Report;
@@ -125,6 +132,15 @@ internal sealed class RunWatch : IDisposable
             {
                 _run.Take(end.At, new FeedEntry.Down(role, end.Text));
             }
+        }
+    }
+
+    private void NoteTimes(FollowedTurn turn)
+    {
+        _firstTurnAt ??= turn.At;
+        if (turn.Entry.Clock is [var earliest, var latest, ..])
+        {
+            _clockBound = TimeSpan.FromMicroseconds((latest - earliest) / 2);
         }
     }
 

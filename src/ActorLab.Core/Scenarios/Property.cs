@@ -61,6 +61,33 @@ public static class WorldReads
 /// <param name="Claim">The claim in a sentence.</param>
 public abstract record Property(string Name, string Claim)
 {
+    /// <summary>What the property assumes. If it fails in a run in which one of these is false, the headline says so.</summary>
+    public Seq<Premise> Assumes { get; init; }
+
+    /// <summary>What must have happened for it to be tested; null if it declares nothing.</summary>
+    internal Coverage? TestedBy => this switch
+    {
+        Always always => always.Covers,
+        Temporal temporal when ReferenceEquals(temporal.Covers, Coverage.Waiting) =>
+            Coverage.When(Coverage.Waiting.Noun, world => !ValidEnds.IsTrueAtRest(temporal.Formula, world)),
+        Temporal temporal => temporal.Covers,
+        _ => null,
+    };
+
+    /// <summary>The headline of a failure that comes with a false premise; null if all premises are true.</summary>
+    internal string? HeadlineOfFailure(IWorld world, FaultsSoFar faults)
+    {
+        try
+        {
+            var breach = Assumes.Select(premise => premise.Breach(world, faults)).FirstOrDefault(clause => clause is not null);
+            return breach is null ? null : $"{Name} fails, because {breach.TrimEnd('.')}.";
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return $"{Name} fails, and one of its premises threw {error.GetType().Name}.";
+        }
+    }
+
     /// <summary>A safety property: it must hold in every reachable world.</summary>
     public sealed record Always(string Name, string Claim, Func<IWorld, bool> Holds) : Property(Name, Claim)
     {
@@ -83,7 +110,11 @@ public abstract record Property(string Name, string Claim)
     public sealed record Sometimes(string Name, string Claim, Func<IWorld, bool> Reached) : Property(Name, Claim);
 
     /// <summary>A temporal formula that must hold for every fair behaviour: see <see cref="Scenario.Fairness"/>.</summary>
-    public sealed record Temporal(string Name, string Claim, Formula Formula) : Property(Name, Claim);
+    public sealed record Temporal(string Name, string Claim, Formula Formula) : Property(Name, Claim)
+    {
+        /// <summary>What must have happened for it to be tested, usually <see cref="Coverage.Waiting"/>; null for any step.</summary>
+        public Coverage? Covers { get; init; }
+    }
 
     /// <summary>A property of the client history, which the host judges when the run is over.</summary>
     /// <param name="Name">Such as <c>Linearizability</c>.</param>

@@ -16,7 +16,7 @@ public static class ValidEnds
     }
 
     /// <summary>In a behaviour that stays in one world for ever, what holds once holds always.</summary>
-    private static bool IsTrueAtRest(Formula formula, IWorld world) => formula switch
+    internal static bool IsTrueAtRest(Formula formula, IWorld world) => formula switch
     {
         Formula.Now now => now.Holds(world),
         Formula.Not not => !IsTrueAtRest(not.Of, world),

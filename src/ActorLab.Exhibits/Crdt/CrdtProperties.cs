@@ -33,6 +33,8 @@ public static class CrdtProperties
             CountersCount, "A counter is the sum of the updates that its replica knows.",
             world => Each(world, (replica, known) => (replica.GrowsValue, replica.CounterValue) == (known.Grows, known.Counter)))
         {
+            Covers = Updates("counter update", update => update is Grow or Count),
+            Assumes = Premise.CrashFaults,
             Explain = world => Wrong(world, "count", replica => $"{replica.GrowsValue}", known => $"{known.Grows}")
                 ?? Wrong(world, "count", replica => $"{replica.CounterValue}", known => $"{known.Counter}"),
         },
@@ -40,12 +42,16 @@ public static class CrdtProperties
             ObservedRemove, "An element is in the set if it has an add that no remove has observed.",
             world => Each(world, (replica, known) => replica.SetValue == known.Elements))
         {
+            Covers = Updates("set update", update => update is Add or Remove),
+            Assumes = Premise.CrashFaults,
             Explain = world => Wrong(world, "set", replica => $"{replica.SetValue}", known => $"{known.Elements}"),
         },
         new Property.Always(
             LastWriterWins, "The register holds the latest known write; ties go to the first node.",
             world => Each(world, (replica, known) => replica.Register?.Value == known.LastWrite))
         {
+            Covers = Updates("register write", update => update is Write),
+            Assumes = Premise.CrashFaults,
             Explain = world => Wrong(world, "value", replica => replica.Register?.Value, known => known.LastWrite),
         },
         new Property.Temporal(
@@ -53,8 +59,19 @@ public static class CrdtProperties
             "Once updates stop, all replicas eventually receive them and agree, unless a node stays down.",
             Formula.AlwaysEventually(new Formula.Now(
                 "all replicas know all updates, and answer the same, or a node is down",
-                world => world.Addresses.Any(address => !world.IsUp(address)) || HaveConverged(world)))),
+                world => world.Addresses.Any(address => !world.IsUp(address)) || HaveConverged(world))))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premise.CrashFaults,
+        },
     ];
+
+    private static Coverage SameUpdates => Coverage.When(
+        "pair of replicas with the same updates",
+        world => Known(world).Where(known => !known.IsEmpty).CountBy(known => known).Any(same => same.Value > 1));
+
+    private static Coverage Updates(string noun, Func<CrdtUpdate, bool> isOne) =>
+        Coverage.Turns(noun, turn => turn.Received is Invoke { Command: CrdtUpdate update } && isOne(update));
 
     /// <summary>
     /// Akka's LWWDictionary merges the registers of a key whichever of them was deleted: where keys are deleted, replicas
@@ -65,10 +82,16 @@ public static class CrdtProperties
             StrongEventualConsistency,
                 "Replicas that have received the same updates agree, except for a map with deletes (section 2.2).",
             world => IsConsistent(world, value => value with { Map = default }))
+        {
+            Covers = SameUpdates,
+            Assumes = Premise.CrashFaults,
+        }
         : new Property.Always(
             StrongEventualConsistency, "Replicas that have received the same updates agree (section 2.2).",
             world => IsConsistent(world, value => value))
         {
+            Covers = SameUpdates,
+            Assumes = Premise.CrashFaults,
             Explain = world => (
                 from one in world.All<GossiperState>()
                 from other in world.All<GossiperState>()

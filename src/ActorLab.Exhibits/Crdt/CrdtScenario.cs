@@ -58,7 +58,7 @@ public static class CrdtScenario
                 Gossiper.At(nodes[i % nodes.Count]), new Invoke(i + 1, Planned((CrdtType)given["type"], i)))),
         ];
         var most = Math.Max(1, given["updates"]);
-        var planned = new Scenario
+        return new Scenario
         {
             Name = Name,
             Illustration = CrdtFigures.Illustration,
@@ -74,7 +74,6 @@ public static class CrdtScenario
             // Of right replicas none is beyond; wrong ones could count for ever.
             Constraint = world => world.All<GossiperState>().All(one => one.State.Replica.GrowsValue <= 2 * most),
         };
-        return planned.AboutAnswersIfIdle();
     }
 
     /// <summary>Updates that conflict where they are concurrent.</summary>

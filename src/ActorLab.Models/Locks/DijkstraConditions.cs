@@ -62,15 +62,16 @@ public static class DijkstraConditions
         model.Always(
             MutualExclusion, "At most one process is in the critical section.",
             s => processes.Count(p => at(s, p) == Region.Critical) <= 1);
-        model.Temporal(
+        model.Covers("process in the critical section", s => processes.Any(p => at(s, p) == Region.Critical), MutualExclusion);
+        model.Liveness(
             NoWaitForOutsiders, "When somebody stays outside forever and another is in the entry code, somebody gets in.",
             isOutside.Select(Formula.EventuallyAlways).Aggregate((one, other) => one | other).Implies(isSomebodyServed));
-        model.Temporal(
+        model.Liveness(
             NoDeadlock, "When nobody stays outside forever and one is in the entry code, somebody gets in.",
             Formula.AlwaysEventually(nobodyOutside).Implies(isSomebodyServed));
         var nobodyStaysInside = processes.Select(p => Formula.AlwaysEventually(!Is(p, Region.Critical)))
             .Aggregate((one, other) => one & other);
-        model.Temporal(
+        model.Liveness(
             NoStarvation, "When nobody stays inside forever, everyone in the entry code gets in.",
             nobodyStaysInside.Implies(processes
                 .Select(p => Is(p, Region.Entry).LeadsTo(Is(p, Region.Critical))).Aggregate((one, other) => one & other)));

@@ -137,6 +137,7 @@ public static class Bakery
             "MutualExclusion", "Only one process is in the critical section.",
             s => procs.Count(i => pc[s, i] == "cs") <= 1);
         m.Always("Inv", "The inductive invariant.", invariant.Holds);
+        m.Covers("process in the critical section", s => procs.Any(i => pc[s, i] == "cs"), "MutualExclusion", "Inv");
         m.Sometimes("Critical", "A process is in the critical section.", s => procs.Any(i => pc[s, i] == "cs"));
         if (inductive)
         {
@@ -154,11 +155,11 @@ public static class Bakery
     {
         Formula Trying(int i) => m.Now($"{i} is trying", s => pc[s, i] == "e1");
         Formula InCS(int i) => m.Now($"{i} is in the critical section", s => pc[s, i] == "cs");
-        m.Temporal(
+        m.Liveness(
             "DeadlockFree", "When one tries to get in, one does.",
             procs.Select(Trying).Aggregate((one, other) => one | other)
                 .LeadsTo(procs.Select(InCS).Aggregate((one, other) => one | other)));
-        m.Temporal(
+        m.Liveness(
             "StarvationFree", "Every process that tries to get in does.",
             procs.Select(i => Trying(i).LeadsTo(InCS(i))).Aggregate((one, other) => one & other));
         m.Fair(new Fairness(

@@ -99,8 +99,10 @@ public static class LamportMutex
 
         m.Constraint(s => processes.All(p => clock[s, p] <= maxClock));
         m.Always("Mutex", "Only one process is in the critical section.", s => processes.Count(p => crit[s, p]) <= 1);
+        m.Covers("process in the critical section", s => processes.Any(p => crit[s, p]), "Mutex");
         m.Always("BoundedNetwork", "A link never holds more than three messages.", s => links.All(link =>
             network[s, link].Count <= 3));
+        m.Covers("message", s => links.Any(link => network[s, link].Count > 0), "BoundedNetwork");
         if (maxClock > 1)
         {
             m.Sometimes("Critical", "A process is in the critical section.", s => processes.Any(p => crit[s, p])); // clocks start at 1

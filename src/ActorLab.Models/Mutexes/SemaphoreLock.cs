@@ -37,6 +37,7 @@ public static class SemaphoreLock
         m.Always(
             "LockInv", "Only one process has the lock, and then it is taken.",
             s => processes.Count(p => Locked(s, p)) <= 1 && (!processes.Any(p => Locked(s, p)) || free[s] == 0));
+        m.Covers("process in the critical section", s => processes.Any(p => Locked(s, p)), "LockInv");
         m.Sometimes("Critical", "A process has the lock.", s => processes.Any(p => Locked(s, p)));
         return m.Build();
     }

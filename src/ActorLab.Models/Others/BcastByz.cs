@@ -89,9 +89,11 @@ public static class BcastByz
         m.Always(
             "TypeOK", "Only what was sent, or comes from a faulty process, is received.",
             s => all.All(i => rcvd[s, i].All(from => sent[s].Contains(from) || faulty[s].Contains(from))));
+        m.Covers("received message", s => all.Any(i => !rcvd[s, i].IsEmpty), "TypeOK");
         m.Always(
             "FCConstraints", "Every process is correct or faulty, and at most T are faulty.",
             s => faulty[s] == Set.Of(all).Except(corr[s]) && faulty[s].Count <= tolerated);
+        m.Covers("faulty process", s => !faulty[s].IsEmpty, "FCConstraints");
         if (broadcast)
         {
             m.Sometimes("Accepted", "All correct processes accept.", AllAccept);
@@ -102,19 +104,21 @@ public static class BcastByz
         else
         {
             m.Always("Unforg", "Nobody broadcasts, so no correct process accepts.", NobodyAccepts);
+            m.Covers("forged message", s => all.Any(i => !rcvd[s, i].IsEmpty), "Unforg");
         }
 
-        m.Temporal(
+        m.Liveness(
             "CorrLtl", "If all correct processes hear the broadcast, all accept.",
             m.Now("all hear it", s => corr[s].All(i => pc[s, i] == "V1"))
                 .Implies(new Formula.Eventually(m.Now("all accept", AllAccept))));
-        m.Temporal(
+        m.Liveness(
             "RelayLtl", "If a correct process accepts, all do.",
             m.Now("one accepts", s => !NobodyAccepts(s)).LeadsTo(m.Now("all accept", AllAccept)));
         m.Temporal(
             "UnforgLtl", "If no correct process hears the broadcast, none accepts.",
             m.Now("nobody hears it", s => corr[s].All(i => pc[s, i] == "V0"))
                 .Implies(new Formula.Always(m.Now("nobody accepts", NobodyAccepts))));
+        m.Covers("run without a broadcast", s => corr[s].All(i => pc[s, i] == "V0"), "UnforgLtl");
         return m.Build();
     }
 

@@ -62,10 +62,11 @@ public static class DiningPhilosophers
             "ExclusiveAccess", "Neighbours do not eat at once.",
             s => philosophers.All(p => philosophers.All(q => p == q || (RightFork(p) != q && RightFork(q) != p)
                 || !(philosopher.At(s, p) == "Eat" && philosopher.At(s, q) == "Eat"))));
+        m.Covers("philosopher who eats", s => philosophers.Any(p => philosopher.At(s, p) == "Eat"), "ExclusiveAccess");
         m.Sometimes("Eats", "A philosopher eats.", s => philosophers.Any(p => philosopher.At(s, p) == "Eat"));
         foreach (var p in philosophers)
         {
-            m.Temporal(
+            m.Liveness(
                 $"NobodyStarves: {p}", "It eats infinitely often.",
                 Formula.AlwaysEventually(m.Now("full", s => !hungry[s, p])));
         }

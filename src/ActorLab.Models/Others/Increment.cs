@@ -47,12 +47,14 @@ public static class Increment
         m.Always(
             "fin", "The number is how many threads have written.", s => x[s] == Written(s),
             s => $"x is {x[s]}, but {Written(s)} threads have written");
+        m.Covers("write", s => Written(s) > 0, "fin");
         if (locked)
         {
             m.Always("no interloping", "Only one thread reads or writes.", s => threads.Count(id => IsInside(s, id)) <= 1);
+            m.Covers("thread with the lock", s => threads.Any(id => IsInside(s, id)), "no interloping");
         }
 
-        m.Temporal(
+        m.Liveness(
             "eventually N", $"Eventually the number is {count} and stays there.",
             Formula.EventuallyAlways(m.Now($"x = {count}", s => x[s] == count)));
         m.Fair(Fairness.PerProcess());

@@ -71,14 +71,15 @@ public static class ReadersWriters
         m.Always(
             "Safety", "Nobody writes while others read, and one writes at a time.",
             s => (readers[s].IsEmpty || writers[s].IsEmpty) && writers[s].Count <= 1);
+        m.Covers("writer", s => !writers[s].IsEmpty, "Safety");
         m.Sometimes("ReadTogether", "All read at once.", s => readers[s].Count == count);
         foreach (var actor in actors)
         {
-            m.Temporal(
+            m.Liveness(
                 $"Liveness: {actor} reads", "It starts and stops reading infinitely often.",
                 Formula.AlwaysEventually(m.Now("reads", s => readers[s].Contains(actor)))
                     & Formula.AlwaysEventually(m.Now("reads not", s => !readers[s].Contains(actor))));
-            m.Temporal(
+            m.Liveness(
                 $"Liveness: {actor} writes", "It starts and stops writing infinitely often.",
                 Formula.AlwaysEventually(m.Now("writes", s => writers[s].Contains(actor)))
                     & Formula.AlwaysEventually(m.Now("writes not", s => !writers[s].Contains(actor))));

@@ -26,5 +26,6 @@ internal static class Consensus
         model.Temporal(
             name, "Nothing is chosen at first, and a chosen value never changes.",
             stays.Aggregate(nothing, (one, other) => one & other));
+        model.Covers("chosen value", s => values.Any(v => isChosen(s, v)), name);
     }
 }

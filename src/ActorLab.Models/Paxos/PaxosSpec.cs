@@ -93,6 +93,7 @@ public static class PaxosSpec
         m.Always(
             "Inv", "The inductive invariant of the proof.",
             s => acceptors.All(a => IsSound(s, a)) && msgs[s].All(one => IsSoundMessage(s, one)));
+        m.Covers("chosen value", s => values.Any(v => Chosen(s, v)), "Consistency", "Inv");
         m.Sometimes("Chosen", "A value is chosen.", s => values.Any(v => Chosen(s, v)));
         Consensus.AddTo(m, "V!C!Spec", values, Chosen);
         return m.Build();

@@ -93,9 +93,11 @@ public static class Voting
             "OneValuePerBallot", "All votes in a ballot are for one value.",
             s => acceptors.SelectMany(a => votes[s, a]).GroupBy(vote => vote.Ballot)
                 .All(group => group.Select(vote => vote.Value).Distinct().Count() == 1));
+        m.Covers("vote", s => acceptors.Any(a => !votes[s, a].IsEmpty), "VotesSafe", "OneValuePerBallot");
         m.Always(
             "Consistency", "At most one value is chosen.",
             s => values.Count(v => Chosen(s, v)) <= 1);
+        m.Covers("chosen value", s => values.Any(v => Chosen(s, v)), "Consistency");
         m.ValidEnd(s => acceptors.All(a => maxBal[s, a] == maxBallot)); // The ballots are used up.
         m.Sometimes("Chosen", "A value is chosen.", s => values.Any(v => Chosen(s, v)));
         Consensus.AddTo(m, "C!Spec", values, Chosen);

@@ -40,7 +40,12 @@ public static class RegisterModels
             [
                 new Property.Always(
                     "Linearizable", "Each operation takes effect atomically, between its call and its return.",
-                    world => world.Observed(RegisterHistory.Observer).IsLinearizable),
+                    world => world.Observed(RegisterHistory.Observer).IsLinearizable)
+                {
+                    Covers = Coverage.When("read of a written value", world =>
+                        world.Observed(RegisterHistory.Observer).Done.Values.Any(done => done.Any(operation => operation.Read is not null))),
+                    Assumes = Premise.CrashFaults,
+                },
                 new Property.Sometimes(
                     "Value Chosen", "A client reads a value that was written.",
                     world => world.Observed(RegisterHistory.Observer).Done.Values.Any(done => done.Any(one => one.Read is not null))),

@@ -59,9 +59,10 @@ public static class ChangRoberts
             "Correctness", "The winner is an initiator, all others lost, and no initiator has a smaller identity.",
             s => nodes.Where(n => state[s, n] == "won").All(n => initiator[s, n] && nodes.Where(other => other != n)
                 .All(other => state[s, other] == "lost" && (!initiator[s, other] || Id(other) > Id(n)))));
+        m.Covers("winner", s => nodes.Any(n => state[s, n] == "won"), "Correctness");
         m.ValidEnd(s => nodes.All(n => state[s, n] != "cand")); // The others go on waiting for messages.
         m.Sometimes("Won", "A node wins.", s => nodes.Any(n => state[s, n] == "won"));
-        m.Temporal(
+        m.Liveness(
             "Liveness", "If there is a candidate, somebody wins.",
             m.Now("a candidate", s => nodes.Any(n => state[s, n] == "cand"))
                 .Implies(new Formula.Eventually(m.Now("won", s => nodes.Any(n => state[s, n] == "won")))));

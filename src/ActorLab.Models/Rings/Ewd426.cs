@@ -46,7 +46,7 @@ public static class Ewd426
             m.Sometimes("Disorder", "There is more than one token.", s => !UniqueToken(s)); // one node alone has one
         }
 
-        m.Temporal(
+        m.Liveness(
             "Stab", "Eventually there is always exactly one token.",
             Formula.EventuallyAlways(m.Now("one token", UniqueToken)));
         m.Fair(new Fairness("weak fairness of all steps together", false, _ => "next"));

@@ -60,20 +60,22 @@ public static class Ewd840
             "Inv", "Dijkstra's invariant: P0, P1 or P2.",
             s => nodes.All(i => tpos[s] >= i || !active[s, i])
                 || nodes.Any(j => j <= tpos[s] && color[s, j] == "black") || tcolor[s] == "black");
+        m.Covers("detection", Detected, "TerminationDetection", "Inv");
         m.ValidEnd(Detected);
         m.Sometimes("Detected", "Termination is detected.", Detected);
         m.Temporal(
             "Quiescence", "Once all are inactive they remain so: a claim of SyncTerminationDetection, which this implements.",
             new Formula.Always(m.Now("terminated", Terminated).Implies(
                 new Formula.Always(m.Now("terminated", Terminated)))));
-        m.Temporal(
+        m.Covers("termination", Terminated, "Quiescence");
+        m.Liveness(
             "Liveness", "Termination is eventually detected.",
             m.Now("terminated", Terminated).LeadsTo(m.Now("detected", Detected)));
         if (asksTooMuch)
         {
             var passive = nodes.Select(i => Formula.AlwaysEventually(m.Now($"{i} is passive", s => !active[s, i])))
                 .Aggregate((left, right) => left & right);
-            m.Temporal(
+            m.Liveness(
                 "FalseLiveness", "Termination is detected if each node is passive infinitely often, which need not hold.",
                 passive.LeadsTo(m.Now("detected", Detected)));
         }

@@ -44,6 +44,7 @@ public static class TCommit
         m.Always(
             "TCConsistent", "No two resource managers decide differently.",
             s => !(rms.Any(rm => rmState[s, rm] == "aborted") && rms.Any(rm => rmState[s, rm] == "committed")));
+        m.Covers("second decision", s => rms.Count(rm => rmState[s, rm] is "committed" or "aborted") > 1, "TCConsistent");
         m.ValidEnd(s => rms.All(rm => rmState[s, rm] is "committed" or "aborted"));
         m.Sometimes("Committed", "All resource managers commit.", s => rms.All(rm => rmState[s, rm] == "committed"));
         m.Symmetric(rms);

@@ -81,6 +81,7 @@ public static class TwoPhase
         m.Always(
             "TCConsistent", "No two resource managers decide differently.",
             s => !(rms.Any(rm => rmState[s, rm] == "aborted") && rms.Any(rm => rmState[s, rm] == "committed")));
+        m.Covers("second decision", s => rms.Count(rm => rmState[s, rm] is "committed" or "aborted") > 1, "TCConsistent");
         m.Sometimes("Committed", "All resource managers commit.", s => rms.All(rm => rmState[s, rm] == "committed"));
         m.Sometimes("Aborted", "All resource managers abort.", s => rms.All(rm => rmState[s, rm] == "aborted"));
         m.Symmetric(rms);

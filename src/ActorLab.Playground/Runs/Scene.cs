@@ -94,6 +94,9 @@ internal sealed record Standing(string Name, string Claim, bool? Holds, string S
     /// <summary>Whether there was something to judge, and it could not be judged.</summary>
     private bool IsInDoubt { get; init; }
 
+    /// <summary>The same, after the headline that names a false premise, if there is one.</summary>
+    public Standing Under(string? headline) => headline is null ? this : this with { Sentence = $"{headline} {Sentence}" };
+
     public static Standing Held(Property property) => new(property.Name, property.Claim, true, "It has held after every step so far.");
 
     public static Standing NotJudged(Property property, string why) => new(property.Name, property.Claim, null, why);
@@ -105,7 +108,7 @@ internal sealed record Standing(string Name, string Claim, bool? Holds, string S
     public static Standing Failure(string sentence) => new("The code", "No turn throws, or fails an assertion.", false, sentence);
 
     public static Standing WithoutEvidence(Property property) => NotJudged(
-        property, $"It has nothing to judge yet: there has been no {(property as Property.Always)?.Covers?.Noun ?? "step"}.");
+        property, $"It has nothing to judge yet: there has been no {property.TestedBy?.Noun ?? "step"}.");
 
     public static Standing Outside(Property property, Assumption assumption) =>
         InDoubt(property, $"The algorithm assumes what is no longer true: {assumption.Claim}");

@@ -99,15 +99,18 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
     /// <summary>Only for a search from the start: a later one does not see the evidence that lies on the way to its first world.</summary>
     private static Answer? Unjudged(CheckResult result)
     {
-        if (result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.NotJudged) is not { Property: var property })
+        var unjudged = result.Verdicts.Where(verdict => verdict.Kind == VerdictKind.NotJudged).ToList();
+        if (unjudged.Count == 0)
         {
             return null;
         }
 
-        var why = property is Property.Always { Covers: { } covers }
-            ? $"no world has any {covers.Noun}"
-            : "no fair run within the bounds gets anything done";
-        return new Answer(null, $"No property broke, but {property.Name} was not judged: {why}.");
+        var gaps = string.Join(" ", unjudged.Select(verdict => $"{verdict.Property.Name} was not judged: " + (verdict.IsUntested
+            ? $"no world has any {verdict.Property.TestedBy!.Noun}."
+            : "no fair run within the bounds gets anything done.")));
+        return result.Passed
+            ? new Answer(true, $"No property can break: {Explored(result)}. {gaps}")
+            : new Answer(null, $"No property broke, but {gaps}");
     }
 
     /// <param name="isGoal">Sees each decided value, as text. The search ends at the first for which it is true.</param>

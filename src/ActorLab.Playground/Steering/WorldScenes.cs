@@ -138,8 +138,8 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
             if (!property.Holds(_view))
             {
                 var story = checker.StoryOf(from.Path().Skip(1).Select(moment => moment.Move).Append(taken.Move));
-                var ending = new StoryWords(subject.Family.Name, checker.Target, subject.Forms).Ending(story, property);
-                return Standing.Broken(property, ending ?? property.Claim);
+                var words = new StoryWords(subject.Family.Name, checker.Target, subject.Forms);
+                return Standing.Broken(property, words.Ending(story, property) ?? property.Claim).Under(words.Headline(story, property));
             }
         }
         catch (Exception error) when (error is not OutOfMemoryException)
@@ -148,14 +148,19 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
         }
 
         var hadEvidence = from.Scene.Standings.Value.Any(standing => standing.Name == property.Name && standing.Holds == true);
-        var hasEvidence = property.Covers switch
-        {
-            null => from.Number > 0,
-            { Count: { } count } => count(_view) > 0,
-            _ => taken.Step.Value.Effects.OfType<Effect.Report>()
-                .Any(report => report.Event is HistoryEvent.Completed { Outcome: Core.Outcome.Ok }),
-        };
+        var hasEvidence = RunEvidence.For(property) is { } evidence ? Shows(taken.Step.Value, evidence) : from.Number > 0;
         return hadEvidence || hasEvidence ? Standing.Held(property) : Standing.WithoutEvidence(property);
+    }
+
+    private bool Shows(StoryStep step, RunEvidence evidence)
+    {
+        if (step is { Torn: null, Turn: { } turn })
+        {
+            evidence.See(subject.Scenario!.Seen(turn));
+        }
+
+        evidence.See(_view);
+        return evidence.IsFound;
     }
 
     /// <summary>The checker remembers turns instead of running them. So the turn runs again, in each way until one ends alike.</summary>

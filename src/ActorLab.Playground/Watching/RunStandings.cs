@@ -14,7 +14,7 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
     {
         var history = run.History;
         var standings = new List<Lazy<Standing>>();
-        foreach (var (property, verdict) in properties.Zip(run.VerdictsOn(history)))
+        foreach (var (property, verdict) in properties.Zip(run.Verdicts))
         {
             if (property is Property.OfHistory claim && !run.IsOutsideAssumption)
             {
@@ -22,7 +22,10 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
             }
             else if (property is not (Property.Sometimes or Property.OfRuns))
             {
-                standings.Add(new(Of(property, verdict.Finding, hasSteps, isDisturbed)));
+                var standing = verdict.IsVacuous && !run.IsOutsideAssumption
+                    ? Standing.WithoutEvidence(property)
+                    : Of(property, verdict.Finding, hasSteps, isDisturbed);
+                standings.Add(new(standing.Holds == false ? standing.Under(property.HeadlineOfFailure(run.World, run.Faults)) : standing));
             }
         }
 

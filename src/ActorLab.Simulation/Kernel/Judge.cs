@@ -23,6 +23,7 @@ internal sealed class Judge
     {
         (_properties, _world, _now) = (options.Properties ?? scenario.Properties, world, now);
         _assumption = scenario.Assumption;
+        Evidence = new EvidenceWatch(_properties, world);
         var isQuietAtTheEnd = options.Quiet > TimeSpan.Zero;
         _promises = [.. _properties.Select(property => isQuietAtTheEnd && property is Property.Temporal temporal
             ? Promise.Of(temporal.Formula, options.QuietMiddle)
@@ -41,12 +42,18 @@ internal sealed class Judge
     /// <summary>Whether what the properties take for granted has been false: nothing is judged then.</summary>
     public bool IsOutside { get; private set; }
 
-    public Seq<Verdict> Verdicts(Violation? violation, History history) =>
-        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation, history))
+    public EvidenceWatch Evidence { get; }
+
+    public Seq<Verdict> Verdicts(Violation? violation) =>
+        _properties.Select((property, i) => new Verdict(property.Name, FindingOf(i, violation))
         {
             Doubt = _doubts[i],
-            IsVacuous = _isVacuous[i] || (violation is null && LacksEvents(property, history)),
+            IsVacuous = _isVacuous[i] || (violation is null && Evidence.Lacks(i) && (property is Property.Always || _held[i])),
         }).ToSeq();
+
+    /// <inheritdoc cref="Property.HeadlineOfFailure"/>
+    public string? HeadlineOf(string violated, FaultsSoFar faults) =>
+        _properties.FirstOrDefault(property => property.Name == violated)?.HeadlineOfFailure(_world, faults);
 
     /// <summary>Whether <see cref="Evaluate"/> may have anything to do after these changes.</summary>
     public bool Reads(ulong changed) => _assumption is not null || (_readByAny & changed) != 0;
@@ -137,19 +144,15 @@ internal sealed class Judge
         return first;
     }
 
-    private Finding FindingOf(int index, Violation? violation, History history) => _properties[index] switch
+    private Finding FindingOf(int index, Violation? violation) => _properties[index] switch
     {
         Property.Sometimes or Property.Frequency => _reached[index] ? Finding.Reached : Finding.NotReached,
         var property when _broken[index] || violation?.Property == property.Name => Finding.Violated,
         Property.Temporal or Property.OfHistory when !_held[index] => Finding.NotJudged,
         Property.Mean => Finding.NotJudged,
-        var property when LacksEvents(property, history) => Finding.NotJudged,
-        _ when IsOutside => Finding.NotJudged,
+        _ when IsOutside || Evidence.Lacks(index) => Finding.NotJudged,
         _ => Finding.Held,
     };
-
-    private bool LacksEvents(Property property, History history) => property is Property.Always { Covers: { } covers }
-        && (covers.Count?.Invoke(_world) ?? history.Operations.Count(one => one.Outcome == Outcome.Ok)) == 0;
 
     private string? Broken(int index)
     {

@@ -18,6 +18,9 @@ internal sealed class NodeSlot(int index, NodeId id, long clockOffset)
     /// <summary>It takes no input; what comes due waits in <see cref="Held"/>.</summary>
     public bool IsPaused { get; set; }
 
+    /// <summary>Whether it has ever crashed or been paused.</summary>
+    public bool WasStopped { get; set; }
+
     /// <summary>What came due while it was paused, in order.</summary>
     public Queue<Occurrence> Held { get; } = [];
 
@@ -44,6 +47,9 @@ internal sealed class NodeClock(long offset)
     /// <summary>It is off in the course of the run, not only from the start.</summary>
     public bool IsFaulty { get; private set; }
 
+    /// <summary>Whether a role has read an interval that did not contain true time.</summary>
+    public bool HasMissedTrueTime { get; private set; }
+
     /// <summary>The error that its roles assume from now on; null for that of the run.</summary>
     public long? Bound { get; set; }
 
@@ -53,7 +59,12 @@ internal sealed class NodeClock(long offset)
     private long At(long now) => Epoch + now + _offset + ((now - _since) * _driftPerSecond / 1_000_000);
 
     /// <summary>What a role reads: true time lies within, as long as the clock is off by no more than the error.</summary>
-    public ClockInterval Interval(long now, long error) => new(At(now) - (Bound ?? error), At(now) + (Bound ?? error));
+    public ClockInterval Interval(long now, long error)
+    {
+        var bound = Bound ?? error;
+        HasMissedTrueTime |= Math.Abs(At(now) - Epoch - now) > bound;
+        return new(At(now) - bound, At(now) + bound);
+    }
 
     /// <summary>It is off by so much from now on, and gains so much more in every second.</summary>
     public void Set(long now, long offset, long driftPerSecond)

@@ -13,7 +13,7 @@ public sealed partial class SimulationRun
 
     internal bool IsOutsideAssumption => _judge.IsOutside;
 
-    internal Seq<Verdict> VerdictsOn(History history) => _judge.Verdicts(_violation, history);
+    internal Seq<Verdict> Verdicts => _judge.Verdicts(_violation);
 
     /// <summary>The messages under way, the soonest first. Those that are held come last, and have no time.</summary>
     internal List<(Envelope Envelope, long? Due)> MessagesUnderWay()

@@ -89,7 +89,9 @@ public sealed partial class SimulationRun
         _changed |= ReferenceEquals(before, turn.State) ? 0 : SimulatedWorld.BitOfRole(role.Index);
         if (turn.Input is not null)
         {
-            _changed |= _world.Observe(_scenario.Seen(new Happening(role.Address, turn.Input, before, turn.State, effects)));
+            var seen = _scenario.Seen(new Happening(role.Address, turn.Input, before, turn.State, effects));
+            _changed |= _world.Observe(seen);
+            _judge.Evidence.See(seen);
         }
     }
 }

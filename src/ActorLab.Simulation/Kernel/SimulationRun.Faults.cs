@@ -5,6 +5,14 @@ namespace ActorLab.Simulation;
 /// <content>Faults, and what follows from them.</content>
 public sealed partial class SimulationRun
 {
+    internal FaultsSoFar Faults => new()
+    {
+        Stopped = _places.Nodes.Where(node => node.WasStopped).Select(node => node.Id).ToSet(),
+        WrongClocks = _places.Nodes.Where(node => node.Clock.HasMissedTrueTime).Select(node => node.Id).ToSet(),
+        LostMessages = _counts.Lost + _counts.Corrupted > 0,
+        DisksForgot = _counts.ForgottenWrites > 0,
+    };
+
     /// <returns>The fault as it struck, with what was decided in it.</returns>
     private FaultAction Apply(FaultAction action)
     {
@@ -93,6 +101,7 @@ public sealed partial class SimulationRun
         }
 
         _counts.Crashes++;
+        node.WasStopped = true;
         foreach (var role in node.Roles)
         {
             var loss = _decided is null && decided.IsEmpty
@@ -156,6 +165,7 @@ public sealed partial class SimulationRun
         if (node is { IsUp: true, IsPaused: false })
         {
             _counts.Pauses++;
+            node.WasStopped = true;
             node.IsPaused = true;
             _recorder.Add(_timeline.Now, TraceKind.Pause, _places.Of(node));
         }

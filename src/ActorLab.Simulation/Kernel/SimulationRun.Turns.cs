@@ -96,9 +96,10 @@ public sealed partial class SimulationRun
 
         DoAtOnce(role, step.Effects, turn);
         var isBoot = input.Kind == TraceKind.Boot;
+        var isObserved = _judge.Evidence.SeeksTurns || _world.IsObserved(isBoot ? null : before, step.State);
         var pending = new PendingTurn(
             step.DiskChanged ? role.Binding.DiskOf(step.State) : null, step.State,
-            _world.IsObserved(isBoot ? null : before, step.State) ? input.AsInput() : null, step.Effects, turn, IsShown: isBoot);
+            isObserved ? input.AsInput() : null, step.Effects, turn, IsShown: isBoot);
         if (isBoot)
         {
             role.Shown = null;
@@ -206,6 +207,7 @@ public sealed partial class SimulationRun
     {
         var changed = _changed;
         _changed = 0;
+        _judge.Evidence.SeeWorld(changed);
         if (_violation is null && _judge.Reads(changed) && _judge.Evaluate(changed) is { } broken)
         {
             Break(broken.Property, broken.Reason, index, role?.Address);
@@ -233,7 +235,10 @@ public sealed partial class SimulationRun
     private void Break(
         string property, string reason, long index, Address? where, Exception? error = null, TimeSpan? at = null)
     {
-        _violation ??= new Violation(property, reason, at ?? Now, index, where, error);
+        _violation ??= new Violation(property, reason, at ?? Now, index, where, error)
+        {
+            Headline = _judge.HeadlineOf(property, Faults),
+        };
         _recorder.Add(
             _timeline.Now, TraceKind.Violation, where is { } address ? _places.Of(_places.RoleAt(address)) : _places.All,
             cause: index, detail: StableHash.Of(property), record: new EventRecord($"{property}: {reason}"));

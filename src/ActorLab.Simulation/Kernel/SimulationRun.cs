@@ -163,7 +163,7 @@ public sealed partial class SimulationRun
         TraceHash = _recorder.Hash(_places.Roles.Select(role => role.State)),
         Trace = _recorder.Events,
         History = history,
-        Verdicts = _judge.Verdicts(_violation, history),
+        Verdicts = _judge.Verdicts(_violation),
         Violation = _violation,
         Ending = _violation is not null ? Ending.Violation
             : _judge.IsOutside ? Ending.OutsideAssumption

@@ -41,7 +41,7 @@ public sealed record Verdict(string Property, Finding Finding)
     /// </summary>
     public string? Doubt { get; init; }
 
-    /// <summary>Whether the property is about operations and none succeeded, so that the run shows nothing.</summary>
+    /// <summary>Whether nothing happened that tests the property, so that the run shows nothing of it.</summary>
     public bool IsVacuous { get; init; }
 }
 
@@ -55,8 +55,12 @@ public sealed record Verdict(string Property, Finding Finding)
 public sealed record Violation(
     string Property, string Reason, TimeSpan At, long TraceIndex, Address? Where, Exception? Error = null)
 {
+    /// <summary>Names the premise of the property that the run made false; null if all are true.</summary>
+    internal string? Headline { get; init; }
+
     public override string ToString() =>
-        $"{Property} broken at {At.TotalSeconds:0.000000} s{(Where is { } where ? $" by {where}" : "")}"
+        (Headline is null ? "" : $"{Headline} ")
+        + $"{Property} broken at {At.TotalSeconds:0.000000} s{(Where is { } where ? $" by {where}" : "")}"
         + $" (event {TraceIndex}): {Reason}";
 }
 

@@ -17,6 +17,9 @@ public sealed partial class SimulationSummary
             .Where(name => RunsThatHeld(name) == 0 && Doubts.All(doubt => doubt.Property != name))
         : [];
 
+    internal bool HasAnyHeld =>
+        Properties.Any(property => RunsThatHeld(property.Name) > 0) || Estimates.Any(estimate => estimate.Holds == true);
+
     private Seq<Property> Properties => options.Properties ?? scenario.Properties;
 
     /// <summary>

@@ -168,7 +168,9 @@ internal static class CheckCommand
 
     public static RunVerdict VerdictOf(CheckResult result)
     {
-        var ofSearch = result.Failure is not null ? RunVerdict.Broken : result.Complete ? RunVerdict.Holds : RunVerdict.Undecided;
+        var ofSearch = result.Failure is not null ? RunVerdict.Broken
+            : result.Complete && !result.TestedNothing ? RunVerdict.Holds
+            : RunVerdict.Undecided;
         return result.Verdicts.Select(verdict => verdict.ToVerdict()).Append(ofSearch).Worst();
     }
 

@@ -44,6 +44,11 @@ internal sealed class CheckView(IRenderer renderer, bool json)
             foreach (var property in OwnPropertiesOf(family))
             {
                 renderer.Show(new Output.Line([$"    {KindOf(property)} {property.Name}: {property.Claim}"]));
+                if (property.TestedBy is { } coverage)
+                {
+                    var premises = string.Concat(property.Assumes.Select(premise => $"; {premise.Claim}"));
+                    renderer.Show(new Output.Line([Cell.Dim($"        needs: at least one {coverage.Noun}{premises}")]));
+                }
             }
         }
 
@@ -104,6 +109,11 @@ internal sealed class CheckView(IRenderer renderer, bool json)
             [.. result.Verdicts.Select(verdict => new Cell[] { Cell.Strong(verdict.Property.Name), CellOf(verdict), verdict.Property.Claim })]));
         foreach (var (title, story, error, violated) in Stories(result))
         {
+            if (words.Headline(story, violated) is { } headline)
+            {
+                renderer.Show(new Output.Line([Cell.Bad(headline)]));
+            }
+
             renderer.Show(new Output.Line([Cell.Bad(title)]));
             StoryWords.Show(renderer, $"{error}".Split('\n', StringSplitOptions.RemoveEmptyEntries));
             StoryWords.Show(

@@ -110,7 +110,11 @@ internal sealed class StoryWords(string name, CheckTarget target, Seq<ClusterFor
             : null;
     }
 
-    /// <summary>The same in the algorithm's own terms; null if it has none.</summary>
+    /// <summary>Names the premise of the property that the story makes false; null if all are true.</summary>
+    public string? Headline(Story story, Property? violated) =>
+        violated is { Assumes.IsEmpty: false } ? Replay(story)?.HeadlineOf(violated) : null;
+
+    /// <summary>The ending in the algorithm's own terms; null if it has none.</summary>
     public string? OwnEnding(Story story, Property? violated) =>
         violated is Property.Always always && Replay(story)?.InTheEnd(world => OwnWords(forms, always, world)) is { } clause
             ? $"At the end, {clause.TrimEnd('.')}."

@@ -149,7 +149,8 @@ public static class MutantMatrix
                 return $"The checker did not see all worlds: {result.StoppedBecause}.";
             }
 
-            var unjudged = result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.NotJudged);
+            var unjudged = result.Verdicts.FirstOrDefault(verdict =>
+                verdict.Kind == VerdictKind.NotJudged && (!verdict.IsUntested || result.TestedNothing));
             return unjudged is null ? null : $"The checker had nothing to judge {unjudged.Property.Name} on.";
         }
     }

@@ -83,9 +83,13 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
 
         if (!stopped)
         {
+            var untested = result.Verdicts.Where(verdict => verdict.IsVacuous).Select(verdict => verdict.Property).ToList();
+            var properties = PropertiesOf(scenario, options);
+            Warn(Undecided.Untested(properties, untested));
             Warn(Undecided.Of(scenario, result));
             if (result.Ending == Ending.TimeIsUp
-                && Undecided.LeftOut(PropertiesOf(scenario, options), options, name => result.FindingOf(name) != Finding.NotJudged) is { } leftOut)
+                && Undecided.LeftOut(properties, options, name => result.FindingOf(name) != Finding.NotJudged || untested.Contains(name))
+                    is { } leftOut)
             {
                 renderer.Show(new Output.Line([leftOut]));
             }
@@ -146,6 +150,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
             renderer.Show(new Output.Line([EstimateText.SentenceOf(estimate)]));
         }
 
+        Warn(Undecided.Untested(PropertiesOf(scenario, options), summary.WithoutEvidence));
         Warn(Undecided.Of(scenario, summary));
         if (summary.Failures.IsEmpty && summary.Runs > summary.Outside
             && Undecided.LeftOut(PropertiesOf(scenario, options), options, name => summary.RunsThatHeld(name) > 0) is { } leftOut)

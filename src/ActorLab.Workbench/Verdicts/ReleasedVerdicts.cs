@@ -13,6 +13,7 @@ internal static class ReleasedVerdicts
         VerdictKind.Holds or VerdictKind.Reached => RunVerdict.Holds,
         VerdictKind.Violated or VerdictKind.NeverReached => RunVerdict.Broken,
         VerdictKind.Skipped => RunVerdict.NotReached,
+        VerdictKind.NotJudged when verdict.IsUntested => RunVerdict.NotReached,
         _ => RunVerdict.Undecided,
     };
 

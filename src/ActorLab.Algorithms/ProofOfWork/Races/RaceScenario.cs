@@ -13,7 +13,11 @@ public static class RaceScenario
 
     private static readonly Property Ends = new Property.Temporal(
         "The Race Ends", "Unless a message is lost or a node crashes, the race has a result.",
-        new Formula.Eventually(new Formula.Now("there is a result", world => ResultOf(world) is not null)));
+        new Formula.Eventually(new Formula.Now("there is a result", world => ResultOf(world) is not null)))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = [.. Premise.CrashFaults, Premise.ReliableNetwork],
+    };
 
     public static ScenarioFamily DoubleSpending { get; } = new(
         "double-spend", "An attacker pays, mines in secret, and tries to take the payment back.",
@@ -108,7 +112,11 @@ public static class RaceScenario
             [
                 new Property.Always(
                     LongerBranchWins, "The seller loses the payment exactly if the attacker had a longer branch after the wait.",
-                    world => ResultOf(world) is not { Attack: DoubleSpend attack } result || result.IsReversed == (result.Outrun >= attack.Confirmations)),
+                    world => ResultOf(world) is not { Attack: DoubleSpend attack } result || result.IsReversed == (result.Outrun >= attack.Confirmations))
+                {
+                    Covers = Coverage.When("finished race to spend twice", world => ResultOf(world) is { Attack: DoubleSpend }),
+                    Assumes = [.. Premise.CrashFaults, Premise.ReliableNetwork],
+                },
             ],
         };
     }

@@ -10,15 +10,11 @@ internal static class RaftOnCluster
     /// <summary>The members at first; without it all nodes are.</summary>
     private const string Members = "members";
 
-    private static readonly Coverage Snapshots =
-        new("snapshot", world => world.All<RaftState>().Count(server => server.State.Log.SnapshotIndex > 0));
-
     public static ClusterForm Form { get; } = new(
         "raft",
         "The Raft servers, and the key-value store that they replicate.",
         request => request.Parameters.Keys.All(name => name == Members)
             ? RaftScenario.Of(request.Nodes.ToSet(), request.NodesOf(Members), RaftSettings.Read(request.Settings))
-                .About(Snapshots, RaftProperties.SnapshotsAgree.Name)
             : RaftScenario.Family.With(request.Parameters))
     {
         Parameters =

@@ -41,8 +41,8 @@ internal sealed record Outcome
     /// <summary>Whether the turn ends, starts or cancels a work.</summary>
     public bool TouchesWorks { get; init; }
 
-    /// <summary>Whether the effects include a successful answer to a user.</summary>
-    public bool Answers { get; init; }
+    /// <summary>The indexes of the properties that this turn tests: see <see cref="Coverage"/>.</summary>
+    public int[] Tests { get; init; } = [];
 
     /// <summary>What the clock showed, in ticks; null where the turn did not read it, or there is no time.</summary>
     public int? Shown { get; init; }

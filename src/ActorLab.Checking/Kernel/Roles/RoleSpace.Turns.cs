@@ -139,9 +139,9 @@ internal sealed partial class RoleSpace
             into.Write(outcome.Place, outcome.After);
         }
 
-        if (outcome.Answers)
+        foreach (var property in outcome.Tests)
         {
-            into.Answer();
+            into.Test(property);
         }
 
         if (outcome.Counts)

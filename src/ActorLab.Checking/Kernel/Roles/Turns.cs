@@ -16,6 +16,7 @@ internal sealed partial class Turns(Scenario scenario)
     private readonly List<Outcome[]> _known = [];
     private readonly List<Outcome[]?> _torn = [];
     private readonly List<Outcome> _outcomes = [];
+    private readonly Coverage?[] _coverages = [.. scenario.Properties.Select(property => property.TestedBy)];
     private readonly Map<Address, int> _places =
         Enumerable.Range(0, scenario.Placements.Count).ToMap(place => scenario.Placements[place].Address, place => place);
 
@@ -97,7 +98,7 @@ internal sealed partial class Turns(Scenario scenario)
                 Before = whole.Before,
                 Sends = Numbers(whole.Place, one.Effects),
                 Shift = null,
-                Answers = false, // The crash loses the turn's reports.
+                Tests = [], // The crash loses the turn's reports.
             }))];
         }
 
@@ -240,9 +241,15 @@ internal sealed partial class Turns(Scenario scenario)
             TouchesTimers = step.Effects.Any(effect => effect is Effect.StartTimer or Effect.CancelTimer),
             Shown = _clock.Shown,
             TouchesWorks = input is Input.Deliver { Message: IWork } || step.Effects.Any(effect => effect is Effect.StartWork or Effect.CancelWork),
-            Answers = step.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Core.Outcome.Ok } }),
+            Tests = TestedBy(new Happening(AddressOf(place), input, before < 0 ? null : States[before], step.State, step.Effects)),
             IsNoOp = after == before && step.Effects.All(effect => effect is Effect.Note),
         };
+    }
+
+    private int[] TestedBy(Happening turn)
+    {
+        var seen = scenario.Seen(turn);
+        return [.. Enumerable.Range(0, _coverages.Length).Where(property => _coverages[property]?.CountIn(seen) > 0)];
     }
 
     private Fingerprint? ShiftOf(int place, int before, int after, int[] sends)
