@@ -1,3 +1,4 @@
+using System.Text;
 using ActorLab.Algorithms.AtomicCommit;
 using ActorLab.Algorithms.Transactions;
 using ActorLab.Core;
@@ -9,6 +10,11 @@ namespace ActorLab.Algorithms.Spanner;
 /// <param name="hasPassed">Commit wait.</param>
 internal sealed class TabletCoordinator(RangeMap map, Func<long, ClockInterval, bool> hasPassed) : TxCoordinator(map.Ranges())
 {
+    /// <summary>An answer goes to the user's node in one message, and a frame takes 4 MiB.</summary>
+    private const int MaxAnswerBytes = 4_000_000;
+
+    private const int BytesOfRow = 17;
+
     private protected override string Palette => "spanner";
 
     /// <summary>
@@ -21,6 +27,11 @@ internal sealed class TabletCoordinator(RangeMap map, Func<long, ClockInterval, 
 
     /// <summary>Otherwise the tablets would grow for as long as one group cannot acknowledge a commit.</summary>
     private protected override IEnumerable<TransactionId> Unforgotten(TxState state) => [];
+
+    private protected override string? WhyTooLarge(IEnumerable<Row> rows) =>
+        rows.Sum(row => BytesOfRow + row.Key.Length + Encoding.UTF8.GetByteCount(row.Value ?? "")) > MaxAnswerBytes
+            ? $"what it read is too large for one answer of {MaxAnswerBytes / 1_000_000} MB: read less at a time"
+            : null;
 
     private protected override string CrashOf(NodeId here) => $"a new leader of {here}";
 

@@ -1,3 +1,4 @@
+using ActorLab.Algorithms.AtomicCommit;
 using ActorLab.Algorithms.Transactions;
 using ActorLab.Core;
 using static ActorLab.Algorithms.Transactions.TxMessage;
@@ -12,6 +13,11 @@ internal sealed class TabletRange(Layout layout, Func<KeySpan, bool> serves) : K
     /// <summary>A whole tablet must fit into one entry of the log, also after all that it has promised is committed.</summary>
     public const int MaxBytes = 256 * 1024;
 
+    /// <summary>With votes and remembered decisions. An entry takes 768 KiB before Base64, which leaves room for one more vote.</summary>
+    private const int MaxBytesWithLog = 500 * 1024;
+
+    private const int BytesOfDecision = 32;
+    private const int BytesOfVote = 256;
     private const int BytesOfRecord = 64;
     private const int MaxBytesOfCharacter = 3;
 
@@ -20,6 +26,11 @@ internal sealed class TabletRange(Layout layout, Func<KeySpan, bool> serves) : K
         if (!KeysIn(request.Statement).All(serves))
         {
             return "its keys were moving to another group";
+        }
+
+        if (request.Statement is not Statement.Read && IsLogFull(disk))
+        {
+            return "its range keeps track of too many transactions: end the oldest ones, and try again";
         }
 
         // The margin lets users delete keys and commit in a range that is full.
@@ -43,6 +54,10 @@ internal sealed class TabletRange(Layout layout, Func<KeySpan, bool> serves) : K
         return Math.Max(byAge, replacements.ElementAtOrDefault(replacements.Count / 2));
     }
 
+    /// <summary>Forgetting is safe: if a late request of that transaction takes a lock, the poll learns of the abort again.</summary>
+    private protected override bool RemembersAbort(RangeDisk disk, TransactionId aborted) =>
+        disk.Prepared.ContainsKey(aborted) || disk.Locks.Values.Any(held => held.Holder == aborted) || !IsLogFull(disk);
+
     private protected override bool AwaitsSnapshots(RangeDisk disk) => false;
 
     private static IEnumerable<KeySpan> KeysIn(Statement statement) => statement switch
@@ -52,6 +67,12 @@ internal sealed class TabletRange(Layout layout, Func<KeySpan, bool> serves) : K
         Statement.Prepare { Request.Changes: var work } => work.Reads.Concat(work.Writes.Keys.Select(KeySpan.Of)),
         _ => [],
     };
+
+    private static bool IsLogFull(RangeDisk disk)
+    {
+        var votes = disk.Prepared.Values.Sum(vote => BytesOfVote + vote.Changes.Writes.Sum(write => BytesOf(write.Key, write.Value)));
+        return BytesOf(disk) + votes + (BytesOfDecision * disk.Decided.Count) > MaxBytesWithLog;
+    }
 
     private static int BytesOf(RangeDisk disk) =>
         disk.Versions.Sum(key => key.Value.Sum(version => BytesOf(key.Key, version.Value)))

@@ -31,6 +31,8 @@ public partial class KeyRange(Set<NodeId> nodes) : IRole<RangeState, RangeDisk, 
         message switch
         {
             Request request => Admit(state with { Silent = state.Silent.Remove(sender.Node) }, request, turn),
+            PhaseTwo(CommitMessage.Decide(var aborted, Decision.Abort), _) when !RemembersAbort(state.Disk, aborted) =>
+                state with { Waiting = [.. state.Waiting.Where(waiter => waiter.Request.Transaction != aborted)] },
             PhaseTwo(CommitMessage.Decide decision, var stamps) => Settle(state with { Disk = Decide(state.Disk, sender, decision, stamps, turn) }, turn),
             Oldest oldest => Settle(Learn(state, sender.Node, oldest), turn),
             _ => state, // The others are addressed to coordinators.
@@ -47,6 +49,9 @@ public partial class KeyRange(Set<NodeId> nodes) : IRole<RangeState, RangeDisk, 
 
     /// <summary>Why a request must be refused, whatever other transactions do; null if it need not.</summary>
     private protected virtual string? WhyNot(RangeDisk disk, Request request) => WhyTooLate(disk, request);
+
+    /// <summary>Whether it logs an abort. That makes it refuse late requests of the transaction.</summary>
+    private protected virtual bool RemembersAbort(RangeDisk disk, TransactionId aborted) => true;
 
     private RangeState Admit(RangeState state, Request request, Turn<TxMessage> turn)
     {

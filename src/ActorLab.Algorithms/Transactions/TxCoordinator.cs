@@ -190,12 +190,16 @@ public partial class TxCoordinator(Map<string, KeySpan> ranges) : IRole<TxState,
         return state.With(statement is Statement.Read ? session : session with { Touched = session.Touched.Add(range) });
     }
 
+    /// <summary>Why these rows cannot be given to the caller; null if they can.</summary>
+    private protected virtual string? WhyTooLarge(IEnumerable<Row> rows) => null;
+
     private TxState Hear(TxState state, Session session, Call call, Response response, Turn<TxMessage> turn)
     {
         var rest = call with { Parts = call.Parts.Skip(1), BlockedBy = null };
         var next = session with { Step = session.Step + 1, Call = rest };
         return response switch
         {
+            Found found when WhyTooLarge(call.Rows.Concat(found.Rows)) is { } why => Abort(state, session, why, turn),
             Found found => Proceed(state, next with { Call = rest with { Rows = call.Rows.AddRange(found.Rows) } }, turn),
             Written { Row: var (key, value) } => Proceed(state, next with { Writes = session.Writes.Set(key, value) }, turn),
             Voted vote => Proceed(state, next with { Stamps = session.Stamps!.And(vote.Stamps) }, turn),
