@@ -11,7 +11,7 @@ public static class ChainReplicationAlgorithm
         Families = [ReplicationScenario.Family],
         Lessons = Lesson.Embedded(typeof(ChainReplicationAlgorithm), "chain-replication"),
         Mutants = ReplicationMutants.All,
-        OnCluster = [Form],
+        OnCluster = [ChainStatus.AddTo(Form)],
     };
 
     private static ClusterForm Form => RegisterScenario.FormOf(ReplicationScenario.Family, Build, ChainServer.RoleName, Describe) with
