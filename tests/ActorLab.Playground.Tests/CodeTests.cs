@@ -30,6 +30,22 @@ public sealed class CodeTests
         Assert.Equal(expected, Running("classic", files, otherDeclarations).Do("open", ("saved", saved)).Ending);
     }
 
+    [Theory]
+    [InlineData("General")]
+    [InlineData("SignedOrders")]
+    [InlineData("Council")]
+    public void A_file_compiles_beside_extension_members(string name)
+    {
+        var path = $"ByzantineGenerals/{name}.cs";
+        var files = SourcesOf("generals.json");
+        var original = files.Text(path);
+        files[path] = original + "// A comment.\n";
+
+        var page = Running("classic", files, new JsonObject { [path] = original });
+
+        Assert.True(page.Open(Page.With("""{"name": "signed-generals", "steered": true}""")).Check().Flag("holds"));
+    }
+
     [Fact]
     public void Each_further_edit_of_a_role_is_what_the_checker_judges()
     {

@@ -164,7 +164,10 @@ internal sealed class Compiler(Func<string, byte[]> read)
         var options = new CSharpCompilationOptions(
             kind == CodeKind.Own ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary,
             nullableContextOptions: NullableContextOptions.Annotations, concurrentBuild: false, warningLevel: 0);
-        var references = Libraries.Concat(usesExhibits ? LibrariesOfExhibits : []).Select(ReferenceTo);
+        var extensions = paths.Where(_ => kind == CodeKind.Classic).SelectMany(path => ExtensionClasses.In(files[path]))
+            .Select(extension => extension.Class).ToSet();
+        var references = Libraries.Concat(usesExhibits ? LibrariesOfExhibits : [])
+            .Select(library => ReferenceTo(library, library is "ActorLab.Algorithms" or "ActorLab.Exhibits" ? extensions : []));
         using var image = new MemoryStream();
         _lastCompilation = _lastCompilation is { } last && last.AssemblyName == name && last.References.SequenceEqual(references)
             ? last.WithOptions(options).RemoveAllSyntaxTrees().AddSyntaxTrees(trees)
@@ -175,11 +178,13 @@ internal sealed class Compiler(Func<string, byte[]> read)
             : (null, [.. result.Diagnostics.Where(one => one.Severity == DiagnosticSeverity.Error).Take(MaxMistakes).Select(MistakeOf)]);
     }
 
-    private MetadataReference ReferenceTo(string name)
+    private MetadataReference ReferenceTo(string name, Set<string> replaced)
     {
-        if (!_references.TryGetValue(name, out var reference))
+        var key = $"{name} {replaced}";
+        if (!_references.TryGetValue(key, out var reference))
         {
-            _references[name] = reference = MetadataReference.CreateFromImage(read(name));
+            var image = replaced.IsEmpty ? read(name) : ExtensionClasses.MovedAside(read(name), replaced);
+            _references[key] = reference = MetadataReference.CreateFromImage(image);
         }
 
         return reference;

@@ -39,7 +39,9 @@ internal sealed class Dependents
     private static HashSet<string> WordsOf(string text)
     {
         var words = text.Split('\n').Where(line => !line.AsSpan().TrimStart().StartsWith("//")).SelectMany(Split).ToHashSet();
-        words.RemoveWhere(word => char.IsUpper(word[0]) && text.Contains($"(NodeId {word},", StringComparison.Ordinal));
+        words.RemoveWhere(word => char.IsUpper(word[0])
+            && (text.Contains($"(NodeId {word},", StringComparison.Ordinal)
+                || text.Contains($" NodeId {word} =>", StringComparison.Ordinal)));
         return words;
     }
 
@@ -50,7 +52,9 @@ internal sealed class Dependents
     {
         if (!_known.TryGetValue(path, out var names) || names.Text != text)
         {
-            _known[path] = names = new SourceNames(text, TypesOf(text), WordsOf(text));
+            // The users of an extension method do not name its class.
+            var extensions = ExtensionClasses.In(text).Select(extension => extension.Method);
+            _known[path] = names = new SourceNames(text, [.. TypesOf(text), .. extensions], WordsOf(text));
         }
 
         return names;
