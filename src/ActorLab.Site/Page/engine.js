@@ -111,6 +111,11 @@ export class Engine {
       frame.contentWindow?.postMessage({ worker, packs: blobs }, "*", [port2]);
       return port1;
     });
+    const onRefusal = (/** @type {MessageEvent} */ { source, data }) => {
+      if (source !== frame.contentWindow || data !== "no worker") return;
+      this.#end(new Error("This browser refused to start the playground's web worker: allow workers, or try another browser."));
+    };
+    addEventListener("message", onRefusal);
     document.body.append(frame);
     try {
       await this.#send({ do: "use" }, { seconds: SECONDS_TO_START });
@@ -118,6 +123,8 @@ export class Engine {
     } catch (error) {
       if (this.#frame === frame) this.#end(/** @type {Error} */ (error));
       throw error;
+    } finally {
+      removeEventListener("message", onRefusal);
     }
   }
 

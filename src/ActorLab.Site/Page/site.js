@@ -10,7 +10,9 @@ const downloads = new Map();
  * @param {string} path From the site's root.
  */
 export function load(path) {
-  const download = downloads.get(path) ?? fetch(new URL(`../${path}`, import.meta.url))
+  // The index names the packs, and each deployment renames those, so a cached index would survive a reload and name none.
+  const cache = path === "gallery.json" ? "no-cache" : "default";
+  const download = downloads.get(path) ?? fetch(new URL(`../${path}`, import.meta.url), { cache })
     .then(response => response.ok ? response.blob() : Promise.reject())
     .catch(() => {
       downloads.delete(path);

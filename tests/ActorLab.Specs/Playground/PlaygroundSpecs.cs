@@ -11,6 +11,24 @@ namespace ActorLab.Specs.Playground;
 public sealed class PlaygroundSpecs
 {
     [ProgramFact("chromium", "chromium")]
+    public async Task A_browser_that_refuses_the_worker_is_told_so()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open();
+        var sandbox = await File.ReadAllTextAsync(Path.Combine(ServedSite.Folder, "play", "sandbox.html"));
+        await page.RouteAsync("**/sandbox.html", route => route.FulfillAsync(new()
+        {
+            ContentType = "text/html",
+            Body = sandbox.Replace("worker-src blob:", "worker-src 'none'", StringComparison.Ordinal),
+        }));
+
+        await page.ReloadAsync();
+        await page.Visit("#raft");
+
+        await page.Shows("#notice", "refused to start the playground's web worker");
+    }
+
+    [ProgramFact("chromium", "chromium")]
     public async Task A_new_reader_watches_Raft_breaks_it_goes_back_and_shares_the_run()
     {
         await using var site = await ServedSite.Start();
