@@ -49,7 +49,7 @@ public sealed class DeclarationTests
     public void A_simulation_of_a_set_holds_and_does_not_judge_counters()
     {
         var (scenario, options) = MutantMatrix.RunsOf(Page.Algorithms.Family("crdt"), new(""));
-        var result = Simulator.Run(scenario, options);
+        var result = Simulator.Run(scenario, options with { Clients = null });
 
         Assert.Equal(Finding.NotJudged, result.FindingOf("Counters Count"));
         Assert.Equal(Finding.Held, result.FindingOf("Observed Remove"));
@@ -75,7 +75,7 @@ public sealed class DeclarationTests
     [Theory]
     [InlineData("generals", "n=3", "OM(1) needs 4 generals, and there are 3")]
     [InlineData("commit-wait", "skew=3", "was off by more than its error bound")]
-    [InlineData("three-phase", "drops=2 crashes=0", "a message between running nodes was lost")]
+    [InlineData("three-phase", "drops=4", "a message between running nodes was lost")]
     [InlineData("snapshot", "nodes=2 fifo=0", "the links may reorder messages")]
     [InlineData("quorum", "read=1 write=1 gets=1", "it needs R + W > N, and has R = 1, W = 1 and N = 3")]
     [InlineData("single-decree-paxos:takes-its-own-value", "", null)]

@@ -23,6 +23,7 @@ internal static class BenOrFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Rounds(run)],
         Label = message => SaidIn(message) is var (round, verb, value) ? $"{verb} {ConsensusFigures.TextOf(value)} (round {round})" : null,
     };
@@ -97,4 +98,12 @@ internal static class BenOrFigures
     {
         public (int Round, string Verb) Earlier => Step.Verb == Reports ? (Step.Round - 1, Proposals) : (Step.Round, Reports);
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        BenOrState process => process.Heard.Select(heard =>
+            $"has {Counted.Of(heard.Value.Count, heard.Key.Step == BenOrStep.Reports ? "report" : "proposal")} of round {heard.Key.Round}"),
+        HostState host => host.Parts.Values.SelectMany(part => FactsOf(part.Process)),
+        _ => [],
+    };
 }

@@ -10,6 +10,7 @@ internal static class BroadcastFigures
 
     public static Illustration For(Rung rung) => new()
     {
+        Facts = FactsOf,
         Figures = run => [DeliveriesIn(run, rung)],
         Label = message => message switch
         {
@@ -67,5 +68,11 @@ internal static class BroadcastFigures
         Rung.Causal => "Causal: a message carries how many messages its origin had delivered from each process. "
             + "It is held back until the receiver has delivered as many.",
         _ => "Total order: a message is held back until the sequencer, n1, calls it. So each column has only one message.",
+    };
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        BroadcastState { Disk: var disk } => [$"has {Counted.Of(disk.Owed.Values.Sum(owed => owed.Count), "unacknowledged packet")}"],
+        _ => [],
     };
 }

@@ -24,7 +24,8 @@ internal static class BroadcastProperties
         Coverage.When("later delivery", world => world.All<BroadcastState>().Any(process => process.State.Disk.Delivered > 1));
 
     private static readonly Coverage OfOneOrigin = Coverage.When(
-        "later delivery from one origin", world => world.Observed(Deliveries.Observer).Logs.Values.Any(log => log.Any(id => id.Number > 1)));
+        "later delivery from one origin",
+        world => world.Observed(Deliveries.Observer).Logs.Values.Any(log => log.Any(id => id.Number > 1)));
 
     private static readonly Seq<Property> Ladder =
     [

@@ -11,6 +11,7 @@ internal static class GeneralsFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = Draw,
         Label = message => ((message as CampMessage.Word)?.Said ?? message) is GeneralsMessage said
             ? LabelOf(said.Saying.Path, said.Saying.Order)
@@ -163,4 +164,15 @@ internal static class GeneralsFigures
         path.Count < 2 ? order : $"{order}, quoting {path.Generals[path.Count - 2]}";
 
     private sealed record Told(PastMessage Sent, RelayPath Path, string Order);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        GeneralState.Loyal loyal =>
+        [
+            .. loyal.Heard.Select(heard => $"has heard {heard.Value} on the path {heard.Key}"),
+            .. loyal.Signed.Select(order => $"holds {order.Key}, signed {order.Value}"),
+        ],
+        CampState camp => camp.Battles.Values.Select(battle => battle.General).OfType<object>().SelectMany(FactsOf),
+        _ => [],
+    };
 }

@@ -10,6 +10,7 @@ internal static class ReplicationFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = Draw,
         IsPlumbing = message => message is Configure or Alive or Update { Writer: null },
         Label = message => message switch
@@ -64,4 +65,12 @@ internal static class ReplicationFigures
 
         string TextOf(NodeId node) => $"{run.NameOf(node)}\n{SafeText.Shorten($"{HeldBy(node)}", 30)}";
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        ChainServerState server => [$"has {server.Disk.Copy.Contents}", .. FactsOf(server.Disk.Chain)],
+        ChainMasterState master => FactsOf(master.Disk.Chain),
+        ServerChain chain => [$"its chain is {string.Join(", ", chain.Servers)}, in epoch {chain.Epoch}"],
+        _ => [],
+    };
 }

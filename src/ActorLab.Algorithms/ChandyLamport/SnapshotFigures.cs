@@ -17,6 +17,7 @@ internal static class SnapshotFigures
     /// <param name="markerOf">The snapshot that a message is a marker of; null for none.</param>
     public static Illustration Of(long money, Func<object, long?> amountOf, Func<object, SnapshotId?> markerOf) => new()
     {
+        Facts = FactsOf,
         Figures = run => [Cut(run, money, amountOf, markerOf)],
         Label = message => amountOf(message) is { } amount ? $"${amount}" : markerOf(message) is { } id ? $"marker {id}" : null,
     };
@@ -112,4 +113,15 @@ internal static class SnapshotFigures
         return $"Snapshot {id}{(isComplete ? "" : ", so far")}: {string.Join(" + ", parts.Values.Select(part => $"${part.State}"))} in "
             + $"accounts + ${whole.InFlight} recorded in channels = ${whole.Total}.";
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        IHasAccount { Account: var account } =>
+        [
+            $"has a balance of {account.Balance}",
+            .. account.Parts.Where(part => part.Value.IsComplete).Select(part => $"has completed its part of {part.Key}"),
+            .. account.Collected.Values.Select(snapshot => $"has {Counted.Of(snapshot.Parts.Count, "part")} of {snapshot.Id}"),
+        ],
+        _ => [],
+    };
 }

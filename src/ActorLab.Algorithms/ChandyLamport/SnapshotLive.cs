@@ -20,7 +20,7 @@ internal static class SnapshotLive
         Load = (n, nodes) => n % 31 == 10 ? "take" : $"send {nodes[(int)((n + 1 + (n / nodes.Count % Math.Max(1, nodes.Count - 1))) % nodes.Count)]} {1 + (n % 9)}",
         Rate = 15,
         LoadDelay = TimeSpan.FromMilliseconds(250),
-        Why = Why,
+        Why = SnapshotWhy.Of,
         Describe = value => value switch
         {
             BankCommand.Take => "take",
@@ -36,19 +36,6 @@ internal static class SnapshotLive
                 nodes => $"nodes={nodes} money=1000 lossy=1", new LinkRule.Delay { By = TimeSpan.FromMilliseconds(200) }),
         ],
     };
-
-    private static string? Why(Happening turn) => turn is not { Before: AccountState before, After: AccountState after } ? null
-        : turn.Received switch
-        {
-            BankMessage.Marker(var id) when turn.Sent<BankMessage.Marker>() is not null =>
-                $"its first marker of {id}: it records its balance, {before.Disk.Balance}, and this channel as empty (3.2)",
-            BankMessage.Marker => "records this channel: all that came on it since it recorded its own state (3.2)",
-            BankMessage.Transfer(var amount) when before.Disk.Parts != after.Disk.Parts =>
-                $"{amount} comes after it recorded its state but before this channel's marker, so it was in the channel (3.2)",
-            Invoke when turn.Sent<BankMessage.Marker>() is not null =>
-                $"records its balance, {before.Disk.Balance}, and sends a marker before anything else (3.2)",
-            _ => null,
-        };
 
     private static StateRow SnapshotsOf(AccountState account) => new(
         "snapshots",

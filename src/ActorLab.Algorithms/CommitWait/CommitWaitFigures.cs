@@ -6,7 +6,11 @@ namespace ActorLab.Algorithms.CommitWait;
 /// <summary>The last commit: the clock's interval when it took its timestamp, and when it answered.</summary>
 internal static class CommitWaitFigures
 {
-    public static Illustration Illustration { get; } = new() { Figures = Draw };
+    public static Illustration Illustration { get; } = new()
+    {
+        Facts = FactsOf,
+        Figures = Draw,
+    };
 
     private static IEnumerable<Figure> Draw(RunSoFar run)
     {
@@ -42,4 +46,10 @@ internal static class CommitWaitFigures
                 Until = now.Latest - timestamp,
             };
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        CommitterState committer => committer.Waiting.Select(commit => $"holds back timestamp {ClockText.Moment(commit.Timestamp)}"),
+        _ => [],
+    };
 }

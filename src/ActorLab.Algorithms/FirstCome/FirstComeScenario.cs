@@ -33,6 +33,7 @@ public static class FirstComeScenario
         return new Scenario
         {
             Name = "first-come",
+            Illustration = new() { Facts = FactsOf },
             Placements = processes.Select(at => new Placement(at, RoleBinding.Of(process(processes, options.Inputs)))).ToSeq(),
             Properties = ConsensusProperties.All,
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),
@@ -41,4 +42,10 @@ public static class FirstComeScenario
             Decision = ConsensusProperties.DecisionOf,
         };
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        FirstComeState { Disk.Input: { } input } => [$"its input is {input}"],
+        _ => [],
+    };
 }

@@ -10,6 +10,7 @@ internal static class HybridFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Events(run)],
         Label = message => (message as HybridMessage.Stamped)?.Sent.ToString(),
         IsPlumbing = message => message is HybridMessage.Accepted,
@@ -34,4 +35,10 @@ internal static class HybridFigures
 
     private static Box BoxOf(HybridDisk disk) =>
         new($"{disk.Clock}\nclock {ClockText.Moment(disk.Physical)}", disk.Clock.Wall > disk.Physical ? Ink.Orange : Ink.Blue);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        HybridState process => [$"its clock is {process.Disk.Clock}"],
+        _ => [],
+    };
 }

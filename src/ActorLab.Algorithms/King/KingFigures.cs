@@ -10,6 +10,7 @@ internal static class KingFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Phases(run)],
         Label = message => MeetingForm.LabelOf<KingMessage>(message, LabelOf),
         IsTraitor = IsTraitor,
@@ -111,4 +112,12 @@ internal static class KingFigures
             : $"keeps {after.X}\nhears nothing";
         return new Box(deed, Box.InkOf(after.X));
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        MemberState<KingState> { Process: { } process } => FactsOf(process),
+        KingState process =>
+            [$"its value is {process.X}", .. process.Heard.Select(heard => $"has heard {heard.Value} from {heard.Key.From}")],
+        _ => [],
+    };
 }

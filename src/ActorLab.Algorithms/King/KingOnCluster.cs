@@ -35,7 +35,7 @@ internal static class KingOnCluster
             Promise = "It needs every message of a loyal node to arrive in its round. A run in which one did not is left out.",
             Within = faults => new FaultOptions { Messages = new MessageFaults { Duplicate = faults.Messages.Duplicate } },
         },
-        Inspectors = Map.Of<string, Inspector>((MeetingForm.MemberRole, Inspect)),
+        Inspectors = Map.Of<string, Inspector>((MeetingForm.MemberRole, Inspect), MeetingForm.ConvenerInspector),
         Answer = reply => DecideCommand.AnswerOf(((Minutes)reply).Tally, ((Minutes)reply).WasSynchronous, PromiseOf((Minutes)reply)),
         Show = DecideCommand.Show,
         Live = new LiveForm

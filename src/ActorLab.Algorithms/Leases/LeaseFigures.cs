@@ -10,6 +10,7 @@ internal static class LeaseFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => run.All<FileState>().Select(file => Writes(run, file.State.Disk)),
         Label = message => message is LeaseMessage.Write write ? $"write with token {write.Token}" : null,
     };
@@ -34,5 +35,14 @@ internal static class LeaseFigures
         _ when attempt.IsLate || earlier.Exists(one => one.IsAccepted && one.Write.Token > attempt.Write.Token) =>
             new Box($"token {attempt.Write.Token}\nwritten late", Ink.Bad),
         _ => new Box($"token {attempt.Write.Token}\nwritten", Box.InkOf(attempt.Write.Token)),
+    };
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        FileState { Disk.Content: { } content } => [$"the file has the write of {content.Writer}, with token {content.Write.Token}"],
+        SingleStoreState store => FactsOf(store.Disk),
+        LockClientState client => FactsOf(client.Known).Select(fact => $"has heard that {fact}"),
+        LockRecord record => [record.Holder is { } holder ? $"{holder} holds the lock with token {record.Token}" : "the lock is free"],
+        _ => [],
     };
 }

@@ -17,6 +17,9 @@ internal static class MeetingForm
         new("tolerate", "how many may be faulty; by default just under a third", 8, Optional: true) { Range = (0, 3) },
     ];
 
+    public static (string Role, Inspector Inspect) ConvenerInspector { get; } = (ConvenerAddress.Role, state =>
+        [new("runs", ((ConvenerState)state).Disk.Number), new("last run", ((ConvenerState)state).Minutes?.ToString())]);
+
     private static Premise WithinBound { get; } = new(
         "a run has no more traitors than it tolerates, and fewer than a third",
         (world, faults) => ConvenerIn(world).Minutes?.Tally.Plan is { Traitors.IsEmpty: false } plan

@@ -13,6 +13,7 @@ internal static class MultiPaxosFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Slots(run)],
         Label = message => message switch
         {
@@ -49,4 +50,14 @@ internal static class MultiPaxosFigures
 
         bool HasMajority(Vote vote) => votes.Count(one => one.Vote == vote) >= Quorums.Majority(acceptors.Count);
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        AcceptorState { Disk: { Promised: { } promised } disk } =>
+            [$"has promised ballot {promised}", $"has voted in {Counted.Of(disk.Votes.Count, "slot")}"],
+        LearnerState learner => [$"has executed through slot {learner.Executed}"],
+        LeaderState { Preparation: { } ballot } leader => [$"has {Counted.Of(ballot.Promised.Count, "promise")} for {leader.Highest}"],
+        LeaderState { LeaderId: { } known } => [$"takes {known} for the leader"],
+        _ => [],
+    };
 }

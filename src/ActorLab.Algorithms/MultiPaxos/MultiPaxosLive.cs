@@ -1,7 +1,6 @@
 using ActorLab.Algorithms.Consensus;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Core;
-using static ActorLab.Algorithms.MultiPaxos.MultiPaxosMessage;
 
 namespace ActorLab.Algorithms.MultiPaxos;
 
@@ -25,28 +24,13 @@ internal static class MultiPaxosLive
                 new("acceptances", slot.Accepted.Count, Quorums.Majority(AcceptorsIn(lab))),
             _ => null,
         },
-        Why = Why,
+        Why = MultiPaxosWhy.Of,
         Explain = (property, world) => property == MultiPaxosRecord.TruthfulLearning ? Unchosen(world) : null,
         Mutants =
         [
             new(MultiPaxosMutants.All.Single(mutant => mutant.Name == "learns-too-early"),
                 nodes => $"leaders={nodes} acceptors={nodes} learners={nodes}", new LinkRule.Delay { By = TimeSpan.FromMilliseconds(40) }),
         ],
-    };
-
-    private static string? Why(Happening turn) => (turn.Received, turn.After) switch
-    {
-        (_, LeaderState) when turn.Sent<Prepare>() is { } prepare =>
-            $"asks for promises of ballot {prepare.Number}, once for all slots from {prepare.From} on (phase 1a)",
-        (Prepare or Accept or Renew, _) when turn.Sent<Rejected>() is { } no => $"refuses: it has promised ballot {no.Promised}",
-        (Prepare, _) when turn.Sent<Promise>() is { } promise =>
-            $"promises ballot {promise.Number}, and reports {Counted.Of(promise.Votes.Count, "vote")} (phase 1b)",
-        (Promise, LeaderState { Preparation: { } ballot }) => $"has {Counted.Of(ballot.Promised.Count, "promise")}: no majority yet",
-        (Accept accept, _) => $"accepts the command in slot {accept.Slot}: it has promised nothing higher (phase 2b)",
-        (Accepted, _) when turn.Sent<Chosen>() is { } chosen => $"a majority has accepted, so slot {chosen.Slot} is chosen",
-        (StoreMessage, LeaderState) when turn.Sent<Accept>() is { } accept =>
-            $"proposes the command in slot {accept.Slot}, without a new phase 1 (phase 2a)",
-        _ => null,
     };
 
     private static int AcceptorsIn(ScenarioRequest lab) => lab.NodesOf("acceptors").Count;

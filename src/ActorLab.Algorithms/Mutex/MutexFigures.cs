@@ -11,6 +11,7 @@ internal static class MutexFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Waits(run), Clocks(run)],
         Label = message => message is MutexMessage && !IsOfCounter(message) ? $"{message}" : null,
     };
@@ -72,4 +73,15 @@ internal static class MutexFigures
         Seq<string> ConcurrentWith(int place) =>
             [.. clocks.Where(one => one.Value.Vector.Compare(clocks[place].Vector) == Causality.Concurrent).Select(one => $"{one.Key}")];
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        CounterState counter => [$"the counter is {counter.Disk.Count}"],
+        MutexState { Disk: var disk } =>
+        [
+            disk.Phase == Phase.Outside ? "is outside" : $"has request number {disk.Requests.Number()}",
+            disk.Requests is MaekawaDatabase { LockedFor: { } holder } ? $"is locked for {holder.Node}" : null,
+        ],
+        _ => [],
+    };
 }

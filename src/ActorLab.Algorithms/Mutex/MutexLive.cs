@@ -21,25 +21,9 @@ internal static class MutexLive
 
         // The mark outlasts the stay, and must not read as if the node were still inside.
         Moment = _ => "was just inside",
-        Why = Why,
+        Why = MutexWhy.Of,
         Explain = (property, world) => property == MutexProperties.MutualExclusion ? $"{string.Join(" and ", Inside(world))} were inside at the same time" : null,
     };
-
-    private static string? Why(Happening turn) => turn is not { Before: MutexState before, After: MutexState after } ? null
-        : (turn.Received, after.Disk.Requests) switch
-        {
-            _ when after.Disk.Phase == Phase.Inside && before.Disk.Phase != Phase.Inside =>
-                "it waits for nobody now, so it enters the critical section",
-            (MutexMessage.Request(var number), SharedDatabase own) => turn.Sent<MutexMessage.Reply>() is null
-                ? $"defers its reply: its own request has {(own.OurSequenceNumber == number ? "the same number and wins the tie" : "a lower number")}"
-                : "replies at once: it has no earlier request of its own",
-            (MutexMessage.Request(var time), LamportDatabase own) =>
-                $"queues the request stamped {time}, and moves its clock past that, to {own.Clock} (rule 2)",
-            (MutexMessage.Release, LamportDatabase) => "takes that node's request out of its queue (rule 4)",
-            (MutexMessage.Reply or MutexMessage.Ack or MutexMessage.Locked, var own) when after.Disk.Phase == Phase.Waiting =>
-                $"still waits for {string.Join(", ", own.WaitsFor())}",
-            _ => null,
-        };
 
     private static IEnumerable<NodeId> Inside(IWorld world) =>
         world.All<MutexState>().Where(one => one.State.Disk.Phase == Phase.Inside).Select(one => one.Address.Node);

@@ -10,6 +10,7 @@ internal static class PbftFigures
 {
     public static Illustration Of(PbftGroup group) => new()
     {
+        Facts = FactsOf,
         Figures = run => Draw(run, group),
         Label = message => message switch
         {
@@ -81,4 +82,14 @@ internal static class PbftFigures
     private static string BatchOf(Vote vote) => PbftLive.Brief(vote.Digest);
 
     private static Ink InkOf(Vote vote) => Box.InkOf(vote.Digest.Sum(letter => letter));
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        ReplicaState replica =>
+        [
+            $"its stable checkpoint is number {replica.Low}",
+            .. replica.ViewChanges.Select(change => $"knows that {change.Key} asks for view {change.Value.View}"),
+        ],
+        _ => [],
+    };
 }

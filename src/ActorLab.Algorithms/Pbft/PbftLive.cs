@@ -15,7 +15,7 @@ internal static class PbftLive
         Caption = state => state is ReplicaState replica ? PbftOnCluster.RoleOf(replica) : null,
         Setting = lab => SettingOf(PbftOnCluster.GroupOf(lab)),
         Collects = (state, lab) => state is ReplicaState replica ? TallyOf(replica, PbftOnCluster.GroupOf(lab)) : null,
-        Why = Why,
+        Why = PbftWhy.Of,
         Explain = PbftProperties.Explain,
         JudgesFrom = _ => true, // the properties compare only what they see
     };
@@ -44,31 +44,6 @@ internal static class PbftLive
         return replica.IsPrepared(open.Number)
             ? new("commits", 1 + votes.OfType<Commit>().Count(), group.Quorum)
             : new("prepares", (replica.IsPrimary ? 1 : 2) + votes.OfType<Prepare>().Count(), group.Quorum);
-    }
-
-    private static string? Why(Happening turn)
-    {
-        if (turn is not { Before: ReplicaState before, After: ReplicaState after })
-        {
-            return null;
-        }
-
-        return (turn.Received, turn.Sent<Vote>()) switch
-        {
-            _ when after.Executed > before.Executed => $"number {after.Executed} has a quorum of commits, so it executes the batch (4.2)",
-            _ when after.View > before.View && !after.IsActive => $"gives up on the primary, and asks for view {after.View} (4.4)",
-            _ when after.IsActive && !before.IsActive => $"a quorum has asked for view {after.View}, so that view begins (4.4)",
-            (Request, PrePrepare offer) => $"as the primary it assigns number {offer.Number} to the request (pre-prepare, 4.2)",
-            (Bundle, PrePrepare offer) => $"as the primary it assigns number {offer.Number} to the requests (pre-prepare, 4.2)",
-            (Vote, Commit commit) => $"number {commit.Number} is prepared: a quorum agrees on its batch in this view (4.2)",
-            (PrePrepare offer, Prepare) => $"accepts batch {Brief(offer.Digest)} as number {offer.Number}, and no other in this view (4.2)",
-            (Vote vote, _) when after.AcceptedAt(vote.Number) is { } accepted && !Proofs.Match(vote, accepted) =>
-                $"does not count it: it does not match batch {Brief(accepted.Digest)} of view {accepted.View}",
-            (Vote vote, _) =>
-                ReferenceEquals(before, after) ? "does not need it" : $"logs it for number {vote.Number}, and waits for a quorum",
-            (Request or Bundle, _) when !after.IsPrimary => "a backup waits for the primary to order it",
-            _ => null,
-        };
     }
 
     private static StateRow PhasesOf(ReplicaState replica)

@@ -30,9 +30,16 @@ public static class PingPongScenario
     internal static Scenario Of(int last, Network network, Func<int, Ponger> ponger) => new()
     {
         Name = "ping-pong",
+        Illustration = new() { Facts = FactsOf },
         Placements = [new Placement(Pinger, RoleBinding.Of(new Pinger(Ponger, last))), new Placement(Ponger, RoleBinding.Of(ponger(last)))],
         Network = network with { NoOpDeliversStay = true },
         Properties = [PingPongProperties.DeltaWithinOne, PingPongProperties.ReachesLast(last)],
         ValidEnd = network.Lossy ? ValidEnds.Anywhere : PingPongProperties.IsOver(last), // Nobody repeats what is lost.
+    };
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        Count count => [$"has counted to {count.Value}"],
+        _ => [],
     };
 }

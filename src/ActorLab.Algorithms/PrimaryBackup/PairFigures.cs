@@ -10,6 +10,7 @@ internal static class PairFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Draw(run)],
         Label = message => message switch
         {
@@ -73,4 +74,12 @@ internal static class PairFigures
 
     private static PastMessage? LastAnswerOf(NodeId server, RunSoFar run) =>
         run.Messages.LastOrDefault(sent => sent.From == PairServer.At(server) && sent.Message is RegisterMessage.Reply);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        PairState server => [$"has {server.Disk.Copy.Contents}", .. FactsOf(server.Disk.View)],
+        ArbiterState arbiter => FactsOf(arbiter.Disk),
+        View view => [$"is in view {view.Number}, where {view.Primary} is primary {(view.HasBackup ? "with" : "without")} a backup"],
+        _ => [],
+    };
 }

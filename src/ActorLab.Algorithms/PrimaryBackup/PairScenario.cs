@@ -48,7 +48,8 @@ internal static class PairScenario
             [
                 new Property.Always(NoSplitBrain, "At most one server answers clients on its own.", world => Alone(world).Count() < 2)
                 {
-                    Covers = Coverage.When("server that goes on alone", world => Alone(world).Any()),
+                    Covers = Coverage.When(
+                        "write with a server on its own", world => Alone(world).Any() && RegisterProperties.HasAnsweredAWrite(world)),
                     Assumes = Premise.CrashFaults,
                     Explain = world => $"{string.Join(" and ", Alone(world))} are both primary, and neither waits for the other",
                 },

@@ -12,6 +12,7 @@ internal static class StakeFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [BlockFigure.Of<ValidatorState, AppliedBlock>(run, Rule + Minority(run), state => state.Tree, BoxOf)],
     };
 
@@ -53,4 +54,15 @@ internal static class StakeFigures
 
     private static string ShareOf(Registry registry, IEnumerable<NodeId> nodes) =>
         $"{100 * registry.StakeOf(nodes, registry.Dynasty) / Math.Max(1, registry.TotalStake(registry.Dynasty))}%";
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        ValidatorState validator =>
+        [
+            $"follows a chain of height {validator.Tree.Head.Height}",
+            validator.Disk.LastVote is { } vote ? $"has voted from epoch {vote.Source.Epoch} to {vote.Target.Epoch}" : null,
+            $"takes epoch {validator.Registry.Justified.Epoch} as justified",
+        ],
+        _ => [],
+    };
 }

@@ -12,6 +12,7 @@ internal static class ChainFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [BlockFigure.Of<MinerState, Block>(run, Rule, state => state.Tree, BoxOf)],
     };
 
@@ -20,4 +21,14 @@ internal static class ChainFigures
         var payments = block.Value.Payments.IsEmpty ? "" : $"\n{Counted.Of(block.Value.Payments.Count, "payment")}";
         return new Box($"#{block.Height} mined\nby {block.Value.Coinbase.Miner}{payments}", Ink.Blue);
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        MinerState miner =>
+        [
+            $"follows a chain of height {miner.Tree.Head.Height}",
+            $"has {Counted.Of(miner.Mempool.Payments.Count, "payment")} in its mempool",
+        ],
+        _ => [],
+    };
 }

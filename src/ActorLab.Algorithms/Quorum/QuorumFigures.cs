@@ -10,6 +10,7 @@ internal static class QuorumFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = Draw,
         Label = message => message switch
         {
@@ -63,4 +64,11 @@ internal static class QuorumFigures
         var outcome = earlier.Copy.Version.IsAfter(read.Copy.Version) ? "an older version" : "that version, or a newer one";
         return $"the quorums {(both.Count == 0 ? "do not meet" : $"meet at {string.Join(", ", both)}")}. The read returned {outcome}.";
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        ReplicaState { Disk: { Changes: > 0, LastKey: var key } disk } =>
+            [disk.RowOf(key).Copy is { Value: not null } copy ? $"has version {copy.Version} of {key}" : $"has no copy of {key}"],
+        _ => [],
+    };
 }

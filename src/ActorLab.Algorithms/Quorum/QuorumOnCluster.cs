@@ -36,9 +36,12 @@ internal static class QuorumOnCluster
             Setting = SettingOf,
             Why = turn => (turn.Received, turn.Sent<QuorumMessage>()) switch
             {
-                (_, QuorumMessage.Holds(_, var copy)) => copy.Value is null ? "has no copy" : $"reports its copy, version {copy.Version}",
-                (QuorumMessage.Holds, QuorumMessage.Store store) => $"a quorum has replied, so it stores version {store.Copy.Version}",
-                (QuorumMessage.Store store, _) => $"keeps version {store.Copy.Version}, unless it has a newer one",
+                (_, QuorumMessage.Holds(_, var copy)) => copy.Value is null ? "reports no copy" : $"reports version {copy.Version}",
+                (QuorumMessage.Holds, QuorumMessage.Store store) => $"asks replicas to store version {store.Copy.Version}",
+                (QuorumMessage.Store store, _) when turn.After is ReplicaState { Disk: var disk } =>
+                    disk.RowOf(store.Key).Copy == store.Copy
+                        ? $"has version {store.Copy.Version} now"
+                        : $"stays with version {disk.RowOf(store.Key).Copy.Version}",
                 _ => null,
             },
             Collects = (state, _) => (state as CoordinatorState)?.Open.Values.FirstOrDefault(one => one.Phase <= RequestPhase.Store) is { } open

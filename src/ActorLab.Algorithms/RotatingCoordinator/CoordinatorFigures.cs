@@ -8,6 +8,7 @@ internal static class CoordinatorFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run =>
         [
             ConsensusFigures.Processes<CoordinatedState>(
@@ -22,5 +23,12 @@ internal static class CoordinatorFigures
             Core.Timer timer => timer == Inputs.Begin ? "starts round 1" : "suspects the coordinator",
             _ => null,
         },
+    };
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        CoordinatedState process =>
+            [$"is in round {process.Round}", process.Estimate is { } estimate ? $"its estimate is {estimate}" : null],
+        _ => [],
     };
 }

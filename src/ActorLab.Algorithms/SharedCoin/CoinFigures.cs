@@ -11,6 +11,7 @@ internal static class CoinFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Draw(run)],
         Label = message => MeetingForm.LabelOf<CoinMessage>(message, LabelOf),
     };
@@ -70,4 +71,14 @@ internal static class CoinFigures
             .Select(said => (said as CoinMessage.OfBenOr)?.Message).OfType<BenOrMessage.Report>()
             .LastOrDefault(report => report.Round == round + 1 && ends.Exists(end => (end.Node, end.Round) == (node, round)))?.Value;
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        MemberState<SharedBenOrState> { Process: { } process } => FactsOf(process),
+        SharedBenOrState process => [.. BenOrFigures.Illustration.Facts!(process.BenOr), .. process.Tosses.Values.SelectMany(FactsOf)],
+        TosserState { Toss: { } toss } => FactsOf(toss),
+        Toss { Step: TossStep.Coins } toss => [$"has {Counted.Of(toss.Coins.Count, "coin")}"],
+        Toss { Step: TossStep.Sets } toss => [$"has {Counted.Of(toss.Senders.Count, "set")} of coins"],
+        _ => [],
+    };
 }

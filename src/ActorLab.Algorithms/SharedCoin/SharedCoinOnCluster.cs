@@ -21,7 +21,7 @@ internal static class SharedCoinOnCluster
         FirstCommand = "shared-coin decide --inputs 0,1,1,0",
         Operations = [Operation],
         Test = new TestForm { Nodes = 4, Load = scenario => MeetingForm.LoadOf(scenario, _ => default) },
-        Inspectors = Map.Of<string, Inspector>((MeetingForm.MemberRole, Inspect)),
+        Inspectors = Map.Of<string, Inspector>((MeetingForm.MemberRole, Inspect), MeetingForm.ConvenerInspector),
         Answer = reply => DecideCommand.AnswerOf(((Minutes)reply).Tally, isJudged: true, PromiseOf(((Minutes)reply).Tally.Plan)),
         Show = DecideCommand.Show,
         Live = new LiveForm

@@ -4,9 +4,7 @@ using static ActorLab.Algorithms.Paxos.PaxosMessage;
 
 namespace ActorLab.Algorithms.Paxos;
 
-/// <summary>
-/// Single-decree Paxos on the live page: what each acceptor has promised and accepted, and why, by the phases of section 2.2.
-/// </summary>
+/// <summary>Single-decree Paxos on the live page: what each acceptor has promised and accepted.</summary>
 internal static class DecreeLive
 {
     public static LiveForm Form { get; } = new()
@@ -43,39 +41,13 @@ internal static class DecreeLive
         },
         Describe = value => value switch
         {
+            Propose propose => $"propose {propose.Value}",
             Wish wish => wish.Value is null ? "chosen" : $"propose {wish.Value}",
             Decision decision => decision.Value is null ? "nothing is known" : $"{decision.Value} is chosen",
             _ => null,
         },
-        Why = Why,
+        Why = DecreeWhy.Of,
         Rate = 1,
-    };
-
-    private static string? Why(Happening turn) => (turn.Received, turn.After, turn.Sent<PaxosMessage>()) switch
-    {
-        (_, ProposerState, Prepare(var number)) => $"selects the proposal number {number} and asks for promises (phase 1a)",
-        (Prepare, _, Promise(var number, var highest)) => $"promises to accept nothing below {number}"
-            + (highest is { } one ? $", and reports {Short(one.Value)} in {one.Number} (phase 1b)" : " (phase 1b)"),
-        (Prepare(var number), AcceptorState acceptor, _) =>
-            $"does not answer {number}: it has promised {acceptor.Disk.Promised} (phase 1b)",
-        (Promise promise, _, Accept(var proposal)) => $"a majority has promised, so it proposes {Short(proposal.Value)}"
-            + ((promise.Highest ?? ((ProposerState)turn.Before!).Highest) is null
-                ? ": none reported a proposal, so it is free to choose (phase 2a)"
-                : ", the value of the highest-numbered proposal that they reported (phase 2a)"),
-        (Promise, ProposerState proposer, _) => ReferenceEquals(turn.Before, turn.After)
-            ? "that promise comes too late to count"
-            : $"has {Counted.Of(proposer.Promised.Count, "promise")}: no majority yet",
-        (Accept(var proposal), _, Accepted) =>
-            $"accepts {Short(proposal.Value)} in {proposal.Number}: it has promised nothing higher (phase 2b)",
-        (Accept(var proposal), AcceptorState acceptor, _) =>
-            $"does not accept {proposal.Number}: it has promised {acceptor.Disk.Promised} (phase 2b)",
-        (Accepted(var proposal), LearnerState { Learned: { } value }, _) => turn.Before is LearnerState { Learned: null }
-            ? $"a majority has accepted {proposal.Number}, so {Short(value)} is chosen (2.3)"
-            : "it already knows what is chosen",
-        (Accepted(var proposal), LearnerState learner, _) =>
-            $"has {Counted.Of(learner.Acceptances.Find(proposal).Count, "acceptance")} of {proposal.Number}: no majority yet",
-        (null, LearnerState, Ask) => "it knows of no chosen value and may have missed one, so it asks (2.3)",
-        _ => null,
     };
 
     private static StateCell CellOf(string text, Ballot ballot) => new(text, ballot.Proposer.Name[^1]);

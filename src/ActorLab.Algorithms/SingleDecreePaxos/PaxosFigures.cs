@@ -12,6 +12,7 @@ internal static class PaxosFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Ballots(run)],
         Label = message => message switch
         {
@@ -90,4 +91,11 @@ internal static class PaxosFigures
     }
 
     private static string Short(string value) => SafeText.Shorten(value, 14);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        ProposerState { Phase: ProposerPhase.Done } => ["has stopped proposing"],
+        LearnerState { Learned: { } value } => [$"takes {value} as chosen"],
+        _ => [],
+    };
 }

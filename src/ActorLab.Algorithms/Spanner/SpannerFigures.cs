@@ -14,6 +14,7 @@ internal static class SpannerFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Groups(run), Commit(run)],
         Label = LabelOf,
         IsPlumbing = message => message is FindLeader or Ticket or ChooseTimestamp or RaftMessage.Persisted
@@ -142,4 +143,12 @@ internal static class SpannerFigures
     }
 
     private sealed record Entry(TransactionId Transaction, string Group, NodeId Leader, string Text, Ink Ink);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        ReplicaState { Leader.Tablet.State: { } tablet } replica =>
+            [.. TxFigures.Illustration.Facts!(tablet.Range), .. RaftFigures.Illustration.Facts!(replica.Raft)],
+        ReplicaState replica => RaftFigures.Illustration.Facts!(replica.Raft),
+        _ => [],
+    };
 }

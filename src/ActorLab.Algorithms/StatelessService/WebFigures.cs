@@ -10,6 +10,7 @@ internal static class WebFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Requests(run)],
         Label = message => message switch
         {
@@ -59,4 +60,10 @@ internal static class WebFigures
     }
 
     private sealed record Served(int Number, List<NodeId> Tries, WebReply? Reply);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        BalancerState balancer => balancer.Silent.Select(node => $"takes {node} for silent"),
+        _ => [],
+    };
 }

@@ -75,6 +75,7 @@ public static class TerminationScenario
         return new Scenario
         {
             Name = Name,
+            Illustration = new() { Facts = FactsOf },
             Placements = nodes.Select((node, i) => new Placement(Account.At(node), RoleBinding.Of(process(
                 new AccountOptions(i == 0 ? tasks : 0, nodes.Remove(node), nodes.Remove(node), nodes))))).ToSeq(),
             Operations = Operations,
@@ -110,4 +111,10 @@ public static class TerminationScenario
             ? Highlight.Decision($"the work is done, says {found}")
             : SnapshotScenario.CutIn(turn);
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        WorkerState worker => [$"has {Counted.Of(worker.Disk.Account.Balance, "task")}"],
+        _ => [],
+    };
 }

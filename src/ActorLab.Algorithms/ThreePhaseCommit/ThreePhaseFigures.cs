@@ -12,6 +12,7 @@ internal static class ThreePhaseFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = Draw,
         Label = message => message switch
         {
@@ -61,5 +62,16 @@ internal static class ThreePhaseFigures
         Input.Expire => "its timeout",
         Input.Boot => "its restart",
         _ => "the request",
+    };
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        SiteState { Disk: var disk } site =>
+        [
+            .. disk.Open.Keys.Select(id => disk.Prepared.Contains(id) ? $"is prepared to commit {id}" : $"is in doubt about {id}"),
+            .. site.Rounds.Where(round => !round.Value.Missing.IsEmpty)
+                .Select(round => $"waits for {string.Join(", ", round.Value.Missing)} in {round.Key}"),
+        ],
+        _ => [],
     };
 }

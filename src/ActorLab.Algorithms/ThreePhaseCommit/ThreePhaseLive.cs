@@ -12,6 +12,7 @@ internal static class ThreePhaseLive
         Rows = state => state is SiteState { Disk: var disk }
             ? [.. CommitLive.Form.Rows!(new ParticipantState<ParticipantDisk>(disk.Accounts())), OpenOf(disk)]
             : [],
+        Why = Unearned,
         Caption = state => state is not SiteState { Disk: var disk } ? null : disk.Open.IsEmpty ? "idle" : disk.Prepared.IsEmpty ? "waiting" : "prepared",
         Describe = CommitLive.Form.Describe,
         Explain = (_, world) => Wrongs(world).FirstOrDefault(),
@@ -34,4 +35,18 @@ internal static class ThreePhaseLive
 
     private static StateRow OpenOf(SiteDisk disk) =>
         new("open", [.. disk.Open.Keys.Take(StateRow.MaxCells).Select(id => new StateCell($"{id}: {disk.StateOf(id)}", id.Number))]);
+
+    /// <summary>The site's note that all have voted is a point in its code, which wrong code can reach too early.</summary>
+    private static string? Unearned(Happening turn)
+    {
+        if (turn is not { Before: SiteState before, After: SiteState after } || !turn.Effects.Contains(new Effect.Note(Site.VotesPoint)))
+        {
+            return null;
+        }
+
+        var voter = turn.Input is Input.Deliver(var sender, SiteMessage.Vote { Objection: null }) ? sender.Node : (NodeId?)null;
+        var silent = before.Rounds.Where(round => round.Value != after.Rounds.Find(round.Key))
+            .SelectMany(round => round.Value.Missing).Where(site => site != voter).ToList();
+        return silent.Count == 0 ? null : $"goes on towards Commit, although it has no Yes from {string.Join(", ", silent)}";
+    }
 }

@@ -29,6 +29,7 @@ public static class TicketsScenario
     public static Scenario OnNodes(Set<NodeId> nodes) => new Scenario
     {
         Name = Name,
+        Illustration = new() { Facts = FactsOf },
         Placements = [.. nodes.Select(node => new Placement(new Address(node, TicketClient.RoleName), RoleBinding.Of(new TicketClient())))],
         Operations = TicketsOnCluster.Operations,
         Observers = [TicketsProperties.Observer],
@@ -75,5 +76,12 @@ public static class TicketsScenario
     {
         FirstNumber = scenario.Workload.Count + 1,
         Think = Wait.Millis(1, 100),
+    };
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        JournalState<DispenserDisk> { Disk: var disk } when disk.Rows.Find(disk.LastKey)?.Disk is { } dispenser =>
+            [$"has stored ticket {dispenser.Last} of {disk.LastKey}"],
+        _ => [],
     };
 }

@@ -13,7 +13,11 @@ internal static class TxFigures
     private const int MaxSessions = 5;
     private const int MaxReadersTold = 2;
 
-    public static Illustration Illustration { get; } = new() { Figures = run => [Versions(run), Waits(run)] };
+    public static Illustration Illustration { get; } = new()
+    {
+        Facts = FactsOf,
+        Figures = run => [Versions(run), Waits(run)],
+    };
 
     private static Timeline Versions(RunSoFar run)
     {
@@ -78,4 +82,19 @@ internal static class TxFigures
     private static string NameOf(RunSoFar run, TransactionId id) => Sessions(run).FirstOrDefault(one => one.Id == id)?.Name ?? $"{id}";
 
     private static string Short(string? value) => SafeText.Shorten(value ?? "nil", 10);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        JournalState<RangeDisk> { Disk: var disk } when disk.Rows.Find(disk.LastKey) is { } row =>
+            [$"has stored version {row.Version} of range {disk.LastKey}"],
+        RegionState<RangeState, RangeDisk, TxMessage> region =>
+            region.Slots.Values.Select(slot => slot.Resident?.State).OfType<RangeState>().SelectMany(FactsOf),
+        RangeState { Disk: var range } =>
+        [
+            .. range.Locks.Select(held => $"{held.Value.Holder} locks {held.Key}"),
+            .. range.Prepared.Keys.Select(id => $"has prepared {id}"),
+        ],
+        TxState coordinator => coordinator.Sessions.Keys.Select(id => $"runs {id}"),
+        _ => [],
+    };
 }

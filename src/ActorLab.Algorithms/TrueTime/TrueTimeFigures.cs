@@ -8,6 +8,7 @@ internal static class TrueTimeFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = Draw,
         Label = message => message switch
         {
@@ -58,4 +59,11 @@ internal static class TrueTimeFigures
     }
 
     private static string TextOf(ClockInterval time) => $"{ClockText.Moment(time.Midpoint())} ± {ClockText.Span(time.Epsilon())}";
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        DaemonState daemon =>
+            [daemon.Poll is null ? null : "polls the masters", daemon.Fix is { } fix ? $"its last poll gave {fix.Time}" : null],
+        _ => [],
+    };
 }

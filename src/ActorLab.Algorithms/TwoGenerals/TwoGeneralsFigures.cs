@@ -10,6 +10,7 @@ internal static class TwoGeneralsFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Messengers(run)],
         Label = message => message switch
         {
@@ -65,4 +66,10 @@ internal static class TwoGeneralsFigures
             ? $"{Rule} {camps.Attacker} attacks alone: he would have seen the same if {Camps.NameOf(camps.Arrived + 1)} had arrived."
             : $"{Rule} The sender of the last one never learns whether it arrived.";
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        GeneralState { Disk: { Heard: >= 0 } battle } => [$"has received {Camps.NameOf(battle.Heard)} of battle {battle.Number}"],
+        _ => [],
+    };
 }

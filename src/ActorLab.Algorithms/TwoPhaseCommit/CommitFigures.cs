@@ -9,6 +9,7 @@ internal static class CommitFigures
 {
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = Draw,
         Label = message => SaidIn(message)?.Text,
     };
@@ -76,5 +77,15 @@ internal static class CommitFigures
         DecisionRequest ask => (ask.Transaction, "decision?"),
         Acknowledge done => (done.Transaction, "ack"),
         _ => null,
+    };
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        CoordinatorState coordinator =>
+        [
+            .. coordinator.Open.Keys.Select(id => $"collects votes on {id}"),
+            .. coordinator.Disk.Committed.Select(commit => $"waits for {string.Join(", ", commit.Value)} to acknowledge {commit.Key}"),
+        ],
+        _ => [],
     };
 }

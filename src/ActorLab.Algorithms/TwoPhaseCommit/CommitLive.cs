@@ -1,5 +1,4 @@
 using ActorLab.Core;
-using static ActorLab.Algorithms.AtomicCommit.CommitMessage;
 
 namespace ActorLab.Algorithms.AtomicCommit;
 
@@ -19,10 +18,13 @@ internal static class CommitLive
         Collects = (state, _) => (state as CoordinatorState)?.Open.Values.FirstOrDefault() is { } voting
             ? new("Yes votes", voting.Yes.Count, voting.Participants.Count)
             : null,
-        Why = Why,
+        Why = CommitWhy.Of,
         Describe = value => value switch
         {
             CommitCommand.Transfer transfer => $"transfer {transfer.From} {string.Join(",", transfer.To)} {transfer.Amount}",
+            CommitReply.Ledgers ledgers => string.Join(
+                ", ",
+                ledgers.Nodes.SelectMany(node => node.Value.Balances, (node, account) => $"{account.Key}@{node.Key} has {account.Value}")),
             CommitReply.Committed committed => $"committed {committed.Transaction}",
             _ => null,
         },
@@ -36,19 +38,6 @@ internal static class CommitLive
             new(CommitMutants.All.Single(mutant => mutant.Name == "aborts-in-doubt"),
                 nodes => $"participants={nodes} coordinators={nodes} apart=0 accounts=3", new LinkRule.Drop { Message = "Decide" }),
         ],
-    };
-
-    private static string? Why(Happening turn) => (turn.Received, turn.Sent<CommitMessage>()) switch
-    {
-        (_, Vote { Yes: true }) => "votes Yes: that is on its disk, and it is in doubt until it hears the decision",
-        (_, Vote no) => $"votes No, and so can abort at once: {no.Why}",
-        (Vote, Decide(_, Decision.Commit)) => "all have voted Yes, so it decides Commit and writes that down first",
-        (Vote, Decide(_, Decision.Abort)) => "decides Abort: one No is enough",
-        (Vote { Yes: true } vote, null) when (turn.After as CoordinatorState)?.Open.Find(vote.Transaction) is { } voting =>
-            $"has {voting.Yes.Count} of {voting.Participants.Count} Yes votes, and needs all",
-        (null, Decide(_, Decision.Abort)) => "not all votes came in time, so it decides Abort",
-        (null, DecisionRequest) => "it voted Yes and has heard no decision, so it can only ask and wait",
-        _ => null,
     };
 
     private static StateRow AccountsOf(ParticipantDisk disk) => new(

@@ -33,6 +33,7 @@ public static class WaitForAllScenario
         return new Scenario
         {
             Name = "wait-for-all",
+            Illustration = new() { Facts = FactsOf },
             Placements = processes.Select(at => new Placement(at, RoleBinding.Of(waiter(processes, options.Inputs)))).ToSeq(),
             Properties = ConsensusProperties.All,
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),
@@ -41,4 +42,10 @@ public static class WaitForAllScenario
             Decision = ConsensusProperties.DecisionOf,
         };
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        WaiterState waiter => waiter.Heard.Select(heard => $"has {heard.Value} from {heard.Key.Node}"),
+        _ => [],
+    };
 }

@@ -48,7 +48,7 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
                       select (role.Address.Role, State: ReliableLinks.RoleState(state))).ToList();
         var rows = entry.ReadRows is { } read
             ? await read(node, running).ConfigureAwait(false)
-            : [.. states.SelectMany(one => RoleGlance.Rows(entry, one.Role, one.State))];
+            : [.. states.SelectMany(one => RoleGlance.Rows(entry, running.Scenario.Illustration, one.Role, one.State))];
         var shown = _shown.GetOrCreateValue(running);
         var isSame = onlyChanges && shown.Value == rows;
         shown.Value = rows;

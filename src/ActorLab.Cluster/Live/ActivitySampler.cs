@@ -72,7 +72,7 @@ public sealed class ActivitySampler
             [.. past.Operations.Select(one => new SeenOperation(
                 Text(one.Command), one.Result.Outcome, Text(one.Result.Reply ?? one.Result.Reason), one.Millis, now - one.At))]);
 
-        string Text(object value) => SafeText.Shorten(value as string ?? form.Describe(value) ?? Canonical.Text(value), MaxText);
+        string Text(object value) => SafeText.Shorten(value as string ?? form.Describe(value) ?? RecordWords.Of(value), MaxText);
     }
 
     private static SeenMessage Seen(object message) => message is SentMessage sent

@@ -43,7 +43,7 @@ internal sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnl
     public DrawnAnswer Tell(Address client, object message, OperationResult result) =>
         result.Outcome != Outcome.Ok ? new(result.Outcome, result.Reason)
         : Judged?.Write(Translate(client, message, result.Reply).Reply) is { } bytes ? new(Outcome.Ok, "", bytes)
-        : new(Outcome.Ok, result.Reply is null ? "" : SafeText.Shorten(form.Live.Describe(result.Reply) ?? Canonical.Text(result.Reply), MaxReplyLength));
+        : new(Outcome.Ok, result.Reply is null ? "" : SafeText.Shorten(form.Live.Describe(result.Reply) ?? RecordWords.Of(result.Reply), MaxReplyLength));
 
     /// <summary>Without a load of its own, users who wait for an answer ask for their planned operations again and again.</summary>
     private static ClientLoad? Repeating(Seq<PlannedOperation> planned)

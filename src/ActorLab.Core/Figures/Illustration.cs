@@ -14,6 +14,12 @@ public sealed record Illustration
     /// </summary>
     public Func<object, string?> Label { get; init; } = _ => null;
 
+    /// <summary>
+    /// Returns short clauses that are true of a role's state, such as <c>has a balance of 3</c>; nulls are left out. A step without other
+    /// words is captioned with the clauses that it has made true. If this member is null, the caption lists the fields that changed.
+    /// </summary>
+    public Func<object, IEnumerable<string?>>? Facts { get; init; }
+
     /// <summary>Whether a diagram hides this kind of message until the reader asks for it.</summary>
     public Func<object, bool> IsPlumbing { get; init; } = _ => false;
 
@@ -29,6 +35,10 @@ public sealed record Illustration
 
     internal string? LabelOf(object message) =>
         Guarded(() => Label(RunSoFar.Unwrapped(message)) is { } label ? SafeText.Shorten(label, 40) : null, _ => null);
+
+    internal List<string> FactsOf(object state) => Guarded(
+        () => Facts?.Invoke(TurncoatState.Unmask(RunSoFar.WithoutLink(state))).OfType<string>().ToList() ?? [],
+        error => [$"its Illustration threw {error.GetType().Name}"]);
 
     /// <summary>A reliable link's acknowledgements are plumbing in every scenario.</summary>
     internal bool Hides(object message) =>

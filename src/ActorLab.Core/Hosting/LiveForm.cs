@@ -18,7 +18,10 @@ public sealed record LiveForm
     /// </summary>
     public Func<object, ScenarioRequest, LiveTally?>? Collects { get; init; }
 
-    /// <summary>Returns why a turn did what it did, in the paper's words, or null to show its notes or what it changed.</summary>
+    /// <summary>
+    /// Returns what a turn did and why, or null to show its notes or what it changed. Mutants and edited code get the same captions, so
+    /// give a reason only if it is true in the states before and after.
+    /// </summary>
     public Func<Happening, string?> Why { get; init; } = _ => null;
 
     /// <summary>Returns a sentence about the numbers that the scenario runs with, such as its quorums, or null.</summary>
@@ -30,7 +33,7 @@ public sealed record LiveForm
     /// <summary>Words a highlight for the ring, where it stays for some seconds and has room for 24 characters.</summary>
     public Func<Highlight, string> Moment { get; init; } = highlight => highlight.Text;
 
-    /// <summary>Describes a command or a reply in a few words; returns null to use its canonical text.</summary>
+    /// <summary>Describes a command or a reply in a few words; returns null to list its name and fields.</summary>
     public Func<object, string?> Describe { get; init; } = _ => null;
 
     /// <summary>

@@ -22,36 +22,26 @@ public sealed record Coverage(string Noun, Func<IWorld, long>? Count = null)
     /// <summary>Whether it tells only that an event has happened, and not how many.</summary>
     internal bool IsCondition { get; private init; }
 
+    /// <summary>Whether it names a situation that a setting may well lack, so that a user's test does not insist on it.</summary>
+    internal bool IsOptional { get; private init; }
+
     /// <summary>Counts the events of one turn. It applies where <see cref="Count"/> is null.</summary>
     private Func<Happening, int> CountOfTurn { get; init; } = CountAnswers;
 
     /// <summary>The property is tested once a world meets this condition.</summary>
     public static Coverage When(string noun, Func<IWorld, bool> condition) =>
-        new(noun, world => condition(world) ? 1 : 0) { IsCondition = true };
+        new(noun, world => condition(world) ? 1 : 0) { IsCondition = true, IsOptional = true };
 
     /// <summary>The property is tested by each turn of this kind. Unlike an observer, this adds no states to a check.</summary>
-    public static Coverage Turns(string noun, Func<Happening, bool> isOne) => new(noun) { CountOfTurn = turn => isOne(turn) ? 1 : 0 };
-
-    /// <summary>The property is tested by each successful answer of this kind.</summary>
-    public static Coverage Replies<TReply>(string noun, Func<TReply, bool> isOne) =>
-        new(noun) { CountOfTurn = turn => RepliesIn(turn).OfType<TReply>().Count(isOne) };
+    public static Coverage Turns(string noun, Func<Happening, bool> isOne) =>
+        new(noun) { CountOfTurn = turn => isOne(turn) ? 1 : 0, IsOptional = true };
 
     internal long CountIn(IWorld world) => Count is null ? 0 : OrZero(Count, world);
 
     internal int CountIn(Happening turn) => Count is null ? OrZero(CountOfTurn, turn) : 0;
 
-    private static int CountAnswers(Happening turn) => RepliesIn(turn).Count();
-
-    private static IEnumerable<object?> RepliesIn(Happening turn)
-    {
-        foreach (var effect in turn.Effects)
-        {
-            if (effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Outcome.Ok } answer })
-            {
-                yield return answer.Reply;
-            }
-        }
-    }
+    private static int CountAnswers(Happening turn) =>
+        turn.Effects.Count(effect => effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Outcome.Ok } });
 
     /// <summary>A count that is written for the end of a run may throw while the run has nothing yet.</summary>
     private static TCount OrZero<T, TCount>(Func<T, TCount> count, T subject)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Core;
 
@@ -6,11 +7,11 @@ namespace ActorLab.Core;
 internal static class RoleGlance
 {
     /// <summary>
-    /// The algorithm's own rows; if it has none, one row with its inspector's facts, or else with the fields of the state.
+    /// The algorithm's own rows; if it has none, one row with its inspector's facts, its illustration's, or the fields of the state.
     /// </summary>
-    public static Seq<StateRow> Rows(ClusterForm form, string role, object state) =>
+    public static Seq<StateRow> Rows(ClusterForm form, Illustration illustration, string role, object state) =>
         form.Live.Rows?.Invoke(state)
-            ?? [form.Inspectors.TryGetValue(role, out var inspect) ? Facts(role, inspect(state)) : Fields(role, state)];
+            ?? [form.Inspectors.TryGetValue(role, out var inspect) ? Facts(role, inspect(state)) : Plain(illustration, role, state)];
 
     /// <summary>The term that the role believes it leads; null if it leads none.</summary>
     public static long? TermLed(ClusterForm form, string role, object state)
@@ -25,6 +26,10 @@ internal static class RoleGlance
 
         object? ValueOf(string name) => facts.FirstOrDefault(fact => fact.Name == name).Value;
     }
+
+    private static StateRow Plain(Illustration illustration, string role, object state) => illustration.Facts is null
+        ? Fields(role, state)
+        : new(role, [.. illustration.FactsOf(state).Select(fact => new StateCell(fact))]);
 
     private static StateRow Fields(string role, object state) =>
         new(role, [.. Canonical.ChangesWithoutBefore(null, state).Select(field => new StateCell($"{field.Path}: {field.After}"))]);

@@ -5,7 +5,7 @@ namespace ActorLab.Core;
 
 /// <summary>
 /// Says in one line why a turn happened and what came of it. An algorithm can give its paper's reason; otherwise the role's notes speak, or
-/// the fields that changed.
+/// the facts or fields that changed.
 /// </summary>
 internal sealed class TurnWords(Scenario scenario, LiveForm form)
 {
@@ -39,7 +39,18 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         happening is { After: IWrapped, Input: Input.Deliver { Message: ICarrier { Carried: not null } } } && !IsAsked(turn)
         && ReferenceEquals(turn.Before, turn.After) && turn.Effects.OfType<Effect.Send>().All(send => send.Message is ICarrier);
 
-    private static string ChangesOf(Happening turn) => turn.Before is null || IsAsked(turn) || IsOfClient(turn.After.GetType())
+    private string ChangesOf(Happening turn)
+    {
+        var illustration = scenario.Illustration;
+        if (illustration.Facts is null || turn.Before is null)
+        {
+            return FieldsOf(turn);
+        }
+
+        return string.Join("; ", illustration.FactsOf(turn.After).Except(illustration.FactsOf(turn.Before)).Take(MaxChanges));
+    }
+
+    private static string FieldsOf(Happening turn) => turn.Before is null || IsAsked(turn) || IsOfClient(turn.After.GetType())
         ? ""
         : string.Join(", ", Canonical.ChangesWithoutBefore(turn.Before, turn.After)
             .Where(change => change.After.Length <= MaxValue && change.After != Difference.Absent).Take(MaxChanges)
@@ -91,7 +102,7 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
 
     private string MessageName(object message) => Guarded(() => form.MessageName(message)) ?? MessageNames.Of(message);
 
-    private string Described(object value) => SafeText.Shorten(Guarded(() => form.Describe(value)) ?? Canonical.Text(value), 2 * MaxValue);
+    private string Described(object value) => SafeText.Shorten(Guarded(() => form.Describe(value)) ?? RecordWords.Of(value), 2 * MaxValue);
 
     /// <summary>Forms are users' code: one that throws costs its words, not the step.</summary>
     private static string? Guarded(Func<string?> words)

@@ -14,6 +14,7 @@ internal static class CrdtFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [LastMerge(run), Replicas(run)],
         Label = message => message is GossipMessage.Gossip gossip ? $"state with {Counted.Of(gossip.Known.Count, "update")}" : null,
     };
@@ -120,4 +121,17 @@ internal static class CrdtFigures
     /// <param name="Dots">The adds of an element, or the latest that a set has seen.</param>
     /// <param name="SeenName">For an element, the name of the entry that has what its set has seen.</param>
     private sealed record Entry(string Name, string Text, string? Rule, Map<NodeId, long> Dots = default, string? SeenName = null);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        GossiperState { Replica: var replica } gossiper =>
+        [
+            $"its set is {replica.SetValue}",
+            $"its counter is {replica.CounterValue}",
+            $"its grow-only counter is {replica.GrowsValue}",
+            replica.Register is { } register ? $"its register is {register.Value}" : null,
+            $"knows {Counted.Of(gossiper.Known.Count, "update")}",
+        ],
+        _ => [],
+    };
 }

@@ -11,6 +11,7 @@ internal static class CrdtLive
 
     public static LiveForm Form { get; } = new()
     {
+        Describe = value => value is ReplicaValue ? "done" : null,
         Legend = $"The first {MaxValues} values of each replica. Differences are underlined. Akka's gossip is not drawn.",
         Rate = 5,
     };

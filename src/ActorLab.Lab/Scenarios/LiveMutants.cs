@@ -20,7 +20,7 @@ internal static class LiveMutants
                Name = Prefix + name,
                Summary = $"Wrong on purpose. It ignores this: {recipe.Mutant.GivesUp}",
                Parameters = [],
-               Live = right.Live with { Setting = _ => null, Why = _ => null }, // it has numbers and reasons of its own
+               Live = right.Live with { Setting = _ => null }, // it has numbers of its own
                Build = request =>
                    recipe.Adapt(recipe.Mutant.Family.With(ScenarioArguments.Read(recipe.Arguments(request.Nodes.Count)))) with { Name = Prefix + name },
            }),

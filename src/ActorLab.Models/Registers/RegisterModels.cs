@@ -43,7 +43,8 @@ public static class RegisterModels
                     world => world.Observed(RegisterHistory.Observer).IsLinearizable)
                 {
                     Covers = Coverage.When("read of a written value", world =>
-                        world.Observed(RegisterHistory.Observer).Done.Values.Any(done => done.Any(operation => operation.Read is not null))),
+                        world.Observed(RegisterHistory.Observer).Done.Values
+                            .Any(done => done.Any(operation => operation.Read is not null))),
                     Assumes = Premise.CrashFaults,
                 },
                 new Property.Sometimes(

@@ -12,7 +12,7 @@ internal static class NodePart
     /// a plain form, which shows their fields.
     /// </summary>
     public static ClusterForm FormFor(Subject subject, Scene scene) =>
-        scene.States.Any(role => !RowsOf(subject.Form, role.Address.Role, ReliableLinks.RoleState(role.State)).IsEmpty)
+        scene.States.Any(role => !RowsOf(subject, subject.Form, role.Address.Role, ReliableLinks.RoleState(role.State)).IsEmpty)
             ? subject.Form
             : subject.Form with { Live = new LiveForm { IsTraitor = subject.Form.Live.IsTraitor }, Inspectors = default };
 
@@ -29,7 +29,7 @@ internal static class NodePart
             ["leads"] = roles.Max(role => OrDefault(() => RoleGlance.TermLed(form, role.Name, role.State))),
             ["isTraitor"] = roles.Exists(role =>
                 OrDefault(() => form.Live.IsTraitor(role.State)) || subject.Scenario!.Illustration.Betrays(role.State)),
-            ["rows"] = roles.SelectMany(role => RowsOf(form, role.Name, role.State)).ToJson(RowOf),
+            ["rows"] = roles.SelectMany(role => RowsOf(subject, form, role.Name, role.State)).ToJson(RowOf),
             ["tallies"] = roles.Select(role => OrDefault(() => form.Live.Collects?.Invoke(TurncoatState.Unmask(role.State), request)))
                 .OfType<LiveTally>()
                 .ToJson(tally => new JsonObject { ["what"] = Short(tally.What), ["has"] = tally.Has, ["needs"] = tally.Needs }),
@@ -45,7 +45,8 @@ internal static class NodePart
         ["text"] = Short(text),
     };
 
-    private static Seq<StateRow> RowsOf(ClusterForm form, string role, object state) => OrDefault(() => RoleGlance.Rows(form, role, state));
+    private static Seq<StateRow> RowsOf(Subject subject, ClusterForm form, string role, object state) =>
+        OrDefault(() => RoleGlance.Rows(form, subject.Scenario!.Illustration, role, state));
 
     private static JsonObject RowOf(StateRow row) => new()
     {

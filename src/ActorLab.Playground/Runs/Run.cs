@@ -90,7 +90,7 @@ internal abstract class Run(Setup setup, Subject subject)
         var branches = from.Next.Count > 0;
         if (from.Scene.Ending is { } ending)
         {
-            throw new BadInput($"{ending} Go back to go on otherwise.");
+            throw new BadInput($"{ending} Go back to try other steps.");
         }
 
         if (from.Number == MaxMoments || (branches && _tips.Count == MaxBranches))

@@ -24,7 +24,8 @@ public sealed partial class SimulationSummary
 
     /// <summary>
     /// Requires that no run failed and that the runs are real evidence: no judge gave up, every property was judged in some run, every
-    /// <see cref="Property.Sometimes"/> was reached, and, if clients submitted operations, at least one succeeded.
+    /// <see cref="Property.Sometimes"/> was reached, and, if clients submitted operations, at least one succeeded. While others hold, a
+    /// property may stay untested if it covers <see cref="Coverage.When"/>, <see cref="Coverage.Turns"/> or <see cref="Coverage.Waiting"/>.
     /// </summary>
     /// <param name="reproduce">The command that reruns one seed, with <c>{seed}</c> as the placeholder.</param>
     /// <param name="excused">The names of properties that these runs are not expected to reach or judge.</param>
@@ -65,6 +66,7 @@ public sealed partial class SimulationSummary
             $"was not judged in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed} ({doubt.Reason.TrimEnd('.')})",
         Property.Sometimes => RunsThatReached(property.Name) == 0 ? "was never reached" : null,
         Property.OfRuns => Estimates.Single(estimate => estimate.Property == property).Holds is null ? "needs more runs" : null,
+        { TestedBy.IsOptional: true } when HasAnyHeld && (property is Property.Always || options.Quiet > TimeSpan.Zero) => null,
         _ => RunsThatHeld(property.Name) == 0 ? "was judged in no run" : null,
     };
 }

@@ -15,7 +15,7 @@ internal abstract class HistoryJudge(string name, string claim)
     protected static readonly TimeSpan TimePerReport = TimeSpan.FromSeconds(60), TimeForFirst = TimeSpan.FromSeconds(10);
 
     /// <summary>For hosts that judge a history once, when the run is over.</summary>
-    public Property.OfHistory Property => new(name, claim, Judge);
+    public Property.OfHistory Property => new(name, claim, Judge) { Assumes = [Premise.DurableDisks] };
 
     /// <summary>Null if the family guarantees nothing.</summary>
     public static HistoryJudge? Of(ScenarioFamily family, ScenarioArguments arguments) => Of(family.Guarantee?.Invoke(arguments));

@@ -40,7 +40,9 @@ internal static class Undecided
         var names = properties.Where(property => property is Property.Temporal && !isJudged(property.Name)).Select(property => property.Name).ToList();
         return names.Count == 0 ? null
             : $"Left out: {string.Join(", ", names)}. "
-            + (options.Quiet > TimeSpan.Zero ? "Nothing here tested that, or no run can tell; lab check can." : "Liveness is judged in the quiet part of a run, and --quiet 0 leaves none.");
+            + (options.Quiet > TimeSpan.Zero
+                ? "Nothing here tested that, or no run can tell; lab check can."
+                : "Liveness is judged in the quiet part of a run, and --quiet 0 leaves none.");
     }
 
     private static string Sentence(string property, string reason, string where = "") =>

@@ -102,6 +102,7 @@ public static class RaceScenario
         return new Scenario
         {
             Name = Name,
+            Illustration = new() { Facts = FactsOf },
             Placements =
             [
                 .. Racer.Nodes.Select(node =>
@@ -120,4 +121,10 @@ public static class RaceScenario
             ],
         };
     }
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        RacerState racer => [$"takes part in {Counted.Of(racer.Races.Count, "race")}"],
+        _ => [],
+    };
 }

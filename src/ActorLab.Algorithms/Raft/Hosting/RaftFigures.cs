@@ -13,6 +13,7 @@ internal static class RaftFigures
 
     public static Illustration Illustration { get; } = new()
     {
+        Facts = FactsOf,
         Figures = run => [Logs(run), .. Majorities(run)],
         Label = message => message switch
         {
@@ -34,8 +35,7 @@ internal static class RaftFigures
     private static Grid Logs(RunSoFar run)
     {
         var servers = run.All<RaftState>();
-        var first = Math.Max(1, servers.Select(one => one.State.Log.LastIndex).Append(0).Max() - MaxEntries + 1);
-        var indexes = Enumerable.Range(0, MaxEntries).Select(i => first + i).ToList();
+        var indexes = ShownIndexes([.. servers.Select(server => server.State.Log)]);
         var rows = servers.Select(one => Seq.Of<Box>(
         [
             new Box(
@@ -48,6 +48,20 @@ internal static class RaftFigures
         return new Grid(
             "Logs", $"{string.Join(", and ", leaders)}. A dashed entry is not committed, as far as its server knows.",
             [["", .. indexes.Select(index => new Box($"{index}"))], .. rows]);
+    }
+
+    /// <summary>The last indexes. If the logs part before those, half of the columns show where.</summary>
+    internal static List<long> ShownIndexes(List<Log> logs)
+    {
+        var first = Math.Max(1, logs.Select(log => log.LastIndex).Append(0).Max() - MaxEntries + 1);
+        var common = logs.Select(log => log.LastIndex).DefaultIfEmpty().Min();
+        while (logs.Where(log => common > log.SnapshotIndex).DistinctBy(log => log.TermAt(common)).Count() > 1)
+        {
+            common--;
+        }
+
+        var early = Math.Clamp(common, 1, first);
+        return [.. Enumerable.Range(0, MaxEntries).Select(column => column + (column < MaxEntries / 2 ? early : first))];
     }
 
     private static Box EntryOf(RaftState server, long index)
@@ -85,4 +99,16 @@ internal static class RaftFigures
 
     private static IEnumerable<(NodeId Node, RaftState State)> Leaders(RunSoFar run) => run.All<RaftState>()
         .Where(one => run.IsUp(one.Node) && one.State.Role == ServerRole.Leader).OrderBy(one => one.State.CurrentTerm);
+
+    private static IEnumerable<string?> FactsOf(object state) => state switch
+    {
+        RaftState server =>
+        [
+            $"is in term {server.CurrentTerm}",
+            server.Disk.VotedFor is { } candidate ? $"has voted for {candidate}" : null,
+            $"its log ends at entry {server.Log.LastIndex}",
+            $"has committed through entry {server.CommitIndex}",
+        ],
+        _ => [],
+    };
 }

@@ -32,6 +32,7 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         })
         {
             Covers = new("committed write", world => TransactionsIn(world).Operations.Count(IsCommittedWrite)),
+            Assumes = [Premise.DurableDisks],
             Explain = world => BreachIn(TransactionsIn(world)),
         };
         return scenario with { Properties = scenario.Properties.Add(invariant) };

@@ -32,7 +32,8 @@ public sealed class SimulationTests(ITestOutputHelper output)
             return null;
         });
         output.WriteLine(summary.RequireHolds(Seeds.Reproduce(nameof(SimulationTests))));
-        Assert.Equal((0, summary.Runs), (summary.Outside, summary.RunsThatHeld("IC2")));
+        Assert.Equal((0, summary.Runs), (summary.Outside, summary.RunsThatHeld("IC1")));
+        Assert.InRange(summary.RunsThatHeld("IC2"), 1, summary.Runs - 1); // It says nothing where the commander is the traitor.
         Assert.Equal([0, 1], traitors.Keys.Order());
     }
 

@@ -7,8 +7,6 @@ namespace ActorLab.Tests.Raft;
 /// <summary>All worlds of small Raft clusters, without clients: what users ask for comes to the servers from outside.</summary>
 public sealed class CheckerTests
 {
-    private static readonly Property[] Figure3 = [.. RaftProperties.All.Where(property => property is Property.Always)];
-
     [Theory]
     [InlineData(2, 2, 0, 44_168, 333_232)]
     [InlineData(3, 1, 0, 905_312, 8_877_515)]
@@ -17,7 +15,7 @@ public sealed class CheckerTests
     {
         var result = ModelChecker.Check(Servers(RaftScenario.Family, servers, terms, rounds, operations: 1));
         Assert.Equal((distinct, generated, true), (result.Distinct, result.Generated, result.Complete));
-        Assert.All(Figure3, property => Assert.Equal(VerdictKind.Holds, result[property.Name].Kind));
+        Invariants.HoldExceptUntested(result, terms > 1 ? ["Snapshots Agree"] : ["Leader Completeness", "Snapshots Agree"]);
         Assert.Equal(VerdictKind.Reached, result[RaftProperties.EntryCommitted.Name].Kind);
         Assert.Equal(
             terms > 1 ? VerdictKind.Reached : VerdictKind.NeverReached, result[RaftProperties.LeaderReplaced.Name].Kind);
@@ -35,7 +33,7 @@ public sealed class CheckerTests
                 world => world.All<RaftState>().All(server => server.State.Configuration.Voters.Count == 2))),
         });
         Assert.Equal((27_904, 148_645, true), (result.Distinct, result.Generated, result.Complete));
-        Assert.All(Figure3, property => Assert.Equal(VerdictKind.Holds, result[property.Name].Kind));
+        Invariants.HoldExceptUntested(result, "Leader Completeness", "Snapshots Agree");
         Assert.Equal(VerdictKind.Reached, result["two members"].Kind);
     }
 
@@ -49,7 +47,7 @@ public sealed class CheckerTests
         var result = ModelChecker.Check(
             Changed(("members", 1), ("adds", 1), ("snapshots", 1), ("terms", 1), ("rounds", 1), ("crashes", crashes)));
         Assert.Equal((distinct, generated, true), (result.Distinct, result.Generated, result.Complete));
-        Assert.All(Figure3, property => Assert.Equal(VerdictKind.Holds, result[property.Name].Kind));
+        Invariants.HoldExceptUntested(result, "Leader Completeness");
         Assert.Equal(VerdictKind.Reached, result[RaftProperties.SnapshotInstalled.Name].Kind);
     }
 
@@ -60,7 +58,7 @@ public sealed class CheckerTests
     {
         var result = ModelChecker.Check(Changed(("removes", 2), ("transfers", 1), ("terms", 2), ("rounds", 0)));
         Assert.Equal((624_854, 5_202_991, true), (result.Distinct, result.Generated, result.Complete));
-        Assert.All(Figure3, property => Assert.Equal(VerdictKind.Holds, result[property.Name].Kind));
+        Invariants.HoldExceptUntested(result, "Snapshots Agree");
         Assert.Equal(VerdictKind.Reached, result[RaftProperties.LeaderReplaced.Name].Kind);
     }
 

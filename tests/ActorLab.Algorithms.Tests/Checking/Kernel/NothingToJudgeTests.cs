@@ -43,25 +43,26 @@ public sealed class NothingToJudgeTests
     }
 
     [Theory]
-    [InlineData("primary-backup", "writes=0 reads=0", "No Split Brain", "answer")]
+    [InlineData("primary-backup", "writes=0 reads=0", "No Split Brain", "write with a server on its own")]
     [InlineData("primary-backup", "writes=0", "One Copy", "write")]
     [InlineData("chain-replication", "writes=0", "One Copy", "write")]
     [InlineData("tickets", "takes=0", "No Stale Answer", "answer")]
     [InlineData("tickets", "takes=1", "No Ticket Twice", "later ticket")]
-    [InlineData("broadcasts", "rung=3 messages=1", "FIFO Order", "later delivery")]
+    [InlineData("broadcasts", "rung=3 messages=1", "FIFO Order", "later delivery from one origin")]
     [InlineData("quorum", "gets=0", "No Stale Read", "read key")]
     [InlineData("snapshot", "snapshots=0", "Recorded Total", "recent snapshot")]
-    [InlineData("campaign", "orders=0", "IC1", "answer")]
-    [InlineData("chain", "payments=0 blocks=1", "Only Owners Spend", "answer")]
-    [InlineData("commit", "transfers=0", "AC1", "answer")]
-    [InlineData("three-phase", "transfers=0", "Agreement", "answer")]
-    [InlineData("mutex", "entries=0", "Mutual Exclusion", "answer")]
+    [InlineData("campaign", "orders=0", "IC1", "complete battle")]
+    [InlineData("chain", "payments=0 blocks=1", "Only Owners Spend", "confirmation")]
+    [InlineData("commit", "transfers=0", "AC1", "second decision")]
+    [InlineData("three-phase", "transfers=0", "Agreement", "decision")]
+    [InlineData("mutex", "entries=0", "Mutual Exclusion", "critical section")]
     [InlineData("quorum-handoff", "puts=0", "Writes Are Durable", "written key")]
     [Trait("Tier", "CI")]
     public void An_invariant_about_events_that_never_happen_is_not_judged(string name, string values, string property, string noun)
     {
         var result = ModelChecker.Check(BuiltIn.Algorithms.Family(name).With(ScenarioArguments.Read(values)));
-        Assert.Equal((VerdictKind.NotJudged, false), (result[property].Kind, result.Passed));
+        Assert.Equal(VerdictKind.NotJudged, result[property].Kind);
+        Assert.Equal(result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Holds), result.Passed);
         Assert.Contains($"{property} was not judged, because no world has any {noun}.", result.Remarks);
         Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
     }

@@ -84,7 +84,7 @@ public sealed class LockTests
     {
         var result = ModelChecker.Check(SemaphorePV.Of(2, permits: 0), Whole);
         Assert.Equal(VerdictKind.NeverReached, result[DijkstraConditions.SomebodyInside].Kind);
-        Assert.Equal("234", Broken(result));
+        Assert.Equal("?234", Broken(result));
     }
 
     /// <summary>

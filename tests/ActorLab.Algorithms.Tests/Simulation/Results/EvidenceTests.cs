@@ -44,7 +44,7 @@ public sealed class EvidenceTests
         var result = Simulator.Run(scenario, options);
 
         Assert.Equal(Finding.NotJudged, result.FindingOf("Anything"));
-        Assert.StartsWith("Anything was not judged: no operation", Assert.Single(Undecided.Of(scenario, result)), StringComparison.Ordinal);
+        Assert.StartsWith("No property was tested.", Assert.Single(Undecided.Of(scenario, result)), StringComparison.Ordinal);
         Assert.Single(Undecided.Of(scenario, Simulator.RunMany(scenario, options, [1, 2])));
     }
 

@@ -13,9 +13,7 @@ public sealed class EvidenceTests
 {
     [Theory]
     [InlineData("web", "Answers Are Right")]
-    [InlineData("quorum", "No Stale Read")]
-    [InlineData("tickets", "No Ticket Twice")]
-    [InlineData("commit-wait", "External Consistency")]
+    [InlineData("tickets", "No Stale Answer")]
     public void A_claim_about_answers_needs_one(string family, string name)
     {
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new("", time: 2, quiet: 1));
@@ -29,15 +27,27 @@ public sealed class EvidenceTests
 
     /// <summary>These elect or mine unasked, so most of their invariants have something to judge from the start.</summary>
     [Fact]
-    public void An_idle_cluster_shows_nothing_unless_its_roles_act_by_themselves()
+    public void Every_invariant_on_a_cluster_declares_its_evidence_and_its_premises()
     {
         var settings = new HoconSettings(LabHocon.Load(new Dictionary<string, string>()));
-        var unasked = from form in AlgorithmIndex.Forms
+        var lacking = from form in AlgorithmIndex.Forms
                       where !form.Name.Contains(':', StringComparison.Ordinal)
                       let scenario = form.Build(new ScenarioRequest([.. NodeId.Range(5)], Map<string, int>.Empty, settings))
-                      where scenario.Properties.Any(property => property is Property.Always { Covers: null })
+                      where scenario.Properties.OfType<Property.Always>().Any(always => always.Covers is null || always.Assumes.IsEmpty)
                       select form.Name;
-        Assert.Equal(["lying-raft", "paxos", "race", "raft", "stake"], unasked.Order(StringComparer.Ordinal));
+        Assert.Empty(lacking);
+    }
+
+    [Fact]
+    public void No_status_prints_the_record_of_a_state()
+    {
+        var settings = new HoconSettings(LabHocon.Load(new Dictionary<string, string>()));
+        var raw = from form in AlgorithmIndex.Forms
+                  where form.Status is null
+                  from placed in form.Build(new ScenarioRequest([.. NodeId.Range(5)], Map<string, int>.Empty, settings)).Placements
+                  where !form.Inspectors.ContainsKey(placed.Address.Role)
+                  select $"{form.Name}: {placed.Address.Role}";
+        Assert.Empty(raw.Distinct());
     }
 
     [Fact]
