@@ -36,7 +36,7 @@ public sealed class CaptionTests
     [InlineData("paxos:takes-its-own-value", "accepts v2 in 1.n2")]
     [InlineData("paxos:accepts-below-its-promise", "accepts v1 in 1.n1, although it had promised 1.n2")]
     [InlineData("paxos:quorum-of-half", "has 1 promise, and proposes")]
-    [InlineData("paxos:learns-too-early", "has 1 acceptance of 1.n1, and takes v1 as chosen")]
+    [InlineData("paxos:learns-too-early", "has 1 acceptance of 1.n1, and concludes that v1 is chosen")]
     [InlineData("multi-paxos:learns-too-early", "has 1 acceptance, and takes slot 1 as chosen")]
     [InlineData("raft:forgets-its-vote", "but does not store that")]
     [InlineData("raft:skips-up-to-date-check", "although its own log is more up to date")]
@@ -49,12 +49,12 @@ public sealed class CaptionTests
     public void The_step_at_which_a_mutant_breaks_its_rule_says_so(string name, string caption) =>
         Assert.Matches(caption, string.Join('\n', Counterexample(name).Select(turn => turn.Why)));
 
-    internal static IEnumerable<ToldTurn> Counterexample(string name)
+    private static IEnumerable<ToldTurn> Counterexample(string name)
     {
         var mutant = Page.Algorithms.Mutants.Single(known => known.Family.Name == name);
         var target = CheckFamily.Of(mutant.Family).With(mutant.Check!.Values.ToDictionary(), mutant.Check.World);
         var broken = target.Properties.Select(property => property.Name).Where(mutant.Breaks.Contains).ToSet();
-        var story = target.Check(new CheckOptions { Properties = broken, MaxStates = 400_000 }).Counterexample!;
+        var story = target.Check(new CheckOptions { Properties = broken, Symmetry = mutant.Check.Symmetry }).Counterexample!;
         var subject = SubjectOf(name, target.Scenario!);
         return story.Steps.Select(step => StepWords.Of(subject, step));
     }

@@ -21,7 +21,7 @@ internal static class ChainStatus
 
     private static void ShowWaits(OutputWriter output, Seq<RoleReport> nodes, LeaderInTerm? leader)
     {
-        var servers = nodes.Where(node => node.Facts?["epoch"] is not null).ToDictionary(node => node.Node, node => node.Facts!);
+        var servers = nodes.Where(node => node.Facts?["epoch"] is not null).ToMap(node => node.Node, node => node.Facts!);
         foreach (var (name, server) in servers)
         {
             if ((string?)server["successor"] is { } successor && servers.TryGetValue(successor, out var next)

@@ -117,7 +117,10 @@ internal static class KingFigures
     {
         MemberState<KingState> { Process: { } process } => FactsOf(process),
         KingState process =>
-            [$"its value is {process.X}", .. process.Heard.Select(heard => $"has heard {heard.Value} from {heard.Key.From}")],
+        [
+            $"its value is {process.X}",
+            .. process.Heard.Where(heard => heard.Value is not null).Select(heard => $"has heard {heard.Value} from {heard.Key.From}"),
+        ],
         _ => [],
     };
 }

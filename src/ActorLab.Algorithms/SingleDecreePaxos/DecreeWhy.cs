@@ -80,7 +80,7 @@ internal static class DecreeWhy
         Input.Deliver(var sender, Accepted(var proposal)) when after.Learned is { } value => before.Learned == value
             ? $"it already takes {Short(value)} as chosen"
             : $"has {Counted.Of(before.Acceptances.Find(proposal).Add(sender).Count, "acceptance")} of {proposal.Number}, "
-                + $"and takes {Short(value)} as chosen (2.3)",
+                + $"and concludes that {Short(value)} is chosen (2.3)",
         Input.Deliver(_, Accepted(var proposal)) =>
             $"has {Counted.Of(after.Acceptances.Find(proposal).Count, "acceptance")} of {proposal.Number}, and waits for more",
         Input.Expire when after.Learned is null && turn.Sent<Ask>() is not null =>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorLab.Core;
 
 namespace ActorLab.Checking.Kernel;
 

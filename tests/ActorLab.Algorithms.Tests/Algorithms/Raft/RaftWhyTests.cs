@@ -24,7 +24,7 @@ public sealed class RaftWhyTests
 
     [Fact]
     public void A_repeated_vote_is_not() =>
-        Assert.Equal("ignores it: each server counts once", Why(WithTwo, new RequestVoteReply(3, true), WithTwo));
+        Assert.Equal("its count of votes stays the same", Why(WithTwo, new RequestVoteReply(3, true), WithTwo));
 
     [Fact]
     public void Nor_is_a_vote_of_an_earlier_term() =>
