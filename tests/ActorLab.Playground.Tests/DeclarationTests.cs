@@ -1,7 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
-using ActorLab.Playground;
 using ActorLab.Simulation;
 
 namespace ActorLab.Tests.Playground;

@@ -1,4 +1,3 @@
-using ActorLab.Algorithms;
 using ActorLab.Core;
 using static ActorLab.Cluster.Crdt.CrdtUpdate;
 

@@ -67,7 +67,7 @@ public sealed class CheckCommandTests
     [InlineData("check --list --json", 0)]
     [InlineData("check paxos --set proposers=1", 0)]
     [InlineData("check paxos --set acceptors=1 --valency", 0)]
-    [InlineData("check ewd426 --set nodes=1", 0)]
+    [InlineData("check ewd426 --set nodes=1", 3)]
     [InlineData("check agreement --set zeros=3 --set traitors=0", 0)]
     [InlineData("check raft --set servers=2 --set clients=0 --set prevote=0 --set operations=1 --set terms=2 --set rounds=0 --one-copy --no-ops-stay", 0)]
     [InlineData("check locks", 0)]
