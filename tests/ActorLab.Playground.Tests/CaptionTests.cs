@@ -49,6 +49,10 @@ public sealed class CaptionTests
     public void The_step_at_which_a_mutant_breaks_its_rule_says_so(string name, string caption) =>
         Assert.Matches(caption, string.Join('\n', Counterexample(name).Select(turn => turn.Why)));
 
+    [Fact]
+    public void A_record_is_worded_and_the_text_in_it_is_left_alone() =>
+        Assert.Equal("parcel (first line \"A { B = C }\", weight 2)", RecordWords.Of(new Parcel("A { B = C }", 2)));
+
     private static IEnumerable<ToldTurn> Counterexample(string name)
     {
         var mutant = Page.Algorithms.Mutants.Single(known => known.Family.Name == name);
@@ -64,4 +68,6 @@ public sealed class CaptionTests
         var algorithm = Page.Algorithms.All.First(known => known.Families.Any(family => family.Name == name.Split(':')[0]));
         return new Subject(new AlgorithmSet(() => [algorithm]), name, scenario);
     }
+
+    private sealed record Parcel(string FirstLine, int Weight);
 }

@@ -44,8 +44,12 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
             return scenario.OverReliableLinks();
         }
 
-        var properties = scenario.Properties.AlsoAssuming(Premise.ReliableNetwork);
-        return scenario with { Properties = NeedsFifo ? properties.AlsoAssuming(Premises.FifoLinks(given.IsOn("fifo"))) : properties };
+        // Unless the order of messages matters, a lost one can only keep a process waiting.
+        var properties = NeedsFifo
+            ? scenario.Properties.AlsoAssuming(Premise.ReliableNetwork, Premises.FifoLinks(given.IsOn("fifo")))
+            : [.. scenario.Properties.Select(property =>
+                property is Property.Temporal ? property with { Assumes = property.Assumes.Add(Premise.ReliableNetwork) } : property)];
+        return scenario with { Properties = properties };
     }
 
     private Scenario Of(Set<NodeId> nodes, Func<MutexOptions, MutexProcess> process)

@@ -44,8 +44,8 @@ public sealed partial class HeldTimeSpecs
             "async () => (await import('/live/lab.js')).ask('api/pbm/execute', { palette: 'time', command: 'step' })"
                 + ".catch(e => e.status)"));
 
-        await StepUntil(page, "so red is chosen");
-        Assert.Contains("so red is chosen", await Says(lab, "time until decision --or-past"), StringComparison.Ordinal);
+        await StepUntil(page, "concludes that red is chosen");
+        Assert.Contains("concludes that red is chosen", await Says(lab, "time until decision --or-past"), StringComparison.Ordinal);
         await Says(lab, "time resume");
         await page.Shows("#operations li:has-text('answered')", "propose blue → red is chosen");
         await Says(lab, "live verdict decree");

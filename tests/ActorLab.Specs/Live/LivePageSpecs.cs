@@ -74,7 +74,7 @@ public sealed class LivePageSpecs
 
         Assert.Equal(0, (await lab.Pbm($"raft put \"{Markup}\" {new string('x', 1 << 20)} --timeout 60s")).Exit);
         await page.Shows("#operations li", Markup);
-        await page.Shows("#verdict.holds", "6 properties hold");
+        await page.Shows("#verdict.holds", "3 properties hold");
         Assert.Equal(0, await page.Locator("main img").CountAsync());
 
         var second = await browser.Open(link);

@@ -24,11 +24,13 @@ public sealed class ClocksAndLogsSpecs
         await Says(lab, "partition isolate n2", "n2");
         await Says(lab, "truetime now --node n2 --timeout 60s", "±");
         await Says(lab, "commit-wait commit --node n2 --timeout 60s", "committed");
+        await Says(lab, "commit-wait commit --node n2 --timeout 60s", "committed"); // One commit alone has no order to judge.
         await Says(lab, "truetime status", "last told");
         await Says(lab, "live verdict commit-wait", "holds");
         await Says(lab, "node kill n2", "killed");
         await Says(lab, "commit-wait commit --node n1 --timeout 60s", "committed");
         await Says(lab, "live verdict commit-wait", "External Consistency is broken", exit: 1);
+        await Says(lab, "live verdict commit-wait", "because the clock of n2 was off by more than its error bound", exit: 1);
         await Says(lab, "live verdict hybrid", "holds");
 
         await Says(lab, "web factor 91 --node n2 --timeout 60s", "after 1 retry");

@@ -50,7 +50,7 @@ internal static class RaftFigures
             [["", .. indexes.Select(index => new Box($"{index}"))], .. rows]);
     }
 
-    /// <summary>The last indexes. If the logs part before those, half of the columns show where.</summary>
+    /// <summary>The last indexes. If the logs part before those, two more columns show where.</summary>
     internal static List<long> ShownIndexes(List<Log> logs)
     {
         var first = Math.Max(1, logs.Select(log => log.LastIndex).Append(0).Max() - MaxEntries + 1);
@@ -60,8 +60,8 @@ internal static class RaftFigures
             common--;
         }
 
-        var early = Math.Clamp(common, 1, first);
-        return [.. Enumerable.Range(0, MaxEntries).Select(column => column + (column < MaxEntries / 2 ? early : first))];
+        var parting = Seq.Of(common, common + 1).Where(index => index >= 1 && index < first);
+        return [.. parting, .. Enumerable.Range(0, MaxEntries).Select(column => first + column)];
     }
 
     private static Box EntryOf(RaftState server, long index)
