@@ -136,11 +136,11 @@ public static class StakeProperties
 
     private static IEnumerable<ValidatorState> States(IWorld world) => world.All<ValidatorState>().Select(one => one.State);
 
-    private static Property.Always OfEach(
-        string name, string claim, Func<ValidatorState, bool> holds, string flaw, Coverage coverage) => new(name, claim, world => States(world).All(holds))
-    {
-        Covers = coverage,
-        Assumes = [Premise.DurableDisks],
-        Explain = world => $"{world.All<ValidatorState>().First(one => !holds(one.State)).Address.Node} {flaw}",
-    };
+    private static Property.Always OfEach(string name, string claim, Func<ValidatorState, bool> holds, string flaw, Coverage coverage) =>
+        new(name, claim, world => States(world).All(holds))
+        {
+            Covers = coverage,
+            Assumes = [Premise.DurableDisks],
+            Explain = world => $"{world.All<ValidatorState>().First(one => !holds(one.State)).Address.Node} {flaw}",
+        };
 }
