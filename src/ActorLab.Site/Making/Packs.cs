@@ -22,6 +22,9 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private static readonly string[] Untrimmed =
         ["ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Simulation", "ActorLab.Models", "ActorLab.Playground", "MemoryPack.Core"];
 
+    /// <summary>Only the compiling of a reader's code calls it, which happens with <c>whole</c>.</summary>
+    private const string NotInLean = "System.Reflection.Metadata.dll";
+
     private static readonly string[] Engine =
         [.. Untrimmed, "ActorLab.Checking", "ActorLab.Console", "ActorLab.Workbench", "System.IO.Hashing"];
     private static readonly string[] Signatures = ["BouncyCastle.Cryptography"];
@@ -54,7 +57,8 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         List<SiteFile> runtime = [.. Runtime.Select(name => new SiteFile(name, File.ReadAllBytes(Path.Combine(inputs.Native, name))))];
         (string Name, List<SiteFile> Files)[] packs =
         [
-            ("lean", [.. whole, .. signatures]), ("runtime", runtime), ("whole", whole), ("signatures", signatures),
+            ("lean", [.. whole.Where(file => file.Name != NotInLean), .. signatures]),
+            ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
         ];
         return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));
