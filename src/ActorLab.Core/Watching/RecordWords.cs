@@ -2,10 +2,7 @@ using System.Text;
 
 namespace ActorLab.Core;
 
-/// <summary>
-/// Words a value for which its algorithm has none: <c>Send { To = n1, Amount = 1 }</c> is <c>send (to n1, amount 1)</c>. A regular
-/// expression would add its library to the playground's first download.
-/// </summary>
+/// <summary>Words a value for which its algorithm has none: <c>Send { To = n1 }</c> is <c>send (to n1)</c>.</summary>
 internal static class RecordWords
 {
     public static string Of(object value)
