@@ -27,7 +27,7 @@ internal static class Openings
         }
     }
 
-    private static byte[] Packed(string text)
+    public static byte[] Packed(string text)
     {
         using var packed = new MemoryStream();
         using (var gzip = new GZipStream(packed, CompressionLevel.Optimal))

@@ -46,7 +46,8 @@ internal static partial class SiteMaker
         Openings.Add(inputs, site, gallery);
         gallery["lessons"] = LessonShelf.Add(inputs, site, new Course(algorithms), gallery["holders"]!);
         gallery["packs"] = packs;
-        site.Add("gallery.json", () => gallery.ToJsonString());
+        site.Add("gallery.json", () => gallery.ToJsonString()); // A cached page of an earlier release asks for this one.
+        site.Add("gallery.pack", () => Openings.Packed(gallery.ToJsonString()));
         site.Add("figures.json", () => File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
         site.Add("THIRD-PARTY.txt", () => Licences(inputs));
         return site;

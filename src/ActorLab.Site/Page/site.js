@@ -11,7 +11,7 @@ const downloads = new Map();
  */
 export function load(path) {
   // The index names the packs, and each deployment renames those, so a cached index would survive a reload and name none.
-  const cache = path === "gallery.json" ? "no-cache" : "default";
+  const cache = path === "gallery.pack" ? "no-cache" : "default";
   const download = downloads.get(path) ?? fetch(new URL(`../${path}`, import.meta.url), { cache })
     .then(response => response.ok ? response.blob() : Promise.reject())
     .catch(() => {
@@ -28,6 +28,12 @@ export const parse = text => JSON.parse(text, (_, value) => value ?? undefined);
 /** @param {string} path */
 export const loadJson = async path => parse(await (await load(path)).text());
 
+/** @param {string} path Of JSON that is compressed with gzip. */
+async function loadPacked(path) {
+  const pack = await load(path);
+  return parse(await new Response(pack.stream().pipeThrough(new DecompressionStream("gzip"))).text());
+}
+
 /** @param {unknown} [what] A sentence or an error; nothing takes the last one away. */
 export function tell(what) {
   const sentence = what instanceof Error ? what.message : what;
@@ -36,7 +42,7 @@ export function tell(what) {
 }
 
 /** @type {import("./types.js").Index} */
-export const index = await loadJson("gallery.json").catch(error => {
+export const index = await loadPacked("gallery.pack").catch(error => {
   tell(error);
   throw error;
 });
@@ -63,6 +69,5 @@ export async function openingOf(saved) {
   const algorithm = algorithmOf(saved.setup.name);
   const ofGallery = { setup: { values: algorithm?.values, name: algorithm?.scenarios[0], steered: false } };
   if (!algorithm?.nodes || JSON.stringify(saved) !== JSON.stringify(ofGallery)) return [];
-  const pack = await load(`openings/${algorithm.name}.pack`);
-  return parse(await new Response(pack.stream().pipeThrough(new DecompressionStream("gzip"))).text());
+  return loadPacked(`openings/${algorithm.name}.pack`);
 }

@@ -44,7 +44,7 @@ public sealed class PlaygroundSpecs
         await page.Press("Pause");
         await page.Press("Kill the leader");
         await page.Shows("#headline", "2 of 3 up");
-        Assert.InRange(site.Served.Sum(file => file.Bytes), 1, 5_050_000);
+        Assert.InRange(site.Served.Sum(file => file.Bytes), 1, 5_000_000);
         await page.Press("Back");
         await page.Shows("#headline", "3 of 3 up");
         await page.Type("raft put colour <img/src=x>");
