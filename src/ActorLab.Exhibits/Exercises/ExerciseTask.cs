@@ -38,7 +38,10 @@ internal abstract class ExerciseTask(string name, string summary, Seq<string> ro
     public abstract Seq<Part> Parts { get; }
 
     /// <summary>The safety properties, which <see cref="Judge"/> breaks by name.</summary>
-    public abstract Seq<(string Name, string Claim)> Rules { get; }
+    public abstract Seq<Rule> Rules { get; }
+
+    /// <summary>What all of the task's properties assume.</summary>
+    public virtual Seq<Premise> Premises => HasReliableLinks ? Premise.CrashFaults.Add(Premise.ReliableNetwork) : Premise.CrashFaults;
 
     /// <summary>The commands of the console.</summary>
     public abstract Seq<OperationKind> Operations { get; }

@@ -54,6 +54,9 @@ internal sealed class Referee
     public const string ProperAnswers = "Proper Answers";
     public const string Termination = "Termination";
 
+    private static readonly Rule AnswersAreProper = new(
+        ProperAnswers, "An operation ends once, with an answer of the right type, or a refusal that the task allows.", RuleEvidence.Answer);
+
     private readonly ExerciseTask _task;
 
     public Referee(ExerciseTask task) => (_task, Observer) = (task, new Observer<Book>("referee", new Book(task.Start), Fold));
@@ -62,16 +65,22 @@ internal sealed class Referee
 
     public Seq<Property> Rules =>
     [
-        .. _task.Rules.Add((ProperAnswers, "An operation ends once, with an answer of the right type, or a refusal that the task allows."))
+        .. _task.Rules.Add(AnswersAreProper)
             .Select(rule => new Property.Always(rule.Name, rule.Claim, world => !world.Observed(Observer).Breaches.ContainsKey(rule.Name))
             {
+                Covers = rule.Covers,
+                Assumes = _task.Premises,
                 Explain = world => world.Observed(Observer).Breaches.Find(rule.Name),
             }),
     ];
 
     public Property Finishes => new Property.Temporal(
         Termination, $"A node that stays up answers every operation{(_task.Owed is null ? "" : ", and its work is completed")}.",
-        Waits().Select(waits => waits.LeadsTo(!waits)).Aggregate((one, other) => one & other));
+        Waits().Select(waits => waits.LeadsTo(!waits)).Aggregate((one, other) => one & other))
+    {
+        Covers = Coverage.Waiting,
+        Assumes = _task.Premises,
+    };
 
     public static string Answering(NodeId node) => $"{node} answers a user";
 

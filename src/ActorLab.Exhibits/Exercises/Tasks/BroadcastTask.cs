@@ -10,12 +10,15 @@ internal sealed class BroadcastTask() : ExerciseTask<BroadcastTask.Facts>(
     private const string Once = "Exactly Once";
     private const string Causal = "Causal Order";
 
+    private static readonly Coverage LaterDelivery =
+        RuleEvidence.Change<IInbox>("second delivery", (was, now) => now.Delivered.Count > Math.Max(1, was.Delivered.Count));
+
     public override bool HasReliableLinks => true;
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (Once, "A node delivers only values that were broadcast, each once, and takes none back."),
-        (Causal, "A value is delivered after all that its sender had broadcast or delivered before."),
+        new(Once, "A node delivers only values that were broadcast, each once, and takes none back.", RuleEvidence.Delivery),
+        new(Causal, "A value is delivered after all that its sender had broadcast or delivered before.", LaterDelivery),
     ];
 
     public override Func<object, string?> Owed => facts => ((Facts)facts).Missing

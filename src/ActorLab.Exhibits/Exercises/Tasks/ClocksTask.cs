@@ -10,10 +10,15 @@ internal sealed class ClocksTask() : ExerciseTask<ClocksTask.Facts>(
     private const string C2 = "C2";
     private const string Arrives = "a message arrives";
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    private static readonly Coverage Event = Coverage.Turns("event", turn => turn.Input is Input.Deliver);
+
+    private static readonly Coverage Receipt =
+        Coverage.Turns("receipt", turn => turn.Input is Input.Deliver deliver && deliver.Sender != Address.Outside);
+
+    public override Seq<Rule> Rules =>
     [
-        (C1, "Each event of a process has a higher time than the one before, also after a crash."),
-        (C2, "The receipt of a message has a higher time than its sending."),
+        new(C1, "Each event of a process has a higher time than the one before, also after a crash.", Event),
+        new(C2, "The receipt of a message has a higher time than its sending.", Receipt),
     ];
 
     public override Seq<Part> Parts =>

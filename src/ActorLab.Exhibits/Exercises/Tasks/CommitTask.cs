@@ -14,10 +14,11 @@ internal sealed class CommitTask() : ExerciseTask<CommitTask.Facts>(
 
     public override Seq<int> Users => [2, 3];
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (Agreement, "No participant commits while another aborts, and none changes its answer."),
-        (Unanimity, "The transaction commits only if both participants have voted yes."),
+        new(Agreement, "No participant commits while another aborts, and none changes its answer.", RuleEvidence.Answer),
+        new(Unanimity, "The transaction commits only if both participants have voted yes.",
+            RuleEvidence.AnswerWith("commit", reply => reply is true)),
     ];
 
     public override Seq<Part> Parts =>

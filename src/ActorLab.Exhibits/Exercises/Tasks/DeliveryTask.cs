@@ -14,10 +14,10 @@ internal sealed class DeliveryTask() : ExerciseTask<DeliveryTask.Facts>(
 
     public override Seq<int> Users => [1];
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (InOrder, "n2 delivers the values that n1 was given, once each and in their order."),
-        (Confirmed, "n1 answers only after n2 has delivered the value."),
+        new(InOrder, "n2 delivers the values that n1 was given, once each and in their order.", RuleEvidence.Delivery),
+        new(Confirmed, "n1 answers only after n2 has delivered the value.", RuleEvidence.Answer),
     ];
 
     public override Seq<Part> Parts =>

@@ -13,22 +13,30 @@ internal sealed class ElectionTask() : ExerciseTask<ElectionTask.Facts>(
     private const string Elected = "a leader is elected";
     private const string Replaced = "a second node becomes leader";
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (Safety, "At most one leader is elected in a term."),
-        (Majority, "A server leads a term only after a majority has reached that term."),
-        (Terms, "A server's term never decreases, not even in a crash."),
-        (Named, "An answer names a server that has been leader."),
+        new(Safety, "At most one leader is elected in a term.", RuleEvidence.Elected),
+        new(Majority, "A server leads a term only after a majority has reached that term.", RuleEvidence.Elected),
+        new(Terms, "A server's term never decreases, not even in a crash.", RuleEvidence.NewTerm),
+        new(Named, "An answer names a server that has been leader.", RuleEvidence.Answer),
     ];
 
     public override Seq<Property> Promises(Func<IWorld, object> facts) =>
     [
         new Property.Temporal(
             "A Stable Leader", "Once the faults have ended, exactly one server leads, in the highest term, and goes on leading.",
-            Formula.EventuallyAlways(new Formula.Now("one server leads", HasOneLeader))),
+            Formula.EventuallyAlways(new Formula.Now("one server leads", HasOneLeader)))
+        {
+            Covers = Coverage.Waiting,
+            Assumes = Premises,
+        },
         new Property.Temporal(
             "A Known Leader", "Once the faults have ended, every server comes to name the one that leads.",
-            Formula.EventuallyAlways(new Formula.Now("all name the leader", world => ((Facts)facts(world)).Unaware.IsEmpty))),
+            Formula.EventuallyAlways(new Formula.Now("all name the leader", world => ((Facts)facts(world)).Unaware.IsEmpty)))
+        {
+            Covers = RuleEvidence.Answer,
+            Assumes = Premises,
+        },
     ];
 
     public override Seq<Part> Parts =>

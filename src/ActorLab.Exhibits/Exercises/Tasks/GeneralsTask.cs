@@ -18,16 +18,24 @@ internal sealed class GeneralsTask() : ExerciseTask<GeneralsTask.Facts>(
     private static readonly Seq<(int, object)> Attack = [(1, new GiveOrder(true))];
     private static readonly Seq<(int, object)> Retreat = [(1, new GiveOrder(false))];
 
+    private static readonly Coverage Decision =
+        RuleEvidence.Change<ILieutenant>("decision", (was, now) => now.Decisions.Count > was.Decisions.Count);
+
+    private static readonly Coverage DecisionUnderLoyalCommander = Coverage.When(
+        "decision under a loyal commander",
+        world => world.Running<Treason>().All(traitor => traitor.Address.Role == Lieutenant)
+            && world.Running<ILieutenant>().Any(lieutenant => lieutenant.State.Decisions.Count > 0));
+
     public override Seq<int> Users => [1];
 
     public override bool HasReliableLinks => true;
 
     public override Type Message => typeof(OralMessage);
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (IC1, "All loyal lieutenants obey the same order, and none changes his mind."),
-        (IC2, "If the commander is loyal, every loyal lieutenant obeys his order."),
+        new(IC1, "All loyal lieutenants obey the same order, and none changes his mind.", Decision),
+        new(IC2, "If the commander is loyal, every loyal lieutenant obeys his order.", DecisionUnderLoyalCommander),
     ];
 
     public override Func<object, string?> Owed => facts =>

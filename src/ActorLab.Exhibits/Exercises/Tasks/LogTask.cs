@@ -21,13 +21,18 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
     private const string Returns = "a server leads again after another has";
     private const string Lossy = "drop=0.4,duplicate=0.3,reorder=1,delay=300ms,crash=1s";
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    private static readonly Coverage NewEntry = RuleEvidence.Change<IRaftLog>("new entry", (was, now) => now.Log.Count > was.Log.Count);
+
+    private static readonly Coverage Commitment = RuleEvidence.Change<IRaftLog>("commit", (was, now) => now.CommitIndex > was.CommitIndex);
+
+    public override Seq<Rule> Rules =>
     [
-        (Election, "At most one leader is elected in a term."),
-        (Terms, "A server's term never decreases, not even in a crash."),
-        (Appends, "A leader appends each value that it is given, with its term, and removes nothing. No other server takes a value."),
-        (Completeness, "A server whose log is up to date enough to win an election has every committed entry."),
-        (Safety, "No two servers commit different entries at the same index, and only a crash lowers a commit index."),
+        new(Election, "At most one leader is elected in a term.", RuleEvidence.Elected),
+        new(Terms, "A server's term never decreases, not even in a crash.", RuleEvidence.NewTerm),
+        new(Appends, "A leader appends each value that it is given, with its term, and removes nothing. No other server takes a value.",
+            NewEntry),
+        new(Completeness, "A server whose log is up to date enough to win an election has every committed entry.", Commitment),
+        new(Safety, "No two servers commit different entries at the same index, and only a crash lowers a commit index.", Commitment),
     ];
 
     public override Func<object, string?> Owed => facts => Uncommitted((Facts)facts);
@@ -37,7 +42,11 @@ internal sealed class LogTask() : ExerciseTask<LogTask.Facts>(
         new Property.Temporal(
             "All Catch Up", "Once the faults have ended, there are moments at which every server has committed all of the leader's log.",
             Formula.AlwaysEventually(new Formula.Now("all have caught up", world => facts(world) is Facts known
-                && LeaderOf(known) is not null && Uncommitted(known) is null))),
+                && LeaderOf(known) is not null && Uncommitted(known) is null)))
+        {
+            Covers = Commitment,
+            Assumes = Premises,
+        },
     ];
 
     public override Seq<Part> Parts =>

@@ -11,10 +11,11 @@ internal sealed class MutexTask() : ExerciseTask<MutexTask.Facts>(
 
     public override bool HasReliableLinks => true;
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (Exclusion, "At most one node is inside."),
-        (WasInside, "A node answers only after it has been inside and has left."),
+        new(Exclusion, "At most one node is inside.",
+            RuleEvidence.Change<ICriticalSection>("visit", (was, now) => now.IsInside && !was.IsInside)),
+        new(WasInside, "A node answers only after it has been inside and has left.", RuleEvidence.Answer),
     ];
 
     public override Seq<Part> Parts =>

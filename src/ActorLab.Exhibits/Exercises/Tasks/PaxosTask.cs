@@ -11,10 +11,10 @@ internal sealed class PaxosTask() : ExerciseTask<PaxosTask.Facts>(
 
     private static readonly Seq<(int, object)> Duel = [(1, new Propose(10)), (3, new Propose(30))];
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (Agreement, "All answers name the same value."),
-        (Validity, "That value was proposed."),
+        new(Agreement, "All answers name the same value.", RuleEvidence.Answer),
+        new(Validity, "That value was proposed.", RuleEvidence.Answer),
     ];
 
     public override Seq<Part> Parts =>

@@ -11,7 +11,7 @@ internal sealed class RegisterTask() : ExerciseTask<Seq<HistoryOperation>>(
     public override HistoryGuarantee Guarantee { get; } = HistoryGuarantee.Linearizable.As(
         new Register(), operation => operation is { Command: Write, Outcome: Outcome.Ok } ? operation with { Reply = 0 } : operation);
 
-    public override Seq<(string Name, string Claim)> Rules => [];
+    public override Seq<Rule> Rules => [];
 
     public override Seq<Part> Parts =>
     [
@@ -61,6 +61,8 @@ internal sealed class RegisterTask() : ExerciseTask<Seq<HistoryOperation>>(
         [
             new Property.Always(judge.Property.Name, judge.Property.Claim, world => judge.Judge(HistoryIn(world)).Fault is null)
             {
+                Covers = RuleEvidence.Answer,
+                Assumes = Premises,
                 Explain = world => $"no order of the operations explains that {string.Join(", then ", Events(HistoryIn(world)))}",
             },
         ];

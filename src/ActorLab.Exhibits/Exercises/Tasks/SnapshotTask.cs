@@ -18,15 +18,18 @@ internal sealed class SnapshotTask() : ExerciseTask<SnapshotTask.Facts>(
     private static readonly Set<int> Coins = [1, 2, 3];
     private static readonly (int, object) Snapshot = (1, new TakeSnapshot());
 
+    private static readonly Coverage Recording = RuleEvidence.AnswerWith("snapshot", reply => reply is GlobalState);
+
     public override bool HasReliableLinks => true;
 
     public override bool IsFifo => true;
 
-    public override Seq<(string Name, string Claim)> Rules =>
+    public override Seq<Rule> Rules =>
     [
-        (Once, "A snapshot has every coin exactly once."),
-        (Real, "A snapshot has each coin in a place where it really was while the snapshot was taken."),
-        (Moves, "Node k starts with coin k. A coin leaves a purse exactly when Give is served, and is never in two."),
+        new(Once, "A snapshot has every coin exactly once.", Recording),
+        new(Real, "A snapshot has each coin in a place where it really was while the snapshot was taken.", Recording),
+        new(Moves, "Node k starts with coin k. A coin leaves a purse exactly when Give is served, and is never in two.",
+            RuleEvidence.Change<IPurse>("move of a coin", (was, now) => now.Coins != was.Coins)),
     ];
 
     public override Seq<Part> Parts =>

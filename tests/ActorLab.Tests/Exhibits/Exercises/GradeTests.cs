@@ -1,7 +1,9 @@
 using System.Text.Json;
 using System.Xml.Linq;
+using ActorLab.Core;
 using ActorLab.Exercises;
 using ActorLab.Lab;
+using ActorLab.Simulation;
 using Microsoft.CodeAnalysis.CSharp;
 using Xunit.Abstractions;
 
@@ -164,6 +166,23 @@ public sealed class GradeTests(ITestOutputHelper output)
 
         Assert.Equal((0, 1), (last!.Points, last.Exit));
         Assert.NotNull(last.Parts[0].Property);
+    }
+
+    [Theory]
+    [MemberData(nameof(Tasks))]
+    public void Each_rule_is_tested_by_the_solution_and_none_by_its_start(string task)
+    {
+        var submission = Solutions.Of(task, Solutions.Reference);
+        var (scenario, options) = MutantMatrix.RunsOf(submission.FamilyOf(submission.Task.Parts[0]), new("", FaultOptions.None));
+        var start = Simulator.Run(scenario, options with { MaxTurns = submission.Task.Nodes.Count });
+        var whole = Simulator.Run(scenario, options);
+
+        Assert.All(submission.Referee.Rules, rule =>
+        {
+            Assert.NotEmpty(rule.Assumes);
+            Assert.Equal(Finding.NotJudged, start.FindingOf(rule.Name));
+            Assert.Equal(Finding.Held, whole.FindingOf(rule.Name));
+        });
     }
 
     [Theory]
