@@ -82,6 +82,7 @@ internal static partial class SecretSpellings
         $$"""
         ^(?!mailto:|sips?:) [\w.-]* : (?<value>[^\s/]+) @ (tcp\()? [\w.-]+ (:\d+)? \)? (/\S*)? \z   # bob:x@db:5432/shop
         | ^[a-z][\w.@-]+ : (?=\S*{{Name}} | [a-z]{2}\S*[\d!$%&*?\#] | \d{6}) (?<value>[^\s/:,;=@.-]{6,}) \z   # bob:hunter2
+        | (?-i:^[a-z][\w.@-]+ : (?<value>([A-Z][a-z]+){3,})) \z   # bob:BlueKettleRiver
         """,
         AnyCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex UserAndPassword();

@@ -74,6 +74,13 @@ public sealed class SecretsTests
         """{"reason":"got ***","value":{"apiKey":"***"},"folder":"/letmein"}""",
         Given.MaskJson("""{"reason":"got sk\u003Clive>&1","value":{"apiKey":"x"},"folder":"/letmein"}"""));
 
+    [Theory]
+    [InlineData("ann:BlueKettleRiver", "BlueKettleRiver")]
+    [InlineData("Logging:DefaultLogLevel", null)]
+    [InlineData("cache:orders", null)]
+    public void A_password_of_letters_is_known_after_a_user(string value, string? secret) =>
+        Assert.Equal(secret, SecretSpellings.PartsOf("UPSTREAM", value).SingleOrDefault());
+
     [Fact]
     public void A_setting_among_the_arguments_is_no_secret() =>
         Assert.Empty(GivenSecrets.Of(new AppRequest(["shop"]) { Arguments = ["hocon", "akka.cluster.min-nr-of-members=4"] }));
