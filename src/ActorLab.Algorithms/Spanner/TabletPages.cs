@@ -7,7 +7,7 @@ namespace ActorLab.Algorithms.Spanner;
 
 /// <summary>
 /// A tablet as values of the key-value store that Raft replicates: a page of versions for each first letter, and a head with the rest.
-/// These bytes are stored without a form, so a change to a record in them needs new page names.
+/// A page of format 1 is base64 alone. A change to a record in it needs a new format, whose pages begin with its number and a colon.
 /// </summary>
 internal static class TabletPages
 {
@@ -40,7 +40,16 @@ internal static class TabletPages
     private static KvStep Put<T>(string name, T value) =>
         new KvStep.Put(name, Convert.ToBase64String(MemoryPackSerializer.Serialize(value)), Previous: false);
 
-    private static T Read<T>(string text) => MemoryPackSerializer.Deserialize<T>(Convert.FromBase64String(text))!;
+    private static T Read<T>(string text)
+    {
+        if (text.IndexOf(':') is >= 0 and var colon)
+        {
+            throw new InvalidOperationException(
+                $"A tablet is stored in format {text[..colon]}, and this version reads format 1: open it with a newer ActorLab.");
+        }
+
+        return MemoryPackSerializer.Deserialize<T>(Convert.FromBase64String(text))!;
+    }
 
     private sealed record Page(Map<string, Seq<KeyVersion>> Versions);
 }

@@ -49,6 +49,13 @@ public sealed class StoredPagesTests
     }
 
     [Fact]
+    public void A_page_of_a_later_format_is_refused_by_its_number()
+    {
+        var refusal = Assert.Throws<InvalidOperationException>(() => TabletPages.HeadIn(new KvState(Map.Of(("head", $"2:{Head}")))));
+        Assert.Contains("stored in format 2", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_same_pages_are_written()
     {
         var change = TabletPages.Change(Tablet with { Range = new RangeDisk() }, Tablet);
