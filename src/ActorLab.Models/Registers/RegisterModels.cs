@@ -33,6 +33,7 @@ public static class RegisterModels
                 .. Enumerable.Range(0, given["clients"]).Select(i => new Placement(
                     new Address(new NodeId($"c{i}"), "client"), RoleBinding.Of(new RegisterClient(i, servers, given["puts"])))),
             ],
+            Illustration = new() { Facts = RegisterFacts.Of },
             Network = new Network(NoOpDeliversStay: true),
             Observers = [RegisterHistory.Observer],
             ValidEnd = isAnswered ? world => world.Observed(RegisterHistory.Observer).Open.IsEmpty : ValidEnds.Anywhere,
