@@ -20,7 +20,7 @@ internal static class BroadcastProperties
     private static readonly Coverage Delivery =
         Coverage.When("delivery", world => world.All<BroadcastState>().Any(process => process.State.Disk.Delivered > 0));
 
-    private static readonly Coverage LaterDelivery =
+    internal static readonly Coverage LaterDelivery =
         Coverage.When("later delivery", world => world.All<BroadcastState>().Any(process => process.State.Disk.Delivered > 1));
 
     private static readonly Coverage OfOneOrigin = Coverage.When(

@@ -7,8 +7,6 @@ namespace ActorLab.Algorithms.ByzantineGenerals;
 /// <param name="council">Who they are.</param>
 public sealed class GeneralsProperties(Council council)
 {
-    internal bool IsSigned { get; init; }
-
     /// <summary>Section 1, where one commands.</summary>
     public Seq<Property> OfOneCommander =>
     [
@@ -17,7 +15,7 @@ public sealed class GeneralsProperties(Council council)
             world => Decisions(world, council.Generals.Where(general => !council.Commanders.Contains(general))).Count <= 1)
         {
             Covers = Coverage.When("second loyal lieutenant who obeys", world => Obeying(world) > 1),
-            Assumes = GeneralsPremises.Of(council, IsSigned),
+            Assumes = GeneralsPremises.Of(council, isSigned: false),
             Explain = Obeyed,
         },
         new Property.Always(
@@ -28,7 +26,7 @@ public sealed class GeneralsProperties(Council council)
             Covers = Coverage.When(
                 "lieutenant who obeys a loyal commander",
                 world => Obeying(world) > 0 && council.Commanders.Any(commander => OrderOf(world, commander) is not null)),
-            Assumes = GeneralsPremises.Of(council, IsSigned),
+            Assumes = GeneralsPremises.Of(council, isSigned: false),
             Explain = world => string.Concat(council.Commanders.Select(commander =>
                 $"the loyal commander {commander} ordered {OrderOf(world, commander)}, but ")) + Obeyed(world),
         },
@@ -92,7 +90,7 @@ public sealed class GeneralsProperties(Council council)
         new(name, claim, world => !HaveAllDecided(world) || holds(world))
         {
             Covers = coverage ?? Coverage.When("decision of all loyal generals", HaveAllDecided),
-            Assumes = GeneralsPremises.Of(council, IsSigned),
+            Assumes = GeneralsPremises.Of(council, isSigned: false),
             Explain = world => string.Join("; ", world.All<Loyal>().Select(loyal =>
                 $"the loyal {loyal.Address.Node}, whose opinion is {OrderOf(world, loyal.Address.Node)}, takes the opinions to be "
                 + $"{string.Join(' ', loyal.State.Orders.Values)} and decides {loyal.State.Decision}")),

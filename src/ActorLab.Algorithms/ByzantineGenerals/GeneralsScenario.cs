@@ -109,11 +109,12 @@ public static class GeneralsScenario
         }
 
         var keys = new KeyRing(nodes, Family.Name);
-        var properties = new GeneralsProperties(plan.Council) { IsSigned = signed };
+        var properties = new GeneralsProperties(plan.Council);
+        var premises = GeneralsPremises.Of(plan.Council, signed);
         return Seated(nodes, general => RoleBinding.Of(plan.RoleOf(keys.SignerOf(general), keys.Public))) with
         {
             RoundsCommute = !signed, // Of two signed messages with one order the first is passed on.
-            Properties = [.. properties.OfOneCommander, .. properties.Reached(liars: false, others: false)],
+            Properties = [.. properties.OfOneCommander.OnlyAssuming(premises), .. properties.Reached(liars: false, others: false)],
         };
     }
 

@@ -37,7 +37,7 @@ public static class SignedScenario
         var keys = new KeyRing(generals, Family.Name);
         var isSure = options.Placement != TraitorPlacement.Any;
         var traitors = GeneralsScenario.TraitorsOf(options, generals);
-        var properties = new GeneralsProperties(council) { IsSigned = true };
+        var properties = new GeneralsProperties(council);
         return GeneralsScenario.Seated(generals, RoleOf) with
         {
             Name = Family.Name,
@@ -45,7 +45,7 @@ public static class SignedScenario
             Assumption = isSure ? null : GeneralsProperties.AtMost(options.Traitors),
             Properties =
             [
-                .. properties.OfOneCommander,
+                .. properties.OfOneCommander.OnlyAssuming(GeneralsPremises.Of(council, isSigned: true)),
                 .. properties.Reached(
                     liars: options is { Traitors: > 0, M: > 0 } && options.Placement != TraitorPlacement.LoyalCommander),
             ],

@@ -84,19 +84,8 @@ public static class PbftProperties
             .Aggregate((all, one) => all & one))
     {
         Covers = Coverage.Waiting,
-        Assumes = PremisesOf(group),
+        Assumes = PbftPremises.Of(group),
     };
-
-    internal static Seq<Premise> PremisesOf(PbftGroup group) =>
-    [
-        Premise.AtMostTraitors(group.F),
-        Premises.EnoughNodes(group.Nodes.Count, 3, group.F),
-        Premise.OfSetting(
-            "any two quorums share a loyal replica",
-            (2 * group.Quorum) - group.Nodes.Count > group.F,
-            $"two quorums of {group.Quorum} among {group.Nodes.Count} need not share a loyal replica"),
-        Premise.DurableDisks,
-    ];
 
     private static bool HasLaterView(IWorld world)
     {

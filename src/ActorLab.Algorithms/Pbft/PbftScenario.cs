@@ -108,7 +108,7 @@ public static class PbftScenario
             Highlights = HighlightOf,
         };
         scenario = PbftProperties.Judged(scenario, keys[group.Nodes[0]]);
-        scenario = scenario with { Properties = scenario.Properties.OnlyAssuming(PbftProperties.PremisesOf(group)) };
+        scenario = scenario with { Properties = scenario.Properties.OnlyAssuming(PbftPremises.Of(group)) };
         return scenario.WithTurncoats(PbftGroup.ReplicaRole, PbftLies.For(keys), traitors);
     }
 

@@ -103,22 +103,6 @@ public static class QuorumProperties
     internal static Coverage KeysRead =>
         new("read key", world => world.Observed(Observer).Keys.Values.Count(key => key.Read.IsAfter(VersionTag.Zero)));
 
-    /// <summary>What a property assumes of the quorums, where all requests use the same ones.</summary>
-    internal static Seq<Premise> PremisesOf(string property, Ring ring, QuorumLevel level)
-    {
-        var (read, write) = (level.Read, level.Write);
-        var strict = Premise.OfSetting("quorums are strict", !level.Sloppy, "sloppy quorums need not overlap");
-        var overlap = Premise.OfSetting(
-            "R + W > N", read + write > ring.Replicas, $"it needs R + W > N, and has R = {read}, W = {write} and N = {ring.Replicas}");
-        var writeBack = Premise.OfSetting("reads write back", level.WriteBack, "reads do not write back what they return");
-        return property switch
-        {
-            NoStaleRead or NoLostUpdate => [strict, overlap],
-            ReadsNeverGoBack => [strict, overlap, writeBack],
-            _ => [],
-        };
-    }
-
     internal static IEnumerable<QuorumRequest> Requests(IWorld world) => world.Running<CoordinatorState>().SelectMany(one => one.State.Open.Values);
 
     private static IEnumerable<Address> Owed(IWorld world) =>

@@ -86,7 +86,7 @@ public static class QuorumScenario
         var (puts, gets, readers, retries) = (given["puts"], given["gets"], given["readers"], Math.Max(given["retries"], given["sloppy"]));
         properties = [.. properties.Select(property => property with
         {
-            Assumes = property.Assumes.AddRange(QuorumProperties.PremisesOf(property.Name, ring, level)),
+            Assumes = property.Assumes.AddRange(QuorumPremises.Of(property.Name, ring, level)),
         })];
         properties = puts > 0 && gets > 0 ? properties.Add(QuorumProperties.ReadMeetsWrite) : properties;
         return Of(ring, level, given.IsOn(Repair.Name)) with
