@@ -46,6 +46,12 @@ public partial class Leader
     private LeaderState HearPromise(
         LeaderState state, Address acceptor, Promise promise, Turn<MultiPaxosMessage> turn)
     {
+        var bytes = promise.Votes.Sum(vote => (long)vote.Command.Bytes);
+        if (bytes >= BytesPerTimeout && state.Phase != LeaderPhase.Leading)
+        {
+            turn.Start(AllowingFor(bytes, _silence));
+        }
+
         if (state.Preparation is not { } preparation || promise.Number != state.Highest)
         {
             return state; // for an older ballot, or beyond the majority
@@ -89,7 +95,7 @@ public partial class Leader
 
         turn.Cancel(_silence);
         turn.Start(_heartbeat);
-        turn.Start(_quorum);
+        turn.Start(AllowingFor(phase1.Votes.Values.Sum(vote => (long)vote.Command.Bytes), _quorum));
         turn.Note($"leads ballot {state.Highest} from slot {next} on");
         var leader = state with
         {

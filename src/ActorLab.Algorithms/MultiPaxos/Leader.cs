@@ -124,7 +124,7 @@ public partial class Leader(MultiPaxosPlaces places, MultiPaxosOptions options)
             return StepDown(state, turn);
         }
 
-        turn.Start(_quorum);
+        turn.Start(AllowingFor(leads.OpenBytes, _quorum));
         return state with { Leadership = leads with { CheckedRound = confirmed } };
     }
 
