@@ -9,15 +9,25 @@ internal static class ChainStatus
     {
         Inspectors = form.Inspectors.Set(
             ChainServer.RoleName, state => form.Inspectors[ChainServer.RoleName](state).AddRange(PlaceOf((ChainServerState)state))),
-        Status = form.Status! with { Show = form.Status.Show + ShowWaits },
+        Status = form.Status! with { Show = form.Status.Show + ShowWaits + ShowWay },
     };
 
     private static Seq<Fact> PlaceOf(ChainServerState server) =>
     [
         new("epoch", server.Disk.Chain.Epoch),
+        new("way", string.Join(" → ", server.Disk.Chain.Servers)),
         new("version", server.Disk.Copy.Version),
         new("successor", server.Disk.Chain.After(server.Self).Select(next => next.Name).FirstOrDefault()),
     ];
+
+    /// <summary>A write that never reaches the head, or whose answer is lost, leaves no trace in the servers' versions.</summary>
+    private static void ShowWay(OutputWriter output, Seq<RoleReport> nodes, LeaderInTerm? leader)
+    {
+        if (nodes.Select(node => node.Facts).MaxBy(facts => (long?)facts?["epoch"])?["way"] is { } way)
+        {
+            output.Line($"A write goes client → {way} → client, and waits while any of those links is cut.", Tone.Dim);
+        }
+    }
 
     private static void ShowWaits(OutputWriter output, Seq<RoleReport> nodes, LeaderInTerm? leader)
     {

@@ -7,9 +7,17 @@ namespace ActorLab.Algorithms.Transactions;
 /// <summary>The commands of the <c>tx</c> palette, which are also its HTTP operations, and their answers.</summary>
 internal static class TxOperations
 {
+    /// <summary>A character takes up to three bytes.</summary>
+    private const int MaxValueBytes = 3 * TxScript.MaxValueLength;
+
+    private const int MaxScriptBytes = TxScript.MaxStatements * (16 + TxScript.MaxNameLength + MaxValueBytes);
+
+    /// <summary>The console may cut more lines than this, and the outcome comes last.</summary>
+    private const int ManyRows = 10_000;
+
     private static readonly OperationParameter Session = new("session", "a name that you choose", TxScript.MaxNameLength, Example: "a");
     private static readonly OperationParameter Key = new("key", "which key", TxScript.MaxNameLength, Example: "alice");
-    private static readonly OperationParameter Value = new("value", "its new value", TxScript.MaxValueLength, Example: "100");
+    private static readonly OperationParameter Value = new("value", "its new value", MaxValueBytes, Example: "100");
     private static readonly OperationParameter From = new("from", "the first key", TxScript.MaxNameLength, Optional: true);
     private static readonly OperationParameter To = new("to", "the key before which to stop", TxScript.MaxNameLength, Optional: true);
     public static readonly OperationParameter Level = new("level", $"{string.Join(", ", TxLevels.Names)}; serializable when left out", 40, Optional: true);
@@ -17,13 +25,13 @@ internal static class TxOperations
     private static readonly OperationParameter Clients = new("clients", "how many at once; 6 when left out", 10, Optional: true) { Range = (1, 64) };
 
     private static readonly OperationParameter Script = new(
-        "statements", "read KEY, scan [FROM [TO]], write KEY VALUE, delete KEY, add KEY AMOUNT or abort, separated by semicolons", 16_384, Example: "scan");
+        "statements", "read KEY, scan [FROM [TO]], write KEY VALUE, delete KEY, add KEY AMOUNT or abort, separated by semicolons", MaxScriptBytes, Example: "scan");
 
     public static Seq<OperationKind> All { get; } =
     [
         Of("begin", "Opens a session and takes its snapshot.", [Session, Level], given => new TxCommand.Begin(SessionOf(given), LevelOf(given))),
         InSession("read", "Reads a key.", [Key], given => new Statement.Read(KeySpan.Of(KeyOf(given)))),
-        InSession("write", "Writes a key, and waits if another transaction has its lock.", [Key, Value], given => new Statement.Write(KeyOf(given), given.FindOr(Value.Name, ""))),
+        InSession("write", "Writes a key, and waits if another transaction has its lock.", [Key, Value], given => new Statement.Write(KeyOf(given), ValueOf(given))),
         InSession("delete", "Deletes a key.", [Key], given => new Statement.Write(KeyOf(given), null)),
         InSession("scan", "Reads all keys, or those in a span.", [From, To], given => TxScript.Scan(given.Find(From.Name), given.Find(To.Name))),
         InSession("commit", "Commits a session's transaction.", [], _ => new Statement.Commit()),
@@ -41,7 +49,13 @@ internal static class TxOperations
 
     public static void Show(OutputWriter output, JsonObject answer)
     {
-        foreach (var row in answer["rows"]?.AsArray() ?? [])
+        var rows = answer["rows"]?.AsArray() ?? [];
+        if (rows.Count > ManyRows)
+        {
+            output.Line($"{answer["reply"]}, with {rows.Count} rows");
+        }
+
+        foreach (var row in rows)
         {
             output.Line($"{new Row((string)row!["key"]!, (string?)row["value"])}");
         }
@@ -90,6 +104,10 @@ internal static class TxOperations
     private static string SessionOf(Map<string, string> given) => TxScript.Name("session", given.FindOr(Session.Name, ""));
 
     private static string KeyOf(Map<string, string> given) => TxScript.Key(given.FindOr(Key.Name, ""));
+
+    private static string ValueOf(Map<string, string> given) => given.FindOr(Value.Name, "") is { Length: <= TxScript.MaxValueLength } value
+        ? value
+        : throw new FormatException($"A value has at most {TxScript.MaxValueLength} characters.");
 
     private static TxLevel LevelOf(Map<string, string> given) => TxLevels.Parse(given.FindOr(Level.Name, TxLevel.Serializable.Name()));
 

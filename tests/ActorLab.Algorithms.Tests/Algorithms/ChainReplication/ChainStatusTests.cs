@@ -20,9 +20,10 @@ public sealed class ChainStatusTests
         run.Strike(new FaultAction.Heal());
         run.RunFor(TimeSpan.FromSeconds(5));
         Assert.Empty(Remarks(run.World));
+        Assert.Contains("client → n1 → n2 → n3 → client", Assert.Single(Remarks(run.World, Tone.Dim)), StringComparison.Ordinal);
     }
 
-    private static IEnumerable<string> Remarks(IWorld world)
+    private static IEnumerable<string> Remarks(IWorld world, Tone tone = Tone.Warn)
     {
         var form = ChainReplicationAlgorithm.Value.OnCluster[0];
         var reports = from server in world.All<ChainServerState>()
@@ -30,6 +31,6 @@ public sealed class ChainStatusTests
                       select new RoleReport(server.Address.Node.Name, "up", true, JsonSerializer.SerializeToNode(facts)!.AsObject(), null);
         var shown = new List<Output>();
         form.Status!.Show(new OutputWriter(shown.Add), [.. reports], null);
-        return shown.OfType<Output.Line>().Select(line => line.Parts[0].Text);
+        return shown.OfType<Output.Line>().Where(line => line.Parts[0].Tone == tone).Select(line => line.Parts[0].Text);
     }
 }
