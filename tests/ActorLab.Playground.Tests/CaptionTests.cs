@@ -44,6 +44,8 @@ public sealed class CaptionTests
     [InlineData("commit:aborts-in-doubt", "decides Abort on its own")]
     [InlineData("three-phase:takes-silence-for-yes", "although it has no Yes from n2")]
     [InlineData("snapshot:drops-channel-state", "yet it does not record that")]
+    [InlineData("snapshot:records-after-its-marker", "(?s)records no balance yet.*only now records")]
+    [InlineData("multi-paxos:takes-its-own-value", "proposes another command in slot 1, although")]
     [InlineData("mutex:replies-at-once", "replies at once, although")]
     [InlineData("lamport:jumps-the-queue", "without waiting for n1")]
     public void The_step_at_which_a_mutant_breaks_its_rule_says_so(string name, string caption) =>

@@ -20,8 +20,9 @@ internal static class MultiPaxosWhy
             $"asks for promises of ballot {prepare.Number}, once for all slots from {prepare.From} on (phase 1a)",
         Input.Deliver(_, Promise) when after.Preparation is { } ballot =>
             $"has {Counted.Of(ballot.Promised.Count, "promise")}, and waits for more",
-        Input.Deliver(var sender, Promise) when before.Preparation is { } ballot && after.Leadership is not null =>
-            $"has {Counted.Of(ballot.Promised.Add(sender).Count, "promise")}, and leads ballot {after.Highest}",
+        Input.Deliver(var sender, Promise promise) when before.Preparation is { } ballot && after.Leadership is not null =>
+            $"has {Counted.Of(ballot.Promised.Add(sender).Count, "promise")}, and leads ballot {after.Highest}"
+            + IgnoredVote(ballot.Votes.Values.Concat(promise.Votes), after.Leadership),
         Input.Deliver(var sender, Accepted) when turn.Sent<Chosen>() is { Slot: var slot }
             && before.Leadership?.Open.Find(slot) is { } open =>
             $"has {Counted.Of(open.Accepted.Add(sender).Count, "acceptance")}, and takes slot {slot} as chosen",
@@ -29,6 +30,12 @@ internal static class MultiPaxosWhy
             $"proposes a command in slot {accept.Slot}, without a new phase 1 (phase 2a)",
         _ => null,
     };
+
+    private static string? IgnoredVote(IEnumerable<Vote> reported, Leadership leads) => reported.GroupBy(vote => vote.Slot)
+        .Select(votes => votes.MaxBy(vote => vote.Number)!)
+        .Where(highest => leads.Open.Find(highest.Slot) is { } open && open.Command != highest.Command)
+        .Select(highest => $"; it proposes another command in slot {highest.Slot}, although a vote of {highest.Number} was reported")
+        .FirstOrDefault();
 
     private static string? OfAcceptor(AcceptorDisk before, AcceptorDisk after, Happening turn) => turn.Received switch
     {

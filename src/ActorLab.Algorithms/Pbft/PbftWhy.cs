@@ -17,6 +17,7 @@ internal static class PbftWhy
         {
             _ when after.Executed > before.Executed => after.CommitsAt(after.Executed) is { IsEmpty: false } commits
                 ? $"has {Counted.Of(commits.Count, "commit")} for number {after.Executed}, and executes the batch (4.2)"
+                    + (commits.DistinctBy(commit => commit.Digest).Count() > 1 ? ", although they name different batches" : "")
                 : $"has the state after number {after.Executed}",
             _ when after.View > before.View && !after.IsActive => $"gives up on the primary, and asks for view {after.View} (4.4)",
             _ when after.Disk.NewView is { } next && next.View != before.Disk.NewView?.View =>

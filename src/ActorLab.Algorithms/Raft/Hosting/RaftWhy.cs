@@ -105,6 +105,11 @@ internal static class RaftWhy
         };
     }
 
+    private static long? FirstConflict(AppendEntries append, RaftState follower) => append.Entries
+        .Select((entry, place) => (entry.Term, Index: append.PrevLogIndex + place + 1))
+        .Where(entry => entry.Index <= follower.Log.LastIndex && !Has(follower.Log, entry.Index, entry.Term))
+        .Select(entry => (long?)entry.Index).FirstOrDefault();
+
     private static string Appending(AppendEntries append, RaftState before, RaftState after, AppendEntriesReply? reply)
     {
         var (previous, last) = (append.PrevLogIndex, append.PrevLogIndex + append.Entries.Count);
@@ -118,6 +123,8 @@ internal static class RaftWhy
             false => objection is null ? "rejects it, although its log matches" : $"rejects it: {objection}",
             _ when objection is not null => $"acknowledges it, although {objection}",
             _ when !isStored => $"acknowledges it, but does not store entry {last}",
+            _ when FirstConflict(append, before) is { } conflict =>
+                $"its entry {conflict} conflicts, so it replaces its log from there with the leader's entries through {last} (5.3)",
             _ when after.Log.LastIndex < before.Log.LastIndex =>
                 $"cuts its log back from entry {before.Log.LastIndex} to entry {after.Log.LastIndex}",
             _ when !append.Entries.IsEmpty => Has(before.Log, last, append.Entries.Last.Term)
