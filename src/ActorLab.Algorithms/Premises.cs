@@ -8,6 +8,10 @@ internal static class Premises
     public static Seq<Property> AlsoAssuming(this Seq<Property> properties, params Seq<Premise> premises) =>
         [.. properties.Select(property => property with { Assumes = property.Assumes.AddRange(premises) })];
 
+    /// <summary>For a premise that only the property of this name has.</summary>
+    public static Seq<Property> AlsoAssuming(this Seq<Property> properties, string name, Premise premise) =>
+        [.. properties.Select(property => property.Name == name ? property with { Assumes = property.Assumes.Add(premise) } : property)];
+
     /// <summary>For an algorithm that shares its properties with one of another fault model.</summary>
     public static Seq<Property> OnlyAssuming(this Seq<Property> properties, params Seq<Premise> premises) =>
         [.. properties.Select(property => property with { Assumes = premises })];

@@ -44,6 +44,28 @@ public sealed class DeclarationTests
         Assert.Equal(RunVerdict.Undecided, CheckCommand.VerdictOf(target.Check(new() { Properties = ["Truthful Learning"] })));
     }
 
+    [Theory]
+    [InlineData("quorum", "gets=1", "Reads Never Go Back")]
+    [InlineData("quorum", "gets=1", "No Lost Update")]
+    [InlineData("primary-backup", "reads=0", "One Copy")]
+    [InlineData("tickets", "takes=1", "No Stale Answer")]
+    [InlineData("mutex", "nodes=2 entries=1", "Mutual Exclusion")]
+    public void One_operation_does_not_test_a_property_that_compares_two(string name, string values, string property) =>
+        Assert.Equal(VerdictKind.NotJudged, Target(name, values).Check(new())[property].Kind);
+
+    [Theory]
+    [InlineData("multi-paxos", "learners=0", 2000, "Ledgers Fill")]
+    [InlineData("pbft", "traitors=3", 2000, "Agreement")]
+    [InlineData("raft", "", 100, "A Leader Stays")]
+    public void A_run_too_small_or_too_short_for_a_property_does_not_judge_it(string name, string values, int millis, string property)
+    {
+        var time = TimeSpan.FromMilliseconds(millis);
+        var request = new SimulationRequest(name, ScenarioArguments.Read(values).ToDictionary(), 1, time, time / 2, "none", null);
+        var (scenario, options) = request.Build(Page.Algorithms);
+
+        Assert.Equal(Finding.NotJudged, Simulator.Run(scenario, options).FindingOf(property));
+    }
+
     [Fact]
     public void A_simulation_of_a_set_holds_and_does_not_judge_counters()
     {
@@ -77,6 +99,11 @@ public sealed class DeclarationTests
     [InlineData("three-phase", "drops=4", "a message between running nodes was lost")]
     [InlineData("snapshot", "nodes=2 fifo=0", "the links may reorder messages")]
     [InlineData("quorum", "read=1 write=1 gets=1", "it needs R + W > N, and has R = 1, W = 1 and N = 3")]
+    [InlineData("termination", "fifo=0", "the links may reorder messages")]
+    [InlineData("truetime", "drift=1000", "clocks drift by 1000 parts per million")]
+    [InlineData("primary-backup", "arbiter=0", "there is no arbiter")]
+    [InlineData("chain-replication", "confirm=0", "the master does not confirm reads")]
+    [InlineData("lease", "fencing=0", "fencing is off")]
     [InlineData("single-decree-paxos:takes-its-own-value", "", null)]
     public void The_headline_of_a_counterexample_names_a_premise_only_if_it_is_false(string name, string values, string? breach)
     {

@@ -58,7 +58,11 @@ internal static class ReplicationScenario
                     Assumes = Premise.CrashFaults,
                     Explain = Overtaker,
                 },
-                RegisterProperties.ActsAsOneCopy,
+                RegisterProperties.ActsAsOneCopy with
+                {
+                    Assumes = Premise.CrashFaults.Add(
+                        Premise.OfSetting("the master confirms reads", confirmsReads, "the master does not confirm reads")),
+                },
             ],
         };
     }

@@ -51,7 +51,7 @@ public static class LeaseScenario
         return Of(nodes, clients, given, given.IsOn("raft") ? RaftOptions.Default : null, client, files) with
         {
             Workload = [.. clients.Select(node => new PlannedOperation(LockClient.At(node), Update(node, 1)))],
-            Properties = [.. LeaseProperties.Safety, LeaseProperties.TwoHolders, LeaseProperties.LateWrite],
+            Properties = [.. SafetyOf(given), LeaseProperties.TwoHolders, LeaseProperties.LateWrite],
             Faults = new FaultBudget(given["crashes"]),
             Network = new Network(OneCopy: true, NoOpDeliversVanish: given["crashes"] == 0 && !given.IsOn("raft")),
             Constraint = world => world.All<LockClientState>().All(one => (one.State.Proposed ?? one.State.Known).Version <= versions),
@@ -59,6 +59,9 @@ public static class LeaseScenario
     }
 
     private static Invoke Update(NodeId node, long number) => new(number, new LeaseCommand.Acquire($"{node}-{number}"));
+
+    private static Seq<Property> SafetyOf(ScenarioArguments given) => LeaseProperties.Safety.AlsoAssuming(
+        LeaseProperties.NoLateWrite, Premise.OfSetting("the file server checks tokens", given.IsOn("fencing"), "fencing is off"));
 
     private static Scenario Of(
         Set<NodeId> nodes, Set<NodeId> clients, ScenarioArguments given, RaftOptions? raft, Func<LockOptions, LockClient>? client, FileServer? files)
@@ -86,7 +89,7 @@ public static class LeaseScenario
             ],
             Operations = LeaseOperations.All,
             Observers = [LeaseProperties.Newest],
-            Properties = LeaseProperties.Safety,
+            Properties = SafetyOf(given),
             ValidEnd = world => world.Running<LockClientState>().All(one => !one.State.IsBusy),
             Highlights = turn => turn is { Before: LockClientState { IsHolding: false }, After: LockClientState { IsHolding: true } holder }
                 ? Highlight.Election($"holds the lock with token {holder.Known.Token}")

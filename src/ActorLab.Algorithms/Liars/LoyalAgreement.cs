@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.Liars;
 
 /// <summary>The one property by which PBFT, Raft and Multi-Paxos are compared. What a traitor executes does not count.</summary>
-internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer)
+internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer, Coverage coverage)
 {
     public const string Name = "Agreement";
 
@@ -12,7 +12,7 @@ internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer)
     public Property Property => new Property.Always(
         Name, "No two loyal replicas execute different commands at the same place in the log.", world => world.Observed(observer).Conflict is null)
     {
-        Covers = Coverage.When("executed command", world => !world.Observed(observer).Entries.IsEmpty),
+        Covers = coverage,
         Assumes = Premise.CrashFaults,
         Explain = world => Explain(Name, world),
     };
@@ -49,7 +49,8 @@ internal sealed class LoyalAgreement(Observer<LoyalAgreement.Ledger> observer)
         {
             Forget = (value, world) => ((Ledger)value).After(
                 world.Addresses.Select(at => TurncoatState.Unmask(world.StateAt(at))).OfType<TState>().Min(compacted)),
-        });
+        },
+        Coverage.When("command that two loyal replicas executed", world => world.All<TState>().Count(loyal => executed(loyal.State) > 0) > 1));
 
     /// <summary>For <see cref="LiveForm.Explain"/>.</summary>
     public string? Explain(string property, IWorld world) => property == Name ? world.Observed(observer).Conflict : null;

@@ -96,7 +96,7 @@ public static class MultiPaxosLiveness
         "Every running learner keeps catching up with everything the leader has proposed.",
         Formula.AlwaysEventually(new Formula.Now("all that is proposed is executed everywhere", AllIsExecuted)))
     {
-        Covers = Coverage.Waiting,
+        Covers = Coverage.Turns("news of a chosen command", turn => turn.After is LearnerState && turn.Received is MultiPaxosMessage.Chosen),
         Assumes = Premise.CrashFaults,
     };
 

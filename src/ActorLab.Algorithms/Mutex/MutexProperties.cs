@@ -19,7 +19,9 @@ public static class MutexProperties
             MutualExclusion, "At most one process is inside the critical section.",
             world => Processes(world).Count(process => process.Disk.Phase == Phase.Inside) <= 1)
         {
-            Covers = Coverage.Turns("critical section", MutexProcess.Enters),
+            Covers = Coverage.When(
+                "contested critical section",
+                world => Seq.Of(Phase.Inside, Phase.Waiting).All(phase => Processes(world).Any(process => process.Disk.Phase == phase))),
             Assumes = Premise.CrashFaults,
         },
         new Property.Always(

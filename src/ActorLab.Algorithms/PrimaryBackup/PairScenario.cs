@@ -31,6 +31,7 @@ internal static class PairScenario
 
     public static Scenario Of(IEnumerable<NodeId> nodes, NewServer server, Arbiter? arbiter)
     {
+        var premises = Premise.CrashFaults.Add(Premise.OfSetting("there is an arbiter", arbiter is not null, "there is no arbiter"));
         Seq<Placement> roles =
         [
             .. Pair.Select((node, i) => new Placement(
@@ -50,10 +51,10 @@ internal static class PairScenario
                 {
                     Covers = Coverage.When(
                         "write with a server on its own", world => Alone(world).Any() && RegisterProperties.HasAnsweredAWrite(world)),
-                    Assumes = Premise.CrashFaults,
+                    Assumes = premises,
                     Explain = world => $"{string.Join(" and ", Alone(world))} are both primary, and neither waits for the other",
                 },
-                RegisterProperties.ActsAsOneCopy,
+                RegisterProperties.ActsAsOneCopy with { Assumes = premises },
             ],
         };
     }

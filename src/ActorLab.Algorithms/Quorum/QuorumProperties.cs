@@ -26,8 +26,8 @@ public static class QuorumProperties
     public static Seq<Property> Ordering { get; } =
     [
         OfAnswers(NoStaleRead, KeysRead, "A read returns nothing older than a write that finished before it began."),
-        OfAnswers(NoLostUpdate, KeysWritten, "A write gets a higher version than every write that finished before it began."),
-        OfAnswers(ReadsNeverGoBack, KeysRead, "A read returns nothing older than a read that finished before it began."),
+        OfAnswers(NoLostUpdate, WriteAfterWrite, "A write gets a higher version than every write that finished before it began."),
+        OfAnswers(ReadsNeverGoBack, ReadAfterRead, "A read returns nothing older than a read that finished before it began."),
     ];
 
     /// <summary>These hold with any quorums, even sloppy ones.</summary>
@@ -102,6 +102,21 @@ public static class QuorumProperties
 
     internal static Coverage KeysRead =>
         new("read key", world => world.Observed(Observer).Keys.Values.Count(key => key.Read.IsAfter(VersionTag.Zero)));
+
+    private static Coverage WriteAfterWrite => Coverage.When(
+        "write after a finished write", world => KnownAtStart(world, isWrite: true).Any(known => known.Written != VersionTag.Zero));
+
+    private static Coverage ReadAfterRead => Coverage.When(
+        "read after a finished read", world => KnownAtStart(world, isWrite: false).Any(known => known.Read != VersionTag.Zero));
+
+    /// <summary>For each open request of one kind, what users had been told when it began.</summary>
+    private static IEnumerable<Highest> KnownAtStart(IWorld world, bool isWrite) =>
+        from coordinator in world.Running<CoordinatorState>()
+        from request in coordinator.State.Open.Values
+        where request.Command.Value is not null == isWrite
+        let known = world.Observed(Observer).Open.Find((coordinator.Address, request.Id.Operation))
+        where known is not null
+        select known;
 
     internal static IEnumerable<QuorumRequest> Requests(IWorld world) => world.Running<CoordinatorState>().SelectMany(one => one.State.Open.Values);
 

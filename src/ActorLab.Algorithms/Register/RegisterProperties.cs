@@ -16,7 +16,7 @@ internal static class RegisterProperties
         OneCopy, "An operation sees every write that was answered or read before it began.",
         world => world.Observed(Observer).Breach is null)
     {
-        Covers = Writes,
+        Covers = Coverage.Turns("answer that follows a write", FollowsAWrite),
         Assumes = Premise.CrashFaults,
         Explain = world => world.Observed(Observer).Breach,
     };
@@ -38,6 +38,11 @@ internal static class RegisterProperties
     });
 
     public static bool HasAnsweredAWrite(IWorld world) => world.Observed(Observer).Newest.Version > 0;
+
+    /// <summary>Whether a client returns a written value, or has overwritten one.</summary>
+    private static bool FollowsAWrite(Happening turn) =>
+        turn is { Before: RegisterClientState { Queue: [var asked, ..] } client, Received: RegisterMessage.Reply reply }
+        && reply.Number == client.Disk.Requests && reply.Contents.Version > (asked.Value is null ? 0 : 1);
 
     private static Answers Observe(Answers answers, Happening turn)
     {

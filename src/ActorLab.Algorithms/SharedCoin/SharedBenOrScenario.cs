@@ -39,7 +39,8 @@ internal static class SharedBenOrScenario
             Name = Name,
             Illustration = CoinFigures.Illustration,
             Placements = [.. coin.Nodes.Select(node => new Placement(MeetingForm.MemberAt(node), process))],
-            Properties = [ConsensusProperties.Agreement, ConsensusProperties.Validity, .. goals],
+            Properties = Seq.Of(ConsensusProperties.Agreement, ConsensusProperties.Validity)
+                .AlsoAssuming(Premises.EnoughNodes(coin.Nodes.Count, 2, coin.T)).AddRange(goals),
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),
             Network = new Network(NoOpDeliversVanish: true),
             Decision = ConsensusProperties.DecisionOf,

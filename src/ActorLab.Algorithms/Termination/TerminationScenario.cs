@@ -58,7 +58,8 @@ public static class TerminationScenario
         var hasWork = given["tasks"] + given["more"] > 0;
         scenario = scenario with
         {
-            Properties = [.. scenario.Properties.Where(property => hasWork || property.Name != TerminationProperties.WorkOnItsWay)],
+            Properties = scenario.Properties.Where(property => hasWork || property.Name != TerminationProperties.WorkOnItsWay).ToSeq()
+                .AlsoAssuming(Premises.FifoLinks(given.IsOn("fifo"))),
 
             // By another than the one that has the work.
             Workload = [.. wishes.Select((wish, i) => new PlannedOperation(Account.At(scenario.Nodes[1]), new Invoke(i + 1, wish)))],

@@ -18,7 +18,7 @@ public static class TicketsProperties
     [
         Never(NoTicketTwice, "No two users get the same number from one dispenser.", answers => answers.HasDuplicate, LaterTickets),
         Never(NoStaleAnswer, "No answer is lower than a ticket that was handed out before the question.", answers => answers.HasStale,
-            Coverage.Answers),
+            Coverage.When("question after a ticket", world => world.Observed(Observer).Open.Values.Any(open => open.Floor > 0))),
     ];
 
     public static Seq<Property> Witnesses { get; } =

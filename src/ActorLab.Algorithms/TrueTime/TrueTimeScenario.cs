@@ -58,8 +58,13 @@ public static class TrueTimeScenario
                 new Placement(TimeDaemon.At(node), RoleBinding.Of(daemon(options with { Drift = given["drift"] * (i % 2 == 0 ? 1 : -1) })))),
             Placement.Of($"n{Math.Max(masters.Count, given["daemons"]) + 1}/reference", new TimeMaster()),
         ];
-        return Of(masters, given["wrong"], asked) with
+        var scenario = Of(masters, given["wrong"], asked);
+        return scenario with
         {
+            Properties = scenario.Properties.AlsoAssuming(Premise.OfSetting(
+                $"clocks drift by at most {TimeFix.MaxDrift} parts per million",
+                given["drift"] <= TimeFix.MaxDrift,
+                $"clocks drift by {given["drift"]} parts per million, and it allows for {TimeFix.MaxDrift}")),
             Workload = [.. asked.Select(placed => new PlannedOperation(placed.Address, new Invoke(1, new Now())))],
             Clocks = new PhysicalClocks(given["ticks"], Error: 0) { Tick = TimeSpan.FromSeconds(1) },
             Constraint = world => world.All<DaemonState>().All(one => one.State.Polls <= polls),

@@ -104,7 +104,7 @@ public static class BcastByz
         else
         {
             m.Always("Unforg", "Nobody broadcasts, so no correct process accepts.", NobodyAccepts);
-            m.Covers("forged message", s => all.Any(i => !rcvd[s, i].IsEmpty), "Unforg");
+            m.Covers("faulty process", s => !faulty[s].IsEmpty, "Unforg");
         }
 
         m.Liveness(

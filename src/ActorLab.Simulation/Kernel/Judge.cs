@@ -5,6 +5,13 @@ namespace ActorLab.Simulation;
 /// <summary>Evaluates the properties of a scenario, each only when something that it read last time has changed.</summary>
 internal sealed class Judge
 {
+    /// <summary>Two in each half of the quiet part.</summary>
+    private const int MinTimeouts = 4;
+
+    /// <summary>A shorter quiet part disproves liveness only if it has room for the nodes' timeouts.</summary>
+    private static readonly TimeSpan MinQuiet = TimeSpan.FromSeconds(1);
+
+    private readonly TimeSpan _quiet;
     private readonly Seq<Property> _properties;
     private readonly SimulatedWorld _world;
     private readonly Func<long> _now;
@@ -24,6 +31,7 @@ internal sealed class Judge
         (_properties, _world, _now) = (options.Properties ?? scenario.Properties, world, now);
         _assumption = scenario.Assumption;
         Evidence = new EvidenceWatch(_properties, world);
+        _quiet = options.Quiet;
         var isQuietAtTheEnd = options.Quiet > TimeSpan.Zero;
         _promises = [.. _properties.Select(property => isQuietAtTheEnd && property is Property.Temporal temporal
             ? Promise.Of(temporal.Formula, options.QuietMiddle)
@@ -128,13 +136,24 @@ internal sealed class Judge
     }
 
     /// <summary>The first promise that was not kept when the time was up; null where all were.</summary>
-    public (string Property, string Reason)? AtTheEnd()
+    /// <param name="timeouts">Of the timers that are still armed.</param>
+    public (string Property, string Reason)? AtTheEnd(IEnumerable<TimeSpan> timeouts)
     {
         (string, string)? first = null;
         for (var i = 0; i < _promises.Length; i++)
         {
             _held[i] |= _promises[i] is not null;
-            if (_promises[i]?.Broken(_now()) is { } reason)
+            if (_promises[i]?.Broken(_now()) is not { } reason)
+            {
+                continue;
+            }
+
+            if (_quiet < MinQuiet && timeouts.Any(timeout => _quiet < timeout * MinTimeouts))
+            {
+                _held[i] = false;
+                _doubts[i] = Verdict.TooShort;
+            }
+            else
             {
                 _broken[i] = true;
                 first ??= (_properties[i].Name, $"{_properties[i].Claim} {reason}");

@@ -226,7 +226,7 @@ public sealed partial class SimulationRun
         {
             Break(property, fault.Reason, _recorder.Count - 1, null, at: Microseconds.FromMicros(fault.At));
         }
-        else if (_judge.AtTheEnd() is { } broken)
+        else if (_judge.AtTheEnd(ArmedTimers().Select(armed => armed.Timer.Timer!.Latest)) is { } broken)
         {
             Break(broken.Property, broken.Reason, _recorder.Count - 1, null);
         }

@@ -36,6 +36,8 @@ public enum Finding
 /// <summary>What a run found about one property, by name.</summary>
 public sealed record Verdict(string Property, Finding Finding)
 {
+    internal const string TooShort = "It has not come true, but the quiet part was too short for the nodes' timeouts.";
+
     /// <summary>
     /// Why the property's judge could not decide, as a sentence. Null if it did decide or was not asked, as in a run with no quiet period.
     /// </summary>

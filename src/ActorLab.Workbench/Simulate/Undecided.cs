@@ -46,7 +46,8 @@ internal static class Undecided
     }
 
     private static string Sentence(string property, string reason, string where = "") =>
-        $"{property} was not judged{where}: {char.ToLowerInvariant(reason[0])}{reason[1..].TrimEnd('.')}. A shorter --time leaves less to judge.";
+        $"{property} was not judged{where}: {char.ToLowerInvariant(reason[0])}{reason[1..].TrimEnd('.')}. "
+        + (reason == Simulation.Verdict.TooShort ? "Try a longer --time." : "A shorter --time leaves less to judge.");
 
     private static Seq<string> NothingTested(bool isAnyUntested, bool hasAnyHeld) =>
         isAnyUntested && !hasAnyHeld ? ["No property was tested. Try a longer --time, or fewer --faults."] : [];

@@ -21,11 +21,12 @@ public sealed class TicketsTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_single_ticket_is_never_stale_through_two_moves()
+    public void A_single_ticket_breaks_nothing_in_two_moves_and_tests_no_comparison()
     {
         var result = ModelChecker.Check(TicketsScenario.Family.With(("takes", 1), ("moves", 2)));
-        var open = Assert.Single(result.Verdicts, verdict => verdict.Kind != VerdictKind.Holds);
-        Assert.Equal((TicketsProperties.NoTicketTwice, VerdictKind.NotJudged, 55_125), (open.Property.Name, open.Kind, result.Distinct));
+        var open = result.Verdicts.Where(verdict => verdict.Kind != VerdictKind.Holds).Select(verdict => (verdict.Property.Name, verdict.Kind));
+        Assert.Equal([(TicketsProperties.NoTicketTwice, VerdictKind.NotJudged), (TicketsProperties.NoStaleAnswer, VerdictKind.NotJudged)], open);
+        Assert.Equal(55_125, result.Distinct);
     }
 
     [Fact]

@@ -44,9 +44,9 @@ public sealed class NothingToJudgeTests
 
     [Theory]
     [InlineData("primary-backup", "writes=0 reads=0", "No Split Brain", "write with a server on its own")]
-    [InlineData("primary-backup", "writes=0", "One Copy", "write")]
-    [InlineData("chain-replication", "writes=0", "One Copy", "write")]
-    [InlineData("tickets", "takes=0", "No Stale Answer", "answer")]
+    [InlineData("primary-backup", "writes=0", "One Copy", "answer that follows a write")]
+    [InlineData("chain-replication", "writes=0", "One Copy", "answer that follows a write")]
+    [InlineData("tickets", "takes=0", "No Stale Answer", "question after a ticket")]
     [InlineData("tickets", "takes=1", "No Ticket Twice", "later ticket")]
     [InlineData("broadcasts", "rung=3 messages=1", "FIFO Order", "later delivery from one origin")]
     [InlineData("quorum", "gets=0", "No Stale Read", "read key")]
@@ -55,7 +55,7 @@ public sealed class NothingToJudgeTests
     [InlineData("chain", "payments=0 blocks=1", "Only Owners Spend", "confirmation")]
     [InlineData("commit", "transfers=0", "AC1", "second decision")]
     [InlineData("three-phase", "transfers=0", "Agreement", "decision")]
-    [InlineData("mutex", "entries=0", "Mutual Exclusion", "critical section")]
+    [InlineData("mutex", "entries=0", "Mutual Exclusion", "contested critical section")]
     [InlineData("quorum-handoff", "puts=0", "Writes Are Durable", "written key")]
     [Trait("Tier", "CI")]
     public void An_invariant_about_events_that_never_happen_is_not_judged(string name, string values, string property, string noun)
