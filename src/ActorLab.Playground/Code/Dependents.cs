@@ -14,8 +14,8 @@ internal sealed class Dependents
         var found = changed.Where(files.ContainsKey).Distinct().ToList();
         for (var i = 0; i < found.Count; i++)
         {
-            var declared = names[found[i]].Types;
-            found.AddRange([.. files.Keys.Except(found).Where(path => names[path].Words.Overlaps(declared))]);
+            var used = names[found[i]];
+            found.AddRange([.. files.Keys.Except(found).Where(path => names[path].Uses(used))]);
         }
 
         return found;
@@ -52,13 +52,17 @@ internal sealed class Dependents
     {
         if (!_known.TryGetValue(path, out var names) || names.Text != text)
         {
-            // The users of an extension method do not name its class.
             var extensions = ExtensionClasses.In(text).Select(extension => extension.Method);
-            _known[path] = names = new SourceNames(text, [.. TypesOf(text), .. extensions], WordsOf(text));
+            _known[path] = names = new SourceNames(text, TypesOf(text), [.. extensions], WordsOf(text));
         }
 
         return names;
     }
 
-    private sealed record SourceNames(string Text, List<string> Types, HashSet<string> Words);
+    private sealed record SourceNames(string Text, List<string> Types, List<string> Extensions, HashSet<string> Words)
+    {
+        /// <summary>The callers of an extension method do not name its class. Without a dot, its name may be a message's.</summary>
+        public bool Uses(SourceNames other) => Words.Overlaps(other.Types)
+            || other.Extensions.Exists(method => Words.Contains(method) && Text.Contains($".{method}", StringComparison.Ordinal));
+    }
 }
