@@ -11,7 +11,7 @@ internal sealed class Judge
     /// <summary>A shorter quiet part disproves liveness only if it has room for the nodes' timeouts.</summary>
     private static readonly TimeSpan MinQuiet = TimeSpan.FromSeconds(1);
 
-    private readonly TimeSpan _quiet;
+    private readonly TimeSpan? _shortQuiet;
     private readonly Seq<Property> _properties;
     private readonly SimulatedWorld _world;
     private readonly Func<long> _now;
@@ -31,7 +31,7 @@ internal sealed class Judge
         (_properties, _world, _now) = (options.Properties ?? scenario.Properties, world, now);
         _assumption = scenario.Assumption;
         Evidence = new EvidenceWatch(_properties, world);
-        _quiet = options.Quiet;
+        _shortQuiet = options.DoubtsShortQuiet && options.Quiet < MinQuiet ? options.Quiet : null;
         var isQuietAtTheEnd = options.Quiet > TimeSpan.Zero;
         _promises = [.. _properties.Select(property => isQuietAtTheEnd && property is Property.Temporal temporal
             ? Promise.Of(temporal.Formula, options.QuietMiddle)
@@ -148,7 +148,7 @@ internal sealed class Judge
                 continue;
             }
 
-            if (_quiet < MinQuiet && timeouts.Any(timeout => _quiet < timeout * MinTimeouts))
+            if (_shortQuiet is { } quiet && timeouts.Any(timeout => quiet < timeout * MinTimeouts))
             {
                 _held[i] = false;
                 _doubts[i] = Verdict.TooShort;

@@ -97,6 +97,9 @@ public sealed record SimulationOptions
 
     internal long MostOff => (ClockOff ?? ClockError).Micros();
 
+    /// <summary>Whether a very short quiet part leaves liveness undecided. A program that sets its own times gets what it asks for.</summary>
+    internal bool DoubtsShortQuiet { get; init; }
+
     internal long QuietFrom => Math.Max(0, VirtualTime.Micros() - Quiet.Micros());
 
     /// <summary>The same with the clocks of a scenario, where it has some.</summary>

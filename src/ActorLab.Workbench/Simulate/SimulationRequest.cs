@@ -41,7 +41,7 @@ public sealed record SimulationRequest(
     private SimulationOptions OptionsFor(AlgorithmSet algorithms, ScenarioFamily family, Scenario scenario, ScenarioArguments arguments)
     {
         var faults = FaultList.Parse(Faults, FaultHosts.SimulatedRoles).OptionsAt(FaultPace.OfSimulator, scenario);
-        var options = family.OptionsFor(scenario, arguments, faults, Time, Quiet) with { Seed = Seed };
+        var options = family.OptionsFor(scenario, arguments, faults, Time, Quiet) with { Seed = Seed, DoubtsShortQuiet = true };
         return Plan is null ? options : options with { Script = ScriptOf(algorithms, Plan, scenario, faults) };
     }
 

@@ -12,17 +12,17 @@ namespace ActorLab.Tests.Live;
 public sealed class EvidenceTests
 {
     [Theory]
-    [InlineData("web", "Answers Are Right")]
-    [InlineData("tickets", "No Stale Answer")]
-    public void A_claim_about_answers_needs_one(string family, string name)
+    [InlineData("web", "Answers Are Right", "answer", @"\d+ answers?")]
+    [InlineData("tickets", "No Stale Answer", "question after a ticket", "at least one question after a ticket")]
+    public void A_claim_about_answers_needs_one(string family, string name, string noun, string judged)
     {
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new("", time: 2, quiet: 1));
         var property = scenario.Properties.OfType<Property.Always>().Single(one => one.Name == name);
 
-        Assert.Equal((0, "No answer has been judged yet."), new FollowedRun(scenario, new LiveForm()).EvidenceFor(property));
+        Assert.Equal((0, $"No {noun} has been judged yet."), new FollowedRun(scenario, new LiveForm()).EvidenceFor(property));
         Assert.Equal(Finding.NotJudged, new SimulationRun(scenario, options).Result().FindingOf(name));
         Assert.Equal(Finding.Held, Simulator.Run(scenario, options).FindingOf(name));
-        Assert.Matches(@"^Judged on \d+ answers?\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
+        Assert.Matches($@"^Judged on {judged}\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
     }
 
     /// <summary>These elect or mine unasked, so most of their invariants have something to judge from the start.</summary>
