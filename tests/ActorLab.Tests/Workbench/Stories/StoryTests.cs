@@ -61,14 +61,14 @@ public sealed class StoryTests : IDisposable
     /// <summary>A scenario without disks, started on nodes that ran before: no turn is missing.</summary>
     [Fact]
     [Trait("Tier", "Weekly")]
-    public async Task A_recording_that_began_late_is_judged_and_a_version_with_other_turns_shows_its_story()
+    public async Task A_recording_that_began_late_is_replayed_and_a_version_with_other_turns_shows_its_story()
     {
         var files = Record("another");
         var (exit, text, _) = await Said.By(["replay", .. files]);
         Assert.True(exit == 0, text);
         Assert.Contains("2 turns came out the same, state for state.", text, StringComparison.Ordinal);
         Assert.DoesNotContain("had run before", text, StringComparison.Ordinal);
-        Assert.Matches("Delta Within One +holds", text);
+        Assert.Matches("Delta Within One +not judged", text); // two starts test nothing
 
         var story = new RecordingReplay(AlgorithmIndex.Recorded).StoryFrom([.. files.Select(RecordingFile.Load)], default)!;
         files = Record("another", sent: 2);
@@ -80,7 +80,7 @@ public sealed class StoryTests : IDisposable
         (exit, text, _) = await Said.By(["replay", .. files]);
         Assert.Equal(0, exit);
         Assert.Contains("This is what was recorded:", text, StringComparison.Ordinal);
-        Assert.Matches("Delta Within One +holds", text);
+        Assert.Matches("Delta Within One +not judged", text); // two starts test nothing
         Assert.Contains("sends Ping { Value = 0 } to n2/ponger", text, StringComparison.Ordinal);
     }
 
