@@ -50,6 +50,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "take-over" => TakeOver(),
         "read" => DroppedFile.Read(Convert.FromBase64String(request.Text("file")), AlgorithmsFor).ToJson(),
         "compare" => Comparison.Of(Run, Run.Tips[request.Count("one") ?? 0], Run.Tips[request.Count("other") ?? 0]),
+        "inspect" => ActorDetails.Of(Run, request.Text("actor")),
         "draw" => new JsonObject { ["text"] = Encoding.UTF8.GetString(DiagramData.Of(new Drawing(Run.Draw()))) },
         "schedule" => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
         "check" => Check(request),
