@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace ActorLab.Playground;
 
 /// <summary>All of one actor's state at the moment that is shown, and the class of its role.</summary>

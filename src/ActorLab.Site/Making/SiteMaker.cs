@@ -6,9 +6,6 @@ namespace ActorLab.Playground;
 /// <summary>Makes the playground as static files, which refer to each other by relative paths only.</summary>
 internal static partial class SiteMaker
 {
-    /// <summary>How the page's sources import the live page's modules, so that an editor and the type checker find them.</summary>
-    private const string LiveInSource = "../../ActorLab.Lab/Live/Page/";
-
     private static readonly (string Pattern, string Name)[] EditorFiles =
     [
         ("editor.api-*.js", "editor.js"), ("csharp-*.js", "csharp.js"), ("editor.worker-*.js", "worker.js"),
@@ -20,14 +17,13 @@ internal static partial class SiteMaker
     public static StaticSite Make(Inputs inputs, bool isPublished)
     {
         var site = new StaticSite();
-        foreach (var file in Directory.GetFiles(inputs.InRepository("src/ActorLab.Site/Page")))
+        foreach (var file in Directory.GetFiles(inputs.InRepository("src/Web/play")))
         {
             var name = Path.GetFileName(file);
-            var text = ForBrowser(file).Replace(LiveInSource, "../live/", StringComparison.Ordinal);
-            site.Add(name == "index.html" ? name : $"play/{name}", () => text);
+            site.Add(name == "index.html" ? name : $"play/{name}", () => ForBrowser(file));
         }
 
-        foreach (var file in Directory.GetFiles(inputs.InRepository("src/ActorLab.Lab/Live/Page")).Where(file => !file.EndsWith(".html")))
+        foreach (var file in Directory.GetFiles(inputs.InRepository("src/Web/live")).Where(file => !file.EndsWith(".html")))
         {
             site.Add($"live/{Path.GetFileName(file)}", () => ForBrowser(file));
         }

@@ -63,7 +63,7 @@ public sealed class LiveHostTests
     {
         var names = new Regex($@"\b({string.Join('|', Classics.All.Select(algorithm => algorithm.Name))})\b", RegexOptions.IgnoreCase);
         Assert.All(
-            Directory.GetFiles(Path.Combine(Repository.Root, "src", "ActorLab.Lab", "Live", "Page")),
+            Directory.GetFiles(Path.Combine(Repository.Root, "src", "Web", "live")),
             file => Assert.DoesNotMatch(names, File.ReadAllText(file)));
     }
 

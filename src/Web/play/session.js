@@ -1,5 +1,5 @@
 // The run that is open: the engine that has it, and its last frame.
-import { lab } from "../../ActorLab.Lab/Live/Page/lab.js";
+import { lab } from "../live/lab.js";
 import { Engine, Lost, Stopped } from "./engine.js";
 import { index, openingOf, tell } from "./site.js";
 

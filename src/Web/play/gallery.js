@@ -1,5 +1,5 @@
 // The first screen: all that can be played. It needs no engine.
-import { draw, groupClass, make } from "../../ActorLab.Lab/Live/Page/dom.js";
+import { draw, groupClass, make } from "../live/dom.js";
 import { filePicker } from "./share.js";
 import { index } from "./site.js";
 

@@ -1,7 +1,7 @@
 // Playing, stepping and going back. Quiet stretches of a watched run pass quickly, and a message's way slowly.
-import { say } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part, scenario } from "../../ActorLab.Lab/Live/Page/held.js";
-import { showSlow } from "../../ActorLab.Lab/Live/Page/slow.js";
+import { say } from "../live/dom.js";
+import { part, scenario } from "../live/held.js";
+import { showSlow } from "../live/slow.js";
 import { onFrame, session, tryTo } from "./session.js";
 
 /** A millisecond of the run takes this many of the reader's, but no wait takes more than MAX_WAIT_MS. */

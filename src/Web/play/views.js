@@ -1,13 +1,13 @@
 // Shows each frame with the live page's own modules, and answers what those would ask a running lab.
-import { lineOf, record } from "../../ActorLab.Lab/Live/Page/actions.js";
-import { make, put, say, update } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
-import { lab, Refusal } from "../../ActorLab.Lab/Live/Page/lab.js";
-import { endMoment, nodes, showRing } from "../../ActorLab.Lab/Live/Page/ring.js";
-import { showSlow } from "../../ActorLab.Lab/Live/Page/slow.js";
-import { showState } from "../../ActorLab.Lab/Live/Page/state.js";
-import { showSteps } from "../../ActorLab.Lab/Live/Page/steps.js";
-import { showVerdict } from "../../ActorLab.Lab/Live/Page/verdict.js";
+import { lineOf, record } from "../live/actions.js";
+import { make, put, say, update } from "../live/dom.js";
+import { part } from "../live/held.js";
+import { lab, Refusal } from "../live/lab.js";
+import { endMoment, nodes, showRing } from "../live/ring.js";
+import { showSlow } from "../live/slow.js";
+import { showState } from "../live/state.js";
+import { showSteps } from "../live/steps.js";
+import { showVerdict } from "../live/verdict.js";
 import { askPlayer, move, onFrame, session } from "./session.js";
 import { load } from "./site.js";
 import { pause, timeShown } from "./transport.js";

@@ -1,11 +1,11 @@
 // Opens what the address names, and connects the buttons and keys.
-import { act, revive } from "../../ActorLab.Lab/Live/Page/actions.js";
-import { letDialogsClose, make, openSheet, put } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { preferFigure } from "../../ActorLab.Lab/Live/Page/figure.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
-import { leader } from "../../ActorLab.Lab/Live/Page/lab.js";
-import { openCommands } from "../../ActorLab.Lab/Live/Page/menus.js";
-import { openDiagram } from "../../ActorLab.Lab/Live/Page/past.js";
+import { act, revive } from "../live/actions.js";
+import { letDialogsClose, make, openSheet, put } from "../live/dom.js";
+import { preferFigure } from "../live/figure.js";
+import { part } from "../live/held.js";
+import { leader } from "../live/lab.js";
+import { openCommands } from "../live/menus.js";
+import { openDiagram } from "../live/past.js";
 import "./views.js";
 import "./branches.js";
 import "./puzzle.js";

@@ -1,8 +1,8 @@
 // What the engine sends, beside the frame of the live page. Fields that are null there are missing here.
 
 /**
- * @typedef {import("../../ActorLab.Lab/Live/Page/held.js").Turn} Turn
- * @typedef {import("../../ActorLab.Lab/Live/Page/figure-pen.js").Figure} Figure
+ * @typedef {import("../live/held.js").Turn} Turn
+ * @typedef {import("../live/figure-pen.js").Figure} Figure
  * @typedef {{name: string, steered?: boolean, values?: Record<string, number>, seed?: number, faults?: string, users?: string,
  *   millis?: number, world?: Record<string, number | boolean>, file?: string, origin?: object}} Setup
  * @typedef {{setup: Setup, branches?: string[][], branch?: number, at?: number}} Saved A run, as links keep it.
@@ -15,7 +15,7 @@
  * @typedef {{name: string, commands: {name: string, example: string}[]}} Palette
  * @typedef {{summary: string, paper: string, hasRoles: boolean, decides: boolean, messages: string[], givesUp?: string, variants: string[],
  *   faults?: Record<string, number>, parameters: Parameter[], palettes: Palette[]}} About What does not change during a run.
- * @typedef {import("../../ActorLab.Lab/Live/Page/held.js").Scenario & {verdicts: {name: string, standing: string}[],
+ * @typedef {import("../live/held.js").Scenario & {verdicts: {name: string, standing: string}[],
  *   figures?: Figure[]}} Scenario
  * @typedef {{now: number, scenarios: Scenario[], play: Play, about?: About, trouble?: string}} Frame
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.

@@ -1,6 +1,6 @@
 // Colours a steered run by valency, and lets the reader play the adversary. It has a worker of its own, which keeps all worlds.
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
-import { showState } from "../../ActorLab.Lab/Live/Page/state.js";
+import { part } from "../live/held.js";
+import { showState } from "../live/state.js";
 import { Engine, Stopped } from "./engine.js";
 import { movesSoFar, onFrame, session, tryTo, whichCode } from "./session.js";
 import { tell } from "./site.js";

@@ -1,5 +1,5 @@
 // Monaco, which is loaded when the code is first shown.
-import { make } from "../../ActorLab.Lab/Live/Page/dom.js";
+import { make } from "../live/dom.js";
 
 /** @typedef {ReturnType<typeof JSON.parse>} Untyped Monaco's own declarations are not part of the site. */
 

@@ -1,11 +1,11 @@
 // A lesson of the course. An engine of its own holds it, runs its steps and judges them; this passes on the reader's clicks.
-import { make } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
-import { showLesson } from "../../ActorLab.Lab/Live/Page/lesson-view.js";
+import { make } from "../live/dom.js";
+import { part } from "../live/held.js";
+import { showLesson } from "../live/lesson-view.js";
 import { Engine, Stopped } from "./engine.js";
 import { index, loadJson } from "./site.js";
 
-/** @typedef {import("../../ActorLab.Lab/Live/Page/lesson-view.js").Lesson} Lesson */
+/** @typedef {import("../live/lesson-view.js").Lesson} Lesson */
 /** @typedef {{start: {source: {owner?: string}}, first: Lesson}} LessonFile The request that opens a lesson, and its answer. */
 
 document.head.append(make("link", { rel: "stylesheet", href: new URL("lesson.css", import.meta.url) }));
@@ -32,7 +32,7 @@ export async function openLesson(name, left) {
   /** @param {Partial<Lesson>} [passing] What is shown only until the engine answers. */
   const show = passing => showLesson(panel, { ...lesson, ...passing }, send, () => engine.stop());
 
-  /** @type {import("../../ActorLab.Lab/Live/Page/lesson-view.js").Send} */
+  /** @type {import("../live/lesson-view.js").Send} */
   async function send(command, values) {
     if (command === "stop" || command === "start") return location.assign(values ? `#lesson/${values.name}` : "#");
     const request = { do: "lesson", command, ...values };

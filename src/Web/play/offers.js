@@ -1,7 +1,7 @@
 // What can happen next in a run that the reader steers: each message, timer and node, with all that may become of it.
-import { button, make, update } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
-import { outcomeOf } from "../../ActorLab.Lab/Live/Page/steps.js";
+import { button, make, update } from "../live/dom.js";
+import { part } from "../live/held.js";
+import { outcomeOf } from "../live/steps.js";
 import { onFrame, tryTo } from "./session.js";
 import { pause } from "./transport.js";
 

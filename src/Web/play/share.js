@@ -1,6 +1,6 @@
 // A run leaves the page as a link or as a file for lab replay. The lab's files come in by being dropped on it.
-import { download } from "../../ActorLab.Lab/Live/Page/actions.js";
-import { button, make, openSheet, put } from "../../ActorLab.Lab/Live/Page/dom.js";
+import { download } from "../live/actions.js";
+import { button, make, openSheet, put } from "../live/dom.js";
 import { codeToShare, runsWhatIsShown } from "./code.js";
 import { Engine } from "./engine.js";
 import { addressOf, base64Of } from "./links.js";

@@ -1,7 +1,7 @@
 // Asks the model checker what can still happen. It has a worker of its own, so the reader can go on meanwhile, or stop it.
-import { button, make, put } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { preferFigure } from "../../ActorLab.Lab/Live/Page/figure.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
+import { button, make, put } from "../live/dom.js";
+import { preferFigure } from "../live/figure.js";
+import { part } from "../live/held.js";
 import { Engine, Stopped } from "./engine.js";
 import { movesSoFar, onFrame, open, player, session, tryTo, whichCode } from "./session.js";
 import { takeOver } from "./settings.js";

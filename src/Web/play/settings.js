@@ -1,6 +1,6 @@
 // Which scenario or mutant runs, who chooses its steps, and with which parameters and faults.
-import { make, openSheet, put } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
+import { make, openSheet, put } from "../live/dom.js";
+import { part } from "../live/held.js";
 import { onFrame, open, session, tryTo } from "./session.js";
 import { puzzleOf, tell } from "./site.js";
 import { pause, play } from "./transport.js";

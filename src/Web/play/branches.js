@@ -1,7 +1,7 @@
 // The branches of a run, and what differs between two of them.
-import { button, make, openSheet, put, update } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
-import { outcomeOf } from "../../ActorLab.Lab/Live/Page/steps.js";
+import { button, make, openSheet, put, update } from "../live/dom.js";
+import { part } from "../live/held.js";
+import { outcomeOf } from "../live/steps.js";
 import { onFrame, player, tryTo } from "./session.js";
 import { tell } from "./site.js";
 import { pause, play } from "./transport.js";

@@ -1,6 +1,6 @@
 // A mutant as a puzzle: break its property in as few steps as the checker needs.
-import { button, make, put, update } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
+import { button, make, put, update } from "../live/dom.js";
+import { part } from "../live/held.js";
 import { askChecker, huntSeeds, playWay } from "./checker.js";
 import { pointAt } from "./offers.js";
 import { movesSoFar, onFrame, session, tryTo } from "./session.js";

@@ -1,6 +1,6 @@
 // The source beside the picture: it marks the lines that just ran, and compiles, runs, checks and grades the reader's version.
-import { button, make, openSheet, put, say } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
+import { button, make, openSheet, put, say } from "../live/dom.js";
+import { part } from "../live/held.js";
 import { askAndShow, checker, forgetAnswer, setToWork } from "./checker.js";
 import { createEditor } from "./editor.js";
 import { Engine, Stopped } from "./engine.js";

@@ -1,6 +1,6 @@
 // The files of the site, and the one line in which the page tells what went wrong.
-import { button, put } from "../../ActorLab.Lab/Live/Page/dom.js";
-import { part } from "../../ActorLab.Lab/Live/Page/held.js";
+import { button, put } from "../live/dom.js";
+import { part } from "../live/held.js";
 
 /** @type {Map<string, Promise<Blob>>} */
 const downloads = new Map();

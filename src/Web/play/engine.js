@@ -1,5 +1,5 @@
 // A web worker that runs the engine, in a frame that has no network and none of the page's storage. If it hangs or dies, it is replaced.
-import { make } from "../../ActorLab.Lab/Live/Page/dom.js";
+import { make } from "../live/dom.js";
 import { index, load, parse } from "./site.js";
 
 /** The worker is gone: it was stopped, it crashed, or it took too long. */
