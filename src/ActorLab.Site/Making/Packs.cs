@@ -9,7 +9,7 @@ namespace ActorLab.Playground;
 
 /// <summary>
 /// Puts the runtime and the assemblies into a few compressed files, so that their size does not depend on the web server. A pack is the
-/// gzip of a line of JSON, which lists names and lengths, followed by the files.
+/// gzip of a line of JSON, which lists names, lengths and transposed tables, followed by the files.
 /// </summary>
 /// <remarks>
 /// The page starts with <c>runtime</c> and <c>lean</c>, which is trimmed to what the lab's own algorithms use. For a reader's code and for
@@ -89,7 +89,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     private byte[] Smallest(string name, List<SiteFile> files) => name switch
     {
-        "lean" => Compress(Trimmer.Trim(inputs, files, Untrimmed), CompressionLevel.SmallestSize),
+        "lean" => Compress([.. Trimmer.Trim(inputs, files, Untrimmed).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize),
         "runtime" => Compress(files, CompressionLevel.SmallestSize),
         _ => Compress(files, CompressionLevel.Optimal),
     };
@@ -108,10 +108,13 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private static byte[] Join(List<SiteFile> files)
     {
         using var joined = new MemoryStream();
-        joined.Write(Encoding.UTF8.GetBytes(files.ToJson(file => new JsonArray(file.Name, file.Bytes.Length)).ToJsonString() + "\n"));
+        joined.Write(Encoding.UTF8.GetBytes(files.ToJson(EntryOf).ToJsonString() + "\n"));
         files.ForEach(file => joined.Write(file.Bytes));
         return joined.ToArray();
     }
+
+    private static JsonArray EntryOf(SiteFile file) => new(
+        file.Name, file.Bytes.Length, file.Tables.ToJson(table => new JsonArray(table.Start, table.Rows, table.Width, table.DeltaColumns)));
 
     private static byte[] ForBrowser(Inputs inputs, string name) =>
         WithoutUnreadParts(WithRoles.Contains(name) ? LineMarks.Add(inputs.Read(name), inputs.Read) : inputs.Read(name));

@@ -3,7 +3,11 @@ using System.Runtime.Loader;
 
 namespace ActorLab.Playground;
 
-internal sealed record SiteFile(string Name, byte[] Bytes);
+internal sealed record SiteFile(string Name, byte[] Bytes)
+{
+    /// <summary>The parts of it that <see cref="MetadataColumns"/> has rearranged.</summary>
+    public IReadOnlyList<TransposedTable> Tables { get; init; } = [];
+}
 
 /// <summary>Runs .NET's own trimmer.</summary>
 internal static class Trimmer

@@ -5,17 +5,36 @@
 const NOWHERE = JSON.stringify("https://engine.invalid/dotnet.js");
 
 /**
+ * Undoes what MetadataColumns.cs has done to a table of an assembly.
+ * @param {Uint8Array} file
+ * @param {number[]} table
+ */
+function restoreRows(file, [start, rows, width, deltaColumns]) {
+  const columns = file.slice(start, start + rows * width);
+  for (let column = 0; column < width; column++) {
+    const isDelta = (deltaColumns >> column) & 1;
+    let value = 0;
+    for (let row = 0; row < rows; row++) {
+      value = (columns[column * rows + row] + (isDelta ? value : 0)) & 255;
+      file[start + row * width + column] = value;
+    }
+  }
+}
+
+/**
  * @param {Blob} pack
  * @returns {Promise<[string, ArrayBuffer][]>} Its files.
  */
 async function unpack(pack) {
   const bytes = await new Response(pack.stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
   let end = new Uint8Array(bytes).indexOf(10) + 1;
-  /** @type {[string, number][]} */
+  /** @type {[string, number, number[][]?][]} */
   const list = JSON.parse(new TextDecoder().decode(bytes.slice(0, end)));
-  return list.map(([name, length]) => {
+  return list.map(([name, length, tables = []]) => {
     end += length;
-    return [name, bytes.slice(end - length, end)];
+    const file = bytes.slice(end - length, end);
+    for (const table of tables) restoreRows(new Uint8Array(file), table);
+    return [name, file];
   });
 }
 
