@@ -1,5 +1,5 @@
 // A lesson of the course. An engine of its own holds it, runs its steps and judges them; this passes on the reader's clicks.
-import { make } from "../live/dom.js";
+import { button, make } from "../live/dom.js";
 import { part } from "../live/held.js";
 import { showLesson } from "../live/lesson-view.js";
 import { Engine, Stopped } from "./engine.js";
@@ -15,18 +15,49 @@ let answered = [];
 const engine = new Engine(["whole", "exhibits", "commands"], () => [{ do: "use", holders: index.holders }, ...answered]);
 
 /**
- * @param {string} name
+ * Another engine might not reach the same step from the same requests, so its progress is kept apart.
+ * @param {string} name Of a lesson.
+ */
+const keyOf = name => `actorlab.lesson.1 ${name} ${index.packs.whole.file}`;
+
+/**
+ * @param {LessonFile} file
+ * @returns {{answered: typeof answered, lesson: Lesson} | undefined} Where this tab left the lesson, unless its text has changed.
+ */
+function progressOf({ start, first }) {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(keyOf(first.name)) ?? "null");
+    return kept && kept.lesson.phase !== "finished" && JSON.stringify(kept.answered[0]) === JSON.stringify(start) ? kept : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** @param {Lesson} lesson */
+function keepProgress(lesson) {
+  try {
+    sessionStorage.setItem(keyOf(lesson.name), JSON.stringify({ answered, lesson }));
+  } catch (error) {
+    console.debug("The browser does not keep this lesson's progress.", error);
+  }
+}
+
+/**
+ * @param {string} typed The lesson's name, in any case.
  * @param {AbortSignal} left Aborted when the reader goes elsewhere.
  */
-export async function openLesson(name, left) {
+export async function openLesson(typed, left) {
+  const name = typed.toLowerCase();
   if (!index.lessons.some(one => one.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
   /** @type {LessonFile} */
   const { start, first } = await loadJson(`lessons/${name}.json`);
   if (left.aborted) return;
   const panel = make("section", { "id": "lesson", "aria-label": "Lesson" });
   const place = make("p", { id: "lesson-place", class: "hint" }, "This page has no real nodes. To take the lesson in a lab: ",
-    make("code", {}, `lab learn ${name}`), start.source.owner && [" · ", make("a", { href: `#${start.source.owner}` }, "Watch the algorithm")]);
-  let lesson = first;
+    make("code", {}, `lab learn ${name}`), start.source.owner && [" · ", make("a", { href: `#${start.source.owner}` }, "Watch the algorithm")],
+    " ", button("Start over", startOver));
+  const kept = progressOf({ start, first });
+  let lesson = kept?.lesson ?? first;
   let isStarting = true;
 
   /** @param {Partial<Lesson>} [passing] What is shown only until the engine answers. */
@@ -40,12 +71,22 @@ export async function openLesson(name, left) {
     try {
       lesson = await engine.ask(request, { onProgress: text => panel.querySelector("[role=alert]").replaceChildren(text) });
       answered.push(request);
+      keepProgress(lesson);
       isStarting = false;
       show();
     } catch (error) {
       isStarting = true;
       show({ note: error instanceof Stopped ? null : /** @type {Error} */ (error).message });
     }
+  }
+
+  function startOver() {
+    engine.stop();
+    answered = [start];
+    lesson = first;
+    isStarting = true;
+    keepProgress(lesson);
+    show();
   }
 
   left.addEventListener("abort", () => {
@@ -56,7 +97,7 @@ export async function openLesson(name, left) {
   document.title = `${first.title} · ActorLab playground`;
   part("gallery").after(panel, place);
   show();
-  answered = [start];
+  answered = kept?.answered ?? [start];
   // If the engine cannot start, the reader's first click says so.
   engine.ask({ do: "use", holders: index.holders }).then(() => { isStarting = false; }, () => {});
 }

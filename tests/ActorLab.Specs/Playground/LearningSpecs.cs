@@ -18,9 +18,16 @@ public sealed class LearningSpecs
         await page.Press("Run this");
         await page.Shows("#lesson .why.not", "majority of its four reports");
         await page.Press("Next step");
+        await page.Shows("#lesson", "step 2 of");
+        await page.Visit("#");
+        await page.ClickAsync("#gallery a[href='#lesson/byzantine-generals']");
+        await page.Shows("#lesson", "step 2 of");
+        await page.ReloadAsync();
         await page.Press("Go on without predicting");
         await page.Press("Run this");
         await page.Shows("#lesson .why", "cannot tell the two cases apart");
+        await page.Press("Start over");
+        await page.Shows("#lesson", "step 1 of");
 
         await page.Visit("#lesson/attacks");
         for (var skipped = 0; skipped < 2; skipped++)
