@@ -6,6 +6,10 @@ namespace ActorLab.Playground;
 /// <summary>The list of all that can be played, which the page shows before the engine has loaded, and the source of each.</summary>
 internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algorithms, bool isPublished)
 {
+    /// <summary>The front page's topics, in the course's order. A topic may choose the values and the seed of its first run.</summary>
+    private readonly JsonArray _chapters =
+        JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/topics.json")))!.AsArray();
+
     /// <summary>The type whose static property is an algorithm. Of several, the one that needs the least of a real cluster.</summary>
     public static Type HolderOf(Algorithm algorithm) => (
         from assembly in algorithm.Families.Select(family => family.Build.Method.Module.Assembly).Append(typeof(ClassicList).Assembly)
@@ -41,6 +45,7 @@ internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algor
         {
             ["holders"] = HoldersOf(algorithms.All),
             ["algorithms"] = algorithms.All.ToJson(EntryOf),
+            ["chapters"] = _chapters.DeepClone(),
             ["models"] = Models(),
             ["exercises"] = Grading.Tasks.ToJson(task => ExerciseOf(task.Name, task.Summary)),
         };
@@ -84,14 +89,24 @@ internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algor
             $"sources/{algorithm.Name}.json", () => SourcesOf(project, isWhole ? files.Keys : new Dependents().UsedBy(files, file)));
         var family = algorithm.Families.FirstOrDefault();
         var values = family is null ? default : WorthWatching(family);
+        var topic = _chapters.SelectMany(chapter => chapter!.List("topics"))
+            .FirstOrDefault(topic => topic!.Text("opens") == NamesOf(algorithm).FirstOrDefault());
+        if (topic?["values"] is JsonObject chosen)
+        {
+            values = Map.Of([.. chosen.Select(pair => (pair.Key, (int)pair.Value!))]);
+        }
+
         var scenario = family?.With(values);
         return new JsonObject
         {
             ["name"] = algorithm.Name,
+            ["title"] = topic?.Text("title") ?? algorithm.Name,
+            ["aliases"] = algorithm.Aliases.ToJson(),
             ["summary"] = algorithm.Summary,
             ["paper"] = algorithm.Paper,
             ["scenarios"] = NamesOf(algorithm).ToJson(),
             ["values"] = new JsonObject(values.Select(pair => KeyValuePair.Create(pair.Key, (JsonNode?)pair.Value))),
+            ["seed"] = topic?.Number("seed") ?? 1,
             ["nodes"] = scenario?.Nodes.Count ?? 0,
             ["role"] = scenario?.Placements.Select(placement => placement.Role.RoleType)
                 .FirstOrDefault(role => role.Namespace == holder.Namespace)?.Name.Split('`')[0],

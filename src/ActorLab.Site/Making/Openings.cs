@@ -14,9 +14,8 @@ internal static class Openings
         var use = $$"""{"do": "use", "holders": {{gallery["holders"]}} }""";
         foreach (var algorithm in gallery.List("algorithms").Where(one => one!.Count("nodes") > 0))
         {
-            var setup =
-                new JsonObject { ["name"] = algorithm!["scenarios"]![0]!.DeepClone(), ["values"] = algorithm["values"]!.DeepClone() };
-            site.Add($"openings/{algorithm.Text("name")}.pack", () =>
+            var setup = SetupOf(algorithm!);
+            site.Add($"openings/{algorithm!.Text("name")}.pack", () =>
             {
                 var engine = new Engine(inputs.Read, _ => { });
                 engine.Ask(use);
@@ -26,6 +25,15 @@ internal static class Openings
             });
         }
     }
+
+    /// <summary>The run that an algorithm's bare name opens.</summary>
+    /// <param name="algorithm">Its entry in the gallery.</param>
+    public static JsonObject SetupOf(JsonNode algorithm) => new()
+    {
+        ["name"] = algorithm["scenarios"]![0]!.DeepClone(),
+        ["values"] = algorithm["values"]!.DeepClone(),
+        ["seed"] = algorithm["seed"]!.DeepClone(),
+    };
 
     public static byte[] Packed(string text)
     {

@@ -1,6 +1,6 @@
 // A web worker that runs the engine, in a frame that has no network and none of the page's storage. If it hangs or dies, it is replaced.
 import { make } from "../live/dom.js";
-import { index, load, parse } from "./site.js";
+import { index, loadEngine, parse } from "./site.js";
 
 /** The worker is gone: it was stopped, it crashed, or it took too long. */
 export class Lost extends Error {}
@@ -103,12 +103,11 @@ export class Engine {
     const frame = make("iframe", { src: new URL("sandbox.html", import.meta.url), sandbox: "allow-scripts", hidden: "" });
     const loaded = new Promise(resolve => frame.addEventListener("load", resolve, { once: true }));
     const names = ["runtime", ...this.packs.size > 0 ? new Set(["whole", ...this.packs]) : ["lean"]];
-    const packs = Promise.all(names.map(name => load(index.packs[name].file)));
     this.#started = [...this.packs];
     this.#frame = frame;
-    this.#port = Promise.all([load("play/worker.js"), packs, loaded]).then(([worker, blobs]) => {
+    this.#port = Promise.all([loadEngine(names), loaded]).then(([[worker, ...packs]]) => {
       const { port1, port2 } = new MessageChannel();
-      frame.contentWindow?.postMessage({ worker, packs: blobs }, "*", [port2]);
+      frame.contentWindow?.postMessage({ worker, packs }, "*", [port2]);
       return port1;
     });
     const onRefusal = (/** @type {MessageEvent} */ { source, data }) => {

@@ -1,6 +1,6 @@
 // The address of a run. It is a name, such as #raft, or #1/ and the whole run: JSON, deflated, in base64url.
 // Links are stored data. A new form gets a new number, and this one is read for ever.
-import { algorithmOf, index, loadJson, parse, puzzleOf } from "./site.js";
+import { algorithmOf, firstRunOf, index, loadJson, parse, puzzleOf } from "./site.js";
 
 /** @typedef {import("./types.js").Link} Link */
 
@@ -73,23 +73,42 @@ async function figureOf(name) {
   return figures[name];
 }
 
+/** @param {string} name */
+const slugOf = name => name.toLowerCase().replace(/%20|[ _]/g, "-").replace(/%27|'/g, "");
+
+/**
+ * The name of a scenario or model always means itself. Usual names, such as "bitcoin", come after those.
+ * @param {string} typed A name, and perhaps a colon and a mutant.
+ */
+function scenarioNamed(typed) {
+  const [name, ...mutant] = slugOf(typed).split(":");
+  const isOwnName = algorithmOf(name) || index.models.some(model => model.name === name);
+  const algorithm = index.algorithms.find(known => [known.name, ...known.aliases].includes(name));
+  const topic = index.chapters.flatMap(chapter => chapter.topics)
+    .find(known => [known.name, slugOf(known.title), ...known.aliases ?? []].includes(name));
+  const found = isOwnName ? name : algorithm?.scenarios[0] ?? topic?.opens;
+  return found ? [found, ...mutant].join(":") : typed;
+}
+
 /**
  * @param {string} fragment Without its #.
  * @returns {Promise<Link>}
  */
 export async function readLink(fragment) {
-  const [first, second = ""] = fragment.replaceAll("%3A", ":").split("/");
+  const [typed, second = ""] = fragment.replace(/%3A/gi, ":").split("/");
+  const first = typed.toLowerCase();
   if (first === VERSION) return await unpack(second);
   if (/^\d+$/.test(first)) throw new Error("This link was made by a newer playground than this one.");
   if (first === "own") return { folder: { kind: "own", name: "own" } };
-  if (first === "exercise") return { folder: { kind: "exercise", name: second } };
-  if (first === "figure") return await figureOf(second);
-  const name = second || first;
+  if (first === "exercise") return { folder: { kind: "exercise", name: slugOf(second) } };
+  if (first === "figure") return await figureOf(slugOf(second));
+  const name = scenarioNamed(second || typed);
   const puzzle = await puzzleOf(name);
   const model = index.models.find(one => one.name === name);
   if (first === "puzzle" && puzzle) return { saved: { setup: puzzle.steered ?? puzzle.watched }, puzzle: name };
   if (!model && !algorithmOf(name)) throw new Error(`The playground has nothing called “${name.slice(0, 60)}”.`);
   const steered = first === "steer" || model?.hasRoles === false;
-  const values = !steered && algorithmOf(name)?.scenarios[0] === name ? algorithmOf(name)?.values : undefined;
-  return { saved: { setup: { values, ...(steered ? puzzle?.steered : puzzle?.watched), name, steered } } };
+  const algorithm = algorithmOf(name);
+  if (!steered && algorithm?.scenarios[0] === name) return { saved: firstRunOf(algorithm) };
+  return { saved: { setup: { ...(steered ? puzzle?.steered : puzzle?.watched), name, steered } } };
 }

@@ -11,7 +11,8 @@ const downloads = new Map();
  */
 export function load(path) {
   // The index names the packs, and each deployment renames those, so a cached index would survive a reload and name none.
-  const cache = path === "gallery.pack" ? "no-cache" : "default";
+  // The worker reads the packs, so it must be as new as they are.
+  const cache = path === "gallery.pack" || path === "play/worker.js" ? "no-cache" : "default";
   const download = downloads.get(path) ?? fetch(new URL(`../${path}`, import.meta.url), { cache })
     .then(response => response.ok ? response.blob() : Promise.reject())
     .catch(() => {
@@ -41,11 +42,37 @@ export function tell(what) {
   put(part("notice"), sentence && [sentence, button("✕", () => tell(), { "aria-label": "Dismiss" })]);
 }
 
-/** @type {import("./types.js").Index} */
-export const index = await loadPacked("gallery.pack").catch(error => {
+/** @returns {Promise<import("./types.js").Index>} */
+async function loadIndex() {
+  const missing = ["WebAssembly", "DecompressionStream"].filter(feature => !Reflect.get(globalThis, feature));
+  if (missing.length > 0) {
+    throw new Error(`The playground needs ${missing.join(" and ")}, which this browser lacks or has turned off. Try a current browser.`);
+  }
+  return await loadPacked("gallery.pack");
+}
+
+export const index = await loadIndex().catch(error => {
   tell(error);
   throw error;
 });
+
+/**
+ * A deployment since the page was opened has renamed the packs. Then the engine is taken from the new deployment.
+ * @param {string[]} names Of packs.
+ * @returns {Promise<Blob[]>} The worker's script, and then the packs.
+ */
+export async function loadEngine(names) {
+  const loadAll = () => Promise.all(["play/worker.js", ...names.map(name => index.packs[name].file)].map(load));
+  try {
+    return await loadAll();
+  } catch {
+    downloads.delete("gallery.pack");
+    const { packs, holders } = await loadIndex();
+    Object.assign(index, { packs, holders });
+    downloads.delete("play/worker.js");
+    return await loadAll();
+  }
+}
 
 /** @param {string} scenario Or one of its mutants. */
 export const algorithmOf = scenario => index.algorithms.find(one => one.scenarios.includes(scenario.split(":")[0]));
@@ -62,12 +89,17 @@ export async function puzzleOf(name = "") {
 }
 
 /**
+ * @param {import("./types.js").Algorithm} algorithm
+ * @returns {import("./types.js").Saved} The run that its bare name opens.
+ */
+export const firstRunOf = ({ values, seed, scenarios: [name] }) => ({ setup: { values, seed, name, steered: false } });
+
+/**
  * @param {import("./types.js").Saved} saved
  * @returns {Promise<import("./types.js").Frame[]>} Its first frames, which the build has recorded if the gallery starts this run.
  */
 export async function openingOf(saved) {
   const algorithm = algorithmOf(saved.setup.name);
-  const ofGallery = { setup: { values: algorithm?.values, name: algorithm?.scenarios[0], steered: false } };
-  if (!algorithm?.nodes || JSON.stringify(saved) !== JSON.stringify(ofGallery)) return [];
+  if (!algorithm?.nodes || JSON.stringify(saved) !== JSON.stringify(firstRunOf(algorithm))) return [];
   return loadPacked(`openings/${algorithm.name}.pack`);
 }

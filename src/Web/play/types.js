@@ -25,10 +25,13 @@
  * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[], loopsTo?: number}} Puzzle
  *   The settings in which the simulator and the checker catch a mutant.
  * @typedef {{name: string, summary: string, paper: string, scenarios: string[], values: Record<string, number>, nodes: number, role?: string,
- *   puzzles: {name: string, goal: string}[]}} Algorithm
+ *   title: string, aliases: string[], seed: number, puzzles: {name: string, goal: string}[]}} Algorithm
+ * @typedef {{name: string, title: string, opens: string, idea: string, lessons?: string[], aliases?: string[]}} Topic
+ *   A card of the front page. It `opens` a scenario or a model.
  * @typedef {{name: string, summary: string, paper: string, hasRoles: boolean, isLock: boolean}} Model
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
+ *   chapters: {title: string, topics: Topic[]}[],
  *   lessons: {name: string, title: string, steps: number, runnable: number}[], packs: Record<string, Pack>}} Index
  *
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own or exercise.
