@@ -24,6 +24,7 @@ internal static class BenOrFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [Rounds(run)],
         Label = message => SaidIn(message) is var (round, verb, value) ? $"{verb} {ConsensusFigures.TextOf(value)} (round {round})" : null,
     };
@@ -98,6 +99,16 @@ internal static class BenOrFigures
     {
         public (int Round, string Verb) Earlier => Step.Verb == Reports ? (Step.Round - 1, Proposals) : (Step.Round, Reports);
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        BenOrState process => new(
+            ("input", Cards.OrNothing(process.Disk.Input)),
+            ("round", Cards.OrNothing(process.At?.Round)),
+            ("decided", Cards.OrNothing(process.Disk.Decided))),
+        HostState { Latest: { } latest } host when host.Parts.Find(latest) is { } part => CardOf(part.Process),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

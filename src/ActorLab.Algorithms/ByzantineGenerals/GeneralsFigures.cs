@@ -12,6 +12,7 @@ internal static class GeneralsFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = Draw,
         Label = message => ((message as CampMessage.Word)?.Said ?? message) is GeneralsMessage said
             ? LabelOf(said.Saying.Path, said.Saying.Order)
@@ -164,6 +165,16 @@ internal static class GeneralsFigures
         path.Count < 2 ? order : $"{order}, quoting {path.Generals[path.Count - 2]}";
 
     private sealed record Told(PastMessage Sent, RelayPath Path, string Order);
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        GeneralState.Loyal loyal => new(
+            ("holds", Cards.List(loyal.Heard.Values.Concat(loyal.Signed.Keys).CountBy(order => order)
+                .Select(same => $"{same.Value} {same.Key}"))),
+            ("decides", loyal.Decision is { } decision ? new Box(decision, InkOf(decision)) : Cards.OrNothing(null))),
+        CampState camp when camp.Battles.Values.LastOrDefault()?.General is { } general => CardOf(general),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

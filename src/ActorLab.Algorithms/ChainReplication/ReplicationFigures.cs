@@ -11,6 +11,8 @@ internal static class ReplicationFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Rows,
         Figures = Draw,
         IsPlumbing = message => message is Configure or Alive or Update { Writer: null },
         Label = message => message switch
@@ -65,6 +67,14 @@ internal static class ReplicationFigures
 
         string TextOf(NodeId node) => $"{run.NameOf(node)}\n{SafeText.Shorten($"{HeldBy(node)}", 30)}";
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        ChainServerState { Disk.Copy.Contents: var copy } server =>
+            new(("value", Cards.OrNothing(copy.Value)), ("version", $"{copy.Version}")) { Status = server.Duty },
+        ChainMasterState { Disk.Chain: var chain } => new(("chain", string.Join(" → ", chain.Servers)), ("epoch", $"{chain.Epoch}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

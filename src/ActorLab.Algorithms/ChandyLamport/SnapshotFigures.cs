@@ -18,6 +18,7 @@ internal static class SnapshotFigures
     public static Illustration Of(long money, Func<object, long?> amountOf, Func<object, SnapshotId?> markerOf) => new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [Cut(run, money, amountOf, markerOf)],
         Label = message => amountOf(message) is { } amount ? $"${amount}" : markerOf(message) is { } id ? $"marker {id}" : null,
     };
@@ -113,6 +114,16 @@ internal static class SnapshotFigures
         return $"Snapshot {id}{(isComplete ? "" : ", so far")}: {string.Join(" + ", parts.Values.Select(part => $"${part.State}"))} in "
             + $"accounts + ${whole.InFlight} recorded in channels = ${whole.Total}.";
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        IHasAccount { Account: var account } when account.Parts.Values.OrderBy(part => !part.IsComplete).LastOrDefault() is { } part => new(
+            ("balance", $"${account.Balance}"),
+            ("recorded", new($"${part.State}", Ink.Purple)),
+            ("in channels", new($"${part.Channels.Values.Sum(amounts => amounts.Sum())}", Ink.Purple))),
+        IHasAccount { Account: var account } => new(("balance", $"${account.Balance}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

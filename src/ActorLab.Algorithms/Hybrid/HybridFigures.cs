@@ -11,6 +11,7 @@ internal static class HybridFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [Events(run)],
         Label = message => (message as HybridMessage.Stamped)?.Sent.ToString(),
         IsPlumbing = message => message is HybridMessage.Accepted,
@@ -35,6 +36,12 @@ internal static class HybridFigures
 
     private static Box BoxOf(HybridDisk disk) =>
         new($"{disk.Clock}\nclock {ClockText.Moment(disk.Physical)}", disk.Clock.Wall > disk.Physical ? Ink.Orange : Ink.Blue);
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        HybridState process => new(("clock", $"{process.Disk.Clock}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

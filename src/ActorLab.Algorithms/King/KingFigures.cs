@@ -11,6 +11,7 @@ internal static class KingFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [Phases(run)],
         Label = message => MeetingForm.LabelOf<KingMessage>(message, LabelOf),
         IsTraitor = IsTraitor,
@@ -112,6 +113,13 @@ internal static class KingFigures
             : $"keeps {after.X}\nhears nothing";
         return new Box(deed, Box.InkOf(after.X));
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        MemberState<KingState> { Process: { } process } => CardOf(process),
+        KingState process => new(("value", Cards.OrNothing(process.X)), ("heard", Cards.List(process.Heard.Values.OfType<int>()))),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

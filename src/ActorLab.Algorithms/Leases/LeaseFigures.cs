@@ -11,6 +11,8 @@ internal static class LeaseFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Columns,
         Figures = run => run.All<FileState>().Select(file => Writes(run, file.State.Disk)),
         Label = message => message is LeaseMessage.Write write ? $"write with token {write.Token}" : null,
     };
@@ -35,6 +37,16 @@ internal static class LeaseFigures
         _ when attempt.IsLate || earlier.Exists(one => one.IsAccepted && one.Write.Token > attempt.Write.Token) =>
             new Box($"token {attempt.Write.Token}\nwritten late", Ink.Bad),
         _ => new Box($"token {attempt.Write.Token}\nwritten", Box.InkOf(attempt.Write.Token)),
+    };
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        FileState { Disk.Content: var content } =>
+            new(("writer", Cards.OrNothing(content?.Writer)), ("token", Cards.OrNothing(content?.Write.Token))),
+        SingleStoreState store => CardOf(store.Disk),
+        LockClientState client => CardOf(client.Known),
+        LockRecord record => new(("holder", Cards.OrNothing(record.Holder)), ("token", $"{record.Token}")),
+        _ => null,
     };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch

@@ -14,6 +14,9 @@ internal static class MultiPaxosFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Columns,
+        Roles = ["client", "leader", "acceptor", "learner"],
         Figures = run => [Slots(run)],
         Label = message => message switch
         {
@@ -50,6 +53,14 @@ internal static class MultiPaxosFigures
 
         bool HasMajority(Vote vote) => votes.Count(one => one.Vote == vote) >= Quorums.Majority(acceptors.Count);
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        LeaderState leader => new(("ballot", Cards.OrNothing(leader.Highest)), ("leader", Cards.OrNothing(leader.LeaderId))),
+        AcceptorState { Disk: var disk } => new(("promised", Cards.OrNothing(disk.Promised)), ("votes", $"{disk.Votes.Count}")),
+        LearnerState learner => new(("executed", $"{learner.Executed}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -11,6 +11,8 @@ internal static class PbftFigures
     public static Illustration Of(PbftGroup group) => new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Columns,
         Figures = run => Draw(run, group),
         Label = message => message switch
         {
@@ -82,6 +84,12 @@ internal static class PbftFigures
     private static string BatchOf(Vote vote) => PbftLive.Brief(vote.Digest);
 
     private static Ink InkOf(Vote vote) => Box.InkOf(vote.Digest.Sum(letter => letter));
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        ReplicaState replica => new(("view", $"{replica.View}"), ("executed", $"{replica.Executed}")) { Row = "log" },
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

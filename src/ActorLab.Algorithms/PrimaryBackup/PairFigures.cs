@@ -11,6 +11,8 @@ internal static class PairFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Rows,
         Figures = run => [Draw(run)],
         Label = message => message switch
         {
@@ -74,6 +76,13 @@ internal static class PairFigures
 
     private static PastMessage? LastAnswerOf(NodeId server, RunSoFar run) =>
         run.Messages.LastOrDefault(sent => sent.From == PairServer.At(server) && sent.Message is RegisterMessage.Reply);
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        PairState { Disk: var disk } => new(("value", Cards.OrNothing(disk.Copy.Contents.Value)), ("view", $"{disk.View.Number}")),
+        ArbiterState { Disk: var view } => new(("view", $"{view.Number}"), ("primary", $"{view.Primary}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

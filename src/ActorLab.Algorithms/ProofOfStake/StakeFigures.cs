@@ -13,6 +13,7 @@ internal static class StakeFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [BlockFigure.Of<ValidatorState, AppliedBlock>(run, Rule + Minority(run), state => state.Tree, BoxOf)],
     };
 
@@ -54,6 +55,13 @@ internal static class StakeFigures
 
     private static string ShareOf(Registry registry, IEnumerable<NodeId> nodes) =>
         $"{100 * registry.StakeOf(nodes, registry.Dynasty) / Math.Max(1, registry.TotalStake(registry.Dynasty))}%";
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        ValidatorState validator =>
+            new(("height", $"{validator.Tree.Head.Height}"), ("justified", $"epoch {validator.Registry.Justified.Epoch}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

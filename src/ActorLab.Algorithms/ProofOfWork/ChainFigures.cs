@@ -13,6 +13,7 @@ internal static class ChainFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [BlockFigure.Of<MinerState, Block>(run, Rule, state => state.Tree, BoxOf)],
     };
 
@@ -21,6 +22,12 @@ internal static class ChainFigures
         var payments = block.Value.Payments.IsEmpty ? "" : $"\n{Counted.Of(block.Value.Payments.Count, "payment")}";
         return new Box($"#{block.Height} mined\nby {block.Value.Coinbase.Miner}{payments}", Ink.Blue);
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        MinerState miner => new(("head", $"{miner.Tree.Head.Hash}"[^6..]), ("mempool", $"{miner.Mempool.Payments.Count}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

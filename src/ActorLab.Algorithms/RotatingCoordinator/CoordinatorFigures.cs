@@ -9,6 +9,7 @@ internal static class CoordinatorFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run =>
         [
             ConsensusFigures.Processes<CoordinatedState>(
@@ -23,6 +24,15 @@ internal static class CoordinatorFigures
             Core.Timer timer => timer == Inputs.Begin ? "starts round 1" : "suspects the coordinator",
             _ => null,
         },
+    };
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        CoordinatedState process => new(
+            ("round", $"{process.Round}"),
+            ("estimate", Cards.OrNothing(process.Estimate)),
+            ("decided", Cards.OrNothing(process.Disk.Decided))),
+        _ => null,
     };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch

@@ -13,6 +13,10 @@ internal static class PaxosFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = PaxosCards.Of,
+        Groups = PaxosCards.Majorities,
+        Layout = StageLayout.Columns,
+        Roles = ["client", "proposer", "acceptor", "learner"],
         Figures = run => [Ballots(run)],
         Label = message => message switch
         {
@@ -59,7 +63,7 @@ internal static class PaxosFigures
                 return new Box($"{text}\nnot the chosen value", Ink.Bad);
             }
 
-            return accepted is [var first, ..] ? new Box(text, Box.InkOf(first.Sum(letter => letter))) : new Box(text, IsDashed: true);
+            return accepted is [var first, ..] ? new Box(text, PaxosCards.InkOf(first)) : new Box(text, IsDashed: true);
         }
 
         Box OutcomeOf(Ballot ballot) => new(

@@ -15,6 +15,9 @@ internal static class SpannerFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Columns,
+        Roles = ["gateway"],
         Figures = run => [Groups(run), Commit(run)],
         Label = LabelOf,
         IsPlumbing = message => message is FindLeader or Ticket or ChooseTimestamp or RaftMessage.Persisted
@@ -143,6 +146,13 @@ internal static class SpannerFigures
     }
 
     private sealed record Entry(TransactionId Transaction, string Group, NodeId Leader, string Text, Ink Ink);
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        ReplicaState { Raft: var raft } =>
+            RaftFigures.Illustration.Card(raft)! with { Fields = [("committed", $"{raft.CommitIndex}")], Row = null },
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

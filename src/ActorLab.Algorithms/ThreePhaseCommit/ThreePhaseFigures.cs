@@ -13,6 +13,7 @@ internal static class ThreePhaseFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = Draw,
         Label = message => message switch
         {
@@ -62,6 +63,15 @@ internal static class ThreePhaseFigures
         Input.Expire => "its timeout",
         Input.Boot => "its restart",
         _ => "the request",
+    };
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        SiteState { Disk: var disk } site => new(
+            ("undecided", Cards.List(disk.Open.Keys)),
+            ("prepared", Cards.List(disk.Prepared)),
+            ("waits for", Cards.List(site.Rounds.Values.SelectMany(round => round.Missing).Distinct()))),
+        _ => null,
     };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch

@@ -10,6 +10,8 @@ internal static class CommitFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Columns,
         Figures = Draw,
         Label = message => SaidIn(message)?.Text,
     };
@@ -76,6 +78,17 @@ internal static class CommitFigures
         Decide decide => (decide.Transaction, $"{decide.Decision}"),
         DecisionRequest ask => (ask.Transaction, "decision?"),
         Acknowledge done => (done.Transaction, "ack"),
+        _ => null,
+    };
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        CoordinatorState coordinator => new(
+            ("Yes votes", Cards.List(coordinator.Open.Values.Select(voting => $"{voting.Yes.Count} of {voting.Participants.Count}"))),
+            ("commits", Cards.List(coordinator.Disk.Committed.Keys))),
+        ParticipantState { Log: var log } => new(
+            ("in doubt", Cards.List(log.InDoubt.Select(open => open.Key))),
+            ("decided", Cards.List(log.Decided.TakeLast(1).Select(last => $"{last.Value} {last.Key}")))),
         _ => null,
     };
 

@@ -52,6 +52,8 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
         var shown = _shown.GetOrCreateValue(running);
         var isSame = onlyChanges && shown.Value == rows;
         shown.Value = rows;
+        var actors = states.Select(one => Staging.ActorOf(
+            running.Scenario.Illustration, entry.Live, one.Role, one.State, TallyOf(running, entry.Live, one.Role, one.State))).ToArray();
         return new Glimpse(
             running.Plan.Label,
             Short(CaptionOf(running.Roles, states.Select(one => entry.Live.Caption(one.State)))),
@@ -61,8 +63,8 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
             isSame ? null : [.. rows.Where((_, place) => place < MaxRows).Select(Bounded)],
             running.Activity.Take(entry.Live))
         {
-            Tallies = [.. states.Select(one => TallyOf(running, entry.Live, one.Role, one.State)).OfType<LiveTally>().Take(MaxTallies)
-                .Select(tally => tally with { What = Short(tally.What) })],
+            Actors = FrameJson.Of(actors),
+            Tallies = [.. actors.Select(actor => actor.Tally).OfType<LiveTally>().Take(MaxTallies)],
             IsTraitor = states.Exists(one => entry.Live.IsTraitor(one.State)),
         };
     }

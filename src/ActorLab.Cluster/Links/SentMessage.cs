@@ -12,5 +12,8 @@ internal sealed record SentMessage(Effect.Send Send, long Number, int Bytes, Pas
 
     public string? LostTo => Passage.LostTo;
 
+    /// <summary>Set only for the live page.</summary>
+    public string? FromRole { get; init; }
+
     public bool IsLie => TraitorNotes.IsLie(Effects, Send);
 }

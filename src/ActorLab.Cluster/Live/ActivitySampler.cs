@@ -76,7 +76,12 @@ public sealed class ActivitySampler
     }
 
     private static SeenMessage Seen(object message) => message is SentMessage sent
-        ? new(sent.Send.To.Node.Name, MessageNames.Of(sent.Send.Message), sent.LostTo is not null, 0) { IsLie = sent.IsLie }
+        ? new(sent.Send.To.Node.Name, MessageNames.Of(sent.Send.Message), sent.LostTo is not null, 0)
+        {
+            IsLie = sent.IsLie,
+            FromRole = sent.FromRole,
+            ToRole = sent.Send.To.Role,
+        }
         : (SeenMessage)message;
 
     private void Count(object message)

@@ -16,6 +16,9 @@ public sealed record Glimpse(
     public IReadOnlyList<LiveTally> Tallies { get; init; } = [];
 
     public bool IsTraitor { get; init; }
+
+    /// <summary>The cards of its actors, as the page reads them.</summary>
+    public System.Text.Json.Nodes.JsonNode? Actors { get; init; }
 }
 
 /// <inheritdoc cref="StateRow"/>
@@ -36,6 +39,12 @@ public sealed record SeenMessage(string To, string Name, bool IsLost, long Age)
 {
     /// <summary>A traitor sent it in the place of the truth.</summary>
     public bool IsLie { get; init; }
+
+    /// <summary>Null for a program, which has no roles.</summary>
+    public string? FromRole { get; init; }
+
+    /// <inheritdoc cref="FromRole"/>
+    public string? ToRole { get; init; }
 }
 
 /// <summary>An operation that ended, and how many milliseconds before the look it did.</summary>

@@ -11,7 +11,7 @@ internal sealed partial class RoleEngine
         }
         else if (_setup.Activity.IsWatched && sent.Send.To.Node != _setup.Self.Node && sent.Send.To.Node != Address.Outside.Node)
         {
-            _setup.Activity.Sent(sent with { Effects = turn.Effects });
+            _setup.Activity.Sent(sent with { Effects = turn.Effects, FromRole = _setup.Self.Role });
         }
 
         var index = _setup.Trace.Record(

@@ -17,6 +17,8 @@ internal static class FigureJson
 
     public static JsonArray Of(IEnumerable<Figure> figures) => ListOf(figures, Of);
 
+    public static string NameOf(Ink ink) => Inks.ElementAtOrDefault((int)ink) ?? "";
+
     private static JsonObject Of(Figure figure)
     {
         var json = new JsonObject
@@ -46,7 +48,7 @@ internal static class FigureJson
     private static JsonObject Of(Box box) => new()
     {
         ["text"] = string.Join('\n', (box.Text ?? "").Split('\n').Take(MaxLines).Select(Short)),
-        ["ink"] = Inks.ElementAtOrDefault((int)box.Ink) + (box.IsDashed ? " dashed" : ""),
+        ["ink"] = NameOf(box.Ink) + (box.IsDashed ? " dashed" : ""),
     };
 
     private static JsonObject Of(Arrow arrow) => With(arrow.Label, ("from", Short(arrow.From)), ("to", Short(arrow.To)));

@@ -20,6 +20,17 @@ public sealed record Illustration
     /// </summary>
     public Func<object, IEnumerable<string?>>? Facts { get; init; }
 
+    /// <summary>Returns the card of an actor in this state; null to show its first <see cref="Facts"/>, or else its first fields.</summary>
+    public Func<object, ActorCard?> Card { get; init; } = _ => null;
+
+    public StageLayout Layout { get; init; }
+
+    /// <summary>The names of the roles that come first on the stage, in their order.</summary>
+    public Seq<string> Roles { get; init; }
+
+    /// <summary>Returns the actors to outline at the last moment of a run. At most three groups are drawn.</summary>
+    public Func<RunSoFar, IEnumerable<ActorGroup>> Groups { get; init; } = _ => [];
+
     /// <summary>Whether a diagram hides this kind of message until the reader asks for it.</summary>
     public Func<object, bool> IsPlumbing { get; init; } = _ => false;
 
@@ -50,7 +61,7 @@ public sealed record Illustration
     private static Seq<Figure> Failure(Exception error) =>
         [new Grid("No figure", $"The figure threw {error.GetType().Name}: {error.Message}", [])];
 
-    private static T Guarded<T>(Func<T> usersCode, Func<Exception, T> otherwise)
+    internal static T Guarded<T>(Func<T> usersCode, Func<Exception, T> otherwise)
     {
         try
         {

@@ -61,7 +61,7 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         && deliver.Message.GetType().BaseType?.Name != typeof(RegionMessage<>).Name;
 
     /// <summary>The bookkeeping of the lab's own client is not part of anybody's algorithm.</summary>
-    private static bool IsOfClient(Type state) => state.IsGenericType && state.GetGenericTypeDefinition() == typeof(ClientState<>);
+    internal static bool IsOfClient(Type state) => state.IsGenericType && state.GetGenericTypeDefinition() == typeof(ClientState<>);
 
     private string SendsOf(Happening turn) => string.Join(
         "; ",

@@ -15,6 +15,7 @@ internal static class CrdtFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [LastMerge(run), Replicas(run)],
         Label = message => message is GossipMessage.Gossip gossip ? $"state with {Counted.Of(gossip.Known.Count, "update")}" : null,
     };
@@ -121,6 +122,16 @@ internal static class CrdtFigures
     /// <param name="Dots">The adds of an element, or the latest that a set has seen.</param>
     /// <param name="SeenName">For an element, the name of the entry that has what its set has seen.</param>
     private sealed record Entry(string Name, string Text, string? Rule, Map<NodeId, long> Dots = default, string? SeenName = null);
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        GossiperState { Replica: var replica } gossiper => new(
+            ("set", $"{replica.SetValue}"),
+            ("counter", $"{replica.CounterValue}"),
+            ("register", $"{replica.Register?.Value ?? "–"}"),
+            ("updates seen", $"{gossiper.Known.Count}")),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

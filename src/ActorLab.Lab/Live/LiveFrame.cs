@@ -46,6 +46,9 @@ internal sealed record ScenarioFrame(
     /// <summary>Null where the lab does not know the roles' states.</summary>
     public JsonArray? Figures { get; init; }
 
+    /// <summary>Null for an application or a program.</summary>
+    public StageFrame? Stage { get; init; }
+
     /// <summary>Null while its time runs by itself.</summary>
     public TimeState? Time { get; init; }
 }
@@ -66,4 +69,7 @@ internal sealed record PartFrame(
     public IReadOnlyList<LiveTally> Tallies { get; init; } = [];
 
     public bool IsTraitor { get; init; }
+
+    /// <summary>A list of <see cref="ActorFrame"/>; null where the lab does not know the actors.</summary>
+    public JsonNode? Actors { get; init; }
 }

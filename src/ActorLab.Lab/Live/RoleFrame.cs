@@ -1,13 +1,14 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json.Nodes;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Lab;
 
 /// <summary>What the live page shows of roles: each scenario's state on each node, its messages, and its verdicts.</summary>
 internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live) : FrameSource
 {
+    private readonly ConditionalWeakTable<ScenarioPlan, Scenario> _scenarios = [];
     private readonly ConditionalWeakTable<ScenarioPlan, ScenarioTraits> _traits = [];
 
     public override bool HasTurns => true;
@@ -34,6 +35,7 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
             parts.Add(new PartFrame(
                 node.Node, seen.Caption, seen.Leads, seen.Trouble, seen.Rows ?? [], activity.Sent, activity.Messages, activity.Highlights)
             {
+                Actors = seen.Actors,
                 Tallies = seen.Tallies,
                 IsTraitor = seen.IsTraitor,
             });
@@ -42,31 +44,33 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
 
         var gap = nodes.Select(node => node.Of(plan)?.Gap).FirstOrDefault(reason => reason is not null);
         var (operations, periods) = live.Operations.Read(plan.Name, now);
+        var scenario = _scenarios.GetValue(plan, board.Build);
+        var soFar = gap is null ? SoFar(plan, frame) : null;
         return new ScenarioFrame(
             plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
             live.Loads.CanLoad(plan) ? form.Live.Rate : null, live.Loads.Of(plan.Name),
             parts, live.Verdicts(plan, now, gap), operations, periods)
         {
-            Traits = _traits.GetValue(plan, _ => TraitsOf(plan, form.Live)),
+            Traits = _traits.GetValue(plan, _ => TraitsOf(plan, scenario, form.Live)),
             Time = StateOf(time.Of(plan)),
-            Figures = gap is null ? FiguresOf(plan, frame) : null,
+            Figures = soFar is null || scenario.Illustration.Figures is null ? null : scenario.Illustration.Draw(soFar),
+            Stage = Staging.Of(scenario, soFar),
         };
     }
 
     /// <summary>From the turns that the judge follows. Once it has missed some, the states that it knows are stale.</summary>
-    private JsonArray? FiguresOf(ScenarioPlan plan, LiveFrame frame)
+    private RunSoFar? SoFar(ScenarioPlan plan, LiveFrame frame)
     {
         var down = frame.Nodes.Where(node => node.Life == "down").Select(node => new NodeId(node.Name)).ToSet();
         var cuts = frame.Cuts.Select(cut => cut.Split('>')).Select(ends => new Link(new NodeId(ends[0]), new NodeId(ends[1]))).ToSet();
-        return live.Judge.Find(plan) is { HasGap: false, Scenario.Illustration: { Figures: not null } illustration } watch
+        return live.Judge.Find(plan) is { HasGap: false } watch
             && watch.Recent.States().Count == watch.Scenario.Placements.Count
-            ? illustration.Draw(watch.Recent.SoFar(down, cuts))
+            ? watch.Recent.SoFar(down, cuts)
             : null;
     }
 
-    private ScenarioTraits TraitsOf(ScenarioPlan plan, LiveForm form)
+    private ScenarioTraits TraitsOf(ScenarioPlan plan, Scenario scenario, LiveForm form)
     {
-        var scenario = board.Build(plan);
         return new ScenarioTraits(
             [.. MessageNames.Of(scenario)], form.Setting(board.RequestOf(plan.Parameters)), LabTime.WhyNot(scenario),
             scenario.Highlights is not null || scenario.Decision is not null, (long)form.LoadDelay.TotalMilliseconds);

@@ -15,6 +15,7 @@ internal static class ActorDetails
         var state = TurncoatState.Unmask(ReliableLinks.RoleState(role.State));
         return new JsonObject
         {
+            ["path"] = $"/user/{run.Subject.Form.Name}/{role.Address.Role}",
             ["type"] = run.Subject.Scenario!.RoleAt(role.Address).RoleType.Name.Split('`')[0],
             ["fields"] = Canonical.ChangesWithoutBefore(null, state).AsEnumerable().Take(MaxFields)
                 .ToJson(field => new JsonObject { ["name"] = field.Path, ["text"] = SafeText.Shorten(field.After, MaxValue) }),

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorLab.Playground;
 
-/// <summary>What the page shows of one node: its caption, its rows, and what it collects.</summary>
+/// <summary>What the page shows of one node: its actors and their rows.</summary>
 internal static class NodePart
 {
     private const int MaxText = 120;
@@ -16,34 +16,36 @@ internal static class NodePart
             ? subject.Form
             : subject.Form with { Live = new LiveForm { IsTraitor = subject.Form.Live.IsTraitor }, Inspectors = default };
 
-    public static JsonObject Of(Subject subject, ClusterForm form, Scene scene, NodeId node)
+    public static JsonObject Of(Subject subject, ClusterForm form, Scene scene, NodeId node, IReadOnlyList<Happening> turnsBack)
     {
         var roles = scene.States.Where(role => role.Address.Node == node)
             .Select(role => (Name: role.Address.Role, State: ReliableLinks.RoleState(role.State))).ToList();
         var request = new ScenarioRequest([.. subject.Nodes], default, new NoSettings());
-        var caption = roles.Select(role => OrDefault(() => form.Live.Caption(role.State))).FirstOrDefault(one => one is not null);
         return new JsonObject
         {
             ["node"] = node.Name,
-            ["caption"] = Short(caption ?? (roles.Count > 1 ? $"{roles.Count} roles" : roles.FirstOrDefault().Name)),
+            ["actors"] = roles.ToJson(role => FrameJson.Of(ActorOf(role.Name, role.State))),
             ["leads"] = roles.Max(role => OrDefault(() => RoleGlance.TermLed(form, role.Name, role.State))),
-            ["isTraitor"] = roles.Exists(role =>
-                OrDefault(() => form.Live.IsTraitor(role.State)) || subject.Scenario!.Illustration.Betrays(role.State)),
             ["rows"] = roles.SelectMany(role => RowsOf(subject, form, role.Name, role.State)).ToJson(RowOf),
-            ["tallies"] = roles.Select(role => OrDefault(() => form.Live.Collects?.Invoke(TurncoatState.Unmask(role.State), request)))
-                .OfType<LiveTally>()
-                .ToJson(tally => new JsonObject { ["what"] = Short(tally.What), ["has"] = tally.Has, ["needs"] = tally.Needs }),
-            ["highlights"] = scene.Told.Value.Where(turn => turn.Highlight is not null && turn.Role.Split('/')[0] == node.Name)
-                .Select(turn => turn.Highlight!)
-                .ToJson(highlight => HighlightOf(highlight.Kind, OrDefault(() => form.Live.Moment(highlight)) ?? highlight.Text)),
         };
+
+        ActorFrame ActorOf(string role, object state)
+        {
+            var tally = OrDefault(() => form.Live.Collects?.Invoke(TurncoatState.Unmask(state), request));
+            var actor = Staging.ActorOf(subject.Scenario!.Illustration, form.Live, role, state, tally);
+            var own = turnsBack.Where(turn => turn.Where.Role == role && turn.Where.Node == node);
+            return actor.Fields.Length > 0 ? actor : actor with { Fields = OrDefault(() => Exchanges.Last(subject.Form.Live, own)) ?? [] };
+        }
     }
 
     public static JsonObject HighlightOf(HighlightKind kind, string text) => new()
     {
-        ["kind"] = kind switch { HighlightKind.Election => "election", HighlightKind.Decision => "decision", _ => "cut" },
+        ["kind"] = NameOf(kind),
         ["text"] = Short(text),
     };
+
+    public static string NameOf(HighlightKind kind) =>
+        kind switch { HighlightKind.Election => "election", HighlightKind.Decision => "decision", _ => "cut" };
 
     private static Seq<StateRow> RowsOf(Subject subject, ClusterForm form, string role, object state) =>
         OrDefault(() => RoleGlance.Rows(form, subject.Scenario!.Illustration, role, state));

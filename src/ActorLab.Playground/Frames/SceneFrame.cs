@@ -16,6 +16,11 @@ internal static class SceneFrame
         var scene = run.Now.Scene;
         var subject = run.Subject;
         var form = NodePart.FormFor(subject, scene);
+        var turnsBack = TurnsBack(run.Now).Where(scene.Keeps).ToList();
+        var soFar = new RunSoFar(scene.States.Select(role => (role.Address, role.State)), scene.Down, Enumerable.Reverse(turnsBack))
+        {
+            Cuts = scene.Cuts,
+        };
         return new JsonObject
         {
             ["now"] = scene.Time,
@@ -25,6 +30,7 @@ internal static class SceneFrame
                 ["life"] = scene.Down.Contains(node) ? "down" : scene.Paused.Contains(node) ? "paused" : "running",
             }),
             ["cuts"] = scene.Cuts.ToJson(link => $"{link.From}>{link.To}"),
+            ["events"] = FrameJson.Of(RunEvents.Of(run)),
             ["rules"] = new JsonArray(),
             ["scenarios"] = new JsonArray(new JsonObject
             {
@@ -32,8 +38,9 @@ internal static class SceneFrame
                 ["summary"] = "",
                 ["legend"] = form.Live.Legend,
                 ["hasLeaders"] = form.Leading is not null,
-                ["parts"] = subject.Nodes.ToJson(node => NodePart.Of(subject, form, scene, node)),
-                ["figures"] = scene.States.Count == 0 ? FigureJson.Of(scene.Figures) : subject.Scenario!.Illustration.Draw(SoFar(run.Now)),
+                ["parts"] = subject.Nodes.ToJson(node => NodePart.Of(subject, form, scene, node, turnsBack)),
+                ["stage"] = subject.Scenario is { } scenario ? FrameJson.Of(Staging.Of(scenario, soFar)) : null,
+                ["figures"] = scene.States.Count == 0 ? FigureJson.Of(scene.Figures) : subject.Scenario!.Illustration.Draw(soFar),
                 ["verdicts"] = scene.Standings.Value.ToJson(standing => VerdictOf(standing, scene.Time)),
                 ["time"] = new JsonObject
                 {
@@ -59,12 +66,6 @@ internal static class SceneFrame
     public static string NameOf(Run run, Moment moment) => run.Setup.IsSteered
         ? moment.Number <= 1 ? "start" : $"step {moment.Number - 1}"
         : FormattableString.Invariant($"{moment.Scene.Time / 1000.0:0.0} ms");
-
-    private static RunSoFar SoFar(Moment now) =>
-        new(now.Scene.States.Select(role => (role.Address, role.State)), now.Scene.Down, TurnsBack(now).Where(now.Scene.Keeps).Reverse())
-        {
-            Cuts = now.Scene.Cuts,
-        };
 
     private static IEnumerable<Happening> TurnsBack(Moment now)
     {

@@ -17,6 +17,9 @@ internal sealed class Moment(Moment? before, string move, Scene scene)
 
     public List<Moment> Next { get; } = [];
 
+    /// <summary>What the time line calls it, with an empty kind if it has no name; null until that is first asked.</summary>
+    public (string Kind, string Text)? Name { get; set; }
+
     /// <summary>All moments from the first to this one.</summary>
     public List<Moment> Path()
     {

@@ -1,17 +1,18 @@
 // Connects the buttons and keys, and shows each frame.
 import { act, revive, savePlan, saveScript } from "./actions.js";
-import { $, button, letDialogsClose, say, update } from "./dom.js";
-import { showFlights } from "./flights.js";
+import { connectStage, showCluster, stage } from "./cluster.js";
+import { $, button, clock, letDialogsClose, make, say, update } from "./dom.js";
 import { elementsOf } from "./forms.js";
 import { follow, lab, leader } from "./lab.js";
 import { openCommands, openFaults, openHelp, openMutants, openNodeMenu, openScenarios } from "./menus.js";
 import { openDiagram } from "./past.js";
-import { showRing } from "./ring.js";
-import { showSlow } from "./slow.js";
 import { showState } from "./state.js";
 import { showTime } from "./time.js";
+import { Traffic } from "./traffic.js";
 import { setLoad, showUsers } from "./users.js";
 import { showVerdict } from "./verdict.js";
+
+let traffic = new Traffic(), trafficOf;
 
 function showFrame(frame) {
   const names = frame.scenarios.map(one => one.name);
@@ -29,12 +30,22 @@ function showFrame(frame) {
   showConnection(null);
   $("experiment").hidden = !frame.experiment.length;
   update($("figures"), frame.experiment, () => frame.experiment.map(elementsOf));
-  showRing();
   showState();
   showUsers();
   showTime();
-  showSlow();
-  if (!$("past").open) showFlights();
+  if (!$("past").open) showStage(frame, lab.scenario);
+}
+
+function showStage(frame, { name, parts = [], time, traits } = {}) {
+  if (trafficOf !== name) {
+    traffic = new Traffic();
+    trafficOf = name;
+    say($("moment"), "");
+  }
+  showCluster(time ?? traffic.add(parts, frame.millis));
+  say($("traffic"), traffic.sentence || (traits?.messages.length === 0 ? "Akka's own messages, such as its gossip, are not drawn" : "No messages between nodes"));
+  const highlight = parts.flatMap(part => part.highlights.map(({ text }) => `${clock(frame.now)} ${part.node}: ${text}`)).at(-1);
+  if (highlight) say($("moment"), highlight);
 }
 
 function showConnection(trouble) {
@@ -57,6 +68,7 @@ $("load").addEventListener("submit", event => { event.preventDefault(); if (!lab
 $("rate").addEventListener("change", () => lab.scenario.load && setLoad(true));
 
 letDialogsClose();
+connectStage(address => make("code", {}, `/user/${lab.scenario.name}/${address.split("/")[1]}`));
 
 addEventListener("keydown", event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || document.querySelector("dialog[open], .offline, main input:focus")) return;
@@ -64,7 +76,7 @@ addEventListener("keydown", event => {
   const node = /^[1-9]$/.test(event.key) && lab.frame.nodes[event.key - 1];
   const target = document.querySelector(`[aria-keyshortcuts="${CSS.escape(event.key)}"]:not([hidden])`);
   if (node || target) event.preventDefault();
-  if (node) openNodeMenu(node.name);
+  if (node) openNodeMenu(node.name, stage.querySelector(`.node[data-node=${node.name}]`) ?? stage);
   if (!target?.closest("[hidden]")) target?.click();
 });
 

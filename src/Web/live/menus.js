@@ -8,22 +8,34 @@ const ownPalette = () => lab.palettes.find(palette => palette.name === lab.scena
 const closing = (dialog, work) => () => { $(dialog).close(); work(); };
 const offer = (name, text, ...buttons) => make("div", { class: "offer" }, make("b", {}, name), make("span", {}, text), make("div", { class: "buttons" }, buttons));
 
-export function openNodeMenu(name) {
-  const { life, pid, machine } = lab.frame.nodes.find(node => node.name === name), menu = $("node-menu");
+export function openMenu(beside, title, hint, ...content) {
+  const menu = $("node-menu"), box = beside.getBoundingClientRect();
+  put(menu, make("h3", {}, title, make("span", { class: "hint" }, hint)), content);
+  menu.setAttribute("aria-label", title);
+  menu.showModal();
+  menu.style.left = `${Math.max(0, Math.min(box.right + 4, innerWidth - menu.offsetWidth - 8))}px`;
+  menu.style.top = `${Math.max(8, Math.min(box.top, innerHeight - menu.offsetHeight - 8))}px`;
+}
+
+function linkButton(from, to) {
+  const links = `${from}>${to}`, isCut = lab.frame.cuts.includes(links);
+  const toggle = () => isCut ? act("partition", "heal", { links }) : act("partition", "one-way", { links, add: true });
+  return button(`${isCut ? "Heal" : "Cut"} → ${to}`, closing("node-menu", toggle), { "data-link": links, "class": isCut && "cut" });
+}
+
+export function openNodeMenu(name, beside, aboutActor) {
+  const { life, pid, machine } = lab.frame.nodes.find(node => node.name === name);
   const item = (text, work) => button(text, closing("node-menu", work));
   const verbs = { down: ["Start"], paused: ["Resume", "Kill"] }[life] ?? ["Kill", "Pause", "Restart"];
   const state = pid ? ` process ${pid}` : life === "down" || lab.engine.isSimulated ? ` is ${life}` : " is unreachable";
-  put(menu, make("h3", {}, name, make("span", { class: "hint" }, machine ? `${state} on ${machine}` : state)),
+  openMenu(beside, name, machine ? `${state} on ${machine}` : state, aboutActor, make("div", { class: "buttons acts" },
     verbs.filter(verb => !lab.engine.isSimulated || hasCommand("node", verb.toLowerCase())).map(verb => item(verb, () => act("node", verb.toLowerCase(), { nodes: name }))),
     hasCommand("partition", "isolate") && item("Cut all its links", () => act("partition", "isolate", { nodes: name, add: true })),
     lab.engine.isSimulated && hasCommand("clocks", "skew") &&
       item("Skew its clock…", () => openSheet("Skew a clock", formOf("clocks", "skew", { node: name, offset: "300ms" }))),
-    life === "running" && ownPalette() && item("Send it a command…", () => openCommands({ node: name })));
-  menu.setAttribute("aria-label", name);
-  menu.showModal();
-  const box = $(`node-${name}`).getBoundingClientRect();
-  menu.style.left = `${Math.min(box.right + 4, innerWidth - menu.offsetWidth - 8)}px`;
-  menu.style.top = `${Math.max(8, Math.min(box.top, innerHeight - menu.offsetHeight - 8))}px`;
+    life === "running" && ownPalette() && item("Send it a command…", () => openCommands({ node: name }))),
+    hasCommand("partition", "one-way") && make("div", { class: "buttons acts" },
+      lab.frame.nodes.filter(other => other.name !== name).map(other => linkButton(name, other.name))));
 }
 
 // Buttons of which one is chosen, above what the chosen one shows.
@@ -95,8 +107,8 @@ export function confirmFreshStart() {
 
 export function openHelp() {
   const keys = [
-    ["1 to 9", "The menu of a node"], ["Tab, Enter", "Reach a node or a link, and use it"], ["Esc", "Close, or return to now"],
+    ["1 to 9", "The menu of a node"], ["Tab, Enter", "Reach an actor or a message, and use it"], ["Esc", "Close, or return to now"],
     ...[...document.querySelectorAll("[aria-keyshortcuts]")].map(one => [one.getAttribute("aria-keyshortcuts"), one.ariaLabel ?? one.textContent])];
-  openSheet("Help", make("p", {}, "Each circle is a real process on this machine. Start the load, kill a node, drag a line through the ring, heal the links, and watch the verdict."),
+  openSheet("Help", make("p", {}, "Each card is an actor, and each node a real process. Start the load, kill a node, drag a line between nodes, heal the links, and watch the verdict."),
     make("table", {}, keys.map(([key, text]) => make("tr", {}, make("td", {}, make("kbd", {}, key)), make("td", {}, text)))));
 }

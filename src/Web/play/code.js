@@ -91,6 +91,17 @@ export async function showCode(isShown) {
   else markLines();
 }
 
+/** @param {string} type The class of a role. */
+export async function showSourceOf(type) {
+  await showCode(true);
+  const declaration = new RegExp(`class ${type.replace(/\W/g, "")}[(<]`);
+  const files = Object.entries(work?.files ?? {});
+  const [path] = files.find(([name]) => name.endsWith(`/${type}.cs`)) ?? files.find(([, text]) => declaration.test(text)) ?? [];
+  if (!path) return status(`${type} is shared by several algorithms, so it is not among these files.`);
+  followsRun = false;
+  showFile(path);
+}
+
 /** @param {string} path */
 function showFile(path) {
   if (!work) return;

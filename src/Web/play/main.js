@@ -1,5 +1,6 @@
 // Opens what the address names, and connects the buttons and keys.
 import { act, revive } from "../live/actions.js";
+import { connectStage } from "../live/cluster.js";
 import { letDialogsClose, make, openSheet, put } from "../live/dom.js";
 import { preferFigure } from "../live/figure.js";
 import { part } from "../live/held.js";
@@ -12,8 +13,10 @@ import "./puzzle.js";
 import { checker } from "./checker.js";
 import { isCodeShown, runCode, setWork, showCode } from "./code.js";
 import { Stopped } from "./engine.js";
+import { showFigurePanel } from "./figure-panel.js";
 import { gallery } from "./gallery.js";
 import { enterEntry } from "./history.js";
+import { inspect } from "./inspector.js";
 import { readLink } from "./links.js";
 import { onFrame, open, session, useCode } from "./session.js";
 import { openSettings } from "./settings.js";
@@ -57,6 +60,7 @@ async function show({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, 
   const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
   setWork(work, saved);
   preferFigure(shows?.[0] ?? "");
+  showFigurePanel(Boolean(shows) || location.hash.startsWith("#figure/") || folder.kind === "model" || document.body.matches(".embedded"));
   showScreen("waiting");
   put(part("done"));
   session.puzzle = await puzzleOf(puzzle);
@@ -108,7 +112,7 @@ function openHelp() {
   const keys = [...document.querySelectorAll("[aria-keyshortcuts]")].map(one => make("tr", {},
     make("td", {}, make("kbd", {}, one.getAttribute("aria-keyshortcuts"))), make("td", {}, one.ariaLabel ?? one.textContent)));
   openSheet("Help",
-    make("p", {}, make("b", {}, "Watch: "), "the simulator runs the algorithm. Each circle is a node, each small symbol a message, and each arc a timer."),
+    make("p", {}, make("b", {}, "Watch: "), "the simulator runs the algorithm. Each card is an actor, and the bar under it is its next timer. Messages travel between the cards."),
     make("p", {}, make("b", {}, "Be the network: "), "you choose each step, among all that the model checker would try. Settings allows more faults."),
     make("p", {}, "In both, drag the slider back and do something else. That begins a branch, and the old one stays."),
     make("table", {}, keys));
@@ -116,6 +120,7 @@ function openHelp() {
 
 const clicks = {
   "open-settings": openSettings,
+  "open-figure": () => showFigurePanel(),
   "open-code": () => showCode(!isCodeShown()),
   "open-diagram": () => openDiagram(),
   "open-share": openShare,
@@ -138,6 +143,7 @@ addEventListener("keydown", event => {
 
 document.body.classList.toggle("embedded", new URLSearchParams(location.search).has("embed"));
 letDialogsClose();
+connectStage(inspect);
 onFrame(({ about }) => about && showScreen("run"));
 onFileOpened(saved => {
   history.pushState(null, "", "#file");

@@ -138,7 +138,12 @@ export async function takeOver() {
   pause();
   tell();
   if (session.frame) left.set(keyOf(setupNow()), session.frame.play.saved);
+  const controls = ["side", "centre", "what"].map(part);
+  for (const control of controls) control.inert = true;
+  put(part("answer"), "Taking over: the checker follows the run so far…");
   await tryTo({ do: "take-over" }, SECONDS_TO_TAKE_OVER);
+  put(part("answer"));
+  for (const control of controls) control.inert = false;
 }
 
 addEventListener("hashchange", () => left.clear());

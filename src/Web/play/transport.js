@@ -1,7 +1,8 @@
 // Playing, stepping and going back. Quiet stretches of a watched run pass quickly, and a message's way slowly.
+import "./timeline.js";
+import { stage } from "../live/cluster.js";
 import { say } from "../live/dom.js";
 import { part, scenario } from "../live/held.js";
-import { showSlow } from "../live/slow.js";
 import { onFrame, session, tryTo } from "./session.js";
 
 /** A millisecond of the run takes this many of the reader's, but no wait takes more than MAX_WAIT_MS. */
@@ -11,11 +12,12 @@ const MAX_WAIT_MS = 1100;
 const ROUTINE_STEPS = 4;
 const ROUTINE_SPEED = 5;
 const STEERED_STEP_MS = 1000;
-/** The ring moves on by itself for half a second after it was shown. */
+/** The stage moves on by itself for half a second after it was shown. */
 const REDRAW_MS = 300;
 
 const slider = /** @type {HTMLInputElement} */ (part("slider"));
 const speed = /** @type {HTMLSelectElement} */ (part("speed"));
+const timeline = /** @type {import("./timeline.js").RunEvents} */ (part("events"));
 let isPlaying = false;
 let stopsAtEnd = false;
 let timer = 0;
@@ -23,7 +25,7 @@ let shownAt = 0;
 /** @type {number | undefined} Where the slider is, while the engine has not got there yet. */
 let wanted;
 
-/** The time of the run that the ring shows, in microseconds. */
+/** The time of the run that the stage shows, in microseconds. */
 export function timeShown() {
   const time = scenario()?.time;
   const passed = time?.slow ? (performance.now() - shownAt) * 1000 / time.slow : 0;
@@ -62,7 +64,7 @@ function schedule() {
     const left = (nextDue - time.now) * time.slow / 1000;
     timer = left > REDRAW_MS ? setTimeout(schedule, REDRAW_MS) : setTimeout(next, left);
   }
-  showSlow();
+  stage.setClock(time);
 }
 
 async function next() {
@@ -90,7 +92,8 @@ function stepBy(direction) {
   tryTo({ do: direction });
 }
 
-onFrame(({ play: { at, length, name, ending, nextDue, saved } }) => {
+onFrame(({ events, play: { at, length, name, ending, nextDue, saved } }) => {
+  requestAnimationFrame(() => timeline.show(events, length)); // by then a new run has its screen
   slider.max = String(length);
   if (wanted === undefined) slider.valueAsNumber = at;
   slider.setAttribute("aria-valuetext", name);
@@ -108,4 +111,8 @@ part("play").addEventListener("click", async () => {
 part("step").addEventListener("click", () => stepBy("step"));
 part("back").addEventListener("click", () => stepBy("back"));
 slider.addEventListener("input", slide);
+timeline.addEventListener("jump", event => {
+  slider.valueAsNumber = /** @type {CustomEvent} */ (event).detail;
+  slide();
+});
 speed.addEventListener("change", schedule);

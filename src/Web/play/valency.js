@@ -2,6 +2,7 @@
 import { part } from "../live/held.js";
 import { showState } from "../live/state.js";
 import { Engine, Stopped } from "./engine.js";
+import { showFigurePanel } from "./figure-panel.js";
 import { movesSoFar, onFrame, session, tryTo, whichCode } from "./session.js";
 import { tell } from "./site.js";
 import { pause } from "./transport.js";
@@ -14,6 +15,7 @@ let isOn = false;
 export function colourByValency() {
   const wasOn = isOn;
   isOn = true;
+  showFigurePanel(true);
   if (!wasOn && session.frame) colour(session.frame);
 }
 

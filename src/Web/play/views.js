@@ -1,10 +1,9 @@
 // Shows each frame with the live page's own modules, and answers what those would ask a running lab.
 import { lineOf, record } from "../live/actions.js";
+import { showCluster } from "../live/cluster.js";
 import { make, put, say, update } from "../live/dom.js";
 import { part } from "../live/held.js";
 import { lab, Refusal } from "../live/lab.js";
-import { endMoment, nodes, showRing } from "../live/ring.js";
-import { showSlow } from "../live/slow.js";
 import { showState } from "../live/state.js";
 import { showSteps } from "../live/steps.js";
 import { showVerdict } from "../live/verdict.js";
@@ -14,7 +13,6 @@ import { pause, timeShown } from "./transport.js";
 
 const SECONDS_TO_DRAW = 120;
 const line = /** @type {HTMLInputElement} */ (part("line"));
-let lastMoment = 0;
 
 /**
  * @param {string} path
@@ -52,20 +50,18 @@ function showAbout(about, { play, scenarios: [{ name }] }) {
   put(part("about"), about.givesUp && make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp ?? about.summary);
   part("about").title = about.paper;
   say(part("how"), !about.hasRoles ? "" : isSteered
-    ? "Nothing happens until you choose it. Click a message or a node, or choose from the list."
-    : "Click a message, a node or an arrow. Drag a line across links to cut them.");
+    ? "Nothing happens until you choose it. Click a message or an actor, or choose from the list."
+    : "Click an actor or a message. Drag a line between nodes to partition them.");
   put(part("examples"), examples.map(value => make("option", { value })));
   line.placeholder = examples[0];
   part("variables").hidden = about.hasRoles;
 }
 
 onFrame(frame => {
-  const { at, variables } = frame.play;
+  const { variables } = frame.play;
+  const { time } = frame.scenarios[0];
   if (frame.about) showAbout(frame.about, frame);
-  if (frame.about || at < lastMoment) for (const node of nodes.values()) endMoment(node);
-  lastMoment = at;
-  showRing();
-  showSlow();
+  if (time) showCluster(time);
   showState();
   showSteps();
   showVerdict(true);

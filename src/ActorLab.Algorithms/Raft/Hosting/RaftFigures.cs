@@ -14,6 +14,8 @@ internal static class RaftFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
+        Layout = StageLayout.Columns,
         Figures = run => [Logs(run), .. Majorities(run)],
         Label = message => message switch
         {
@@ -99,6 +101,17 @@ internal static class RaftFigures
 
     private static IEnumerable<(NodeId Node, RaftState State)> Leaders(RunSoFar run) => run.All<RaftState>()
         .Where(one => run.IsUp(one.Node) && one.State.Role == ServerRole.Leader).OrderBy(one => one.State.CurrentTerm);
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        RaftState { CurrentTerm: var term } server => new(
+            ("term", $"{term}"), ("voted", Cards.OrNothing(server.Disk.VotedFor)), ("commit", $"{server.CommitIndex}"))
+        {
+            Status = new(RaftOnCluster.WordFor(server.Role), server.Role == ServerRole.Leader ? Box.InkOf(term) : Ink.Plain),
+            Row = "log",
+        },
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -1,0 +1,113 @@
+// The messages on a stage. Each says what it carries where there is room, and is a dot where there is none.
+import { draw, make, shorten } from "./dom.js";
+import { inkOf } from "./stage-card.js";
+import { along, pathOf } from "./stage-geometry.js";
+
+/**
+ * @typedef {import("./held.js").Flight} Flight
+ * @typedef {import("./stage-geometry.js").Curve} Curve
+ * @typedef {{flight: Flight, pill: HTMLElement, wire: SVGElement, size?: {width: number, height: number}, curve?: Curve}} Drawn
+ */
+
+const DOT = { width: 12, height: 12 };
+const MAX_LABELS = 24;
+const MAX_LETTERS = 30;
+/** Where the first message that waits in a channel stands. The others queue behind it. */
+const WAITING = 0.7;
+const SHIFTS = [0, -0.03, 0.03, -0.07, 0.07, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3, -0.45, 0.45];
+
+/** @type {(flight: Flight, now: number) => number} How far along its way it is, from 0 to 1. */
+function progressOf({ left, due, message }, now) {
+  if (due === undefined) return WAITING;
+  return Math.min(1, Math.max(0, (now - left) / (due - left || Infinity))) * (message.lostTo ? 0.5 : 1);
+}
+
+/**
+ * Places on a way and beside it, the nearest first.
+ * @param {Curve} curve
+ * @param {number} wanted
+ * @param {number} limit No place is further along.
+ * @param {{width: number, height: number}} size
+ */
+function* placesNear(curve, wanted, limit, { width, height }) {
+  for (const [dx, dy] of [[0, 0], [width / 2, 0], [0, -height], [0, height], [-width / 2, 0]]) {
+    for (const part of SHIFTS.map(shift => wanted + shift).filter(shifted => shifted >= 0 && shifted <= limit)) {
+      const { x, y } = along(curve, part);
+      yield { x: x + dx, y: y + dy };
+    }
+  }
+}
+
+export class Messages {
+  wires = draw("g");
+  pills = make("div");
+  /** @type {Map<string, Drawn>} */
+  #drawn = new Map();
+
+  /**
+   * @param {Flight[]} flights In the order of their arrival.
+   * @param {string[]} kinds All of the scenario, so that each keeps its colour.
+   * @param {(from: string, to: string) => Curve | undefined} route
+   */
+  show(flights, kinds, route) {
+    const before = this.#drawn;
+    this.#drawn = new Map();
+    for (const flight of flights) {
+      const curve = route(flight.message.key.from, flight.message.to);
+      const key = JSON.stringify([flight.id, flight.message]);
+      if (!curve || this.#drawn.has(key)) continue;
+      const drawn = Object.assign(before.get(key) ?? this.#add(flight, kinds), { flight, curve });
+      drawn.wire.setAttribute("d", pathOf(curve));
+      this.#drawn.set(key, drawn);
+      before.delete(key);
+    }
+    for (const { pill, wire } of before.values()) {
+      pill.remove();
+      wire.remove();
+    }
+    for (const drawn of this.#drawn.values()) drawn.size ??= { width: drawn.pill.offsetWidth, height: drawn.pill.offsetHeight };
+  }
+
+  /**
+   * @param {number} now
+   * @param {import("./stage-geometry.js").Floor} floor
+   */
+  place(now, floor) {
+    /** @type {Map<Curve, number>} */
+    const ahead = new Map();
+    let labels = 0;
+    for (const { flight, pill, wire, curve = [], size = DOT } of this.#drawn.values()) {
+      pill.hidden = Boolean(flight.isSample) && (now < flight.left || now > (flight.due ?? 0));
+      wire.style.display = pill.hidden ? "none" : "";
+      if (pill.hidden) continue;
+      const limit = ahead.get(curve) ?? 1;
+      const wanted = Math.min(limit, progressOf(flight, now));
+      ahead.set(curve, Math.max(0.3, wanted - 0.05));
+      const roomy = labels++ < MAX_LABELS && floor.take(placesNear(curve, wanted, limit, size), size);
+      const { x, y } = roomy || floor.take(placesNear(curve, wanted, limit, DOT), DOT) || along(curve, wanted);
+      pill.classList.toggle("dot", !roomy);
+      pill.style.translate = `calc(${x}px - 50%) calc(${y}px - 50%)`;
+    }
+  }
+
+  /**
+   * @param {Flight} flight
+   * @param {string[]} kinds
+   * @returns {Drawn}
+   */
+  #add(flight, kinds) {
+    const { name, label, key, to, isLie, lostTo } = flight.message;
+    const looks = `${isLie ? "bad lie" : inkOf(kinds.indexOf(name))}${lostTo ? " lost" : ""}`;
+    const text = make("span", {}, isLie && "lie: ", shorten(label ?? name, MAX_LETTERS));
+    const title = `${name} from ${key.from} to ${to}`;
+    const click = () => pill.dispatchEvent(new CustomEvent("message", { bubbles: true, detail: drawn.flight }));
+    /** @type {HTMLElement} */
+    const pill = flight.isSample
+      ? make("span", { "class": `flight ${looks}`, "aria-hidden": "true" }, text)
+      : make("button", { "class": `flight ${looks}`, "aria-label": `${title}: ${text.textContent}`, title, click }, text);
+    const drawn = { flight, pill, wire: draw("path", { "class": looks, "marker-end": "url(#arrowhead)" }) };
+    this.pills.append(pill);
+    this.wires.append(drawn.wire);
+    return drawn;
+  }
+}

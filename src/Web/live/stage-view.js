@@ -1,0 +1,71 @@
+// What the stage shows, read from a frame of any back end.
+
+/**
+ * @typedef {import("./stage-types.js").ActorFrame} ActorFrame
+ * @typedef {{text: string, group?: number, isPending?: boolean, detail?: string}} Cell
+ * @typedef {{name: string, first?: number, cells: Cell[]}} Row
+ * @typedef {{node: string, actors?: ActorFrame[], rows?: Row[], caption?: string, leads?: number, trouble?: string}} Part
+ * @typedef {{stage?: import("./stage-types.js").StageFrame, parts: Part[]}} Scenario
+ * @typedef {{nodes: {name: string, life: string}[], cuts: string[]}} Cluster
+ * @typedef {ActorFrame & {address: string, node: string, life: string, isMain: boolean, leads: boolean, trouble?: string, log?: Row}} Actor
+ *   The main actor of a node stands for the node where no role is known.
+ * @typedef {import("./stage-types.js").StageFrame & {actors: Actor[], sides: string[][], cuts: string[]}} View
+ *   `cuts` are those within a side.
+ */
+
+/**
+ * @param {Cluster} cluster
+ * @returns {string[][]} The groups of nodes between which nothing passes in either direction.
+ */
+function sidesOf({ nodes, cuts }) {
+  const left = new Set(nodes.map(node => node.name));
+  const sides = [];
+  for (const first of left) {
+    const side = [first];
+    left.delete(first);
+    for (const member of side) {
+      const reached = [...left].filter(other => !cuts.includes(`${member}>${other}`) || !cuts.includes(`${other}>${member}`));
+      for (const other of reached) left.delete(other);
+      side.push(...reached);
+    }
+    sides.push(side.sort());
+  }
+  return sides;
+}
+
+/**
+ * @param {{name: string, life: string}} node
+ * @param {Part | undefined} part
+ * @returns {Actor[]} A node whose actors are unknown is drawn as one.
+ */
+function actorsOf({ name, life }, part) {
+  /** @type {ActorFrame[]} */
+  const actors = part?.actors?.length ? part.actors : [{ role: "", status: part?.caption, ink: "plain", isTraitor: false, fields: [] }];
+  const main = actors.find(actor => actor.role !== "client") ?? actors[0];
+  const isStopped = part?.caption === "halted" || part?.caption === "recovering";
+  return actors.map(actor => ({
+    ...actor,
+    status: isStopped && actor === main ? part.caption : actor.status,
+    address: `${name}/${actor.role}`,
+    node: name,
+    life,
+    isMain: actor === main,
+    leads: actor === main && part?.leads !== undefined,
+    trouble: actor === main ? part?.trouble : undefined,
+    log: part?.rows?.find(row => row.name === actor.row),
+  }));
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Scenario | undefined} scenario
+ * @returns {View}
+ */
+export function viewOf(cluster, scenario) {
+  const actors = cluster.nodes.flatMap(node => actorsOf(node, scenario?.parts.find(part => part.node === node.name)));
+  const { layout = "Automatic", roles = [], groups = [] } = scenario?.stage ?? {};
+  const present = actors.map(actor => actor.role);
+  const sides = sidesOf(cluster);
+  const cuts = cluster.cuts.filter(cut => sides.some(side => cut.split(">").every(node => side.includes(node))));
+  return { layout, roles: [...new Set([...roles, ...present])].filter(role => present.includes(role)), groups, actors, sides, cuts };
+}
