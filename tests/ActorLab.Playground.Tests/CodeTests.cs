@@ -31,6 +31,22 @@ public sealed class CodeTests
     }
 
     [Theory]
+    [MemberData(nameof(Algorithms))]
+    [Trait("Tier", "Weekly")]
+    public void Every_file_runs_after_a_comment_is_added(string algorithm)
+    {
+        var files = SourcesOf($"{algorithm}.json");
+        var name = Page.Algorithms.All.First(known => known.Name == algorithm).Families[0].Name;
+        var page = new Page();
+
+        Assert.All(files.Select(file => file.Key), path =>
+        {
+            var edited = Page.With(files.ToJsonString(), (path, $"{files[path]}// A comment.\n"));
+            Running("classic", edited, Page.With("{}", (path, files[path])), page: page).Open(Page.With("{}", ("name", name))).Do("step");
+        });
+    }
+
+    [Theory]
     [InlineData("General")]
     [InlineData("SignedOrders")]
     [InlineData("Council")]

@@ -11,6 +11,9 @@ internal static class BroadcastFigures
     public static Illustration For(Rung rung) => new()
     {
         Facts = FactsOf,
+        Card = state => state is BroadcastState { Disk: var disk }
+            ? new(("delivered", $"{disk.Delivered}"), ("unconfirmed", $"{disk.Owed.Values.Sum(owed => owed.Count)}"))
+            : null,
         Figures = run => [DeliveriesIn(run, rung)],
         Label = message => message switch
         {

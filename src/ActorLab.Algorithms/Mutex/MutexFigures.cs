@@ -12,6 +12,12 @@ internal static class MutexFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = state => state is MutexState { Disk: var disk }
+            ? new(("request", Cards.OrNothing(disk.Phase == Phase.Outside ? null : disk.Requests.Number())))
+            {
+                Status = disk.Phase == Phase.Inside ? new("inside", Ink.Purple) : null,
+            }
+            : null,
         Figures = run => [Waits(run), Clocks(run)],
         Label = message => message is MutexMessage && !IsOfCounter(message) ? $"{message}" : null,
     };

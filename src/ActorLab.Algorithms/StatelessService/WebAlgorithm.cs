@@ -28,7 +28,7 @@ public static class WebAlgorithm
         {
             Legend = "The servers have no state to show. Each node's balancer avoids the servers that did not answer, until they pass a health check.",
             Describe = value => value is Factor factor ? $"factor {factor.Number}" : $"{value}",
-            Caption = _ => "server",
+            Caption = state => state is BalancerState ? null : "server",
             Rate = 10,
             Explain = (property, world) => property == WebScenario.AnswersAreRight ? world.Observed(WebScenario.WrongAnswer) : null,
             Mutants =

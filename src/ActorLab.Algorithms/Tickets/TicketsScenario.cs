@@ -29,7 +29,7 @@ public static class TicketsScenario
     public static Scenario OnNodes(Set<NodeId> nodes) => new Scenario
     {
         Name = Name,
-        Illustration = new() { Facts = FactsOf },
+        Illustration = new() { Facts = FactsOf, Card = CardOf },
         Placements = [.. nodes.Select(node => new Placement(new Address(node, TicketClient.RoleName), RoleBinding.Of(new TicketClient())))],
         Operations = TicketsOnCluster.Operations,
         Observers = [TicketsProperties.Observer],
@@ -77,6 +77,10 @@ public static class TicketsScenario
         FirstNumber = scenario.Workload.Count + 1,
         Think = Wait.Millis(1, 100),
     };
+
+    private static Core.Figures.ActorCard? CardOf(object state) => state is RegionState<DispenserState, DispenserDisk, TicketMessage> region
+        ? new(("hosts", Cards.List(region.Slots.Values.Where(slot => slot.Resident is not null).Select(slot => slot.Key))))
+        : null;
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -84,7 +84,7 @@ internal static class CommitFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         CoordinatorState coordinator => new(
-            ("Yes votes", Cards.List(coordinator.Open.Values.Select(voting => $"{voting.Yes.Count} of {voting.Participants.Count}"))),
+            ("voting", Cards.List(coordinator.Open.Keys)),
             ("commits", Cards.List(coordinator.Disk.Committed.Keys))),
         ParticipantState { Log: var log } => new(
             ("in doubt", Cards.List(log.InDoubt.Select(open => open.Key))),

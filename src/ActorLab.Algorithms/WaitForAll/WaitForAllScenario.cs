@@ -33,7 +33,7 @@ public static class WaitForAllScenario
         return new Scenario
         {
             Name = "wait-for-all",
-            Illustration = new() { Facts = FactsOf },
+            Illustration = new() { Facts = FactsOf, Card = ConsensusCards.Of },
             Placements = processes.Select(at => new Placement(at, RoleBinding.Of(waiter(processes, options.Inputs)))).ToSeq(),
             Properties = ConsensusProperties.All,
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),

@@ -49,6 +49,9 @@ internal sealed record ScenarioFrame(
     /// <summary>Null for an application or a program.</summary>
     public StageFrame? Stage { get; init; }
 
+    /// <summary>Of the actor that supervises its roles on each node.</summary>
+    public string? Path { get; init; }
+
     /// <summary>Null while its time runs by itself.</summary>
     public TimeState? Time { get; init; }
 }

@@ -54,6 +54,7 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
             Traits = _traits.GetValue(plan, _ => TraitsOf(plan, scenario, form.Live)),
             Time = StateOf(time.Of(plan)),
             Figures = soFar is null || scenario.Illustration.Figures is null ? null : scenario.Illustration.Draw(soFar),
+            Path = $"/user/{plan.Label}",
             Stage = Staging.Of(scenario, soFar),
         };
     }

@@ -19,7 +19,7 @@ internal static class Exchanges
             else if (report.Event is HistoryEvent.Invoked asked)
             {
                 var answer = AnswerOf(form, ends.Find(known => known.Operation == asked.Operation));
-                return [Staging.FieldOf("", Words(form, asked.Command)), Staging.FieldOf("answer", answer)];
+                return [Staging.FieldOf("", Words(form, asked.Command)), Staging.FieldOf("", answer with { Text = $"→ {answer.Text}" })];
             }
         }
 
@@ -28,7 +28,7 @@ internal static class Exchanges
 
     private static Box AnswerOf(LiveForm form, HistoryEvent.Completed? end) => end switch
     {
-        null => new Box("none yet", Ink.Dim),
+        null => new Box("no answer yet", Ink.Dim),
         { Outcome: Outcome.Failed } => new Box("refused", Ink.Warn),
         { Outcome: Outcome.Unknown } => new Box("unknown", Ink.Warn),
         _ => end.Reply is { } reply ? Words(form, reply) : "done",

@@ -68,7 +68,7 @@ $("load").addEventListener("submit", event => { event.preventDefault(); if (!lab
 $("rate").addEventListener("change", () => lab.scenario.load && setLoad(true));
 
 letDialogsClose();
-connectStage(address => make("code", {}, `/user/${lab.scenario.name}/${address.split("/")[1]}`));
+connectStage(address => make("code", {}, `${lab.scenario.path}/${address.split("/")[1]}`));
 
 addEventListener("keydown", event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || document.querySelector("dialog[open], .offline, main input:focus")) return;

@@ -36,12 +36,13 @@ function sidesOf({ nodes, cuts }) {
 /**
  * @param {{name: string, life: string}} node
  * @param {Part | undefined} part
+ * @param {string[]} roles
  * @returns {Actor[]} A node whose actors are unknown is drawn as one.
  */
-function actorsOf({ name, life }, part) {
+function actorsOf({ name, life }, part, roles) {
   /** @type {ActorFrame[]} */
   const actors = part?.actors?.length ? part.actors : [{ role: "", status: part?.caption, ink: "plain", isTraitor: false, fields: [] }];
-  const main = actors.find(actor => actor.role !== "client") ?? actors[0];
+  const main = roles.flatMap(role => actors.filter(actor => actor.role === role && role !== "client"))[0] ?? actors[0];
   const isStopped = part?.caption === "halted" || part?.caption === "recovering";
   return actors.map(actor => ({
     ...actor,
@@ -62,8 +63,8 @@ function actorsOf({ name, life }, part) {
  * @returns {View}
  */
 export function viewOf(cluster, scenario) {
-  const actors = cluster.nodes.flatMap(node => actorsOf(node, scenario?.parts.find(part => part.node === node.name)));
   const { layout = "Automatic", roles = [], groups = [] } = scenario?.stage ?? {};
+  const actors = cluster.nodes.flatMap(node => actorsOf(node, scenario?.parts.find(part => part.node === node.name), roles));
   const present = actors.map(actor => actor.role);
   const sides = sidesOf(cluster);
   const cuts = cluster.cuts.filter(cut => sides.some(side => cut.split(">").every(node => side.includes(node))));

@@ -1,8 +1,26 @@
 // The panel with an algorithm's figures and rows of state.
 import { part } from "../live/held.js";
+import { onFrame } from "./session.js";
 
-/** @param {boolean} [isShown] If left out, the opposite of what is. */
-export function showFigurePanel(isShown = Boolean(part("state").hidden)) {
+const isWide = matchMedia("(min-width: 1200px)");
+/** @type {boolean | undefined} */
+let isWanted;
+
+/** @param {boolean} isShown */
+function show(isShown) {
   part("state").hidden = !isShown;
   part("open-figure").ariaCurrent = String(isShown);
 }
+
+/** @param {boolean | undefined} choice Without one, the run that opens next decides. */
+export function showFigurePanel(choice) {
+  isWanted = choice;
+  show(Boolean(choice));
+}
+
+export const toggleFigurePanel = () => showFigurePanel(Boolean(part("state").hidden));
+
+// An algorithm that lays out its stage shows its idea there. The others need their figures for that.
+onFrame(({ about, scenarios: [{ stage, figures = [] }] }) => {
+  if (about && isWanted === undefined) show(figures.length > 0 && (!stage || (stage.layout === "Automatic" && isWide.matches)));
+});

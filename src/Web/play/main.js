@@ -13,7 +13,7 @@ import "./puzzle.js";
 import { checker } from "./checker.js";
 import { isCodeShown, runCode, setWork, showCode } from "./code.js";
 import { Stopped } from "./engine.js";
-import { showFigurePanel } from "./figure-panel.js";
+import { showFigurePanel, toggleFigurePanel } from "./figure-panel.js";
 import { gallery } from "./gallery.js";
 import { enterEntry } from "./history.js";
 import { inspect } from "./inspector.js";
@@ -60,7 +60,7 @@ async function show({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, 
   const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
   setWork(work, saved);
   preferFigure(shows?.[0] ?? "");
-  showFigurePanel(Boolean(shows) || location.hash.startsWith("#figure/") || folder.kind === "model" || document.body.matches(".embedded"));
+  showFigurePanel(shows || location.hash.startsWith("#figure/") || document.body.matches(".embedded") ? true : undefined);
   showScreen("waiting");
   put(part("done"));
   session.puzzle = await puzzleOf(puzzle);
@@ -120,7 +120,7 @@ function openHelp() {
 
 const clicks = {
   "open-settings": openSettings,
-  "open-figure": () => showFigurePanel(),
+  "open-figure": toggleFigurePanel,
   "open-code": () => showCode(!isCodeShown()),
   "open-diagram": () => openDiagram(),
   "open-share": openShare,

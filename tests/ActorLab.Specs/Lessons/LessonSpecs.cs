@@ -92,8 +92,8 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         await page.Shows("#lesson", "You chose b, but it was a) Yes, n1 and n2 are enough.");
         await page.Shows("#lesson", "Why not b: The write is sent to all three replicas");
         await page.Shows("#lesson .transcript", "is on n1, n2");
-        await page.Shows("[data-link='n1>n3'].cut");
-        var (ring, panel) = (await page.Locator("#ring").BoundingBoxAsync(), await page.Locator("#lesson").BoundingBoxAsync());
+        await page.Shows(".side:has([data-node=n1]) ~ .side [data-node=n3]");
+        var (ring, panel) = (await page.Locator("#stage").BoundingBoxAsync(), await page.Locator("#lesson").BoundingBoxAsync());
         Assert.True(ring!.X + ring.Width <= panel!.X && panel.Y + panel.Height <= 720);
 
         await Says(lab, "lesson next", "Step 2 of 4");

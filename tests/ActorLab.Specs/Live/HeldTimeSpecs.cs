@@ -37,7 +37,7 @@ public sealed partial class HeldTimeSpecs
 
         await StepUntil(page, "selects the proposal number 1.n3");
         await page.Shows(".tally", "promises 0 of 2");
-        await page.Shows("#in-view", "Prepare");
+        await page.Shows(".flight", "Prepare");
         await watcher.Shows("#steps li", "selects the proposal number 1.n3");
         await watcher.Shows("#watching");
         Assert.Equal(403, await watcher.EvaluateAsync<int>(
@@ -62,11 +62,11 @@ public sealed partial class HeldTimeSpecs
         await page.Shows("#headline", "leads");
         await page.Press("Kill the leader");
         await page.Shows(".node.down");
-        var dead = (await page.GetAttributeAsync(".node.down", "id"))![^2..];
+        var dead = await page.GetAttributeAsync(".node.down", "data-node");
         await page.SelectOptionAsync("#until", "RequestVote");
         await page.Did("time until RequestVote");
         await page.Shows(".tally", "votes 1 of 2");
-        await page.Shows(".arc");
+        await page.Shows(".actor[title*=timer]");
 
         var term = TermIn(await StepUntil(page, "grants its vote"));
         await page.Locator(".flight[aria-label^='RequestVoteReply']").Last.ClickAsync();

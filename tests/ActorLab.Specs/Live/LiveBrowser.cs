@@ -65,7 +65,7 @@ internal static class LiveSteps
     /// <summary>Writes through the form that a node's menu offers.</summary>
     public static async Task Put(this IPage page, string node, string key, string value, string timeout, string answer)
     {
-        await page.ClickAsync($"#node-{node}");
+        await page.ClickAsync($".node[data-node={node}]");
         await page.Press("Send it a command…");
         await page.FillAsync("[name=key]", key);
         await page.FillAsync("[name=value]", value);

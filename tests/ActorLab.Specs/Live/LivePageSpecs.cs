@@ -24,14 +24,15 @@ public sealed class LivePageSpecs
         Assert.Equal(5, await page.Locator(".node").CountAsync());
 
         await CutOffTheLowerTwo(page);
-        await page.Did("partition split 'n1,n2,n5|n3,n4'");
-        await page.Shows("#node-n3", "candidate");
-        await page.Put("n3", "colour", "red", "1s", "no effect");
+        await page.Did("partition split 'n1,n2,n3|n4,n5'");
+        await page.Shows(".side[data-nodes='n4,n5'] .node[data-node=n4]", "candidate");
+        await page.Put("n4", "colour", "red", "1s", "no effect");
         await page.Shows("#operations li:has-text('refused')", "put colour red");
-        await page.Locator("[data-link='n1>n3'].cut").PressAsync("Enter");
+        await page.PressAsync(".node[data-node=n1]", "Enter");
+        await page.Locator("[data-link='n1>n4'].cut").PressAsync("Enter");
         await page.Shows("#done li:first-child", "11 of 20");
         await page.Press("Heal all links");
-        await page.Put("n3", "colour", Markup, "60s", "done");
+        await page.Put("n4", "colour", Markup, "60s", "done");
         var script = await page.Save("Save script");
 
         await page.Press("Break a mutant");
@@ -112,14 +113,14 @@ public sealed class LivePageSpecs
 
     private static async Task CutOffTheLowerTwo(IPage page)
     {
-        var (left, right, lower) = (await Box("n5"), await Box("n2"), await Box("n3"));
-        var y = (right.Y + right.Height + lower.Y) / 2;
-        await page.Mouse.MoveAsync(left.X, y);
+        var (upper, lower) = (await Box("n3"), await Box("n4"));
+        var y = (upper.Y + upper.Height + lower.Y) / 2;
+        await page.Mouse.MoveAsync(upper.X, y);
         await page.Mouse.DownAsync();
-        await page.Mouse.MoveAsync(right.X + right.Width, y, new() { Steps = 3 });
+        await page.Mouse.MoveAsync(upper.X + upper.Width, y, new() { Steps = 3 });
         await page.Mouse.UpAsync();
 
-        async Task<LocatorBoundingBoxResult> Box(string node) => (await page.Locator($"#node-{node}").BoundingBoxAsync())!;
+        async Task<LocatorBoundingBoxResult> Box(string node) => (await page.Locator($".node[data-node={node}]").BoundingBoxAsync())!;
     }
 
     private static async Task RunScript(LabProcess lab, string path)

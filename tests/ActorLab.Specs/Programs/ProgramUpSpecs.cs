@@ -77,9 +77,9 @@ public sealed class ProgramUpSpecs : IDisposable
 
     private static async Task KillAndDrop(LabProcess lab, IPage page)
     {
-        await page.ClickAsync("#node-n2");
+        await page.ClickAsync(".node[data-node=n2]");
         await page.Press("Kill");
-        await page.Shows("#node-n2.down");
+        await page.Shows(".node[data-node=n2].down");
         await lab.Succeeds("time pause");
         await lab.Succeeds("node start n2");
         await lab.Shows("broadcast send n2 read", @"\[7,8\]"); // from its folder

@@ -1,0 +1,11 @@
+using ActorLab.Core.Figures;
+
+namespace ActorLab.Algorithms.Consensus;
+
+/// <summary>The card of a process that has nothing to show but its input and its decision.</summary>
+internal static class ConsensusCards
+{
+    public static ActorCard? Of(object state) => state is IConsensusState { Disk: var disk }
+        ? new(("input", Cards.OrNothing(disk.Input)), ("decided", Cards.OrNothing(disk.Decided)))
+        : null;
+}

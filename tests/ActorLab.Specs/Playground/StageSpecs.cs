@@ -1,0 +1,69 @@
+using ActorLab.Lab;
+using ActorLab.Specs.Live;
+using ActorLab.Specs.Pages;
+using Microsoft.Playwright;
+
+namespace ActorLab.Specs.Playground;
+
+[Trait("Tier", "CI")]
+public sealed class StageSpecs
+{
+    private static readonly string Legibility =
+        File.ReadAllText(Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "legibility.js"));
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task A_reader_partitions_nine_servers_inspects_one_and_jumps_back_to_the_election()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open(
+            ServedSite.LinkTo("""{"saved": {"setup": {"name": "raft", "values": {"servers": 9}}, "branches": [["@300000"]]}}"""));
+        await page.Shows("#headline", "leads, 9 of 9 up");
+        await page.Type("partition isolate n9");
+        await page.Shows(".divide + .side[data-nodes=n9] .log");
+        await RequireLegible(page);
+
+        await page.ClickAsync("[data-actor='n2/server']");
+        await page.Shows("#node-menu", "/user/raft/server");
+        await page.Shows("#node-menu", "CurrentTerm = 1");
+        await page.Keyboard.PressAsync("Escape");
+        await page.Press("by node");
+        await page.Shows(".host:has([data-actor='n2/client']) [data-actor='n2/server']");
+        await page.ClickAsync("#events .election");
+        await page.Shows(".side:only-child");
+        await page.Shows("#steps li", "leads term 1");
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Every_algorithms_stage_is_legible_on_a_laptop_and_a_phone()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open();
+        foreach (var name in Classics.All.SelectMany(algorithm => algorithm.Families.Take(1)).Select(family => family.Name))
+        {
+            await page.Visit(ServedSite.LinkTo($$$"""{"saved": {"setup": {"name": "{{{name}}}"}, "branches": [["@400000"]]}}"""));
+            await page.WaitForFunctionAsync("name => document.title.startsWith(`${name} `)", name);
+            var length = await page.Locator("#slider").EvaluateAsync<int>("slider => Number(slider.max)");
+            foreach (var moment in new[] { length / 5, length / 2, length })
+            {
+                await page.FillAsync("#slider", $"{moment}");
+                await page.Shows("body:not(.busy)");
+                await RequireLegible(page);
+            }
+        }
+
+        Assert.Empty(site.Errors);
+    }
+
+    private static async Task RequireLegible(IPage page)
+    {
+        foreach (var (width, height) in new[] { (390, 844), (1366, 768) })
+        {
+            await page.SetViewportSizeAsync(width, height);
+            await page.EvaluateAsync("async () => { for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame); }");
+            var faults = await page.Locator("#stage").EvaluateAsync<string[]>(Legibility);
+            Assert.True(faults.Length == 0, $"{await page.TitleAsync()} at {width}×{height}: {string.Join("; ", faults)}");
+        }
+    }
+}
