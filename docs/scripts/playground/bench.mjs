@@ -31,10 +31,10 @@ async function firstVisits() {
     });
     const start = performance.now();
     await page.goto(address, { waitUntil: "commit" });
-    await shows(page, "#gallery", "raft");
+    await shows(page, "#gallery", "Raft");
     figures.gallery.push(performance.now() - start);
     await page.evaluate(() => { location.hash = "raft"; });
-    await shows(page, "#in-view", "election");
+    await shows(page, "#headline", "3 of 3 up");
     figures.moves.push(performance.now() - start);
     await page.fill("#line", "node kill n1");
     await page.press("#line", "Enter");

@@ -4,7 +4,7 @@ import gifenc from "gifenc";
 import { PNG } from "pngjs";
 import { address, launch, shows } from "./browser.mjs";
 
-const SIZE = { width: 1220, height: 640 };
+const SIZE = { width: 1280, height: 640 };
 const STEP_MS = 450;
 const LOOK_MS = 1800;
 const SAME = 255;

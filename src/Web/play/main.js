@@ -13,6 +13,7 @@ import "./puzzle.js";
 import { checker } from "./checker.js";
 import { isCodeShown, runCode, setWork, showCode } from "./code.js";
 import { Stopped } from "./engine.js";
+import { playExample } from "./example.js";
 import { showFigurePanel, toggleFigurePanel } from "./figure-panel.js";
 import { gallery } from "./gallery.js";
 import { enterEntry } from "./history.js";
@@ -54,13 +55,14 @@ const hashOf = text => [...text].reduce((hash, letter) => (Math.imul(hash, 31) +
  * @param {Link} link
  * @param {boolean} resumes Whether the link is what this entry of the history showed before.
  */
-async function show({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, puzzle, shows, valency }, resumes) {
+async function show({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, puzzle, shows, valency, hidesFigure }, resumes) {
   const visit = visits;
   const work = new Work(folder, edits && hashOf(location.hash), edits);
   const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
   setWork(work, saved);
   preferFigure(shows?.[0] ?? "");
-  showFigurePanel(shows || location.hash.startsWith("#figure/") || document.body.matches(".embedded") ? true : undefined);
+  const isShared = saved && /^#(\d+|figure)\//.test(location.hash);
+  showFigurePanel(isShared || document.body.matches(".embedded") ? !hidesFigure : undefined);
   showScreen("waiting");
   put(part("done"));
   session.puzzle = await puzzleOf(puzzle);
@@ -151,4 +153,5 @@ onFileOpened(saved => {
 });
 addEventListener("hashchange", () => visitAddress());
 put(part("gallery"), gallery());
+playExample(part("example"), "paxos").catch(console.debug);
 visitAddress();

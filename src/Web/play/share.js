@@ -1,6 +1,7 @@
 // A run leaves the page as a link or as a file for lab replay. The lab's files come in by being dropped on it.
 import { download } from "../live/actions.js";
 import { button, make, openSheet, put } from "../live/dom.js";
+import { part } from "../live/held.js";
 import { codeToShare, runsWhatIsShown } from "./code.js";
 import { Engine } from "./engine.js";
 import { addressOf, base64Of } from "./links.js";
@@ -27,7 +28,7 @@ export async function openShare() {
   const code = codeToShare();
   const copied = make("span", { "class": "hint", "aria-live": "polite" });
   const note = make("p", { "aria-live": "polite" });
-  const link = await addressOf({ saved, puzzle: session.puzzle?.name, ...code }).then(address => {
+  const link = await addressOf({ saved, puzzle: session.puzzle?.name, hidesFigure: Boolean(part("state").hidden), ...code }).then(address => {
     const input = make("input", { "id": "link", "readonly": "", "value": address, "aria-label": "Link", "focus": () => input.select() });
     const copy = () => navigator.clipboard?.writeText(address).then(() => put(copied, "Copied."), () => input.focus()) ?? input.focus();
     return make("div", { class: "head" }, input, button("Copy", copy, { class: "primary" }), copied);

@@ -17,7 +17,8 @@
  *   faults?: Record<string, number>, parameters: Parameter[], palettes: Palette[]}} About What does not change during a run.
  * @typedef {import("../live/held.js").Scenario & {verdicts: {name: string, standing: string}[],
  *   figures?: Figure[]}} Scenario
- * @typedef {{now: number, scenarios: Scenario[], play: Play, about?: About, trouble?: string}} Frame
+ * @typedef {import("../live/stage-view.js").Cluster & {now: number, events: import("../live/stage-types.js").EventFrame[],
+ *   scenarios: Scenario[], play: Play, about?: About, trouble?: string}} Frame
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string}} Mistake
  * @typedef {{kind: string, assembly: string, task?: string}} Compiled
@@ -35,7 +36,8 @@
  *   lessons: {name: string, title: string, steps: number, runnable: number}[], packs: Record<string, Pack>}} Index
  *
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own or exercise.
- * @typedef {{saved?: Saved, folder?: Folder, edits?: Record<string, string>, puzzle?: string, shows?: string[], valency?: boolean}} Link
+ * @typedef {{saved?: Saved, folder?: Folder, edits?: Record<string, string>, puzzle?: string, shows?: string[], valency?: boolean,
+ *   hidesFigure?: boolean}} Link
  *   What an address asks for. A figure of the course `shows` the figures with these titles.
  */
 

@@ -15,8 +15,7 @@ public sealed class StageSpecs
     public async Task A_reader_partitions_nine_servers_inspects_one_and_jumps_back_to_the_election()
     {
         await using var site = await ServedSite.Start();
-        var page = await site.Open(
-            ServedSite.LinkTo("""{"saved": {"setup": {"name": "raft", "values": {"servers": 9}}, "branches": [["@300000"]]}}"""));
+        var page = await site.Open(LinkTo("""{"name": "raft", "values": {"servers": 9}}"""));
         await page.Shows("#headline", "leads, 9 of 9 up");
         await page.Type("partition isolate n9");
         await page.Shows(".divide + .side[data-nodes=n9] .log");
@@ -42,7 +41,7 @@ public sealed class StageSpecs
         var page = await site.Open();
         foreach (var name in Classics.All.SelectMany(algorithm => algorithm.Families.Take(1)).Select(family => family.Name))
         {
-            await page.Visit(ServedSite.LinkTo($$$"""{"saved": {"setup": {"name": "{{{name}}}"}, "branches": [["@400000"]]}}"""));
+            await page.Visit(LinkTo($$"""{"name": "{{name}}"}"""));
             await page.WaitForFunctionAsync("name => document.title.startsWith(`${name} `)", name);
             var length = await page.Locator("#slider").EvaluateAsync<int>("slider => Number(slider.max)");
             foreach (var moment in new[] { length / 5, length / 2, length })
@@ -55,6 +54,9 @@ public sealed class StageSpecs
 
         Assert.Empty(site.Errors);
     }
+
+    private static string LinkTo(string setup) =>
+        ServedSite.LinkTo($$"""{"saved": {"setup": {{setup}}, "branches": [["@400000"]]}, "hidesFigure": true}""");
 
     private static async Task RequireLegible(IPage page)
     {
