@@ -1,6 +1,6 @@
 // Every action is a console command: this runs it, lists it as it would be typed, and saves the list.
 import { $, make, openSheet, put, shorten } from "./dom.js";
-import { ask, batches, lab, nodesThatAre } from "./lab.js";
+import { lab, nodesThatAre } from "./lab.js";
 
 const MAX_LISTED = 200, MAX_TEXT = 240;
 const script = [];
@@ -29,9 +29,7 @@ export function lineOf(palette, command, values) {
 async function* execute({ values = {}, ...call }, signal) {
   try {
     const given = await Promise.all(Object.entries(values).map(async ([name, value]) => [name, value instanceof File ? await value.text() : value]));
-    for await (const lines of batches(await ask("api/pbm/execute", { ...call, arguments: Object.fromEntries(given) }, signal))) {
-      yield* lines.map(line => JSON.parse(line));
-    }
+    yield* lab.engine.execute({ ...call, arguments: Object.fromEntries(given) }, signal);
   } catch (error) {
     yield { error: error.status ? error.message : `${signal?.aborted ? "Stopped" : "The lab did not answer"}. It is unknown whether this took effect.` };
   }
@@ -42,18 +40,31 @@ export const textOf = cell => cell.text ?? cell;
 // Resolves to whether the command succeeded.
 export const act = (palette, command, values = {}, options = {}) => record(lineOf(palette, command, values), { palette, command, values }, options);
 
-// Runs a call, and lists it as this line.
-export async function record(line, call, { onOutput, signal } = {}) {
+/**
+ * Runs a call, and lists it as this line. The list shows the last line of its output, or all that `render` makes of it.
+ * @param {string} line
+ * @param {object} call
+ * @param {{onOutput?: Function, render?: Function, signal?: AbortSignal}} [options]
+ */
+export async function record(line, call, { onOutput, render, signal } = {}) {
   const entry = { line, succeeded: false };
   const mark = make("b", { class: "dim" }, "…"), answer = make("span", { class: "hint" });
+  const reply = render && make("div", { class: "reply" });
   script.push(entry);
-  $("done").prepend(make("li", {}, mark, make("code", {}, `pbm ${shorten(entry.line, MAX_TEXT)}`), answer));
+  $("done").prepend(make("li", {}, mark, make("code", {}, `pbm ${shorten(entry.line, MAX_TEXT)}`), answer, reply));
   $("done").children[MAX_LISTED]?.remove();
   $("done").scrollTop = 0;
-  $("save-script").disabled = false;
+  $("save-script")?.removeAttribute("disabled");
+  let showsProgress = false;
   for await (const output of execute(call, signal)) {
     const text = output.error ?? output.progress ?? (output.line && [output.line].flat().map(textOf).join(""));
-    if (text) put(answer, shorten(text, MAX_TEXT));
+    if (reply) {
+      put(answer, output.progress);
+      reply.append(...render(output));
+    } else if (text || (showsProgress && lab.engine.isSimulated)) {
+      put(answer, shorten(text ?? "", MAX_TEXT));
+    }
+    showsProgress = Boolean(output.progress);
     entry.succeeded = output.exit === 0;
     onOutput?.(output);
   }

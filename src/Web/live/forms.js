@@ -11,13 +11,14 @@ export function formOf(palette, command, presets = {}) {
   const values = () => Object.fromEntries(fields.map(field => [field.parameter.name, valueOf(field)]));
   const preview = make("code", { class: "preview" }), output = make("div", { "class": "output", "aria-live": "polite" });
   const showLine = () => put(preview, `pbm ${shorten(lineOf(palette, command, values()), 300)}`);
+  const progress = make("p", { class: "hint", role: "status" });
   let running = null;
   const stop = button("Stop", () => running.abort(), { hidden: "" });
   showLine();
   return make("form", { input: showLine, submit }, make("p", {}, description, example && make("span", { class: "hint" }, ` Example: ${example}`)),
     fields.map(({ parameter, input }) => make("label", { class: "field" },
       make(parameter.mandatory ? "b" : "span", {}, parameter.name), input, make("span", { class: "hint" }, parameter.description))),
-    make("div", { class: "head" }, preview, stop, make("button", { class: "primary" }, "Run")), output);
+    make("div", { class: "head" }, preview, stop, make("button", { class: "primary" }, "Run")), output, progress);
 
   async function submit(event) {
     event.preventDefault();
@@ -31,6 +32,7 @@ export function formOf(palette, command, presets = {}) {
   }
 
   function onOutput(event) {
+    put(progress, event.progress);
     output.append(...elementsOf(event));
     if (output.children.length > MAX_OUTPUTS) output.firstChild.remove();
     if (event.exit !== undefined) output.scrollIntoView({ block: "nearest" });

@@ -1,10 +1,10 @@
 // The connection to the lab, and what the page knows of it.
-// The playground replaces the engine: how it is asked, and what it calls a moment.
+// The playground replaces the engine: see play/backend.js.
 import { clock } from "./dom.js";
 
 export const lab = {
   frame: null, scenario: null, wanted: sessionStorage.getItem("scenario"), palettes: [], offers: null,
-  engine: { ask: askLab, when: clock, isSimulated: false },
+  engine: { execute, diagram, diagramPage, when: clock, isSimulated: false },
 };
 
 const SILENCE_MS = 4000, RETRY_MS = 1500;
@@ -13,9 +13,7 @@ export class Refusal extends Error {
   constructor(status, sentence) { super(sentence); this.status = status; }
 }
 
-export const ask = (path, body, signal) => lab.engine.ask(path, body, signal);
-
-async function askLab(path, body, signal) {
+async function ask(path, body, signal) {
   const response = await fetch(`/live/${path}`, {
     method: body === undefined ? "GET" : "POST",
     headers: { "Authorization": `Bearer ${sessionStorage.getItem("token")}`, "Content-Type": "application/json" },
@@ -26,13 +24,28 @@ async function askLab(path, body, signal) {
 }
 
 // The lines of a response, as many at a time as have arrived.
-export async function* batches(response) {
+async function* batches(response) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   for (let rest = "", part; !(part = await reader.read()).done;) {
     const lines = (rest + part.value).split("\n");
     rest = lines.pop();
     if (lines.length) yield lines;
   }
+}
+
+// The outputs of a console command as they come. The last has its exit code.
+async function* execute(call, signal) {
+  for await (const lines of batches(await ask("api/pbm/execute", call, signal))) yield* lines.map(line => JSON.parse(line));
+}
+
+// The data of a space-time diagram, as JSON text: up to now, or up to the violation of a property.
+async function diagram(scenario, property, signal) {
+  return (await ask(`api/diagram?${new URLSearchParams({ scenario, property: property ?? "" })}`, undefined, signal)).text();
+}
+
+// The HTML that shows such data.
+async function diagramPage() {
+  return (await ask("diagram.html")).text();
 }
 
 async function signIn() {

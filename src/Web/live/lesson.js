@@ -1,6 +1,6 @@
 // The lesson panel. The lab holds the lesson; this shows its state and sends the commands of the palette "lesson", as the prompt does.
 import { $, button, make, openSheet, put } from "./dom.js";
-import { ask, batches, lab } from "./lab.js";
+import { lab } from "./lab.js";
 import { showLesson } from "./lesson-view.js";
 
 /** @typedef {import("./lesson-view.js").Lesson} Lesson */
@@ -29,9 +29,7 @@ let running = null;
 async function call(command, values, signal) {
   const result = {};
   try {
-    for await (const lines of batches(await ask("api/pbm/execute", { palette: "lesson", command, arguments: values }, signal))) {
-      for (const line of lines) Object.assign(result, JSON.parse(line));
-    }
+    for await (const output of lab.engine.execute({ palette: "lesson", command, arguments: values }, signal)) Object.assign(result, output);
     return result;
   } catch (error) {
     return signal?.aborted ? {} : { error: error instanceof Error ? error.message : "The lab did not answer." };

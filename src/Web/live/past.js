@@ -1,7 +1,7 @@
 // The space-time diagram of the last minutes, or of the moment at which a property broke.
 import { download } from "./actions.js";
 import { $, make, put, say } from "./dom.js";
-import { ask, lab } from "./lab.js";
+import { lab } from "./lab.js";
 
 export async function openDiagram(property) {
   const dialog = $("past"), closed = new AbortController();
@@ -10,9 +10,9 @@ export async function openDiagram(property) {
   $("save-page").disabled = $("save-image").disabled = true;
   dialog.showModal();
   try {
-    const response = await ask(`api/diagram?${new URLSearchParams({ scenario: lab.scenario.name, property: property ?? "" })}`, undefined, closed.signal);
+    const data = await lab.engine.diagram(lab.scenario.name, property, closed.signal);
     const frame = make("iframe", { src: new URL("diagram.html", import.meta.url), title: "Space-time diagram", load: () => ready(frame.contentWindow, !property) });
-    frame.diagramData = await response.text();
+    frame.diagramData = data;
     put($("past-body"), frame);
   } catch (error) {
     say($("past-title"), error.status ? error.message : "The lab did not answer.");
@@ -41,7 +41,7 @@ function ready(page, startsAtEnd) {
 // The frame's own page has an empty place for its data.
 async function savePage(data) {
   const place = '<script type="application/json" id="data">';
-  download("diagram.html", (await (await ask("diagram.html")).text()).replace(place, () => place + data));
+  download("diagram.html", (await lab.engine.diagramPage()).replace(place, () => place + data));
 }
 
 function saveImage(page) {
