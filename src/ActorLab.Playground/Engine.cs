@@ -59,6 +59,8 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "lesson" => Learn(request),
         "compile" => Compile(request),
         "grade" => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, request.Count("part") ?? 0) : null,
+        "command" => Obey(request.Text("line"), request.Number("time") ?? 0),
+        "reply" => ReplyJson.At(Run.Now, request.Text("id")),
         var move => Move(move, request),
     };
 
@@ -89,14 +91,24 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
                 request.List("moves").Texts("A way").ForEach(Run.Take);
                 Run.GoTo(at);
                 break;
-            case "command":
-                Run.Obey(request.Text("line"), request.Number("time") ?? 0);
-                break;
             default:
                 throw new FormatException($"The engine cannot {move}.");
         }
 
         return PlayFrame.Of(Run);
+    }
+
+    private JsonObject Obey(string line, long time)
+    {
+        var read = (Run as WatchedRun)?.Read(line);
+        if (read is null)
+        {
+            Run.Obey(line, time);
+        }
+
+        var frame = PlayFrame.Of(Run);
+        frame["reply"] = read is null && Run.Now.Scene.ReplyId is { } id ? ReplyJson.At(Run.Now, id) : ReplyJson.Of(read ?? new Reply(""));
+        return frame;
     }
 
     /// <summary>To the last moment that had something to tell.</summary>

@@ -13,7 +13,7 @@ public static class PaxosOperations
     /// <summary>Where users ask proposers: nobody answers them.</summary>
     public static Seq<OperationKind> OfProposers { get; } =
     [
-        new("propose", "asks for a value to be chosen", [Value], "proposer", given => new Propose(given["value"])),
+        new("propose", "asks for a value to be chosen", [Value with { Example = "v1" }], "proposer", given => new Propose(given["value"])),
     ];
 
     /// <summary>They build a <see cref="Wish"/>.</summary>

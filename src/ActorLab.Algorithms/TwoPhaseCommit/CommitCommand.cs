@@ -111,10 +111,10 @@ public static class CommitOperations
         new OperationKind(
             "transfer", "Moves money atomically between accounts on any nodes.",
             [
-                new OperationParameter("from", "who pays, such as a@n1", MostAccountBytes, Example: "a@n1"),
+                new OperationParameter("from", "who pays, such as a@n1", MostAccountBytes, Example: $"a@{NodeAt(nodes, 0)}"),
                 new OperationParameter(
                     "to", "the destination, such as b@n2; in a comma-separated list, each gets the full amount",
-                    MostAccountBytes * CommitCommand.MostTargets, Example: "b@n2"),
+                    MostAccountBytes * CommitCommand.MostTargets, Example: $"{(nodes.Count == 1 ? "b" : "a")}@{NodeAt(nodes, 1)}"),
                 new OperationParameter("amount", $"1 to {CommitCommand.MostAmount}", 64, Example: "10"),
             ],
             Coordinator.RoleName, given => BuildTransfer(given, nodes)),
@@ -125,6 +125,9 @@ public static class CommitOperations
             "status", "Shows which transactions are open, and who is in doubt.", [], Coordinator.RoleName,
             _ => new CommitCommand.Status()),
     ];
+
+    /// <summary>A node with accounts, for examples.</summary>
+    private static string NodeAt(Set<NodeId> nodes, int place) => nodes.IsEmpty ? $"n{place + 1}" : nodes[place % nodes.Count].Name;
 
     private static CommitCommand.Transfer BuildTransfer(Map<string, string> given, Set<NodeId> nodes)
     {

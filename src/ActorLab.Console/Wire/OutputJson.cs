@@ -107,10 +107,14 @@ public static class OutputJson
             json["title"] = table.Title;
         }
 
-        json["columns"] = JsonSerializer.SerializeToNode(table.Columns, Options);
+        json["columns"] = new JsonArray(
+            [.. table.Columns.Select(column => new JsonObject { ["name"] = column.Name, ["align"] = NameOf(column.Align) })]);
         json["rows"] = new JsonArray([.. table.Rows.Select(row => new JsonArray([.. row.Select(WriteCell)]))]);
         return json;
     }
+
+    /// <summary>Output is written without the serializer, whose reflection is slow to start in a browser.</summary>
+    private static string NameOf(Enum value) => JsonNamingPolicy.CamelCase.ConvertName(value.ToString());
 
     private static Output.Table ReadTable(JsonObject table)
     {
@@ -140,7 +144,7 @@ public static class OutputJson
         var json = new JsonObject { ["text"] = cell.Text };
         if (cell.Tone != Tone.Plain)
         {
-            json["tone"] = JsonSerializer.SerializeToNode(cell.Tone, Options);
+            json["tone"] = NameOf(cell.Tone);
         }
 
         if (cell.Value is not null)

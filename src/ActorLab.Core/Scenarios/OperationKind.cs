@@ -12,6 +12,9 @@ public sealed record OperationParameter(
 {
     /// <summary>The smallest and largest allowed values of an integer parameter; null for a text parameter.</summary>
     public (long Least, long Most)? Range { get; init; }
+
+    /// <summary>Whether an optional parameter is given by its place, even if it is not the first.</summary>
+    internal bool IsPositional { get; init; }
 }
 
 /// <summary>An operation that users of a scenario can request. One declaration serves the console, HTTP and workloads.</summary>
@@ -66,4 +69,10 @@ public sealed record OperationKind(
 
     /// <summary>Whether the console draws a diagram of everything that the nodes did for the operation.</summary>
     public bool IsDrawn { get; init; }
+
+    /// <summary>Given the role's state, returns the text that a simulated console prints instead of the reply.</summary>
+    internal Func<object, string>? ValueIn { get; init; }
+
+    /// <summary>Whether the arguments ask only for <see cref="ValueIn"/>, so that the role is sent nothing.</summary>
+    internal Func<Map<string, string>, bool>? OnlyReads { get; init; }
 }

@@ -70,6 +70,9 @@ public sealed record Scenario
     /// <summary>The operations that users may request. Console commands and HTTP routes are derived from them.</summary>
     public Seq<OperationKind> Operations { get; init; }
 
+    /// <summary>Operations for the playground alone, where these roles stand in for a cluster's code that has its own commands.</summary>
+    internal Seq<OperationKind> SimulatedOperations { get; init; }
+
     /// <summary>The operations that the simulator and the checker submit: each at most once, and in any order across targets.</summary>
     public Seq<PlannedOperation> Workload { get; init; }
 

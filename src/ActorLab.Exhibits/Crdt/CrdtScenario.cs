@@ -63,6 +63,7 @@ public static class CrdtScenario
             Illustration = CrdtFigures.Illustration,
             Placements = [.. nodes.Select(node => new Placement(Gossiper.At(node), gossiper))],
             Workload = workload,
+            SimulatedOperations = CrdtOperations.All,
             Observers = [CrdtObserver.Updates],
             Properties = CrdtProperties.Of(workload),
             ValidEnd = ValidEnds.Fulfilling(CrdtProperties.Of(workload)),

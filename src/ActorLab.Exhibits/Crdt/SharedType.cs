@@ -15,10 +15,10 @@ namespace ActorLab.Cluster.Crdt;
 public abstract record SharedType(string Name)
 {
     /// <summary>Of a key or a value in UTF-8.</summary>
-    public const int MostBytes = 1_000;
+    public const int MostBytes = CrdtOperations.MaxBytes;
 
     /// <summary>At a time: sums of these stay far from where Akka's counters would wrap.</summary>
-    public const long MostAdded = 1_000_000_000_000;
+    public const long MostAdded = CrdtOperations.MaxAdded;
 
     private static readonly SearchValues<char> InNames =
         SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_");

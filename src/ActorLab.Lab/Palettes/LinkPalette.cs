@@ -9,20 +9,6 @@ internal sealed class LinkPalette(
     NodeSurvey survey, NodeClient client, FaultPlans faults, FaultStriker striker, Action<LinkRule> requirePossible)
 {
     private static readonly TimeSpan UsualWindow = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan LeastTime = TimeSpan.FromMilliseconds(1);
-
-    /// <summary>Which messages, how often: the same for all rules.</summary>
-    private static readonly IReadOnlyList<Parameter> Common =
-    [
-        Parameter.Node("from", "the sender's node; all if omitted").AsSwitch(),
-        Parameter.Node("to", "the receiver's node; all if omitted").AsSwitch(),
-        Parameter.Flag("both-ways", "the other direction as well"),
-        Parameter.Text("scenario", "the scenario to affect, such as raft; all if omitted", 100).AsSwitch(),
-        Parameter.Text("message", "the message type, such as AppendEntries; all if omitted", 100).AsSwitch(),
-        Parameter.Number("probability", "the chance that a message is affected").AsSwitch().Above(0, 1).Or("1"),
-        Parameter.Integer("count", "affect at most this many messages on each one-way link").AsSwitch().Between(1, int.MaxValue),
-        Parameter.Integer("seed", "decides which messages are affected; random and printed if omitted").AsSwitch(),
-    ];
 
     /// <summary>Says which messages the rules affect.</summary>
     public required string Summary { get; init; }
@@ -32,70 +18,42 @@ internal sealed class LinkPalette(
 
     public Palette Palette => new("link", Summary,
     [
-        Rule("drop", "Messages vanish.", "drop --from=n1 --to=n2 --probability=0.1", [], _ => new LinkRule.Drop()),
-        Rule("delay", "Delays messages without reordering them.", "delay 50ms --jitter=20ms --message=AppendEntries",
+        Rule(LinkSyntax.Drop),
+        Rule(LinkSyntax.Delay),
+        Rule(new("duplicate --probability=0.2", "Messages arrive twice.", [], _ => new LinkRule.Duplicate())),
+        Rule(new("reorder --window=100ms --probability=0.3", "Holds each message for a random time, so that messages overtake each other.",
             [
-                Parameter.Duration("by", "the delay").Between(LeastTime, LinkRule.LongestDelay),
-                Parameter.Duration("jitter", "the maximum random deviation").AsSwitch().Between(TimeSpan.Zero, LinkRule.LongestDelay),
+                Parameter.Duration("window", "the longest hold").AsSwitch()
+                    .Between(LinkSyntax.MinDelay, LinkRule.LongestDelay).Or(UsualWindow),
             ],
-            c => new LinkRule.Delay { By = c.Duration("by"), Jitter = c.DurationOrNull("jitter") ?? TimeSpan.Zero }),
-        Rule("duplicate", "Messages arrive twice.", "duplicate --probability=0.2", [], _ => new LinkRule.Duplicate()),
-        Rule("reorder", "Holds each message for a random time, so that messages overtake each other.",
-            "reorder --window=100ms --probability=0.3",
-            [Parameter.Duration("window", "the longest hold").AsSwitch().Between(LeastTime, LinkRule.LongestDelay).Or(UsualWindow)],
-            c => new LinkRule.Reorder { Within = c.Duration("window") }),
-        Rule("corrupt", "Bytes of messages change on the way; the receiver's checksum shows it, and the message is dropped.",
-            "corrupt --to=n3 --probability=0.05", [], _ => new LinkRule.Corrupt()),
-        Rule("bandwidth", "Limits the bandwidth of a link.", "bandwidth 100000 --from=n1",
+            c => new LinkRule.Reorder { Within = c.Duration("window") })),
+        Rule(new("corrupt --to=n3 --probability=0.05",
+            "Bytes of messages change on the way; the receiver's checksum shows it, and the message is dropped.",
+            [], _ => new LinkRule.Corrupt())),
+        Rule(new("bandwidth 100000 --from=n1", "Limits the bandwidth of a link.",
             [Parameter.Integer("bytes", "bytes per second").Between(1, LinkRule.MostBandwidth)],
-            c => new LinkRule.Bandwidth { BytesPerSecond = (int)c.Integer("bytes") }),
+            c => new LinkRule.Bandwidth { BytesPerSecond = (int)c.Integer("bytes") })),
         new Command("show", "The rules in force, and what they did, as the nodes observed it.")
         {
             Example = "link show",
             Handler = Show,
         },
-        new Command("clear", "Removes one rule or all; held messages are sent at once.")
-        {
-            Parameters = [Parameter.Text("id", "an id from link show; all rules if omitted", 40).Optional()],
-            Example = "link clear l1",
-            Handler = Clear,
-        },
+        LinkSyntax.Clear with { Handler = Clear },
     ]);
 
-    private Command Rule(
-        string name, string description, string example, IReadOnlyList<Parameter> own, Func<CommandContext, LinkRule> make) =>
-        new(name, description)
-        {
-            Parameters = [.. own, .. Common],
-            Example = $"link {example}",
-            Handler = (c, stopped) => Add(c, make(c), stopped),
-        };
+    private Command Rule(LinkSyntax syntax) =>
+        syntax.Command with { Handler = (c, stopped) => Add(c, syntax, stopped) };
 
-    private async Task Add(CommandContext c, LinkRule rule, CancellationToken stopped)
+    private async Task Add(CommandContext c, LinkSyntax syntax, CancellationToken stopped)
     {
-        rule = rule with
-        {
-            From = Node(c.NodeOrNull("from")),
-            To = Node(c.NodeOrNull("to")),
-            BothWays = c.Flag("both-ways"),
-            Scenario = c.TextOrNull("scenario"),
-            Message = c.TextOrNull("message"),
-            Probability = c.Number("probability"),
-            Limit = c.IntegerOrNull("count"),
-            Seed = c.IntegerOrNull("seed") ?? Random.Shared.Next(1, 1_000_000),
-        };
-        if (rule.Mistake() is { } mistake)
-        {
-            throw new BadInput($"The rule is invalid: {mistake}");
-        }
-
+        var rule = syntax.Read(c, Random.Shared.Next(1, 1_000_000));
         requirePossible(rule);
         string? full = null;
         var (plan, missing) = await faults.Change($"link {rule.Verb()}", plan =>
         {
             if (plan.Links.Count(one => !striker.Rules.Contains(one.Id)) >= LinkRule.MostRules)
             {
-                full = $"{LinkRule.MostRules} rules are in force, and no more are allowed: link clear ID removes one.";
+                full = LinkSyntax.TooMany;
                 return plan;
             }
 
@@ -107,7 +65,7 @@ internal sealed class LinkPalette(
             throw new CommandFailed(full);
         }
 
-        c.Line($"{rule}, seed {rule.Seed.ToString(CultureInfo.InvariantCulture)}");
+        c.Line(LinkSyntax.Added(rule));
         PartitionPalette.Tell(c, missing);
     }
 
@@ -157,13 +115,8 @@ internal sealed class LinkPalette(
 
     private async Task Clear(CommandContext c, CancellationToken stopped)
     {
-        var id = c.TextOrNull("id");
         var before = faults.Current.Links;
-        if (id is not null && before.All(rule => rule.Id != id))
-        {
-            throw new BadInput(Suggest.Unknown("rule", id, before.Select(rule => rule.Id)));
-        }
-
+        var id = LinkSyntax.IdToClear(c, before);
         var left = 0;
         var (_, missing) = await faults.Change($"link clear {id}".Trim(), plan =>
         {
@@ -172,19 +125,7 @@ internal sealed class LinkPalette(
             left = plan.Links.Count;
             return plan;
         }, stopped).ConfigureAwait(false);
-        c.Say(Cell.Good(Cleared([.. before.Select(rule => rule.Id)], id, left)));
+        c.Say(Cell.Good(LinkSyntax.Cleared([.. before.Select(rule => rule.Id)], id, left)));
         PartitionPalette.Tell(c, missing);
     }
-
-    /// <param name="before">The rules that were in force.</param>
-    /// <param name="id">The one that was cleared; null for all.</param>
-    /// <param name="left">How many are in force still.</param>
-    internal static string Cleared(IReadOnlyList<string> before, string? id, int left) => before.Count switch
-    {
-        0 => "no rule was in force",
-        > 1 when id is null => $"{before.Count} rules removed; none left",
-        _ => $"{id ?? before[0]} removed; {(left == 0 ? "none" : left)} left",
-    };
-
-    private static NodeId? Node(string? name) => name is null ? null : new NodeId(name);
 }

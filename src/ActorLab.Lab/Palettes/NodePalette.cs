@@ -7,25 +7,25 @@ namespace ActorLab.Lab;
 /// <summary><c>node</c>: the commands for the processes of any kind of node.</summary>
 internal abstract class NodePalette(Supervisor supervisor, ILogger log)
 {
-    public Palette Palette => new("node", "Kill, pause and start the nodes' processes.",
+    public Palette Palette => new("node", FaultSyntax.NodeSummary,
     [
         new Command("list", "Lists the nodes and their processes, and the machines of a lab that has several.")
         {
             Example = "node list",
             Handler = Handlers.AtOnce(List),
         },
-        OnNodes("kill", "Ends processes at once (SIGKILL), as a power cut would; a paused one too.", async (c, node) =>
+        OnNodes(FaultSyntax.Kill, async (c, node) =>
         {
             var pid = supervisor[node].Pid;
             await supervisor.Kill(node).ConfigureAwait(false);
             c.Line(Cell.Strong(node), $" was killed (process {pid}); node start {node} starts it again");
         }),
-        OnNodes("pause", "Freezes processes (SIGSTOP): they keep their ports and answer nobody.", async (c, node) =>
+        OnNodes(FaultSyntax.Pause, async (c, node) =>
         {
             await supervisor.Pause(node).ConfigureAwait(false);
             c.Line(Cell.Strong(node), $" is paused; node resume {node} resumes it");
         }),
-        OnNodes("resume", "Resumes paused processes (SIGCONT).", async (c, node) =>
+        OnNodes(FaultSyntax.Resume, async (c, node) =>
         {
             await supervisor.Resume(node).ConfigureAwait(false);
             c.Line(Cell.Strong(node), " is running again");
@@ -45,15 +45,16 @@ internal abstract class NodePalette(Supervisor supervisor, ILogger log)
 
     /// <summary>A command that does one thing to each of the named nodes, to all at one time.</summary>
     protected Command OnNodes(string name, string description, Func<CommandContext, string, Task> work) =>
-        new(name, description)
+        OnNodes(FaultSyntax.OnNodes(name, description), work);
+
+    protected Command OnNodes(Command command, Func<CommandContext, string, Task> work) =>
+        command with
         {
-            Parameters = [Parameter.NodeList("nodes", "one or more nodes")],
-            Example = $"node {name} n1",
-            GoesOn = $"The lab will still {name} the nodes: node list shows the progress.",
+            GoesOn = $"The lab will still {command.Name} the nodes: node list shows the progress.",
             Handler = (c, _) =>
             {
                 var nodes = c.Nodes("nodes");
-                log.Information("node {Command} {Nodes}", name, string.Join(",", nodes));
+                log.Information("node {Command} {Nodes}", command.Name, string.Join(",", nodes));
                 return AllOf(nodes.Select(node => work(c, node)).ToList());
             },
         };

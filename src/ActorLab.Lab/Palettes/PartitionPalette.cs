@@ -10,47 +10,25 @@ internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, Fau
     /// <summary>Until then, what was heard may have been on its way when the plan changed, and silence may end with the next probe.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
 
-    private static readonly Parameter Add = Parameter.Flag("add", "keep the current cuts as well");
-
     /// <summary>The line under the table of <c>partition show</c>.</summary>
     public required string Footnote { get; init; }
 
-    public Palette Palette => new("partition", "Cut and heal links between nodes, one direction at a time.",
+    public Palette Palette => new("partition", PartitionSyntax.Summary,
     [
-        Shape("split", "Splits all nodes into groups that cannot reach each other.", "split 'n1,n2|n3,n4,n5'",
-            [Parameter.Text("groups", "groups of nodes: commas inside, bars between, such as n1,n2|n3,n4,n5")],
-            c =>
-            {
-                var groups = LinkText.Groups(c.Text("groups"), survey.Ids);
-                return (LinkText.Show(groups), Partition.Split(survey.Ids, groups));
-            }),
-        Shape("isolate", "Cuts nodes off from all others.", "isolate n3",
-            [Parameter.NodeList("nodes", "one or more nodes")],
-            c => (string.Join(",", c.Nodes("nodes")),
-                c.Nodes("nodes").SelectMany(node => Partition.Isolate(survey.Ids, new NodeId(node))).ToSet())),
-        Shape("one-way", "Cuts one direction: the first node's messages never reach the second.", "one-way 'n1>n2'",
-            [Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n3>n2")],
-            c => (c.Text("links"), LinkText.Links(c.Text("links"), survey.Ids))),
-        Shape("bridge", "Two halves, and one node that can reach both.", "bridge n3",
-            [Parameter.Node("node", "the bridge")],
-            c => (c.Node("node"), Partition.Bridge(survey.Ids, new NodeId(c.Node("node"))))),
-        Shape("majority-ring", "Each node hears a majority, and no two hear the same one.", "majority-ring", [],
-            _ => ("", Partition.MajorityRing(survey.Ids))),
-        Shape("random", "Cuts random one-way links; the same seed cuts the same links.", "random --seed=7",
+        .. PartitionSyntax.Fixed("n1,n2|n3,n4,n5").Select(Shape),
+        Shape(new("random --seed=7", "Cuts random one-way links; the same seed cuts the same links.",
             [
                 Parameter.Integer("seed", "the seed; random and printed if omitted").AsSwitch(),
                 Parameter.Number("share", "the share of one-way links to cut").AsSwitch().Between(0, 1).Or("0.3"),
             ],
-            c =>
+            (c, nodes) =>
             {
                 var seed = c.IntegerOrNull("seed") ?? System.Random.Shared.Next(1, 1_000_000);
-                return ($"--seed={seed}", LinkText.Random(survey.Ids, seed, c.Number("share")));
-            }),
-        new FlapPalette(survey.Ids, faults).Command(Add, Flap),
-        new Command("heal", "Heals all links, or the named ones.")
+                return ($"--seed={seed}", LinkText.Random(nodes, seed, c.Number("share")));
+            })),
+        new FlapPalette(survey.Ids, faults).Command(PartitionSyntax.Add, Flap),
+        PartitionSyntax.Heal with
         {
-            Parameters = [Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n2>n1; all if omitted").Optional()],
-            Example = "partition heal",
             Handler = (c, stopped) => c.TextOrNull("links") is { } named && LinkText.Links(named, survey.Ids) is var links
                 ? Change(c, $"heal {named}", plan => plan.Cuts.Except(links), stopped)
                 : Change(c, "heal", _ => [], stopped),
@@ -62,38 +40,21 @@ internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, Fau
         },
     ]);
 
-    private Command Shape(
-        string name, string description, string example, IReadOnlyList<Parameter> parameters,
-        Func<CommandContext, (string Shown, Set<Link> Cuts)> cutsOf) => new(name, description)
+    private Command Shape(PartitionSyntax shape) => shape.Command with
+    {
+        Handler = (c, stopped) =>
         {
-            Parameters = [.. parameters, Add],
-            Example = $"partition {example}",
-            Handler = (c, stopped) =>
-            {
-                var (shown, cuts) = cutsOf(c);
-                var add = c.Flag("add");
-                return Change(c, $"{name} {shown}".Trim(), plan => add ? plan.Cuts.Union(cuts) : cuts, stopped);
-            },
-        };
+            var (what, cuts) = shape.Read(c, survey.Ids);
+            return Change(c, what, plan => c.Flag("add") ? plan.Cuts.Union(cuts) : cuts, stopped);
+        },
+    };
 
     private async Task Change(CommandContext c, string what, Func<FaultPlan, Set<Link>> edit, CancellationToken stopped)
     {
         var (plan, missing) = await faults.Cut(what, edit, stopped).ConfigureAwait(false);
-        c.Say(Changed(what, plan.Cuts.Count, survey.Ids.Count * (survey.Ids.Count - 1), missing.Count == 0));
+        c.Say(PartitionSyntax.Changed(what, plan.Cuts.Count, survey.Ids.Count * (survey.Ids.Count - 1), missing.Count == 0));
         Tell(c, missing);
     }
-
-    /// <param name="what">As the user asked it.</param>
-    /// <param name="cuts">Directions that are cut.</param>
-    /// <param name="all">Directions that there are.</param>
-    /// <param name="isConfirmed">Whether all nodes that run have taken it.</param>
-    internal static Cell Changed(string what, int cuts, int all, bool isConfirmed) => (cuts, isConfirmed) switch
-    {
-        (0, true) => Cell.Good("all links are healed"),
-        (0, false) => Cell.Warn("all links will be healed"),
-        (_, true) => $"{what}: {cuts} of {all} one-way links are cut",
-        (_, false) => Cell.Warn($"{what}: {cuts} of {all} one-way links will be cut"),
-    };
 
     internal static void Tell(CommandContext c, IReadOnlyList<string> missing)
     {

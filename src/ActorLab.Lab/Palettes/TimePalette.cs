@@ -11,9 +11,6 @@ internal abstract class TimePalette(LabTime labTime, NodeLimits limits, PausedOp
 
     protected const int MaxSlow = 10_000;
 
-    private static readonly Parameter Scenario =
-        Parameter.Text("scenario", "which one; the one whose time is held, or else the last one started, when left out", 100).AsSwitch();
-
     private static readonly Parameter Message = Parameter.Integer("message", "its number in time show").Between(1, int.MaxValue);
 
     protected LabTime Time => labTime;
@@ -23,9 +20,9 @@ internal abstract class TimePalette(LabTime labTime, NodeLimits limits, PausedOp
 
     protected IEnumerable<Command> MessageCommands =>
     [
-        Of("deliver", "Delivers a message in flight now.", "7", (c, stopped) => Do(MoveKind.Deliver, c, stopped), Message),
-        Of("drop", "Loses a message in flight.", "7", (c, stopped) => Do(MoveKind.Drop, c, stopped), Message),
-        Of("duplicate", "Puts a copy beside a message in flight.", "7", (c, stopped) => Do(MoveKind.Duplicate, c, stopped), Message),
+        FaultSyntax.Deliver(Message) with { Handler = (c, stopped) => Do(MoveKind.Deliver, c, stopped) },
+        FaultSyntax.Drop(Message) with { Handler = (c, stopped) => Do(MoveKind.Drop, c, stopped) },
+        FaultSyntax.Duplicate(Message) with { Handler = (c, stopped) => Do(MoveKind.Duplicate, c, stopped) },
     ];
 
     protected Command ResumeCommand => Of("resume", "Lets time run at full speed again.", "", Resume);
@@ -64,7 +61,7 @@ internal abstract class TimePalette(LabTime labTime, NodeLimits limits, PausedOp
     }
 
     protected static Command Of(string name, string summary, string example, CommandHandler handler, params Parameter[] parameters) =>
-        new(name, summary) { Parameters = [.. parameters, Scenario], Example = $"{Name} {name} {example}".TrimEnd(), Handler = handler };
+        FaultSyntax.OnTime($"{name} {example}".TrimEnd(), summary, parameters) with { Handler = handler };
 
     private async Task Slow(CommandContext c, CancellationToken stopped)
     {

@@ -9,8 +9,8 @@ namespace ActorLab.Lab;
 /// <summary>The routes that an algorithm has by what it says of itself, on a node's control port.</summary>
 internal static class FormRoutes
 {
-    public const int MostEntries = 1_000;
-    public const int UsualEntries = 20;
+    private const int MostEntries = FormSyntax.MaxEntries;
+    private const int UsualEntries = FormSyntax.UsualEntries;
 
     /// <summary>An election completes nothing by itself, so the wait is only for the message to be taken.</summary>
     private static readonly TimeSpan Taken = TimeSpan.FromMilliseconds(50);

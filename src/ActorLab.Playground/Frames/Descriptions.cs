@@ -59,6 +59,7 @@ internal static class Descriptions
             ["positional"] = parameter.Positional,
             ["mandatory"] = parameter.Mandatory,
             ["mayBeEmpty"] = parameter.MayBeEmpty,
+            ["allowed"] = parameter.Allowed?.ToJson(),
             ["minimum"] = parameter.Minimum,
             ["maximum"] = parameter.Maximum,
         }),

@@ -22,6 +22,7 @@ internal static class PlayFrame
             ["ending"] = now.Scene.Ending,
             ["nextDue"] = ahead?.Scene.Time ?? (now.Scene.Ending is null ? now.Scene.NextDue : null),
             ["nextCommand"] = run is WatchedRun && ahead is { Move: not WatchedRun.TimePasses } ? WatchedRun.LineOf(ahead.Move) : null,
+            ["waiting"] = now.Scene.Ending is null ? now.Scene.Waiting.ToJson(reply => reply.Id) : [],
             ["branch"] = run.BranchNumber,
             ["branches"] = run.Tips.ToJson(tip => TitleOf(run, tip)),
             ["variables"] = now.Scene.Variables.ToJson(variable =>

@@ -2,16 +2,18 @@ using ActorLab.Simulation;
 
 namespace ActorLab.Playground;
 
-/// <summary>The console of a simulated cluster: the faults of a watched run, and the other commands that lessons use.</summary>
+/// <summary>The console of a simulated cluster: the commands of a watched run, and the others that lessons use.</summary>
 /// <param name="form">The scenario that runs.</param>
 /// <param name="nodes">On how many nodes.</param>
 /// <param name="cluster">Starts with the first command.</param>
-internal sealed partial class SimulatedConsole(ClusterForm form, int nodes, Lazy<SimulatedCluster> cluster)
+internal sealed class SimulatedConsole(ClusterForm form, int nodes, Lazy<SimulatedCluster> cluster)
 {
     private static readonly TimeSpan BetweenCommands = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan UsualLimit = TimeSpan.FromSeconds(5);
 
-    private Seq<LinkRule> _rules;
+    /// <summary>A balanced operation goes through the lab's front door, which is not a role.</summary>
+    private readonly SimulatedCommands _commands =
+        new(form with { Operations = [.. form.Operations.Where(kind => !kind.IsBalanced)] }, NodeId.Range(nodes));
 
     public PaletteSet Palettes => field ??= BuildPalettes();
 
@@ -42,7 +44,7 @@ internal sealed partial class SimulatedConsole(ClusterForm form, int nodes, Lazy
         }
         else
         {
-            Cluster.Hand.Obey(line);
+            Finish(_commands.Start(Cluster.Nodes, line), write);
         }
     }
 
@@ -62,28 +64,35 @@ internal sealed partial class SimulatedConsole(ClusterForm form, int nodes, Lazy
     private (string Palette, string Command, CommandContext Given) Parse(string line) =>
         Commands.Parse(line, Palettes, NodeId.Range(nodes));
 
+    private void Finish(Reply reply, Action<Output> write)
+    {
+        if (reply.IsWaiting && Cluster.IsPaused)
+        {
+            write(new Output.Line([$"{reply.Awaited} has the operation, and time is paused"]));
+            return;
+        }
+
+        if (reply.IsWaiting)
+        {
+            Cluster.Nodes.RunUntil(() => !reply.IsWaiting, reply.Deadline);
+            reply.Poll(reply.Deadline); // a violation stops the clock
+        }
+
+        reply.Outputs.ForEach(write);
+        if (reply.Failure is { } failure)
+        {
+            throw failure;
+        }
+    }
+
     private PaletteSet BuildPalettes()
     {
-        var byHand = Commands.ForWatching(form.Name, []);
-        var clocks = byHand.Find("clocks");
-        Parameter[] affected =
-        [
-            Parameter.Node("from", "the sender").AsSwitch(), Parameter.Node("to", "the receiver").AsSwitch(),
-            Parameter.Text("message", "its type").AsSwitch(),
-        ];
+        var clocks = _commands.Palettes.Find("clocks");
         return new(
         [
-            new Palette(form.Name, form.Summary, [.. ScenarioCommands()]),
-            byHand.Find("node"),
-            byHand.Find("partition"),
-            clocks with { Commands = [.. clocks.Commands, Of("bound", SetBound, Parameter.Duration("epsilon", "the bound"))] },
+            .. _commands.Palettes.Palettes.Where(palette => palette.Name is not ("clocks" or "time")),
+            clocks with { Commands = [.. clocks.Commands, Of("bound", SetBound, [.. FaultSyntax.Bound.Parameters])] },
             new Palette("live", "The verdict.", [Of("verdict", ShowVerdict, Parameter.Choice("scenario", "which", [form.Name]))]),
-            new Palette("link", "Rules for messages.",
-            [
-                Of("drop", c => Add(c, new LinkRule.Drop()), affected),
-                Of("delay", c => Add(c, new LinkRule.Delay { By = c.Duration("by") }), [Parameter.Duration("by", "how long"), .. affected]),
-                Of("clear", _ => SetRules([])),
-            ]),
             new Palette("time", "The simulator's time.",
             [
                 Of("slow", c => SetPaused(c, false), Parameter.Integer("factor", "of no effect in simulated time")),
@@ -108,20 +117,6 @@ internal sealed partial class SimulatedConsole(ClusterForm form, int nodes, Lazy
     private void ShowVerdict(CommandContext c) =>
         VerdictTable.Show(c, Cluster.Verdicts(), micros => $"{micros / 1_000} ms of simulated time");
 
-    private void Add(CommandContext c, LinkRule rule) => SetRules(_rules.Add(rule with
-    {
-        Id = $"l{_rules.Count + 1}",
-        From = c.NodeOrNull("from") is { } sender ? new NodeId(sender) : null,
-        To = c.NodeOrNull("to") is { } receiver ? new NodeId(receiver) : null,
-        Message = c.TextOrNull("message"),
-    }));
-
-    private void SetRules(Seq<LinkRule> rules)
-    {
-        _rules = rules;
-        Cluster.Run.Strike(new FaultAction.SetLinks(rules));
-    }
-
     private void SetPaused(CommandContext c, bool isPaused)
     {
         Cluster.IsPaused = isPaused;
@@ -137,7 +132,7 @@ internal sealed partial class SimulatedConsole(ClusterForm form, int nodes, Lazy
         var steps = new List<SlowStep>();
         var isReached = false;
         Cluster.TurnTaken += Tell;
-        Cluster.RunUntil(() => isReached, Cluster.Run.Now + UsualLimit);
+        Cluster.Nodes.RunUntil(() => isReached, Cluster.Run.Now + UsualLimit);
         Cluster.TurnTaken -= Tell;
         TimeText.Show(c, steps.TakeLast(TimeGoal.StepsShown));
         SetPaused(c, true);

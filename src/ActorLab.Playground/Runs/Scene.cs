@@ -25,6 +25,17 @@ internal sealed record Scene
 
     public Set<Link> Cuts { get; init; }
 
+    public Seq<LinkRule> Rules { get; init; }
+
+    /// <summary>The commands that wait for their answers at this moment.</summary>
+    public IReadOnlyList<Reply> Waiting { get; init; } = [];
+
+    /// <summary>The commands that have ended since the scene before.</summary>
+    public IReadOnlyList<Reply> Answered { get; init; } = [];
+
+    /// <summary>The command that led to this scene; null if none did.</summary>
+    public string? ReplyId { get; init; }
+
     public IReadOnlyList<Flight> Flights { get; init; } = [];
 
     public IReadOnlyList<RunningTimer> Timers { get; init; } = [];
@@ -72,6 +83,9 @@ internal sealed record Flight(long Id, Address From, Address To, object Message,
     public long? Due { get; init; }
 
     public bool IsLie { get; init; }
+
+    /// <summary>Whether it has yet to leave, because its sender's disk is not safe. It gets another id when it leaves.</summary>
+    public bool WaitsForDisk { get; init; }
 }
 
 /// <summary>An armed timer, which expires at <paramref name="Due"/> after <paramref name="Length"/> microseconds in all.</summary>

@@ -66,6 +66,7 @@ internal sealed class Takeover(SteeredRun steered, Scene goal)
 
     private static IEnumerable<Flight> LostAt(Moment moment) =>
         from flight in moment.Before?.Scene.Flights ?? []
+        where !flight.WaitsForDisk
         where moment.Scene.Flights.All(other => other.Id != flight.Id) && !moment.Scene.Paused.Contains(flight.To.Node)
         where !moment.Scene.Turns.Any(turn => turn.Where == flight.To && flight.Message.Equals(turn.Received))
         select flight;

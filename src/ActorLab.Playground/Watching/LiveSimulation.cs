@@ -7,29 +7,41 @@ namespace ActorLab.Playground;
 /// <summary>A simulator in the middle of a run, and the scenes that it shows.</summary>
 internal sealed class LiveSimulation
 {
+    /// <summary>Above the numbers of the scenario's own operations and of its load.</summary>
+    private const long OperationsBefore = 1_000_000;
+
+    /// <summary>A message that waits for a disk has no number yet. Its id is made from its turn and its place in that turn.</summary>
+    private const long IdsPerTurn = 1 << 16;
+
     private readonly Subject _subject;
     private readonly SimulatorSetup _setup;
     private readonly SimulationRun _run;
-    private readonly HandCommands _commands;
+    private readonly SimulatedNodes _nodes;
+    private readonly SimulatedCommands _commands;
+    private readonly List<Reply> _replies = [];
     private readonly RunStandings _standings;
     private readonly HashSet<object> _lies = new(ReferenceEqualityComparer.Instance);
     private List<TurnSeen> _turns = [];
-    private bool _isDisturbed;
+    private int _commandCount;
 
-    public LiveSimulation(Subject subject, SimulatorSetup setup, PaletteSet palettes)
+    public LiveSimulation(Subject subject, SimulatorSetup setup, SimulatedCommands commands)
     {
         _subject = subject;
         _setup = setup;
-        _run = new SimulationRun(setup.Scenario, setup.Options with { Watch = See, WatchUndone = one => Undone = Undone.Add(one) });
-        _commands = new HandCommands(subject, palettes, _run);
+        _commands = commands;
+        var options = setup.Options with { Watch = See, WatchUndone = one => Undone = Undone.Add(one) };
+        _nodes = new SimulatedNodes(commands.Form, setup.Scenario, options) { LastOperation = OperationsBefore };
+        _run = _nodes.Run;
         _standings = new RunStandings(subject, setup.Options.Properties ?? [], _run);
         RunTo(0);
     }
 
-    /// <summary>The scene that <see cref="Look"/> made last.</summary>
+    /// <summary>The scene at which the simulator stands.</summary>
     public Scene? Shown { get; private set; }
 
     public Seq<UndoneTurns> Undone { get; private set; }
+
+    private bool IsDisturbed => _commandCount > 0;
 
     private long Now => _run.Now.Ticks / TimeSpan.TicksPerMicrosecond;
 
@@ -42,15 +54,23 @@ internal sealed class LiveSimulation
         RunTo(time);
         if (line != "")
         {
-            _commands.Obey(line);
-            _isDisturbed = true;
+            _replies.Add(_commands.Start(_nodes, _commands.WithNode(_nodes, line), $"{++_commandCount}@{time} {line}"));
             RunTo(time);
         }
     }
 
     public SimulationResult Result() => _run.Result();
 
-    public void ForgetTurns() => _turns = [];
+    /// <summary>Answers a line that only reads.</summary>
+    public Reply Read(string line) => _commands.Start(_nodes, line);
+
+    /// <summary>Notes that a scene shows all that has happened so far.</summary>
+    public void MarkShown(Scene scene)
+    {
+        Shown = scene;
+        _turns = [];
+        _replies.RemoveAll(reply => !reply.IsWaiting);
+    }
 
     /// <param name="before">The scene that this one follows; null for the first.</param>
     /// <param name="lines">The source that ran since then.</param>
@@ -59,8 +79,7 @@ internal sealed class LiveSimulation
     {
         var turns = _turns;
         var nodes = _run.Places.Nodes;
-        var next = _run.NextDue();
-        ForgetTurns();
+        var next = _run.NextDue() ?? FirstDeadline();
         Scene? scene = null;
         scene = new Scene
         {
@@ -71,15 +90,20 @@ internal sealed class LiveSimulation
             Down = NodesWhere(nodes, node => !node.IsUp),
             Paused = NodesWhere(nodes, node => node.IsPaused),
             Cuts = _run.Cuts,
+            Rules = _run.Rules,
+            Waiting = _replies.FindAll(reply => reply.IsWaiting),
+            Answered = _replies.FindAll(reply => !reply.IsWaiting),
+            ReplyId = command is null ? null : _replies[^1].Id,
             Flights = FlightsAfter(before),
             Timers = TimersAfter(before),
             Turns = turns.ConvertAll(turn => turn.AsHappening()),
             Told = new(() => Tell(_subject, before, scene!, turns, command)),
-            Standings = _standings.Now(hasSteps: before is not null, _isDisturbed),
+            Standings = _standings.Now(hasSteps: before is not null, IsDisturbed),
             Lines = new(lines),
             Ending = Ending(),
         };
-        return Shown = scene;
+        MarkShown(scene);
+        return scene;
     }
 
     /// <summary>Of a node that is down, the last state that reached its disk.</summary>
@@ -113,11 +137,15 @@ internal sealed class LiveSimulation
         ];
     }
 
+    /// <summary>It is a moment only if nothing else comes due, so that the moments of a link keep their numbers.</summary>
+    private long? FirstDeadline() =>
+        _nodes.Waiting.MinBy(reply => reply.Deadline.Ticks)?.Deadline.Ticks / TimeSpan.TicksPerMicrosecond;
+
     private void RunTo(long time)
     {
         if (time < End)
         {
-            _run.RunFor(TimeSpan.FromMicroseconds(time - Now));
+            _nodes.RunUntil(() => false, TimeSpan.FromMicroseconds(time));
             return;
         }
 
@@ -149,9 +177,10 @@ internal sealed class LiveSimulation
             }
 
             var earlier = before?.Flights.FirstOrDefault(flight => flight.Id == envelope.Number);
+            var commands = SimulatedCommands.For(_setup.Scenario, envelope);
             flights.Add(earlier is not null && earlier.Due == due
                 ? earlier
-                : new Flight(envelope.Number, envelope.From.Address, envelope.To.Address, envelope.Message, _commands.For(envelope))
+                : new Flight(envelope.Number, envelope.From.Address, envelope.To.Address, envelope.Message, commands)
                 {
                     Left = Now,
                     Due = due,
@@ -159,7 +188,33 @@ internal sealed class LiveSimulation
                 });
         }
 
+        foreach (var role in _run.Places.Roles.Where(role => !role.Disk.IsIdle))
+        {
+            AddUnsent(flights, role);
+        }
+
         return flights;
+    }
+
+    /// <summary>The sender's state already counts these messages as sent, so a figure that is drawn from states shows them.</summary>
+    private void AddUnsent(List<Flight> flights, RoleSlot role)
+    {
+        foreach (var turn in role.Disk.Waiting)
+        {
+            for (var place = 0; place < turn.Effects.Count; place++)
+            {
+                if (turn.Effects[place] is Effect.Send { Early: false } send && _subject.Nodes.Contains(send.To.Node))
+                {
+                    flights.Add(new Flight(-1 - place - (turn.Index * IdsPerTurn), role.Address, send.To, send.Message, [])
+                    {
+                        Left = Now,
+                        Due = Now,
+                        IsLie = _lies.Contains(send.Message),
+                        WaitsForDisk = true,
+                    });
+                }
+            }
+        }
     }
 
     private List<RunningTimer> TimersAfter(Scene? before)
@@ -188,12 +243,12 @@ internal sealed class LiveSimulation
         }
 
         var why = _run.Violation is null ? "The time is up." : "The run ends at its first violation.";
-        if (_run.Violation is not null && _isDisturbed && _subject.Form.Test.Promise is var promise && promise != new TestForm().Promise)
+        if (_run.Violation is not null && IsDisturbed && _subject.Form.Test.Promise is var promise && promise != new TestForm().Promise)
         {
             return $"{why} Mind what the algorithm promises: {promise}";
         }
 
-        return _isDisturbed || !_setup.HasEnd ? why
+        return IsDisturbed || !_setup.HasEnd ? why
             : $"{why} Its trace hash is {Result().TraceHash:x32}{(_setup.Command is { } command ? $", as in: {command}" : ".")}";
     }
 }

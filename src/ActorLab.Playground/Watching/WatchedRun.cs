@@ -15,6 +15,7 @@ internal sealed class WatchedRun : Run
     private const int MaxSilentMoments = 200;
 
     private readonly SimulatorSetup _simulator;
+    private readonly SimulatedCommands _commands;
 
     /// <summary>The simulator cannot go back. It is made anew when a run goes on from another scene than its last.</summary>
     private LiveSimulation? _live;
@@ -23,12 +24,12 @@ internal sealed class WatchedRun : Run
         : base(setup, subject)
     {
         _simulator = simulator;
-        Palettes = Commands.ForWatching(subject.Palette, HandCommands.OperationsOf(subject));
-        _live = new LiveSimulation(subject, simulator, Palettes);
+        _commands = SimulatedCommands.ForWatching(subject);
+        _live = new LiveSimulation(subject, simulator, _commands);
         Begin(_live.Look(null, [], null));
     }
 
-    public override PaletteSet Palettes { get; }
+    public override PaletteSet Palettes => _commands.Palettes;
 
     /// <summary>That of the moment that was reached last.</summary>
     public string TraceHash => $"{_live?.Result().TraceHash:x32}";
@@ -43,9 +44,12 @@ internal sealed class WatchedRun : Run
     /// <summary>The line of a command's move.</summary>
     public static string LineOf(string move) => Parse(move).Line;
 
+    /// <summary>Answers a line that only reads, without a move. Returns null for other commands.</summary>
+    /// <exception cref="BadInput">It is not a command.</exception>
+    public Reply? Read(string line) => _commands.OnlyReads(line) ? LiveAt(Now).Read(line) : null;
+
     public override void Obey(string line, long time)
     {
-        Commands.Parse(line, Palettes, Subject.Nodes);
         var scene = Now.Scene;
         Take(MoveOf(Math.Clamp(time, scene.Time, (scene.NextDue ?? scene.Time + 1) - 1), line.Trim()));
     }
@@ -110,7 +114,7 @@ internal sealed class WatchedRun : Run
 
     protected override Scene SceneAfter(Moment from, string move)
     {
-        var live = _live is { } current && ReferenceEquals(current.Shown, from.Scene) ? current : Replay(_simulator, from);
+        var live = LiveAt(from);
         var (time, line) = move == TimePasses
             ? (from.Scene.NextDue ?? throw new BadInput("Nothing more will happen by itself."), "")
             : Parse(move);
@@ -130,16 +134,26 @@ internal sealed class WatchedRun : Run
             : throw new BadInput($"\"{SafeText.Shorten(move, 60)}\" is not a move of a watched run.");
     }
 
+    private LiveSimulation LiveAt(Moment moment)
+    {
+        if (_live is null || !ReferenceEquals(_live.Shown, moment.Scene))
+        {
+            _live = Replay(_simulator, moment);
+        }
+
+        return _live;
+    }
+
     private LiveSimulation Replay(SimulatorSetup simulator, Moment to)
     {
-        var live = new LiveSimulation(Subject, simulator, Palettes);
+        var live = new LiveSimulation(Subject, simulator, _commands);
         foreach (var move in Stored(to))
         {
             var (time, line) = Parse(move);
             live.Do(time, line);
         }
 
-        live.ForgetTurns();
+        live.MarkShown(to.Scene);
         return live;
     }
 }

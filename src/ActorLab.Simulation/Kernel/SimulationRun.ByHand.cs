@@ -11,6 +11,8 @@ public sealed partial class SimulationRun
 
     internal Set<Link> Cuts => _network.Links.All;
 
+    internal Seq<LinkRule> Rules => _network.Faults.Rules;
+
     internal bool IsOutsideAssumption => _judge.IsOutside;
 
     internal Seq<Verdict> Verdicts => _judge.Verdicts(_violation);

@@ -52,6 +52,7 @@ public sealed partial class SimulationRun
     /// <summary>The disk is safe: the turn has happened, and what it asked for leaves.</summary>
     private void Release(RoleSlot role, in PendingTurn turn)
     {
+        _options.WatchReleased?.Invoke(role.Address, turn.Effects);
         if (!turn.IsShown)
         {
             Show(role, turn, turn.Effects);

@@ -16,7 +16,7 @@ internal static class OperationSyntax
 
         var text = parameter.Range is { } range ? Parameter.Integer(parameter.Name, parameter.Summary).Between(range.Least, range.Most)
             : Parameter.Text(parameter.Name, parameter.Summary, parameter.MaxBytes).OrEmpty();
-        return !parameter.Optional ? text : place == 0 ? text.Optional() : text.AsSwitch();
+        return !parameter.Optional ? text : place == 0 || parameter.IsPositional ? text.Optional() : text.AsSwitch();
     }
 
     public static string ExampleOf(string palette, OperationKind kind) => string.Join(

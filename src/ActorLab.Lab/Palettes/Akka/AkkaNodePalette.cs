@@ -21,7 +21,7 @@ internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, NodeSta
     protected override IEnumerable<Command> OwnCommands =>
     [
         OnNodes("stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {StopLimit}.", Stop),
-        OnNodes("start", "Starts stopped nodes from their data.", (c, node) => starter.Start(c, node, Supervisor.Start)),
+        OnNodes(FaultSyntax.Start, (c, node) => starter.Start(c, node, Supervisor.Start)),
         Restart,
         .. machines.All,
     ];

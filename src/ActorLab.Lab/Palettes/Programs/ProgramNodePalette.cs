@@ -11,7 +11,7 @@ internal sealed class ProgramNodePalette(LivePrograms bin, Supervisor supervisor
     protected override IEnumerable<Command> OwnCommands =>
     [
         OnNodes("start", "Starts nodes that are down, and sends them init.", (c, node) => Start(c, node, Supervisor.Start)),
-        OnNodes("restart", "Kills nodes and starts them again.", (c, node) => Start(c, node, Supervisor.Restart)),
+        OnNodes(FaultSyntax.Restart, (c, node) => Start(c, node, Supervisor.Restart)),
     ];
 
     protected override void List(CommandContext c) => ShowProcesses(c, Supervisor.Nodes, portColumns: [], portsOf: _ => []);

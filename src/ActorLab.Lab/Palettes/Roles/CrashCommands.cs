@@ -13,14 +13,8 @@ internal sealed class CrashCommands(Supervisor supervisor, NodeSurvey survey, No
 
     public IEnumerable<Command> Of(LabScenario scenario) =>
     [
-        new Command("crash-after", "Makes a node crash the next time it reaches a critical point.")
+        FormSyntax.CrashAfter(scenario) with
         {
-            Parameters =
-            [
-                Parameter.Choice("point", "when", [.. scenario.CrashMoments.Select(moment => moment.Name)]),
-                Parameter.Node("node", "the node to crash; if omitted, the first running node, which also receives operations").AsSwitch(),
-            ],
-            Example = $"{scenario.Name} crash-after {scenario.CrashMoments[0].Name}",
             Handler = async (c, stopped) =>
             {
                 var node = survey.Asked(c.NodeOrNull("node"));
@@ -33,9 +27,8 @@ internal sealed class CrashCommands(Supervisor supervisor, NodeSurvey survey, No
                 c.Line($"This order ends if {node} or {scenario.Name} is restarted first.", Tone.Dim);
             },
         },
-        new Command("recover", "Restarts the nodes that are down from their disks.")
+        FormSyntax.Recover(scenario) with
         {
-            Example = $"{scenario.Name} recover",
             GoesOn = "The nodes still start: node list shows how far they are.",
             Handler = (c, stopped) => Recover(scenario, c, stopped),
         },

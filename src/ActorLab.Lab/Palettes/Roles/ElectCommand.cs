@@ -12,10 +12,8 @@ internal sealed class ElectCommand(NodeSurvey survey, NodeClient client)
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     public Command Of(LabScenario scenario, Leading leading) =>
-        new("elect", $"Makes a {leading.Role} stand for election now, and waits for the outcome.")
+        FormSyntax.Elect(scenario, leading) with
         {
-            Parameters = [Parameter.Node("node", "who stands")],
-            Example = $"{scenario.Name} elect n2",
             GoesOn = $"The election goes on: {scenario.Name} status shows its outcome.",
             Handler = async (c, stopped) =>
             {

@@ -46,20 +46,9 @@ internal sealed class FormCommands(
             : (Command[])[scenarios.Status(scenario)],
         .. scenario.Excerpts.Select(excerpt => Read(scenario, excerpt)),
         .. scenario.Leading is { Stand: not null } leading ? [new ElectCommand(survey, client).Of(scenario, leading)] : (Command[])[],
-        .. scenario.Operations.Select(kind => Operation(scenario, kind)),
+        .. scenario.Operations.Select(kind => FormSyntax.WithNodeFirst(scenario, kind, operations.For(scenario, kind))),
         .. scenario.CrashMoments.IsEmpty ? [] : crashes.Of(scenario),
     ];
-
-    private Command Operation(LabScenario scenario, OperationKind kind)
-    {
-        var command = operations.For(scenario, kind);
-        return !kind.NamesNode ? command : command with
-        {
-            Parameters =
-                [Parameter.Node("node", "the node that does it"), .. command.Parameters.Where(parameter => parameter.Name != "node")],
-            Example = command.Example.Insert($"{scenario.Name} {kind.Name}".Length, " n1"),
-        };
-    }
 
     private Command Place(LabScenario scenario) =>
         new("place", $"Starts {scenario.Name} with each kind of role on the given nodes; on all nodes by default.")
@@ -85,15 +74,8 @@ internal sealed class FormCommands(
             await survey.Leader(scenario.Name, stopped).ConfigureAwait(false)),
     };
 
-    private Command Read(LabScenario scenario, Excerpt excerpt) => new(excerpt.Name, excerpt.Summary)
+    private Command Read(LabScenario scenario, Excerpt excerpt) => FormSyntax.Read(scenario, excerpt) with
     {
-        Parameters =
-        [
-            Parameter.Node("node", "whose"),
-            Parameter.Integer("from", "the first index; the end if omitted").AsSwitch().Between(1, long.MaxValue),
-            Parameter.Integer("limit", "how many entries").AsSwitch().Between(1, FormRoutes.MostEntries).Or(FormRoutes.UsualEntries),
-        ],
-        Example = $"{scenario.Name} {excerpt.Name} n1 --limit=10",
         Handler = async (c, stopped) =>
         {
             var node = survey.Asked(c.Node("node"));

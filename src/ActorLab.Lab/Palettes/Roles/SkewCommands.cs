@@ -9,32 +9,18 @@ internal sealed class SkewCommands(NodeSurvey survey, FaultPlans faults, Scenari
 {
     private const string Local = "local";
 
-    private static readonly Parameter Node = Parameter.Node("node", "whose clock");
+    private static readonly Parameter Node = FaultSyntax.ClockOwner;
 
     public IReadOnlyList<Command> All =>
     [
-        new("skew", "Sets a node's clock ahead of true time, or behind it.")
-        {
-            Parameters = [Node, Parameter.Text("offset", "such as 300ms, or -2s for a clock that is behind", 20)],
-            Example = "clocks skew n2 300ms",
-            Handler = (c, stopped) => Set(c, ClockOffset.Parse(c.Text("offset")), null, stopped),
-        },
+        FaultSyntax.Skew with { Handler = (c, stopped) => Set(c, ClockOffset.Parse(c.Text("offset")), null, stopped) },
         new("drift", "Makes a node's clock run fast or slow from now on.")
         {
             Parameters = [Node, Parameter.Integer("ppm", "microseconds gained each second; negative to lose them").Between(-ClockPlan.MaxDrift, ClockPlan.MaxDrift)],
             Example = "clocks drift n2 200",
             Handler = (c, stopped) => Set(c, null, c.Integer("ppm"), stopped),
         },
-        new("bound", "Tells all roles how far off their clocks can be.")
-        {
-            Parameters =
-            [
-                Parameter.Duration("epsilon", "half the width of the interval that roles read").Between(TimeSpan.Zero, ClockPlan.MaxOffset),
-                Parameter.Flag("force", "accept a bound below the actual skew"),
-            ],
-            Example = "clocks bound 400ms",
-            Handler = Bound,
-        },
+        FaultSyntax.Bound with { Handler = Bound },
         new("source", "Lets a running time service correct the clocks of all other scenarios.")
         {
             Parameters = [Parameter.Text("scenario", $"the time service, or {Local} for each node's own clock", 100)],

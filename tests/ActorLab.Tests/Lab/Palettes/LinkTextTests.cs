@@ -31,7 +31,7 @@ public sealed class LinkTextTests
     [InlineData("l1,l2,l3", null, 0, "3 rules removed; none left")]
     [InlineData("l1,l2,l3", "l2", 2, "l2 removed; 2 left")]
     public void Who_clears_rules_hears_which(string before, string? id, int left, string sentence) =>
-        Assert.Equal(sentence, LinkPalette.Cleared(before.Split(',', StringSplitOptions.RemoveEmptyEntries), id, left));
+        Assert.Equal(sentence, LinkSyntax.Cleared(before.Split(',', StringSplitOptions.RemoveEmptyEntries), id, left));
 
     [Fact]
     public void Directions_are_written_with_an_arrow() =>

@@ -12,7 +12,7 @@ public sealed class PaletteAnswerTests
     [InlineData(4, true, "isolate n3: 4 of 6 one-way links are cut")]
     [InlineData(4, false, "isolate n3: 4 of 6 one-way links will be cut")]
     public void A_cut_that_a_node_has_not_confirmed_is_yet_to_come(int cuts, bool isConfirmed, string said) =>
-        Assert.Equal(said, PartitionPalette.Changed("isolate n3", cuts, all: 6, isConfirmed).Text);
+        Assert.Equal(said, PartitionSyntax.Changed("isolate n3", cuts, all: 6, isConfirmed).Text);
 
     [Fact]
     public void Traces_are_saved_only_if_all_nodes_gave_theirs()

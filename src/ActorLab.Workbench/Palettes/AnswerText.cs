@@ -12,7 +12,7 @@ internal static class AnswerText
     {
         switch (status)
         {
-            case NodeAnswer.Done:
+            case 200:
                 var answer = body as JsonObject ?? [];
                 if (form.Show is { } show)
                 {

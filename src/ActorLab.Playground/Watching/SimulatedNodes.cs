@@ -1,0 +1,125 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorLab.Simulation;
+
+namespace ActorLab.Playground;
+
+/// <summary>A simulator's nodes as the console sees them, and the commands that wait for them.</summary>
+internal sealed class SimulatedNodes
+{
+    private readonly ClusterForm _form;
+    private readonly Dictionary<long, SimulatedOperation> _open = [];
+    private bool _isAtCrashPoint;
+
+    public SimulatedNodes(ClusterForm form, Scenario scenario, SimulationOptions options)
+    {
+        _form = form;
+        Scenario = scenario;
+        Run = new SimulationRun(scenario, options with { Watch = options.Watch + See, WatchReleased = Complete });
+    }
+
+    public Scenario Scenario { get; }
+
+    public SimulationRun Run { get; }
+
+    /// <summary>Whether a command that names no node goes to the leader. Links to watched runs rely on the first node instead.</summary>
+    public bool PrefersLeader { get; init; }
+
+    public long LastOperation { get; set; }
+
+    public int LastRule { get; set; }
+
+    public List<Reply> Waiting { get; } = [];
+
+    /// <summary>The role whose node crashes in its next turn with such a note, before that turn reaches the disk.</summary>
+    public (Address Role, string Note)? CrashPoint { get; set; }
+
+    public IEnumerable<RoleSlot> Running => Run.Places.Roles.Where(role => role.Node is { IsUp: true, IsPaused: false });
+
+    public LeaderInTerm? Leader => Running
+        .Select(role =>
+            RoleGlance.TermLed(_form, role.Address.Role, StateOf(role)) is { } term ? new LeaderInTerm(role.Node.Id.Name, term) : null)
+        .OfType<LeaderInTerm>().MaxBy(leader => leader.Term);
+
+    public static object StateOf(RoleSlot role) => ReliableLinks.RoleState(role.State!);
+
+    /// <summary>Forms expect JSON that came over the wire, where a number has no particular type.</summary>
+    public static JsonObject AsSent(JsonObject json) => JsonNode.Parse(json.ToJsonString())!.AsObject();
+
+    /// <summary>The role on a named node, or else on the default node.</summary>
+    public RoleSlot Find(string role, string? node)
+    {
+        var hosts = Running.Where(one => one.Address.Role == role).ToList();
+        var preferred = node ?? (PrefersLeader ? Leader?.Node : null);
+        return hosts.Find(one => one.Node.Id.Name == preferred) ?? (node is null ? hosts.FirstOrDefault() : null)
+            ?? throw new CommandFailed($"No {role} is running on {node ?? "any node"}.");
+    }
+
+    public Seq<Fact> FactsOf(RoleSlot role) =>
+        _form.Inspectors.TryGetValue(role.Address.Role, out var inspect) ? inspect(StateOf(role)) : [];
+
+    public Seq<RoleReport> Reports(Seq<string> roles) => [.. Run.Places.Nodes.Select(node =>
+    {
+        var facts = Running.Where(role => role.Node == node && roles.Contains(role.Address.Role)).ToMap(role => role.Address.Role, JsonOf);
+        var life = !node.IsUp ? Cell.Dim("down") : node.IsPaused ? Cell.Warn("paused") : Cell.Good("running");
+        return new RoleReport(node.Id.Name, life, node.IsUp && !node.IsPaused, facts.FindOr(roles[0], null!), null) { Roles = facts };
+    })];
+
+    /// <summary>Lets time pass, and resumes each waiting command at the step that it waits for.</summary>
+    public void RunUntil(Func<bool> condition, TimeSpan deadline)
+    {
+        while (Run.RunUntil(ShouldStop, deadline - Run.Now) && _isAtCrashPoint)
+        {
+            var role = CrashPoint!.Value.Role;
+            CrashPoint = null;
+            _isAtCrashPoint = false;
+            Run.Strike(new FaultAction.Crash(role.Node) { Losses = [new WriteLoss(role, Written: 0)] });
+        }
+
+        bool ShouldStop(IWorld world)
+        {
+            foreach (var reply in Waiting)
+            {
+                reply.Poll(Run.Now);
+            }
+
+            Waiting.RemoveAll(reply => !reply.IsWaiting);
+            return _isAtCrashPoint || condition();
+        }
+    }
+
+    public SimulatedOperation Submit(RoleSlot role, object command, TimeSpan limit)
+    {
+        var operation = new SimulatedOperation(_form, role, new OperationRequest(role.Address.Role, ++LastOperation, command, limit))
+        {
+            CrashClause = $"{(CrashPoint?.Role == role.Address ? "reached its crash point" : "crashed")} before it answered",
+        };
+        _open[LastOperation] = operation;
+        Run.Operate(role.Address, operation.Message);
+        return operation;
+    }
+
+    private JsonObject JsonOf(RoleSlot role) =>
+        new(FactsOf(role).Select(fact => KeyValuePair.Create(fact.Name, JsonSerializer.SerializeToNode(fact.Value))));
+
+    private void See(TurnSeen turn) => _isAtCrashPoint |= CrashPoint is { } point && point.Role == turn.Where
+        && turn.Effects.OfType<Effect.Note>().Any(note => note.Text.StartsWith(point.Note, StringComparison.Ordinal));
+
+    private void Complete(Address role, IReadOnlyList<Effect> effects)
+    {
+        if (_open.Count == 0 || _isAtCrashPoint)
+        {
+            return;
+        }
+
+        foreach (var effect in effects)
+        {
+            if (effect is Effect.Report { Event: HistoryEvent.Completed completed }
+                && _open.TryGetValue(completed.Operation, out var operation) && operation.Role.Address == role)
+            {
+                operation.Completion = completed;
+                _open.Remove(completed.Operation);
+            }
+        }
+    }
+}

@@ -1,0 +1,154 @@
+using System.Text.Json.Nodes;
+using ActorLab.Console;
+using ActorLab.Playground;
+
+namespace ActorLab.Tests.Playground;
+
+/// <summary>The console of a watched run.</summary>
+public sealed class ConsoleTests
+{
+    private const string Success = """{"exit":0}""";
+    private const string NoUsers = """{"users": "none"}""";
+
+    public static TheoryData<string> Scenarios() => WatchingTests.Scenarios();
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    public void The_first_example_succeeds(string name)
+    {
+        var run = Quiet(name);
+        if (name == "truetime")
+        {
+            run.Restore("@1000000"); // it refuses until its masters have answered
+        }
+
+        var example = run.Palettes.Palettes[0].Commands[0].Example;
+        var reply = Answer(run, example, maxMoments: 10_000);
+        Assert.True(reply is { IsWaiting: false, Failure: null }, $"{example}: {reply.Failure?.Message} {run.Now.Scene.Ending}");
+    }
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    [Trait("Tier", "CI")]
+    public void No_example_makes_its_form_throw(string name)
+    {
+        foreach (var command in Quiet(name).Palettes.Palettes[0].Commands)
+        {
+            Reply? reply = null;
+            var failure = Record.Exception(() => reply = Answer(Quiet(name), command.Example, maxMoments: 300)) ?? reply!.Failure;
+            Assert.True(failure is null or BadInput or CommandFailed or FormatException, $"{command.Example}: {failure}");
+        }
+    }
+
+    [Fact]
+    public void A_read_shows_what_was_written()
+    {
+        var page = Page.Watch("raft", NoUsers);
+        Assert.Contains(Success, Answer(page, "raft put colour blue"), StringComparison.Ordinal);
+        Assert.Contains("blue", Answer(page, "raft get colour"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_write_in_a_minority_waits_and_then_fails()
+    {
+        var page = Page.Watch("raft", NoUsers);
+        Assert.Contains("n1 leads", Answer(page, "raft elect n1"), StringComparison.Ordinal);
+        page.Type("partition isolate n1");
+        Assert.DoesNotContain(Success, Answer(page, "raft put colour blue --timeout 500ms"), StringComparison.Ordinal);
+        Assert.True(page.Frame.Number("now") >= 500_000);
+    }
+
+    [Fact]
+    public void An_answer_belongs_to_its_branch()
+    {
+        var page = Page.Watch("raft", NoUsers).Type("raft put colour blue");
+        var id = page.Frame["reply"]!.Text("id");
+        Assert.Contains(Success, Await(page, id), StringComparison.Ordinal);
+        Assert.Contains("crashed", Await(page.Do("go", ("to", 1)).Type("node restart n1"), id), StringComparison.Ordinal);
+        Assert.Contains(Success, Await(page.Do("branch", ("number", 0)), id), StringComparison.Ordinal);
+        Assert.Contains("went back", Await(page.Do("go", ("to", 0)), id), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("raft", "raft status", "follower")]
+    [InlineData("raft", "raft log n1", Success)]
+    [InlineData("crdt", "crdt register show title", "(nothing)")]
+    public void Reading_adds_no_move(string name, string line, string said)
+    {
+        var page = Page.Watch(name).Do("step").Do("step").Do("go", ("to", 0));
+        var before = page.Play.ToJsonString();
+        Assert.Contains(said, Answer(page, line), StringComparison.Ordinal);
+        Assert.Equal(before, page.Play.ToJsonString());
+    }
+
+    [Fact]
+    public void A_rule_holds_until_it_is_cleared()
+    {
+        var page = Page.Watch("raft", NoUsers).Type("link drop --message AppendEntries");
+        Assert.DoesNotContain(Success, Answer(page, "raft put a 1 --timeout 1s"), StringComparison.Ordinal);
+        Assert.Contains("l1 removed", Answer(page, "link clear"), StringComparison.Ordinal);
+        Assert.Contains(Success, Answer(page, "raft put a 1"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_element_spreads_to_the_other_replicas()
+    {
+        var page = Page.Watch("crdt", NoUsers);
+        Assert.Contains("milk", Answer(page, "crdt set add cart milk"), StringComparison.Ordinal);
+        Assert.DoesNotContain("milk", Answer(page, "crdt set show cart --node n2"), StringComparison.Ordinal);
+        page.Until(now => Answer(now, "crdt set show cart --node n2").Contains("milk", StringComparison.Ordinal));
+        Assert.Equal("crdt set add needs element.", page.Ask("command", ("line", "crdt set add cart")).Text("error"));
+    }
+
+    [Fact]
+    public void A_link_may_leave_out_the_node_of_an_operation()
+    {
+        var page = Page.Watch("stake").Do("take", ("move", "@0 stake deposit 100"));
+        Assert.Equal(1, page.Play.Count("at"));
+    }
+
+    [Fact]
+    public void Messages_that_wait_for_a_disk_are_in_the_scene()
+    {
+        var run = WatchedRun.Of(Page.Algorithms, Setup.Read(new JsonObject { ["name"] = "snapshot" }));
+        run.Restore("@300000");
+        Assert.Contains(run.Branch, moment => moment.Scene.Flights.Any(flight => flight.WaitsForDisk));
+        Assert.All(run.Branch, moment => Assert.Distinct(moment.Scene.Flights.Select(flight => flight.Id)));
+    }
+
+    private static WatchedRun Quiet(string name) => WatchedRun.Of(Page.Algorithms, Setup.Read(Page.With(NoUsers, ("name", name))));
+
+    /// <summary>Makes no frames, which cost far more than the run.</summary>
+    private static Reply Answer(WatchedRun run, string line, int maxMoments)
+    {
+        if (run.Read(line) is { } read)
+        {
+            return read;
+        }
+
+        run.Obey(line, 0);
+        var reply = run.Now.Scene.Waiting.Concat(run.Now.Scene.Answered).Single();
+        while (reply.IsWaiting && run.Now.Number < maxMoments && run.TryNext())
+        {
+        }
+
+        return reply;
+    }
+
+    private static string Answer(Page page, string line)
+    {
+        var reply = page.Type(line).Frame["reply"]!;
+        return reply.TextOrNull("id") is { } id ? Await(page, id) : reply.ToJsonString();
+    }
+
+    private static string Await(Page page, string id)
+    {
+        while (page.Play["waiting"].Texts("").Contains(id))
+        {
+            var at = page.Play.Count("at");
+            Assert.NotEqual(at, page.Do("step").Play.Count("at"));
+        }
+
+        return page.Ask("reply", ("id", id)).ToJsonString();
+    }
+}
