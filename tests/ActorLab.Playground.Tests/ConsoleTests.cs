@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Core;
 using ActorLab.Playground;
 
 namespace ActorLab.Tests.Playground;
@@ -111,12 +112,17 @@ public sealed class ConsoleTests
     public void Messages_that_wait_for_a_disk_are_in_the_scene()
     {
         var run = WatchedRun.Of(Page.Algorithms, Setup.Read(new JsonObject { ["name"] = "snapshot" }));
-        run.Restore("@300000");
-        Assert.Contains(run.Branch, moment => moment.Scene.Flights.Any(flight => flight.WaitsForDisk));
+        run.Restore("@263150");
+        Assert.Contains(run.Now.Scene.Flights, flight => flight.WaitsForDisk);
+        Assert.Equal(4, run.Now.Scene.Flights.Count(flight => MessageNames.Of(flight.Message) == "Marker"));
         Assert.All(run.Branch, moment => Assert.Distinct(moment.Scene.Flights.Select(flight => flight.Id)));
     }
 
-    private static WatchedRun Quiet(string name) => WatchedRun.Of(Page.Algorithms, Setup.Read(Page.With(NoUsers, ("name", name))));
+    private static WatchedRun Quiet(string name)
+    {
+        var owners = Page.Algorithms.All.Where(algorithm => algorithm.Families.Any(family => family.Name == name));
+        return WatchedRun.Of(new(() => [.. owners]), Setup.Read(Page.With(NoUsers, ("name", name))));
+    }
 
     /// <summary>Makes no frames, which cost far more than the run.</summary>
     private static Reply Answer(WatchedRun run, string line, int maxMoments)

@@ -47,9 +47,16 @@ internal sealed partial class SimulatedCommands
             Parameter.Duration("timeout", "how long to wait for an answer").AsSwitch()
                 .Between(TimeSpan.FromMilliseconds(10), TimeSpan.FromMinutes(1)),
         ];
-        var command = FaultSyntax.Of(OperationSyntax.ExampleOf(Form.Name, kind), kind.Summary, [.. parameters.DistinctBy(one => one.Name)]);
+        var example = OperationSyntax.ExampleOf(Form.Name, kind with { Parameters = [.. kind.Parameters.Select(WithSmallExample)] });
+        var command = FaultSyntax.Of(example, kind.Summary, [.. parameters.DistinctBy(one => one.Name)]);
         return FormSyntax.WithNodeFirst(Form, kind, command);
     }
+
+    /// <summary>An example for a cluster, such as <c>--times 100</c>, may take more steps than anybody would watch.</summary>
+    private static OperationParameter WithSmallExample(OperationParameter parameter) =>
+        parameter is { Optional: false, Range: (1, > 1), Example: ['-', '-', ..] }
+            ? parameter with { Example = $"--{parameter.Name} 2" }
+            : parameter;
 
     private void Operate(SimulatedNodes nodes, CommandContext c, Reply reply, OperationKind kind)
     {

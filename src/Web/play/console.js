@@ -9,7 +9,7 @@ document.head.append(make("link", { rel: "stylesheet", href: new URL("console.cs
 
 /**
  * A table may be wider than the console. It scrolls by itself, with the keyboard too.
- * @param {Parameters<typeof elementsOf>[0]} output
+ * @param {{line: unknown, table: unknown, data: unknown, error: unknown}} output
  */
 function render(output) {
   if (!output.table) return elementsOf(output);
