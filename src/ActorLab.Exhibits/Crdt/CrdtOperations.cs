@@ -42,11 +42,9 @@ internal static class CrdtOperations
             new("name", $"any name: a simulated replica has one {type}", 100, Example: exampleName),
             .. own,
         ];
-        return new OperationKind(type, summary, parameters, Gossiper.RoleName, Build)
-        {
-            OnlyReads = given => given["verb"] == Show,
-            ValueIn = state => valueOf(((GossiperState)state).Replica.Value)?.ToJsonString() ?? "(nothing)",
-        };
+        return new OperationKind(type, summary, parameters, Gossiper.RoleName, Build).Showing(
+            state => valueOf(((GossiperState)state).Replica.Value)?.ToJsonString() ?? "(nothing)",
+            onlyReads: given => given["verb"] == Show);
 
         CrdtUpdate Build(Map<string, string> given)
         {
@@ -64,7 +62,7 @@ internal static class CrdtOperations
     }
 
     private static OperationParameter Text(string name, string example) =>
-        new(name, "any text", MaxBytes, Optional: true, Example: example) { IsPositional = true };
+        new OperationParameter(name, "any text", MaxBytes, Optional: true, Example: example).Positional();
 
     private static OperationParameter Amount(long min) =>
         Text("by", "1") with { Summary = "how much", Range = (min, MaxAdded) };

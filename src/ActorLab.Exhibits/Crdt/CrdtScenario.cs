@@ -63,7 +63,6 @@ public static class CrdtScenario
             Illustration = CrdtFigures.Illustration,
             Placements = [.. nodes.Select(node => new Placement(Gossiper.At(node), gossiper))],
             Workload = workload,
-            SimulatedOperations = CrdtOperations.All,
             Observers = [CrdtObserver.Updates],
             Properties = CrdtProperties.Of(workload),
             ValidEnd = ValidEnds.Fulfilling(CrdtProperties.Of(workload)),
@@ -73,7 +72,7 @@ public static class CrdtScenario
             Fairness = [Fairness.EveryDelivery, Fairness.EveryTimer, Fairness.EveryOperation, Fairness.EveryRestart],
             // Of right replicas none is beyond; wrong ones could count for ever.
             Constraint = world => world.All<GossiperState>().All(one => one.State.Replica.GrowsValue <= 2 * most),
-        };
+        }.WithSimulated(CrdtOperations.All);
     }
 
     /// <summary>Updates that conflict where they are concurrent.</summary>

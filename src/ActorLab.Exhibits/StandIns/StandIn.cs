@@ -1,0 +1,18 @@
+using ActorLab.Core;
+
+namespace ActorLab.Cluster;
+
+/// <summary>
+/// Declares the playground's commands for roles that stand in for Akka's own actors. It is outside their folder because the playground
+/// compiles a reader's copy of that folder, which cannot see the internals of Core.
+/// </summary>
+internal static class StandIn
+{
+    public static Scenario WithSimulated(this Scenario scenario, Seq<OperationKind> operations) =>
+        scenario with { SimulatedOperations = operations };
+
+    public static OperationKind Showing(this OperationKind kind, Func<object, string> valueIn, Func<Map<string, string>, bool> onlyReads) =>
+        kind with { ValueIn = valueIn, OnlyReads = onlyReads };
+
+    public static OperationParameter Positional(this OperationParameter parameter) => parameter with { IsPositional = true };
+}
