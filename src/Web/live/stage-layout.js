@@ -16,7 +16,8 @@ const LOGS = 430;
  */
 export function shapeOf({ layout, roles, actors }, width) {
   if (layout === "Automatic" && actors.every(actor => actor.isMain)) return "ring";
-  const needed = roles.length * COLUMN + (actors.some(actor => actor.log) ? LOGS : 0);
+  const bare = roles.filter(role => actors.every(actor => actor.role !== role || (actor.fields.length === 0 && !actor.status)));
+  const needed = (roles.length - bare.length / 2) * COLUMN + (actors.some(actor => actor.log) ? LOGS : 0);
   return layout === "Rows" || needed > width ? "rows" : "columns";
 }
 
