@@ -105,7 +105,7 @@ export class Messages {
     const pill = flight.isSample
       ? make("span", { "class": `flight ${looks}`, "aria-hidden": "true" }, text)
       : make("button", { "class": `flight ${looks}`, "aria-label": `${title}: ${text.textContent}`, title, click }, text);
-    const drawn = { flight, pill, wire: draw("path", { "class": looks, "marker-end": "url(#arrowhead)" }) };
+    const drawn = { flight, pill, wire: draw("path", { class: looks }) };
     this.pills.append(pill);
     this.wires.append(drawn.wire);
     return drawn;

@@ -17,7 +17,8 @@ import { Messages } from "./stage-messages.js";
 
 const USUAL_HORIZON_MS = 500;
 
-const arrowhead = () => draw("marker", { id: "arrowhead", viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 6, markerHeight: 6, orient: "auto" },
+/** @param {string} id */
+const arrowhead = id => draw("marker", { id, viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 6, markerHeight: 6, orient: "auto" },
   draw("path", { d: "M0 0L8 4L0 8z" }));
 
 export class ActorStage extends HTMLElement {
@@ -48,7 +49,9 @@ export class ActorStage extends HTMLElement {
     this.#resizes.observe(this);
     if (this.#scene.isConnected) return;
     const knife = addKnife(this.#scene, () => this.#placed.filter(actor => actor.isMain));
-    const wires = draw("svg", { "aria-hidden": "true" }, arrowhead(), this.#outlines, this.#messages.wires, knife);
+    const id = `arrowhead-${Math.random()}`; // a browser draws no marker that lies in another, hidden stage
+    for (const arrows of [this.#outlines, this.#messages.wires]) arrows.setAttribute("marker-end", `url(#${id})`);
+    const wires = draw("svg", { "aria-hidden": "true" }, arrowhead(id), this.#outlines, this.#messages.wires, knife);
     put(this.#scene, wires, this.#cast, this.#labels, this.#messages.pills);
     this.append(this.#scene);
   }
@@ -143,7 +146,7 @@ export class ActorStage extends HTMLElement {
   /** @param {View} view */
   #outline({ groups, cuts }) {
     const broken = cuts.map(cut => cut.split(">")).map(([from, to]) => this.#route(from, to));
-    put(this.#outlines, broken.map(curve => curve && draw("path", { "class": "bad lost", "d": pathOf(curve), "marker-end": "url(#arrowhead)" })));
+    put(this.#outlines, broken.map(curve => curve && draw("path", { class: "bad lost", d: pathOf(curve) })));
     put(this.#labels);
     for (const [depth, { label, ink, members }] of groups.entries()) {
       const inside = this.#placed.filter(actor => members.includes(actor.address));
