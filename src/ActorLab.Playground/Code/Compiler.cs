@@ -113,6 +113,7 @@ internal sealed class Compiler(Func<string, byte[]> read)
     /// <summary>MemoryPack's generator does not run here. A record without its attributes gets a codec that the lab derives.</summary>
     private static SyntaxNode WithoutMemoryPack(SyntaxNode root) => root.RemoveNodes(
         root.DescendantNodes(node => node is not StatementSyntax).OfType<AttributeListSyntax>()
+            .Where(list => list.Attributes is not [{ Name: IdentifierNameSyntax { Identifier.Text: "MemoryPackUnion" } }])
             .Where(list => list.Attributes.All(attribute => $"{attribute.Name}".StartsWith("MemoryPack", StringComparison.Ordinal))),
         SyntaxRemoveOptions.KeepExteriorTrivia)!;
 

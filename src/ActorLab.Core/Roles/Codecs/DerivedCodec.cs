@@ -83,7 +83,12 @@ public static class DerivedCodec
         : ShapeRules.Refusal(type)
             ?? (ShapeRules.IsOpen(type) ? $"{type}, which could hold any type: use an abstract record with a case for each kind of value." : null);
 
-    private static (int First, int Count) TagsOf(Type union) => union.IsAssignableTo(typeof(ISharedMessage)) ? SharedTags : OwnTags;
+    private static (int First, int Count) TagsOf(Type union) => union.IsAssignableTo(typeof(ISharedMessage)) ? (DeclaredTagOf(union) ?? SharedTags.First, SharedTags.Count) : OwnTags;
+
+    /// <summary>The playground compiles without MemoryPack's generator. There, two shared protocols of a role keep their tags.</summary>
+    private static int? DeclaredTagOf(Type union) => union.Assembly.FullName!.StartsWith("ActorLab.Edited", StringComparison.Ordinal)
+        ? union.GetCustomAttributes<MemoryPackUnionAttribute>(inherit: false).Min(declared => (int?)declared.Tag)
+        : null;
 
     /// <summary>A generic type is a case if it passes exactly its own type parameters on to the union.</summary>
     private static Type? AsCaseOf(Type union, Type type)
