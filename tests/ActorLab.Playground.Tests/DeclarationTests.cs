@@ -86,6 +86,14 @@ public sealed class DeclarationTests
     }
 
     [Fact]
+    public void A_value_that_the_reader_proposes_may_be_chosen()
+    {
+        var page = Page.Watch("paxos", """{"users": "none"}""").Type("paxos propose blue");
+
+        Assert.Empty(page.Until(shown => shown.Verdicts("holds").Contains("Nontriviality")).Broken);
+    }
+
+    [Fact]
     public void A_general_who_is_killed_counts_as_faulty()
     {
         var page = Page.Watch("generals").Type("node kill n2").Until(shown => shown.Broken.Count > 0);

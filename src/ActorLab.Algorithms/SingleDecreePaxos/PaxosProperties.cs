@@ -25,7 +25,13 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
             ? asked.Add(value)
             : asked);
 
-    public Seq<Observer> Observers => options.Clients > 0 ? [Acceptances, Asked] : [Acceptances];
+    public Seq<Observer> Observers => options.Clients > 0 ? [Acceptances, Asked] : [Acceptances, Unplanned];
+
+    /// <summary>What proposers were asked for by hand. It stays empty in a check, and so adds no states.</summary>
+    private Observer<Set<string>> Unplanned => field ??= new(
+        "unplanned", [],
+        (asked, turn) => turn.Input is Input.Deliver(var sender, PaxosMessage.Propose(var value)) && sender == Address.Outside
+            && !proposed.Contains(value) ? asked.Add(value) : asked);
 
     public Seq<Property> All =>
     [
@@ -38,7 +44,9 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
         },
         new Property.Always(
             "Nontriviality", "Only a value that has been proposed may be chosen.",
-            world => Chosen(world).All(options.Clients > 0 ? world.Observed(Asked).Contains : proposed.Contains))
+            world => Chosen(world).All(value => options.Clients > 0
+                ? world.Observed(Asked).Contains(value)
+                : proposed.Contains(value) || world.Observed(Unplanned).Contains(value)))
         {
             Covers = ChosenValue,
             Assumes = Premise.CrashFaults,
