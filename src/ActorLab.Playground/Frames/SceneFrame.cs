@@ -31,7 +31,7 @@ internal static class SceneFrame
             }),
             ["cuts"] = scene.Cuts.ToJson(link => $"{link.From}>{link.To}"),
             ["events"] = FrameJson.Of(RunEvents.Of(run)),
-            ["rules"] = new JsonArray(),
+            ["rules"] = scene.Rules.ToJson(rule => new JsonObject { ["id"] = rule.Id, ["text"] = $"{rule}" }),
             ["scenarios"] = new JsonArray(new JsonObject
             {
                 ["name"] = subject.Palette,
@@ -93,6 +93,7 @@ internal static class SceneFrame
         ["id"] = flight.Id,
         ["left"] = flight.Left,
         ["due"] = flight.Due,
+        ["waitsForDisk"] = flight.WaitsForDisk,
         ["commands"] = flight.Commands.ToJson(),
         ["message"] = new JsonObject
         {

@@ -4,7 +4,8 @@ import { lab } from "./lab.js";
 
 /**
  * @typedef {{key: {from: string}, to: string, name: string, label?: string, text: string, lostTo?: string, isLie: boolean}} Message
- * @typedef {{id: number, message: Message, left: number, due?: number, isOnLink?: boolean, isSample?: boolean, commands?: string[]}} Flight
+ * @typedef {{id: number, message: Message, left: number, due?: number, isOnLink?: boolean, isSample?: boolean,
+ *   waitsForDisk?: boolean, commands?: string[]}} Flight
  *   Without `due`, it waits for the reader. `commands` are those of `time` that apply to it, if the engine knows them.
  * @typedef {{role: string, name: string, due: number, length: number}} Timer
  * @typedef {{what: string, why: string, sends: string, isAsked?: boolean, highlight?: {kind: string, text: string}}} Turn

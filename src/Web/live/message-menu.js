@@ -7,10 +7,10 @@ import { openMenu } from "./menus.js";
 const LABELS = { deliver: "Deliver it now", drop: "Drop it", duplicate: "Duplicate it", hold: "Hold it" };
 
 /** @type {(flight: import("./held.js").Flight, now: number) => string} */
-function fateOf({ id, message, left, due, commands }, now) {
+function fateOf({ id, message, due, waitsForDisk }, now) {
   if (message.lostTo) return `It is lost: ${message.lostTo}.`;
   if (due === undefined) return `Message ${id} waits for you.`;
-  return left === due && commands?.length === 0 ? "It has not left its sender yet." : `Message ${id} arrives in ${millis(due - now)}.`;
+  return waitsForDisk ? "It leaves once its sender's disk is written." : `Message ${id} arrives in ${millis(due - now)}.`;
 }
 
 /**

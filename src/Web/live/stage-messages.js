@@ -97,7 +97,7 @@ export class Messages {
    */
   #add(flight, kinds) {
     const { name, label, key, to, isLie, lostTo } = flight.message;
-    const looks = `${isLie ? "bad lie" : inkOf(kinds.indexOf(name))}${lostTo ? " lost" : ""}`;
+    const looks = `${isLie ? "bad lie" : inkOf(kinds.indexOf(name))}${lostTo ? " lost" : ""}${flight.waitsForDisk ? " unsent" : ""}`;
     const text = make("span", {}, isLie && "lie: ", shorten(label ?? name, MAX_LETTERS));
     const title = `${name} from ${key.from} to ${to}`;
     const click = () => pill.dispatchEvent(new CustomEvent("message", { bubbles: true, detail: drawn.flight }));

@@ -1,40 +1,16 @@
-// Shows each frame with the live page's own modules, and answers what those would ask a running lab.
-import { lineOf, record } from "../live/actions.js";
+// Shows each frame with the live page's own modules.
+import "./backend.js";
+import "./console.js";
 import { showCluster } from "../live/cluster.js";
 import { make, put, say, update } from "../live/dom.js";
 import { part } from "../live/held.js";
-import { lab, Refusal } from "../live/lab.js";
+import { lab } from "../live/lab.js";
 import { showState } from "../live/state.js";
 import { showSteps } from "../live/steps.js";
 import { showVerdict } from "../live/verdict.js";
-import { askPlayer, move, onFrame, session } from "./session.js";
-import { load } from "./site.js";
-import { pause, timeShown } from "./transport.js";
+import { onFrame } from "./session.js";
 
-const SECONDS_TO_DRAW = 120;
 const line = /** @type {HTMLInputElement} */ (part("line"));
-
-/**
- * @param {string} path
- * @param {{palette: string, command: string, arguments: Record<string, unknown>, line?: string}} body
- */
-async function ask(path, body) {
-  try {
-    if (path === "diagram.html") return new Response(await load("live/diagram.html"));
-    if (path.startsWith("api/diagram")) {
-      pause();
-      return new Response((await askPlayer({ do: "draw" }, SECONDS_TO_DRAW)).text);
-    }
-    const typed = body.line ?? lineOf(body.palette, body.command, body.arguments);
-    if (typed.trim() === "time pause") pause();
-    else await move({ do: "command", line: typed, time: timeShown() });
-    return new Response('{"exit":0}\n');
-  } catch (error) {
-    throw new Refusal(400, /** @type {Error} */ (error).message);
-  }
-}
-
-Object.assign(lab, { engine: { ask, when: () => session.frame?.play.name, isSimulated: true } });
 
 /**
  * @param {import("./types.js").About} about
@@ -67,10 +43,4 @@ onFrame(frame => {
   showVerdict(true);
   update(part("variables"), variables, () => variables.map(({ name, value, hasChanged }) =>
     make("div", { class: hasChanged && "changed" }, make("span", { class: "dim" }, name), make("b", {}, value))));
-});
-
-part("console").addEventListener("submit", async event => {
-  event.preventDefault();
-  const typed = (line.value.trim() || line.placeholder).replace(/^pbm\s+/, "");
-  if (await record(typed, { line: typed })) line.value = "";
 });

@@ -41,7 +41,7 @@ public sealed partial class HeldTimeSpecs
         await watcher.Shows("#steps li", "selects the proposal number 1.n3");
         await watcher.Shows("#watching");
         Assert.Equal(403, await watcher.EvaluateAsync<int>(
-            "async () => (await import('/live/lab.js')).ask('api/pbm/execute', { palette: 'time', command: 'step' })"
+            "async () => (await import('/live/lab.js')).lab.engine.execute({ palette: 'time', command: 'step' }).next()"
                 + ".catch(e => e.status)"));
 
         await StepUntil(page, "concludes that red is chosen");

@@ -47,7 +47,9 @@ public sealed class PlaygroundSpecs
         Assert.InRange(site.Served.Sum(file => file.Bytes), 1, 5_000_000);
         await page.Press("Back");
         await page.Shows("#headline", "3 of 3 up");
-        await page.Type("raft put colour <img/src=x>");
+        await page.FillAsync("#line", "raft put colour <img/src=x>");
+        await page.PressAsync("#line", "Enter");
+        await page.Shows("#done li:first-child:not(:has(.good))", "Waiting for n1");
         await page.Shows("#steps li", "<img/src=x>");
         await page.Press("Compare…");
         await page.Shows("#sheet td", "down");
