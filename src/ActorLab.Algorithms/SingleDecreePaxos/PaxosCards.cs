@@ -1,5 +1,4 @@
 using ActorLab.Algorithms.Consensus;
-using ActorLab.Core;
 using ActorLab.Core.Figures;
 
 namespace ActorLab.Algorithms.Paxos;
