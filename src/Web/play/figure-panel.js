@@ -22,5 +22,6 @@ export const toggleFigurePanel = () => showFigurePanel(Boolean(part("state").hid
 
 // An algorithm that lays out its stage shows its idea there. The others need their figures for that.
 onFrame(({ about, scenarios: [{ stage, figures = [] }] }) => {
-  if (about && isWanted === undefined) show(figures.length > 0 && (!stage || (stage.layout === "Automatic" && isWide.matches)));
+  const isNeeded = !stage || (stage.layout === "Automatic" && isWide.matches && Boolean(part("code").hidden));
+  if (about) show(figures.length > 0 && (isWanted ?? isNeeded));
 });

@@ -123,7 +123,10 @@ function openHelp() {
 const clicks = {
   "open-settings": openSettings,
   "open-figure": toggleFigurePanel,
-  "open-code": () => showCode(!isCodeShown()),
+  "open-code": () => {
+    if (!isCodeShown()) showFigurePanel(false); // the editor needs the whole height
+    showCode(!isCodeShown());
+  },
   "open-diagram": () => openDiagram(),
   "open-share": openShare,
   "open-help": openHelp,

@@ -78,7 +78,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public async Task The_panel_shows_the_same_lesson_beside_the_ring()
+    public async Task The_panel_shows_the_same_lesson_beside_the_stage()
     {
         var lab = await room.Lab("none");
         await Says(lab, "lesson stop", "");

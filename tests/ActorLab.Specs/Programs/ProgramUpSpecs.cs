@@ -65,7 +65,8 @@ public sealed class ProgramUpSpecs : IDisposable
     private static async Task Cut(LabProcess lab, IPage page)
     {
         await lab.Shows("broadcast send n3 read", @"\[7\]");
-        await page.ClickAsync("[data-link='n1>n3'] .grip");
+        await page.ClickAsync(".node[data-node=n1]");
+        await page.Press("Cut → n3");
         await page.Did("partition one-way");
         await Broadcast(lab, 8);
         await lab.Shows("broadcast send n2 read", @"\[7,8\]");
