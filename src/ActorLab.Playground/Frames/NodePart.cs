@@ -16,7 +16,7 @@ internal static class NodePart
             ? subject.Form
             : subject.Form with { Live = new LiveForm { IsTraitor = subject.Form.Live.IsTraitor }, Inspectors = default };
 
-    public static JsonObject Of(Subject subject, ClusterForm form, Scene scene, NodeId node, IReadOnlyList<Happening> turnsBack)
+    public static JsonObject Of(Subject subject, ClusterForm form, Scene scene, NodeId node, IEnumerable<Happening> turnsBack)
     {
         var roles = scene.States.Where(role => role.Address.Node == node)
             .Select(role => (Name: role.Address.Role, State: ReliableLinks.RoleState(role.State))).ToList();

@@ -16,8 +16,8 @@ internal static class SceneFrame
         var scene = run.Now.Scene;
         var subject = run.Subject;
         var form = NodePart.FormFor(subject, scene);
-        var turnsBack = TurnsBack(run.Now).Where(scene.Keeps).ToList();
-        var soFar = new RunSoFar(scene.States.Select(role => (role.Address, role.State)), scene.Down, Enumerable.Reverse(turnsBack))
+        var turnsBack = TurnsBack(run.Now).Where(scene.Keeps);
+        var soFar = new RunSoFar(scene.States.Select(role => (role.Address, role.State)), scene.Down, turnsBack.Reverse())
         {
             Cuts = scene.Cuts,
         };

@@ -85,8 +85,20 @@ internal sealed class WatchedRun : Run
     }
 
     /// <summary>Only the commands and the time of the end: a link still opens when the simulator takes other steps in between.</summary>
-    public override IEnumerable<string> Stored(Moment moment) =>
-        base.Stored(moment).Where(move => move != TimePasses).Append(MoveOf(moment.Scene.Time, ""));
+    public override IEnumerable<string> Stored(Moment moment)
+    {
+        List<string> moves = [MoveOf(moment.Scene.Time, "")];
+        for (var earlier = moment; earlier.Before is not null; earlier = earlier.Before)
+        {
+            if (earlier.Move.Length > 0)
+            {
+                moves.Add(earlier.Move);
+            }
+        }
+
+        moves.Reverse();
+        return moves;
+    }
 
     public override void Restore(string move)
     {

@@ -1,6 +1,7 @@
 // The panel with an algorithm's figures and rows of state.
 import { part } from "../live/held.js";
-import { onFrame } from "./session.js";
+import { showState } from "../live/state.js";
+import { onFrame, session } from "./session.js";
 
 const isWide = matchMedia("(min-width: 1200px)");
 /** @type {boolean | undefined} */
@@ -10,6 +11,7 @@ let isWanted;
 function show(isShown) {
   part("state").hidden = !isShown;
   part("open-figure").ariaCurrent = String(isShown);
+  if (isShown && session.frame) showState();
 }
 
 /** @param {boolean | undefined} choice Without one, the run that opens next decides. */
@@ -24,4 +26,5 @@ export const toggleFigurePanel = () => showFigurePanel(Boolean(part("state").hid
 onFrame(({ about, scenarios: [{ stage, figures = [] }] }) => {
   const isNeeded = !stage || (stage.layout === "Automatic" && isWide.matches && Boolean(part("code").hidden));
   if (about) show(figures.length > 0 && (isWanted ?? isNeeded));
+  else if (!part("state").hidden) showState();
 });

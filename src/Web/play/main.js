@@ -31,6 +31,8 @@ import { Work } from "./work.js";
 
 const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 const isWide = matchMedia("(min-width: 1200px)");
+/** @type {Promise<void> | undefined} */
+let example;
 let visits = 0;
 let leaving = new AbortController();
 
@@ -40,6 +42,7 @@ function showScreen(screen) {
   main.hidden = part("menus").hidden = screen === "gallery" || screen === "lesson";
   part("what").hidden = screen !== "run";
   document.body.dataset.screen = screen;
+  if (screen === "gallery") example ??= playExample(part("example"), "paxos").catch(console.debug);
 }
 
 /** @param {string} name Of a scenario or model. */
@@ -156,5 +159,4 @@ onFileOpened(saved => {
 });
 addEventListener("hashchange", () => visitAddress());
 put(part("gallery"), gallery());
-playExample(part("example"), "paxos").catch(console.debug);
 visitAddress();

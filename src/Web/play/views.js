@@ -5,7 +5,6 @@ import { showCluster } from "../live/cluster.js";
 import { make, put, say, update } from "../live/dom.js";
 import { part } from "../live/held.js";
 import { lab } from "../live/lab.js";
-import { showState } from "../live/state.js";
 import { showSteps } from "../live/steps.js";
 import { showVerdict } from "../live/verdict.js";
 import { onFrame } from "./session.js";
@@ -38,7 +37,6 @@ onFrame(frame => {
   const { time } = frame.scenarios[0];
   if (frame.about) showAbout(frame.about, frame);
   if (time) showCluster(time);
-  showState();
   showSteps();
   showVerdict(true);
   update(part("variables"), variables, () => variables.map(({ name, value, hasChanged }) =>
