@@ -16,7 +16,7 @@ export async function playExample(place, name) {
   const frames = saved ? await openingOf(saved) : [];
   const stage = new ActorStage();
   stage.inert = true;
-  put(place, make("a", { "href": `#${name}`, "aria-label": "Open this run" }, stage));
+  put(place, make("a", { href: `#${name}`, title: "Open this run" }, stage));
 
   /** @param {number} at */
   function show(at) {
