@@ -38,7 +38,13 @@ internal static class PaxosCards
         }
     }
 
-    public static Ink InkOf(string value) => Box.InkOf(value.Sum(letter => letter));
+    /// <summary>The lessons propose blue and red, which should not get each other's colour.</summary>
+    public static Ink InkOf(string value) => value switch
+    {
+        "blue" => Ink.Blue,
+        "red" => Ink.Pink,
+        _ => Box.InkOf(value.Sum(letter => letter)),
+    };
 
     private static Box ValueOf(string? value) => value is null ? Cards.OrNothing(null) : new(value, InkOf(value));
 }
