@@ -12,11 +12,19 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
     public const string ProposerIsToldInTheEnd = "A Proposer That Goes On Is Told";
 
     /// <summary>
+    /// The values that a person proposes beyond the workload are noted under this ballot, without voters. An observer of their own would
+    /// be part of every checked state, and change which of the shortest counterexamples is told.
+    /// </summary>
+    private static readonly Ballot ByHand = new(0, Address.Outside.Node);
+
+    /// <summary>
     /// Which acceptors ever accepted which proposal. Acceptors remember the highest only; a proposal that a majority
     /// accepted is chosen for good, even where some have accepted a higher one since.
     /// </summary>
     public Observer<Map<Ballot, Map<string, Set<Address>>>> Acceptances { get; } = new(
-        "acceptances", Map<Ballot, Map<string, Set<Address>>>.Empty, Fold);
+        "acceptances", Map<Ballot, Map<string, Set<Address>>>.Empty,
+        (votes, turn) => turn.Input is Input.Deliver(var sender, PaxosMessage.Propose(var value)) && sender == Address.Outside
+            && !proposed.Contains(value) ? votes.Set(ByHand, votes.Find(ByHand).Set(value, [])) : Fold(votes, turn));
 
     /// <summary>Of a scenario with clients: what users asked for, whoever they are.</summary>
     public Observer<Set<string>> Asked { get; } = new(
@@ -25,13 +33,7 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
             ? asked.Add(value)
             : asked);
 
-    public Seq<Observer> Observers => options.Clients > 0 ? [Acceptances, Asked] : [Acceptances, Unplanned];
-
-    /// <summary>What proposers were asked for by hand. It stays empty in a check, and so adds no states.</summary>
-    private Observer<Set<string>> Unplanned => field ??= new(
-        "unplanned", [],
-        (asked, turn) => turn.Input is Input.Deliver(var sender, PaxosMessage.Propose(var value)) && sender == Address.Outside
-            && !proposed.Contains(value) ? asked.Add(value) : asked);
+    public Seq<Observer> Observers => options.Clients > 0 ? [Acceptances, Asked] : [Acceptances];
 
     public Seq<Property> All =>
     [
@@ -46,7 +48,7 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
             "Nontriviality", "Only a value that has been proposed may be chosen.",
             world => Chosen(world).All(value => options.Clients > 0
                 ? world.Observed(Asked).Contains(value)
-                : proposed.Contains(value) || world.Observed(Unplanned).Contains(value)))
+                : proposed.Contains(value) || world.Observed(Acceptances).Find(ByHand).ContainsKey(value)))
         {
             Covers = ChosenValue,
             Assumes = Premise.CrashFaults,
@@ -65,9 +67,9 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
         },
         new Property.Always(
             "One Value Per Ballot", "No two values are accepted under one number.",
-            world => world.Observed(Acceptances).Values.All(values => values.Count == 1))
+            world => VotesIn(world).Values.All(values => values.Count == 1))
         {
-            Covers = new("accepted proposal", world => world.Observed(Acceptances).Count),
+            Covers = new("accepted proposal", world => VotesIn(world).Count),
             Assumes = Premise.CrashFaults,
             Explain = Votes,
         },
@@ -75,7 +77,7 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
             "A Chosen Value Stays",
             "When a value is chosen, every one that is accepted under a higher number is the same.", Stays)
         {
-            Covers = Coverage.When("later ballot after a chosen value", world => world.Observed(Acceptances).Values.SkipLast(1)
+            Covers = Coverage.When("later ballot after a chosen value", world => VotesIn(world).Values.SkipLast(1)
                 .Any(ballot => ballot.Values.Any(acceptors => acceptors.Count > options.Acceptors / 2))),
             Assumes = Premise.CrashFaults,
             Explain = Votes,
@@ -136,7 +138,7 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
     private bool Stays(IWorld world)
     {
         string? chosen = null;
-        foreach (var (_, values) in world.Observed(Acceptances))
+        foreach (var (_, values) in VotesIn(world))
         {
             if (chosen is not null && values.Keys.Any(value => value != chosen))
             {
@@ -150,9 +152,11 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
         return true;
     }
 
+    private Map<Ballot, Map<string, Set<Address>>> VotesIn(IWorld world) => world.Observed(Acceptances).Remove(ByHand);
+
     /// <summary>The values under some number that a majority accepted.</summary>
     private IEnumerable<string> Chosen(IWorld world) =>
-        world.Observed(Acceptances).Values
+        VotesIn(world).Values
             .SelectMany(values => values)
             .Where(value => value.Value.Count > options.Acceptors / 2)
             .Select(value => value.Key)
@@ -173,7 +177,7 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
 
     private string Votes(IWorld world) => string.Join(
         "; ",
-        from ballot in world.Observed(Acceptances)
+        from ballot in VotesIn(world)
         from value in ballot.Value
         select $"{string.Join(" and ", value.Value.Select(acceptor => acceptor.Node))} accepted {value.Key} in ballot {ballot.Key}");
 }
