@@ -31,8 +31,7 @@ import { Work } from "./work.js";
 
 const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 const isWide = matchMedia("(min-width: 1200px)");
-/** @type {Promise<void> | undefined} */
-let example;
+let hasExample = false;
 let visits = 0;
 let leaving = new AbortController();
 
@@ -42,7 +41,10 @@ function showScreen(screen) {
   main.hidden = part("menus").hidden = screen === "gallery" || screen === "lesson";
   part("what").hidden = screen !== "run";
   document.body.dataset.screen = screen;
-  if (screen === "gallery") example ??= playExample(part("example"), "paxos").catch(console.debug);
+  if (screen === "gallery" && !hasExample) {
+    hasExample = true;
+    playExample(part("example"), "paxos").catch(console.debug);
+  }
 }
 
 /** @param {string} name Of a scenario or model. */
