@@ -141,6 +141,11 @@ public sealed class ConsoleTests
         return reply;
     }
 
+    [Theory]
+    [MemberData(nameof(CaptionTests.Families), MemberType = typeof(CaptionTests))]
+    public void A_status_prints_no_record(string name) =>
+        Assert.DoesNotMatch(@"[A-Z]\w* \{", Answer(Page.Watch(name).Do("step").Do("step"), $"{name} status"));
+
     private static string Answer(Page page, string line)
     {
         var reply = page.Type(line).Frame["reply"]!;

@@ -5,8 +5,6 @@ namespace ActorLab.Playground;
 // The commands that a scenario's form declares. The form also prints their answers, as it does for real nodes.
 internal sealed partial class SimulatedCommands
 {
-    private const int MaxStateText = 200;
-
     /// <summary>A role is told the time limit of an operation, and its own sentence says more than that it was silent.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(100);
 
@@ -128,8 +126,15 @@ internal sealed partial class SimulatedCommands
             Cell.Strong($"{role.Address}"),
             nodes.FactsOf(role) is { IsEmpty: false } facts
                 ? string.Join(", ", facts.Where(fact => fact.Value is not null).Select(fact => $"{fact.Name} {fact.Value}"))
-                : SafeText.Shorten(Canonical.Text(SimulatedNodes.StateOf(role)), MaxStateText),
+                : CardText(nodes.Scenario, role),
         }));
+    }
+
+    private string CardText(Scenario scenario, RoleSlot role)
+    {
+        var card = Staging.ActorOf(scenario.Illustration, Form.Live, role.Address.Role, SimulatedNodes.StateOf(role), tally: null);
+        var parts = card.Fields.Select(field => $"{field.Name} {field.Text}".TrimStart()).Prepend(card.Status);
+        return string.Join(", ", parts.OfType<string>().DefaultIfEmpty("running"));
     }
 
     private void Elect(SimulatedNodes nodes, CommandContext c, Reply reply)
