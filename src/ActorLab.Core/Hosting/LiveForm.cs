@@ -30,7 +30,7 @@ public sealed record LiveForm
     /// <summary>Whether a role's state is that of a traitor.</summary>
     public Func<object, bool> IsTraitor { get; init; } = state => state is TurncoatState;
 
-    /// <summary>Words a highlight for the ring, where it stays for some seconds and has room for 24 characters.</summary>
+    /// <summary>Words a highlight for the line under the live page's stage.</summary>
     public Func<Highlight, string> Moment { get; init; } = highlight => highlight.Text;
 
     /// <summary>Describes a command or a reply in a few words; returns null to list its name and fields.</summary>
