@@ -18,7 +18,7 @@ export function configOf(stage, root) {
     title: "ActorLab",
     description: "Run distributed systems, break them, and see whether their guarantees held.",
     base: `${root}manual/`,
-    head: [["link", { rel: "icon", href: `${root}live/icon.svg` }]],
+    head: [["link", { rel: "icon", href: `${root}icon.svg` }]],
     metaChunk: true,
     markdown: {
       attrs: { disable: true },

@@ -17,7 +17,7 @@ public sealed class StageTests
             [typeof(StageFrame), typeof(GroupFrame), typeof(ActorFrame), typeof(FieldFrame), typeof(LiveTally), typeof(EventFrame)];
         var types = string.Concat(records.Select(TypedefOf));
         var text = $"// Generated from the C# records of the same names: see StageTests.\n\n{types}\nexport {{}};\n";
-        var path = Path.Combine(Repository.Root, "src", "Web", "live", "stage-types.js");
+        var path = Path.Combine(Repository.Root, "src", "Web", "run", "frames.js");
         if (Environment.GetEnvironmentVariable("ACTORLAB_REWRITE") == "1")
         {
             File.WriteAllText(path, text);

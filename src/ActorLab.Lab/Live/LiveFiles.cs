@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using ActorLab.Console;
 using Microsoft.AspNetCore.Http;
 
@@ -11,18 +9,24 @@ internal static class LiveFiles
     private const string Nothing = "default-src 'none'; base-uri 'none'; form-action 'none'";
 
     /// <summary>With Trusted Types required and no policy to make any, the browser refuses to parse any string as markup.</summary>
-    private const string Policy = $"{Nothing}; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; frame-src 'self'; "
-        + "frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
+    private const string Policy = $"{Nothing}; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+        + "require-trusted-types-for 'script'; trusted-types 'none'";
+
+    private static readonly WebBundler Bundler = new(Read);
+
+    private static readonly Lazy<Dictionary<string, string>> Files = new(() => new()
+    {
+        ["index.html"] = Bundler.Page("ActorLab", $"{PageAccess.Root}/", Policy),
+        ["app.js"] = Bundler.Script("live/main.js"),
+        ["app.css"] = Bundler.Style("live/main.css"),
+        ["icon.svg"] = Read("base/icon.svg"),
+        ["diagram.html"] = DiagramHtml.Blank(),
+    });
 
     public static async Task Send(HttpContext context)
     {
         var name = context.Request.RouteValues["file"] as string ?? "index.html";
-        var (text, policy) = name switch
-        {
-            "diagram.html" => Diagram(),
-            "colours.css" => (ReportPage.Colours, Policy),
-            _ => (Read(name), Policy),
-        };
+        var text = Files.Value.GetValueOrDefault(name);
         if (text is null)
         {
             await LabSecurity.RefuseWith(context, StatusCodes.Status404NotFound, "The live page has no such file.").ConfigureAwait(false);
@@ -30,7 +34,9 @@ internal static class LiveFiles
         }
 
         var headers = context.Response.Headers;
-        (headers.ContentSecurityPolicy, headers.XContentTypeOptions, headers.CacheControl) = (policy, "nosniff", "no-store");
+        headers.ContentSecurityPolicy = $"{Policy}; frame-ancestors 'none'";
+        headers.XContentTypeOptions = "nosniff";
+        headers.CacheControl = "no-store";
         headers.ContentType = Path.GetExtension(name) switch
         {
             ".js" => "text/javascript",
@@ -41,19 +47,10 @@ internal static class LiveFiles
         await context.Response.WriteAsync(text, context.RequestAborted).ConfigureAwait(false);
     }
 
-    private static string? Read(string name)
+    /// <summary>The files that saved pages use too are in another assembly.</summary>
+    private static string Read(string path)
     {
-        using var reader = typeof(LiveFiles).Assembly.GetManifestResourceStream($"live/{name}") is { } file ? new StreamReader(file) : null;
-        return reader?.ReadToEnd();
-    }
-
-    /// <summary>The diagram's own page, whose one script and one style sheet are allowed by their hashes.</summary>
-    private static (string?, string) Diagram()
-    {
-        var html = DiagramHtml.Framed().ReplaceLineEndings("\n");
-        return (html, $"{Nothing}; script-src {HashOf("script")}; style-src {HashOf("style")}; frame-ancestors 'self'");
-
-        string HashOf(string tag) =>
-            $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(html.Split($"<{tag}>")[1].Split($"</{tag}>")[0])))}'";
+        using var reader = typeof(LiveFiles).Assembly.GetManifestResourceStream(path) is { } file ? new StreamReader(file) : null;
+        return reader?.ReadToEnd() ?? ReportPage.Resource(path);
     }
 }

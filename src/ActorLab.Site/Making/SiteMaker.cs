@@ -1,11 +1,14 @@
-using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
 namespace ActorLab.Playground;
 
 /// <summary>Makes the playground as static files, which refer to each other by relative paths only.</summary>
-internal static partial class SiteMaker
+internal static class SiteMaker
 {
+    /// <summary>The editor styles its lines inline, and has its icons in its style sheet.</summary>
+    private const string Policy = "default-src 'none'; base-uri 'none'; form-action 'none'; script-src 'self'; connect-src 'self'; "
+        + "frame-src 'self'; worker-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src data:";
+
     private static readonly (string Pattern, string Name)[] EditorFiles =
     [
         ("editor.api-*.js", "editor.js"), ("csharp-*.js", "csharp.js"), ("editor.worker-*.js", "worker.js"),
@@ -17,19 +20,7 @@ internal static partial class SiteMaker
     public static StaticSite Make(Inputs inputs, bool isPublished)
     {
         var site = new StaticSite();
-        foreach (var file in Directory.GetFiles(inputs.InRepository("src/Web/play")))
-        {
-            var name = Path.GetFileName(file);
-            site.Add(name == "index.html" ? name : $"play/{name}", () => ForBrowser(file));
-        }
-
-        foreach (var file in Directory.GetFiles(inputs.InRepository("src/Web/live")).Where(file => !file.EndsWith(".html")))
-        {
-            site.Add($"live/{Path.GetFileName(file)}", () => ForBrowser(file));
-        }
-
-        site.Add("live/colours.css", () => ReportPage.Colours);
-        site.Add("live/diagram.html", () => DiagramHtml.Framed());
+        AddPage(site, path => File.ReadAllText(inputs.InRepository($"src/Web/{path}")));
         foreach (var (pattern, name) in EditorFiles)
         {
             var file = Directory.GetFiles(inputs.Editor, pattern, SearchOption.AllDirectories).Single();
@@ -49,16 +40,17 @@ internal static partial class SiteMaker
         return site;
     }
 
-    /// <summary>A script's comment lines and indentation would add to the first download. So no string may span lines.</summary>
-    private static string ForBrowser(string file) => Path.GetExtension(file) == ".js"
-        ? IndentsAndCommentLines().Replace(JsDocLines().Replace(File.ReadAllText(file), ""), "")
-        : File.ReadAllText(file);
-
-    [GeneratedRegex(@"^ *(//.*\n)?", RegexOptions.Multiline)]
-    private static partial Regex IndentsAndCommentLines();
-
-    [GeneratedRegex(@"^ */\*\*((?!\*/).)*\*/\r?\n", RegexOptions.Multiline | RegexOptions.Singleline)]
-    private static partial Regex JsDocLines();
+    private static void AddPage(StaticSite site, Func<string, string> read)
+    {
+        var bundler = new WebBundler(read);
+        site.Add("index.html", () => bundler.Page("ActorLab playground", "", Policy));
+        site.Add("app.js", () => bundler.Script("play/main.js"));
+        site.Add("app.css", () => bundler.Style("play/main.css"));
+        site.Add("icon.svg", () => read("base/icon.svg"));
+        site.Add("diagram.html", () => DiagramHtml.Blank());
+        site.Add("play/worker.js", () => bundler.Script("play/worker.js"));
+        site.Add("play/sandbox.html", () => read("play/sandbox.html"));
+    }
 
     /// <summary>The copyright and licence of each package that the site has files of, and then the texts of those licences.</summary>
     private static string Licences(Inputs inputs)

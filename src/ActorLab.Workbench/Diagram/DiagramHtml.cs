@@ -35,7 +35,7 @@ internal static class DiagramHtml
     public static void Write(Stream file, Picture picture) => Write(file, picture.Title, DiagramData.Of(new Drawing(picture)));
 
     /// <summary>The page without data, for a frame: it takes them from the page around it.</summary>
-    public static string Framed() => TextOf("Space-time diagram", []);
+    public static string Blank() => TextOf("Space-time diagram", []);
 
     /// <summary>The page in a frame of its own, which cannot reach the report around it.</summary>
     public static ReportPart Embedded(Picture picture)

@@ -34,7 +34,7 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
     public Secrets? Secrets { get; init; } = Secrets.OfProcess;
 
     /// <summary>The names of the colours, which all pages share.</summary>
-    public static string Colours => Resource("report/colours.css");
+    public static string Colours => Resource("base/colours.css");
 
     /// <summary>All that comes before the body.</summary>
     /// <param name="title">As text.</param>

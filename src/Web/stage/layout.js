@@ -1,9 +1,9 @@
 // Arranges cards in columns, rows or a ring. The browser lays those out, so no card covers another.
-import { make } from "./dom.js";
+import { make } from "../base/dom.js";
 
 /**
- * @typedef {import("./stage-view.js").View} View
- * @typedef {import("./stage-view.js").Actor} Actor
+ * @typedef {import("./view.js").View} View
+ * @typedef {import("./view.js").Actor} Actor
  */
 
 /** In pixels: the least that a column needs, and what logs and the wires between them add. */

@@ -1,9 +1,9 @@
 // A figure that is a table, with headings in its first row and its first column.
-import { sizeOf } from "./figure-pen.js";
+import { sizeOf } from "./pen.js";
 
 /**
- * @param {import("./figure-pen.js").Pen} pen
- * @param {import("./figure-pen.js").Box[][]} rows
+ * @param {import("./pen.js").Pen} pen
+ * @param {import("./pen.js").Box[][]} rows
  */
 export function drawGrid(pen, rows) {
   const gap = 5;

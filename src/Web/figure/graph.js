@@ -1,8 +1,8 @@
 // A figure of boxes and arrows, in a ring or in columns.
-import { between, onPress, sizeOf } from "./figure-pen.js";
+import { between, onPress, sizeOf } from "./pen.js";
 
-/** @typedef {import("./figure-pen.js").Area} Area */
-/** @typedef {import("./figure-pen.js").Vertex} Vertex */
+/** @typedef {import("./pen.js").Area} Area */
+/** @typedef {import("./pen.js").Vertex} Vertex */
 
 /**
  * @param {Vertex[]} vertices
@@ -47,9 +47,9 @@ function edgeOf(box, other, isRing) {
 
 /**
  * A press on a vertex that has a move raises the event "move".
- * @param {import("./figure-pen.js").Pen} pen
+ * @param {import("./pen.js").Pen} pen
  * @param {Vertex[]} vertices
- * @param {import("./figure-pen.js").Arrow[]} arrows
+ * @param {import("./pen.js").Arrow[]} arrows
  */
 export function drawGraph(pen, vertices, arrows) {
   const isRing = vertices.some(vertex => vertex.column === undefined);

@@ -1,11 +1,11 @@
 // The messages on a stage. Each says what it carries where there is room, and is a dot where there is none.
-import { draw, make, shorten } from "./dom.js";
-import { inkOf } from "./stage-card.js";
-import { along, pathOf } from "./stage-geometry.js";
+import { draw, make, shorten } from "../base/dom.js";
+import { inkOf } from "./card.js";
+import { along, pathOf } from "./geometry.js";
 
 /**
  * @typedef {import("./held.js").Flight} Flight
- * @typedef {import("./stage-geometry.js").Curve} Curve
+ * @typedef {import("./geometry.js").Curve} Curve
  * @typedef {{flight: Flight, pill: HTMLElement, wire: SVGElement, size?: {width: number, height: number}, curve?: Curve}} Drawn
  */
 
@@ -70,7 +70,7 @@ export class Messages {
 
   /**
    * @param {number} now
-   * @param {import("./stage-geometry.js").Floor} floor
+   * @param {import("./geometry.js").Floor} floor
    */
   place(now, floor) {
     /** @type {Map<Curve, number>} */

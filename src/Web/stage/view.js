@@ -1,15 +1,15 @@
 // What the stage shows, read from a frame of any back end.
 
 /**
- * @typedef {import("./stage-types.js").ActorFrame} ActorFrame
+ * @typedef {import("../run/frames.js").ActorFrame} ActorFrame
  * @typedef {{text: string, group?: number, isPending?: boolean, detail?: string}} Cell
  * @typedef {{name: string, first?: number, cells: Cell[]}} Row
  * @typedef {{node: string, actors?: ActorFrame[], rows?: Row[], caption?: string, leads?: number, trouble?: string}} Part
- * @typedef {{stage?: import("./stage-types.js").StageFrame, parts: Part[]}} Scenario
+ * @typedef {{stage?: import("../run/frames.js").StageFrame, parts: Part[]}} Scenario
  * @typedef {{nodes: {name: string, life: string}[], cuts: string[]}} Cluster
  * @typedef {ActorFrame & {address: string, node: string, life: string, isMain: boolean, leads: boolean, trouble?: string, log?: Row}} Actor
  *   The main actor of a node stands for the node where no role is known.
- * @typedef {import("./stage-types.js").StageFrame & {actors: Actor[], sides: string[][], cuts: string[]}} View
+ * @typedef {import("../run/frames.js").StageFrame & {actors: Actor[], sides: string[][], cuts: string[]}} View
  *   `cuts` are those within a side.
  */
 

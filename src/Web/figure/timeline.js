@@ -1,14 +1,14 @@
 // A figure of events and intervals on lanes.
-import { between, LINE, onPress, shape, sizeOf } from "./figure-pen.js";
+import { between, LINE, onPress, shape, sizeOf } from "./pen.js";
 
-/** @typedef {import("./figure-pen.js").Spot} Spot */
+/** @typedef {import("./pen.js").Spot} Spot */
 
 const AXIS = 520;
 const MARGIN = 45;
 
 /**
- * @param {import("./figure-pen.js").Pen} pen
- * @param {import("./figure-pen.js").Figure} figure
+ * @param {import("./pen.js").Pen} pen
+ * @param {import("./pen.js").Figure} figure
  */
 export function drawTimeline(pen, { lanes = [], spots = [], cut = [], arrows }) {
   const events = spots.filter(spot => spot.lane !== undefined && spot.until === undefined);
@@ -47,7 +47,7 @@ export function drawTimeline(pen, { lanes = [], spots = [], cut = [], arrows }) 
 }
 
 /**
- * @param {import("./figure-pen.js").Pen} pen
+ * @param {import("./pen.js").Pen} pen
  * @param {Spot} spot
  * @param {number} x
  * @param {number} bottom
@@ -59,7 +59,7 @@ function drawInstant(pen, spot, x, bottom) {
 }
 
 /**
- * @param {import("./figure-pen.js").Pen} pen
+ * @param {import("./pen.js").Pen} pen
  * @param {Spot} spot
  * @param {number} left
  * @param {number} right
@@ -73,7 +73,7 @@ function drawInterval(pen, spot, left, right, y) {
 }
 
 /**
- * @param {import("./figure-pen.js").Pen} pen
+ * @param {import("./pen.js").Pen} pen
  * @param {Spot} spot
  * @param {number} x
  * @param {number} y
@@ -87,8 +87,8 @@ function drawEvent(pen, spot, x, y, isLowest) {
 }
 
 /**
- * @param {import("./figure-pen.js").Pen} pen
- * @param {import("./figure-pen.js").Point[]} points
+ * @param {import("./pen.js").Pen} pen
+ * @param {import("./pen.js").Point[]} points
  */
 function drawCut(pen, points) {
   const line = points.map(({ x, y }) => ({ x: x - 9, y })).sort((one, other) => one.y - other.y);

@@ -1,7 +1,7 @@
 // A line that the reader drags across the stage, to cut the links that it crosses.
-import { draw } from "./dom.js";
+import { draw } from "../base/dom.js";
 
-/** @typedef {import("./stage-geometry.js").Point} Point */
+/** @typedef {import("./geometry.js").Point} Point */
 
 const MIN_DRAG = 12;
 

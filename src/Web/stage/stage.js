@@ -1,16 +1,16 @@
 // <actor-stage> draws actors and the messages between them. It knows no back end and no page, so a page can have several.
 // It sends the events "actor", "message" and "sever" when the reader clicks or drags.
-import { calm, draw, make, put, update } from "./dom.js";
-import { fillCard, logWindowOf } from "./stage-card.js";
-import { around, Floor, overlap, pathOf } from "./stage-geometry.js";
-import { addKnife } from "./stage-knife.js";
-import { arrange, densityOf, shapeOf } from "./stage-layout.js";
-import { Messages } from "./stage-messages.js";
+import { calm, draw, make, put, update } from "../base/dom.js";
+import { fillCard, logWindowOf } from "./card.js";
+import { around, Floor, overlap, pathOf } from "./geometry.js";
+import { addKnife } from "./knife.js";
+import { arrange, densityOf, shapeOf } from "./layout.js";
+import { Messages } from "./messages.js";
 
 /**
- * @typedef {import("./stage-view.js").View} View
- * @typedef {import("./stage-view.js").Actor} Actor
- * @typedef {import("./stage-geometry.js").Size} Size
+ * @typedef {import("./view.js").View} View
+ * @typedef {import("./view.js").Actor} Actor
+ * @typedef {import("./geometry.js").Size} Size
  * @typedef {Pick<import("./held.js").Time, "now" | "slow" | "flights" | "timers"> & {horizon?: number}} Motion
  *   With `slow`, the stage moves on by itself, for `horizon` milliseconds at most.
  */
@@ -33,7 +33,7 @@ export class ActorStage extends HTMLElement {
   #cards = new Map();
   /** @type {(Size & Actor)[]} */
   #placed = [];
-  /** @type {Map<string, import("./stage-geometry.js").Curve>} */
+  /** @type {Map<string, import("./geometry.js").Curve>} */
   #routes = new Map();
   /** @type {View | undefined} */
   #view;

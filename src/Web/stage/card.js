@@ -1,9 +1,9 @@
 // The card of an actor: its name, the fields that matter, and its log.
-import { make, update } from "./dom.js";
+import { make, update } from "../base/dom.js";
 
 /**
- * @typedef {import("./stage-view.js").Actor} Actor
- * @typedef {import("./stage-view.js").Row} Row
+ * @typedef {import("./view.js").Actor} Actor
+ * @typedef {import("./view.js").Row} Row
  * @typedef {{indexes: number[], parting?: number}} LogWindow The indexes that all cards show, and the first at which logs conflict.
  */
 
@@ -14,7 +14,7 @@ const INKS = ["blue", "orange", "purple", "teal", "pink"];
 /** @param {number} number */
 export const inkOf = number => INKS[Math.abs(number) % INKS.length];
 
-/** @type {(log: Row, index: number) => import("./stage-view.js").Cell | undefined} */
+/** @type {(log: Row, index: number) => import("./view.js").Cell | undefined} */
 const entryOf = (log, index) => log.cells[index - (log.first ?? 1)];
 
 /**

@@ -1,10 +1,10 @@
 // An algorithm's figures, one at a time, with a button for each.
-import { drawGraph } from "./figure-graph.js";
-import { drawGrid } from "./figure-grid.js";
-import { Pen } from "./figure-pen.js";
-import { drawTimeline } from "./figure-timeline.js";
+import { drawGraph } from "./graph.js";
+import { drawGrid } from "./grid.js";
+import { Pen } from "./pen.js";
+import { drawTimeline } from "./timeline.js";
 
-/** @typedef {import("./figure-pen.js").Figure} Figure */
+/** @typedef {import("./pen.js").Figure} Figure */
 
 const MAX_SCALE = 1.3;
 const MIN_SCALE = 0.5;
