@@ -161,7 +161,7 @@ public sealed class FigureTests
     private static void AssertShows(string name, string svg)
     {
         var parts = XDocument.Parse(svg).Root!.Elements().ToLookup(element => element.Name.LocalName);
-        var rules = ReportPage.Resource("diagram/figure.css").Split('\n')
+        var rules = ReportPage.Resource("figure/figure.css").Split('\n')
             .Where(rule => rule.StartsWith(".figure", StringComparison.Ordinal));
         Assert.Equal(ReportPage.Colours + string.Join('\n', rules), parts["style"].Single().Value);
 
