@@ -20,9 +20,11 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     private (CodeKind Kind, Assembly Assembly, string? Task)? _code;
     private Compiler? _compiler;
     private LessonDesk? _lessons;
-    private Run? _run;
+    private RunFrames? _frames;
 
-    private Run Run => _run ?? throw new BadInput("No run is open.");
+    private RunFrames Frames => _frames ?? throw new BadInput("No run is open.");
+
+    private Run Run => Frames.Run;
 
     private SteeredRun Steered => Run as SteeredRun ?? throw new BadInput("Only a run that you steer can do that.");
 
@@ -31,7 +33,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     {
         try
         {
-            return Answer(JsonNode.Parse(request)!)?.ToJsonString() ?? "{}";
+            return Answer(JsonNode.Parse(request)!) is { } answer ? FrameJson.Of(answer) : "{}";
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
@@ -39,18 +41,18 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
             var sentence = cause is BadInput or CommandFailed or FormatException or ArgumentException or NotSupportedException
                 ? cause.Message
                 : $"The code threw {cause.GetType().Name}: {cause.Message}";
-            return new JsonObject { ["error"] = SafeText.Shorten(sentence, MaxSentence) }.ToJsonString();
+            return FrameJson.Of(new JsonObject { ["error"] = SafeText.Shorten(sentence, MaxSentence) });
         }
     }
 
-    private JsonObject? Answer(JsonNode request) => request.Text("do") switch
+    private object? Answer(JsonNode request) => request.Text("do") switch
     {
         "use" => Use(request),
         "open" => Open(request.Object("saved")),
         "take-over" => TakeOver(),
-        "read" => DroppedFile.Read(Convert.FromBase64String(request.Text("file")), AlgorithmsFor).ToJson(),
+        "read" => DroppedFile.Read(Convert.FromBase64String(request.Text("file")), AlgorithmsFor).ToFrame(),
         "compare" => Comparison.Of(Run, Run.Tips[request.Count("one") ?? 0], Run.Tips[request.Count("other") ?? 0]),
-        "inspect" => ActorDetails.Of(Run, request.Text("actor")),
+        "inspect" => Inspect(request.Text("actor")),
         "draw" => new JsonObject { ["text"] = Encoding.UTF8.GetString(DiagramData.Of(new Drawing(Run.Draw()))) },
         "schedule" => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
         "check" => Check(request),
@@ -59,12 +61,12 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "lesson" => Learn(request),
         "compile" => Compile(request),
         "grade" => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, request.Count("part") ?? 0) : null,
-        "command" => Obey(request.Text("line"), request.Number("time") ?? 0),
-        "reply" => ReplyJson.At(Run.Now, request.Text("id")),
+        "command" => Obey(request),
+        "reply" => Replies.At(Run.Now, request.Text("id")),
         var move => Move(move, request),
     };
 
-    private JsonObject Move(string move, JsonNode request)
+    private Frame Move(string move, JsonNode request)
     {
         switch (move)
         {
@@ -95,20 +97,30 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
                 throw new FormatException($"The engine cannot {move}.");
         }
 
-        return PlayFrame.Of(Run);
+        return FrameFor(request);
     }
 
-    private JsonObject Obey(string line, long time)
+    /// <summary>A page that shows no figure saves the time of drawing them with <c>"figures": false</c>.</summary>
+    private Frame FrameFor(JsonNode request) => Frames.Now(request.Flag("figures", byDefault: true));
+
+    private Frame Obey(JsonNode request)
     {
+        var line = request.Text("line");
         var read = (Run as WatchedRun)?.Read(line);
         if (read is null)
         {
-            Run.Obey(line, time);
+            Run.Obey(line, request.Number("time") ?? 0);
         }
 
-        var frame = PlayFrame.Of(Run);
-        frame["reply"] = read is null && Run.Now.Scene.ReplyId is { } id ? ReplyJson.At(Run.Now, id) : ReplyJson.Of(read ?? new Reply(""));
-        return frame;
+        var reply = read is null && Run.Now.Scene.ReplyId is { } id ? Replies.At(Run.Now, id) : Replies.Of(read ?? new Reply(""));
+        return FrameFor(request) with { Reply = reply };
+    }
+
+    private ActorDetails Inspect(string actor)
+    {
+        var role = Run.Now.Scene.States.FirstOrDefault(known => $"{known.Address}" == actor)
+            ?? throw new BadInput($"There is no actor {SafeText.Shorten(actor, 60)}.");
+        return ActorDetails.Of(Run.Subject.Form.Name, Run.Subject.Scenario!, role.Address, role.State);
     }
 
     /// <summary>To the last moment that had something to tell.</summary>
@@ -146,7 +158,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         _ => _holders.TextOrNull(name.Split(':')[0]) is { } holder ? [Holders.Classic(holder, _code?.Assembly)] : [],
     });
 
-    private JsonObject Open(JsonNode json)
+    private Frame Open(JsonNode json)
     {
         var saved = SavedRun.Read(json);
         var algorithms = AlgorithmsFor(saved.Setup.Name);
@@ -154,21 +166,20 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         return Show(algorithms, run, trouble);
     }
 
-    private JsonObject TakeOver()
+    private Frame TakeOver()
     {
         var watched = Run as WatchedRun ?? throw new BadInput("You steer this run already.");
         var algorithms = AlgorithmsFor(watched.Setup.Name);
         var (steered, reached) = Takeover.Of(algorithms, watched);
         return Show(algorithms, steered, reached == watched.Now ? null
-            : $"The run was taken over at {SceneFrame.NameOf(watched, reached)}: the checker has no step for what happened next.");
+            : $"The run was taken over at {SceneFrames.NameOf(watched, reached)}: the checker has no step for what happened next.");
     }
 
-    private JsonObject Show(AlgorithmSet algorithms, Run run, string? trouble)
+    private Frame Show(AlgorithmSet algorithms, Run run, string? trouble)
     {
-        var frame = PlayFrame.Of(run);
-        frame["about"] = Descriptions.Of(algorithms, run);
-        frame["trouble"] = trouble;
-        _run = run;
+        var frames = new RunFrames(run);
+        var frame = frames.Now(drawsFigures: true) with { About = Descriptions.Of(algorithms, run), Trouble = trouble };
+        _frames = frames;
         return frame;
     }
 

@@ -1,31 +1,12 @@
-using System.Reflection;
 using System.Text.Json.Nodes;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 using ActorLab.Playground;
-using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Playground;
 
 public sealed class StageTests
 {
-    /// <summary>With <c>ACTORLAB_REWRITE=1</c>, it writes the file.</summary>
-    [Fact]
-    public void The_pages_types_are_those_of_the_records()
-    {
-        Type[] records =
-            [typeof(StageFrame), typeof(GroupFrame), typeof(ActorFrame), typeof(FieldFrame), typeof(LiveTally), typeof(EventFrame)];
-        var types = string.Concat(records.Select(TypedefOf));
-        var text = $"// Generated from the C# records of the same names: see StageTests.\n\n{types}\nexport {{}};\n";
-        var path = Path.Combine(Repository.Root, "src", "Web", "run", "frames.js");
-        if (Environment.GetEnvironmentVariable("ACTORLAB_REWRITE") == "1")
-        {
-            File.WriteAllText(path, text);
-        }
-
-        Assert.Equal(text, File.ReadAllText(path), ignoreLineEndingDifferences: true);
-    }
-
     [Theory]
     [MemberData(nameof(CaptionTests.Families), MemberType = typeof(CaptionTests))]
     [Trait("Tier", "CI")]
@@ -80,22 +61,6 @@ public sealed class StageTests
         from actor in part!.List("actors")
         let fields = actor!.List("fields").Select(field => $"{field!["name"]} {field["text"]}")
         select ($"{part!["node"]}/{actor!["role"]}", string.Join("; ", fields))).ToDictionary();
-
-    private static string TypedefOf(Type record)
-    {
-        var fields = from property in record.GetProperties()
-                     let isOptional = new NullabilityInfoContext().Create(property).ReadState == NullabilityState.Nullable
-                     select $"{FrameJson.NameOf(property.Name)}{(isOptional ? "?" : "")}: {NameOf(property.PropertyType)}";
-        return "/** @typedef {{" + string.Join(", ", fields) + "}} " + record.Name + " */\n";
-    }
-
-    private static string NameOf(Type type) => Type.GetTypeCode(type) switch
-    {
-        TypeCode.String => "string",
-        TypeCode.Boolean => "boolean",
-        TypeCode.Int32 => "number",
-        _ => type.IsArray ? $"{NameOf(type.GetElementType()!)}[]" : type.Name,
-    };
 
     private sealed record Kettle(int Litres, int Degrees, int Boils, int Years);
 }

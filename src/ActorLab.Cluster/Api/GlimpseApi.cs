@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorLab.Cluster;
@@ -63,7 +64,7 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
             isSame ? null : [.. rows.Where((_, place) => place < MaxRows).Select(Bounded)],
             running.Activity.Take(entry.Live))
         {
-            Actors = FrameJson.Of(actors),
+            Actors = JsonNode.Parse(FrameJson.Of(actors)),
             Tallies = [.. actors.Select(actor => actor.Tally).OfType<LiveTally>().Take(MaxTallies)],
             IsTraitor = states.Exists(one => entry.Live.IsTraitor(one.State)),
         };
@@ -85,10 +86,11 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
             _ => $"{roles.Count} roles",
         };
 
-    private static GlimpseRow Bounded(StateRow row) => new(
-        Short(row.Name),
-        [.. row.Cells.Where((_, place) => place < StateRow.MaxCells).Select(cell => cell with { Text = Short(cell.Text), Detail = Short(cell.Detail) })],
-        row.First, row.Cells.Count > StateRow.MaxCells ? $"and {row.Cells.Count - StateRow.MaxCells} more" : Short(row.Note), row.ShouldAgree);
+    private static GlimpseRow Bounded(StateRow row)
+    {
+        var (name, cells, first, note, shouldAgree) = RowFrame.Of(row);
+        return new(name, cells, first, note, shouldAgree);
+    }
 
     private static string Short(string? text) => SafeText.Shorten(text ?? "", MaxText);
 }

@@ -22,9 +22,6 @@ internal sealed record DatedFault(long At, string Subject, FaultAction Action)
     };
 }
 
-/// <summary>A time during which a fault was in force; it has no end while it still is.</summary>
-internal sealed record FaultBand(long From, long? To, string Text);
-
 /// <summary>The faults of a lab so far, no matter whether a page, pbm or a plan asked for them.</summary>
 internal sealed class FaultDiary(Supervisor supervisor, FaultPlans plans)
 {

@@ -3,8 +3,6 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-internal sealed record LoggedOperation(long At, string Node, string Command, Outcome Outcome, string Answer, double Millis);
-
 /// <summary>One point of the charts.</summary>
 internal sealed record Period(long From, long To, OperationCounts Counts);
 

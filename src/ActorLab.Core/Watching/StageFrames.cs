@@ -1,7 +1,5 @@
 namespace ActorLab.Core;
 
-// What every host sends to the stage. The page's types in stage-types.js are generated from these records.
-
 /// <summary>How a scenario's actors are arranged.</summary>
 /// <param name="Layout">The name of a <see cref="Figures.StageLayout"/>.</param>
 /// <param name="Roles">In the order of their columns or rows.</param>

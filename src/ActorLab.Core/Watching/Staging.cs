@@ -17,9 +17,12 @@ internal static class Staging
     {
         var illustration = scenario.Illustration;
         var placed = scenario.Placements.Select(placement => placement.Address.Role).Distinct().OrderBy(role => role != "client").ToList();
-        var groups = run is null ? [] : Illustration.Guarded(() => illustration.Groups(run).Take(MaxGroups).Select(Of).ToArray(), _ => []);
+        var groups = run is null ? [] : GroupsOf(illustration, run);
         return new($"{illustration.Layout}", [.. illustration.Roles.Intersect(placed).Union(placed)], groups);
     }
+
+    public static GroupFrame[] GroupsOf(Illustration illustration, RunSoFar run) =>
+        Illustration.Guarded(() => illustration.Groups(run).Take(MaxGroups).Select(Of).ToArray(), _ => []);
 
     /// <summary>Cards are users' code: one that throws says so in its own place.</summary>
     public static ActorFrame ActorOf(Illustration illustration, LiveForm form, string role, object state, LiveTally? tally)

@@ -38,7 +38,7 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
             await client.Read<Agent.Placement>(node, "akka/placement", stopped).ConfigureAwait(false));
     }
 
-    public override LiveFrame Complete(LiveFrame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
+    public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
         frame with { Scenarios = [Next(frame.Now, news)], IsApplication = true };
 
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
@@ -61,9 +61,9 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
         return new ScenarioFrame(
             app.Application.Name, new Dictionary<string, int>(), "The members as each node sees them, and what lives on it.",
             "A dashed member is unreachable from that node. A shard shows its number of entities in brackets.",
-            HasLeaders: false, null, null,
+            HasLeaders: false,
             [.. supervisor.Names.Where(_seen.ContainsKey).Select(node => PartOf(node, arrivals[node]))],
-            [VerdictOf(app.Reports, now)], [], []);
+            [VerdictOf(app.Reports, now).ToFrame()]);
     }
 
     private static IEnumerable<(string Kind, string Name)> ResidentsOf(Agent.Placement placement) => placement.Singletons
@@ -109,7 +109,7 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
     private PartFrame PartOf(string node, IEnumerable<string> arrivals)
     {
         var (status, placement) = _seen[node];
-        static GlimpseRow Row(string name, IEnumerable<StateCell> cells, bool shouldAgree = false) => new(
+        static RowFrame Row(string name, IEnumerable<StateCell> cells, bool shouldAgree = false) => new(
             name, [.. cells.Take(MaxCells)], null, cells.Count() > MaxCells ? $"and {cells.Count() - MaxCells} more" : null, shouldAgree);
         var members = status.Members.Select(one => new StateCell(
             one.Node + (one.Status != "Up" ? $" {one.Status.ToLowerInvariant()}" : one.Reachable ? "" : " ?"),
@@ -124,7 +124,9 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
                     $"shards of {region.Name}",
                     region.Shards.OrderBy(shard => (shard.Id.Length, shard.Id))
                         .Select(shard => new StateCell($"#{shard.Id} ({shard.Entities})", shard.Id.Sum(letter => letter))))),
-            ],
-            0, [], [.. arrivals.Select(kind => new Highlight(HighlightKind.Decision, $"gets {kind.Split(' ')[0]}")).Distinct()]);
+            ])
+        {
+            Highlights = [.. arrivals.Select(kind => new Highlight(HighlightKind.Decision, $"gets {kind.Split(' ')[0]}")).Distinct()],
+        };
     }
 }

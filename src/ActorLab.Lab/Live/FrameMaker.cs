@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -14,7 +15,7 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
     private long _last;
 
     /// <returns>The frame, and whether more is going on than the messages of a lab at rest.</returns>
-    public async Task<(LiveFrame Frame, bool IsBusy)> Next(CancellationToken stopped)
+    public async Task<(Frame Frame, bool IsBusy)> Next(CancellationToken stopped)
     {
         _judging = _judging.IsCompleted ? live.Judge.CatchUp() : _judging;
         await Task.WhenAll(nodes.Select(node => node.Ask(stopped)).Append(_judging).Concat(live.Source.Ask(stopped)))
@@ -23,15 +24,18 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
         var now = TraceRing.Now;
         var faults = plans.Current;
         var flaps = plans.Flapping is not null;
-        var frame = new LiveFrame(
-            now, now - _last > OperationLog.UnwatchedMicros ? 0 : (now - _last) / 1000,
-            [.. nodes.Select(node => node.Frame)], [.. faults.Cuts.Select(cut => cut.ToString())], flaps,
-            [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))],
-            [.. FaultDiary.Bands(live.FaultsSoFar, now - OperationLog.WindowMicros).TakeLast(MaxBands)],
-            Scenarios: []);
-        var figures = new OutputWriter(output => frame.Experiment.Add(OutputJson.Write(output)));
+        var frame = new Frame(
+            now, [.. nodes.Select(node => node.Frame)], [.. faults.Cuts.Select(cut => cut.ToString())],
+            [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))])
+        {
+            Millis = now - _last > OperationLog.UnwatchedMicros ? 0 : (now - _last) / 1000,
+            Flaps = flaps,
+            Bands = [.. FaultDiary.Bands(live.FaultsSoFar, now - OperationLog.WindowMicros).TakeLast(MaxBands)],
+        };
+        var outputs = new List<JsonObject>();
+        var figures = new OutputWriter(output => outputs.Add(OutputJson.Write(output)));
         live.Experiment?.Invoke(figures);
-        frame = live.Source.Complete(frame, nodes, figures);
+        frame = live.Source.Complete(frame, nodes, figures) with { Experiment = [.. outputs] };
         _last = now;
         return (frame, changed > 0 || flaps || live.Source.IsBusy);
     }

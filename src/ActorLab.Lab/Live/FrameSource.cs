@@ -9,9 +9,6 @@ internal sealed record ScenarioOffer(string Name, string Summary, string? FirstC
 /// <summary>The part of the live page that depends on the kind of node.</summary>
 internal abstract class FrameSource
 {
-    private const int MaxFlights = 300;
-    private const int MaxSteps = 12;
-
     /// <summary>Whether the nodes record turns, which <see cref="LiveJudge"/> replays.</summary>
     public virtual bool HasTurns => false;
 
@@ -28,19 +25,9 @@ internal abstract class FrameSource
     public virtual IEnumerable<Task> Ask(CancellationToken stopped) => [];
 
     /// <summary>Adds the scenarios to a frame that has the processes and the faults.</summary>
-    public abstract LiveFrame Complete(LiveFrame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news);
+    public abstract Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news);
 
     /// <summary>The diagram of a scenario's last messages, or of those that broke a property.</summary>
     /// <exception cref="Console.CommandFailed">There is nothing to draw.</exception>
     public abstract Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped);
-
-    /// <summary>As much of a scenario's held time as a page can show; null while its time runs by itself.</summary>
-    protected static TimeState? StateOf(HeldTime? held) => held?.State is { } time
-        ? time with
-        {
-            Flights = [.. time.Flights.Take(MaxFlights)],
-            Timers = [.. time.Timers.OrderBy(timer => timer.Due).Take(MaxFlights)],
-            Steps = [.. time.Steps.TakeLast(MaxSteps)],
-        }
-        : null;
 }

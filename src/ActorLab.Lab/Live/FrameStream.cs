@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using System.Text.Json;
+using System.Text;
 using System.Threading.Channels;
-using ActorLab.Console;
+using ActorLab.Core;
 using Serilog;
 
 namespace ActorLab.Lab;
@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 /// <summary>Makes frames while somebody reads them. All readers share each frame, and each has room for only the newest.</summary>
 /// <param name="next">Makes a frame, and says whether the lab is busy.</param>
 /// <param name="log">The lab's.</param>
-internal sealed class FrameStream(Func<CancellationToken, Task<(LiveFrame Frame, bool IsBusy)>> next, ILogger log)
+internal sealed class FrameStream(Func<CancellationToken, Task<(Frame Frame, bool IsBusy)>> next, ILogger log)
 {
     /// <summary>A browser opens six connections to a host, and its commands need some of them.</summary>
     public const int MaxReaders = 4;
@@ -85,7 +85,7 @@ internal sealed class FrameStream(Func<CancellationToken, Task<(LiveFrame Frame,
         try
         {
             var (frame, isBusy) = await next(stopped).ConfigureAwait(false);
-            byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(frame, OutputJson.Options), (byte)'\n'];
+            var line = Encoding.UTF8.GetBytes(FrameJson.Of(frame) + "\n");
             Array.ForEach(_readers, reader => reader.Channel.Writer.TryWrite(line));
             return isBusy;
         }

@@ -26,7 +26,7 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
             finding.Name, bin.Workload.Promise, finding.Verdict, finding.At ?? 0, Shown(finding.Sentence))),
     ];
 
-    public override LiveFrame Complete(LiveFrame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
+    public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
         frame with { Scenarios = [Next(frame.Now)], IsProgram = true };
 
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
@@ -47,11 +47,15 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
         IsBusy = activities.Values.Any(activity => activity.Operations.Count > 0);
         var (operations, periods) = live.Operations.Read(bin.Name, now);
         return new ScenarioFrame(
-            bin.Name, bin.Plan.Parameters, bin.Workload.Promise, "", HasLeaders: false, SuggestedRate, live.Loads.Of(bin.Name),
-            [.. supervisor.Names.Select(node => PartOf(node, activities[node]))], VerdictsOf(bin), operations, periods)
+            bin.Name, bin.Plan.Parameters, bin.Workload.Promise, "", HasLeaders: false,
+            [.. supervisor.Names.Select(node => PartOf(node, activities[node]))], [.. VerdictsOf(bin).Select(FrameParts.ToFrame)])
         {
-            Traits = new ScenarioTraits(bin.Traffic.Kinds, null, null, HasHighlights: false, LoadDelay: 0),
-            Time = StateOf(time.Of(bin.Plan)),
+            SuggestedRate = SuggestedRate,
+            Load = live.Loads.Of(bin.Name),
+            Operations = [.. operations],
+            Periods = [.. periods.Select(FrameParts.ToFrame)],
+            Traits = new ScenarioTraits([.. bin.Traffic.Kinds]),
+            Time = time.Of(bin.Plan)?.State.ToFrame(),
         };
     }
 
@@ -62,9 +66,13 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
         var (sent, received, lost) = bin.Traffic.CountsOf(node);
         var lines = supervisor.LastLines(node).TakeLast(MaxLines / supervisor.Names.Count)
             .Select(line => SafeText.Shorten(line, MaxLineLetters));
-        var log = new GlimpseRow(
+        var log = new RowFrame(
             "standard error, and messages so far", [.. lines.Select(line => new StateCell(line, Detail: line))], null,
             $"{sent:N0} out, {received:N0} in{(lost > 0 ? $", {lost:N0} lost" : "")}", ShouldAgree: false);
-        return new PartFrame(node, "", null, bin.TroubleOf(node), [log], activity.Sent, activity.Messages, []);
+        return new PartFrame(node, "", null, bin.TroubleOf(node), [log])
+        {
+            Sent = activity.Sent,
+            Messages = [.. activity.Messages.Select(FrameParts.ToFrame)],
+        };
     }
 }

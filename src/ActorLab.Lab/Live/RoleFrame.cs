@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
@@ -9,17 +10,17 @@ namespace ActorLab.Lab;
 internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live) : FrameSource
 {
     private readonly ConditionalWeakTable<ScenarioPlan, Scenario> _scenarios = [];
-    private readonly ConditionalWeakTable<ScenarioPlan, ScenarioTraits> _traits = [];
+    private readonly ConditionalWeakTable<ScenarioPlan, Cached<ScenarioTraits>> _traits = [];
 
     public override bool HasTurns => true;
 
-    public override LiveFrame Complete(LiveFrame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
+    public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
         frame with { Scenarios = [.. board.Current.Scenarios.Select(plan => Of(plan, nodes, frame))] };
 
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
         live.Pictures.Of(plan, property, stopped);
 
-    private ScenarioFrame Of(ScenarioPlan plan, IReadOnlyList<NodeWatch> nodes, LiveFrame frame)
+    private ScenarioFrame Of(ScenarioPlan plan, IReadOnlyList<NodeWatch> nodes, Frame frame)
     {
         var now = frame.Now;
         var form = AlgorithmIndex.Catalogue.Find(plan.Name);
@@ -32,11 +33,13 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
             }
 
             var activity = node.IsFresh ? seen.Activity : RecentActivity.None;
-            parts.Add(new PartFrame(
-                node.Node, seen.Caption, seen.Leads, seen.Trouble, seen.Rows ?? [], activity.Sent, activity.Messages, activity.Highlights)
+            parts.Add(new PartFrame(node.Node, seen.Caption, seen.Leads, seen.Trouble, [.. seen.Rows?.Select(FrameParts.ToFrame) ?? []])
             {
-                Actors = seen.Actors,
-                Tallies = seen.Tallies,
+                Actors = seen.Actors?.Deserialize<ActorFrame[]>(NodeJson.Options),
+                Sent = activity.Sent,
+                Messages = [.. activity.Messages.Select(FrameParts.ToFrame)],
+                Highlights = [.. activity.Highlights],
+                Tallies = [.. seen.Tallies],
                 IsTraitor = seen.IsTraitor,
             });
             live.Operations.Add(plan.Name, node.Node, activity, now);
@@ -48,11 +51,14 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
         var soFar = gap is null ? SoFar(plan, frame) : null;
         return new ScenarioFrame(
             plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
-            live.Loads.CanLoad(plan) ? form.Live.Rate : null, live.Loads.Of(plan.Name),
-            parts, live.Verdicts(plan, now, gap), operations, periods)
+            [.. parts], live.Verdicts(plan, now, gap)?.Select(FrameParts.ToFrame).ToArray())
         {
+            SuggestedRate = live.Loads.CanLoad(plan) ? form.Live.Rate : null,
+            Load = live.Loads.Of(plan.Name),
+            Operations = [.. operations],
+            Periods = [.. periods.Select(FrameParts.ToFrame)],
             Traits = _traits.GetValue(plan, _ => TraitsOf(plan, scenario, form.Live)),
-            Time = StateOf(time.Of(plan)),
+            Time = time.Of(plan)?.State.ToFrame(),
             Figures = soFar is null || scenario.Illustration.Figures is null ? null : scenario.Illustration.Draw(soFar),
             Path = $"/user/{plan.Label}",
             Stage = Staging.Of(scenario, soFar),
@@ -60,7 +66,7 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
     }
 
     /// <summary>From the turns that the judge follows. Once it has missed some, the states that it knows are stale.</summary>
-    private RunSoFar? SoFar(ScenarioPlan plan, LiveFrame frame)
+    private RunSoFar? SoFar(ScenarioPlan plan, Frame frame)
     {
         var down = frame.Nodes.Where(node => node.Life == "down").Select(node => new NodeId(node.Name)).ToSet();
         var cuts = frame.Cuts.Select(cut => cut.Split('>')).Select(ends => new Link(new NodeId(ends[0]), new NodeId(ends[1]))).ToSet();
@@ -70,10 +76,10 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
             : null;
     }
 
-    private ScenarioTraits TraitsOf(ScenarioPlan plan, Scenario scenario, LiveForm form)
+    private ScenarioTraits TraitsOf(ScenarioPlan plan, Scenario scenario, LiveForm form) => ScenarioTraits.Of(scenario) with
     {
-        return new ScenarioTraits(
-            [.. MessageNames.Of(scenario)], form.Setting(board.RequestOf(plan.Parameters)), LabTime.WhyNot(scenario),
-            scenario.Highlights is not null || scenario.Decision is not null, (long)form.LoadDelay.TotalMilliseconds);
-    }
+        Setting = form.Setting(board.RequestOf(plan.Parameters)),
+        KeepsRealTime = LabTime.WhyNot(scenario),
+        LoadDelay = (long)form.LoadDelay.TotalMilliseconds,
+    };
 }

@@ -6,10 +6,6 @@ using Serilog;
 
 namespace ActorLab.Lab;
 
-/// <param name="Rate">Commands a second.</param>
-/// <param name="Remark">Why some commands are not understood; null if all are.</param>
-internal sealed record LoadStatus(int Rate, string? Remark = null);
-
 /// <summary>Users who keep a scenario busy at a steady rate. A load ends with its scenario.</summary>
 internal sealed class SteadyLoads(
     Supervisor supervisor, NodeSurvey survey, NodeClient client, ScenarioBoard board, LabTime time, ILogger log,

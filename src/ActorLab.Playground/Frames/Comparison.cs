@@ -16,7 +16,7 @@ internal static class Comparison
         var differences = DifferencesOf(run.Subject, one.Scene, other.Scene).ToList();
         return new JsonObject
         {
-            ["fork"] = SceneFrame.NameOf(run, paths[0][shared - 1]),
+            ["fork"] = SceneFrames.NameOf(run, paths[0][shared - 1]),
             ["sides"] = paths.ToJson(path => SideOf(run, path, shared)),
             ["differences"] = differences.Take(MaxDifferences).ToJson(difference =>
                 new[] { difference.Path, difference.Before, difference.After }.ToJson(text => SafeText.Shorten(text, MaxText))),
@@ -29,8 +29,8 @@ internal static class Comparison
         var turns = path.Skip(shared).SelectMany(moment => moment.Scene.Told.Value).Take(MaxSteps + 1).ToList();
         return new JsonObject
         {
-            ["title"] = PlayFrame.TitleOf(run, path[^1]),
-            ["turns"] = turns.Take(MaxSteps).ToJson(SceneFrame.TurnOf),
+            ["title"] = RunFrames.TitleOf(run, path[^1]),
+            ["turns"] = turns.Take(MaxSteps).ToJson(turn => JsonNode.Parse(FrameJson.Of(SceneFrames.Bounded(turn)))),
             ["hasMore"] = turns.Count > MaxSteps,
         };
     }

@@ -1,44 +1,25 @@
-using System.Text.Json.Nodes;
-
 namespace ActorLab.Playground;
 
 /// <summary>What does not change during a run: the settings that the page offers, and the console's commands.</summary>
 internal static class Descriptions
 {
-    public static JsonObject Of(AlgorithmSet algorithms, Run run)
+    public static AboutFrame Of(AlgorithmSet algorithms, Run run)
     {
         var scenario = run.Subject.Scenario;
-        var original = run.Subject.Palette;
-        return new JsonObject
-        {
-            ["summary"] = run.Subject.Family.Summary,
-            ["paper"] = run.Subject.Family.Source,
-            ["hasRoles"] = scenario is not null,
-            ["decides"] = scenario?.Decision is not null,
-            ["messages"] = (scenario is null ? [] : MessageNames.Of(scenario)).ToJson(),
-            ["givesUp"] = algorithms.Mutants.FirstOrDefault(mutant => mutant.Family.Name == run.Subject.Family.Name)?.GivesUp,
-            ["variants"] = VariantsOf(algorithms, original).ToJson(),
-            ["faults"] = scenario is null ? null : new JsonObject
-            {
-                ["crashes"] = scenario.Faults.Crashes,
-                ["drops"] = scenario.Faults.Drops,
-                ["duplicates"] = scenario.Faults.Duplicates,
-            },
-            ["parameters"] = run.Subject.Family.Parameters.ToJson(parameter => new JsonObject
-            {
-                ["name"] = parameter.Name,
-                ["summary"] = parameter.Summary,
-                ["usual"] = parameter.Default,
-                ["min"] = parameter.Kind == ValueKind.Nodes ? 0 : parameter.Least,
-                ["max"] = parameter.Most,
-                ["isSwitch"] = parameter.Kind == ValueKind.Switch,
-            }),
-            ["palettes"] = run.Palettes.Palettes.ToJson(palette => new JsonObject
-            {
-                ["name"] = palette.Name,
-                ["commands"] = palette.Commands.ToJson(CommandOf),
-            }),
-        };
+        var family = run.Subject.Family;
+        var settings = family.Parameters.Select(parameter => new SettingFrame(
+            parameter.Name, parameter.Summary, parameter.Default, parameter.Kind == ValueKind.Nodes ? 0 : parameter.Least, parameter.Most,
+            parameter.Kind == ValueKind.Switch));
+        return new AboutFrame(
+            family.Summary,
+            family.Source,
+            HasRoles: scenario is not null,
+            Decides: scenario?.Decision is not null,
+            algorithms.Mutants.FirstOrDefault(mutant => mutant.Family.Name == family.Name)?.GivesUp,
+            [.. VariantsOf(algorithms, run.Subject.Palette)],
+            scenario?.Faults is { } faults ? new BudgetFrame(faults.Crashes, faults.Drops, faults.Duplicates) : null,
+            [.. settings],
+            [.. run.Palettes.Palettes.Select(palette => new PaletteFrame(palette.Name, [.. palette.Commands.Select(CommandOf)]))]);
     }
 
     /// <summary>The algorithm's scenarios and their mutants, or else the model alone.</summary>
@@ -46,22 +27,11 @@ internal static class Descriptions
         .SelectMany(algorithm => algorithm.Families.Concat(algorithm.Mutants.Select(mutant => mutant.Family)))
         .Select(family => family.Name).Append(name).Distinct();
 
-    private static JsonObject CommandOf(Command command) => new()
-    {
-        ["name"] = command.Name,
-        ["description"] = command.Description,
-        ["example"] = command.Example,
-        ["parameters"] = command.Parameters.Where(parameter => parameter.Name != "scenario").ToJson(parameter => new JsonObject
-        {
-            ["name"] = parameter.Name,
-            ["description"] = parameter.Description,
-            ["kind"] = parameter.Kind.ToString().ToLowerInvariant(),
-            ["positional"] = parameter.Positional,
-            ["mandatory"] = parameter.Mandatory,
-            ["mayBeEmpty"] = parameter.MayBeEmpty,
-            ["allowed"] = parameter.Allowed?.ToJson(),
-            ["minimum"] = parameter.Minimum,
-            ["maximum"] = parameter.Maximum,
-        }),
-    };
+    private static CommandFrame CommandOf(Command command) => new(
+        command.Name, command.Description, command.Example,
+        [.. command.Parameters.Where(parameter => parameter.Name != "scenario").Select(ParameterOf)]);
+
+    private static ParameterFrame ParameterOf(Parameter parameter) => new(
+        parameter.Name, parameter.Description, parameter.Kind.ToString().ToLowerInvariant(), parameter.Positional, parameter.Mandatory,
+        parameter.MayBeEmpty, [.. parameter.Allowed ?? []], parameter.Minimum, parameter.Maximum);
 }

@@ -1,73 +1,107 @@
-using System.Text.Json.Nodes;
-
 namespace ActorLab.Playground;
 
-/// <summary>What the page shows of one node: its actors and their rows.</summary>
-internal static class NodePart
+/// <summary>What the page shows of one node: its actors and their rows. It is made again only when the node has changed.</summary>
+internal sealed class NodePart(Subject subject, NodeId node)
 {
-    private const int MaxText = 120;
+    private const int MaxMomentsBack = 200;
 
-    /// <summary>
-    /// The algorithm's form is written for the roles on a cluster. If it has no rows for any of these roles, they are other ones, and get
-    /// a plain form, which shows their fields.
-    /// </summary>
-    public static ClusterForm FormFor(Subject subject, Scene scene) =>
-        scene.States.Any(role => !RowsOf(subject, subject.Form, role.Address.Role, ReliableLinks.RoleState(role.State)).IsEmpty)
-            ? subject.Form
-            : subject.Form with { Live = new LiveForm { IsTraitor = subject.Form.Live.IsTraitor }, Inspectors = default };
+    private readonly ScenarioRequest _request = new([.. subject.Nodes], default, new NoSettings());
+    private List<RoleState> _roles = [];
+    private RowFrame[] _ownRows = [];
+    private Moment? _now;
+    private ClusterForm? _form;
+    private Cached<PartFrame>? _frame;
 
-    public static JsonObject Of(Subject subject, ClusterForm form, Scene scene, NodeId node, IEnumerable<Happening> turnsBack)
+    /// <summary>Whether the algorithm's form has rows for any role here.</summary>
+    public bool HasOwnRows => _ownRows.Length > 0;
+
+    public void GoTo(Moment now)
     {
-        var roles = scene.States.Where(role => role.Address.Node == node)
-            .Select(role => (Name: role.Address.Role, State: ReliableLinks.RoleState(role.State))).ToList();
-        var request = new ScenarioRequest([.. subject.Nodes], default, new NoSettings());
-        return new JsonObject
+        var roles = now.Scene.States.Where(role => role.Address.Node == node).ToList();
+        if (!HasStatesOf(roles))
         {
-            ["node"] = node.Name,
-            ["actors"] = roles.ToJson(role => FrameJson.Of(ActorOf(role.Name, role.State))),
-            ["leads"] = roles.Max(role => OrDefault(() => RoleGlance.TermLed(form, role.Name, role.State))),
-            ["rows"] = roles.SelectMany(role => RowsOf(subject, form, role.Name, role.State)).ToJson(RowOf),
-        };
-
-        ActorFrame ActorOf(string role, object state)
-        {
-            var tally = OrDefault(() => form.Live.Collects?.Invoke(TurncoatState.Unmask(state), request));
-            var actor = Staging.ActorOf(subject.Scenario!.Illustration, form.Live, role, state, tally);
-            var own = turnsBack.Where(turn => turn.Where.Role == role && turn.Where.Node == node);
-            return actor.Fields.Length > 0 ? actor : actor with { Fields = OrDefault(() => Exchanges.Last(subject.Form.Live, own)) ?? [] };
+            _roles = roles;
+            _ownRows = RowsIn(subject.Form);
+            _frame = null;
         }
+
+        if (now.LastReport != _now?.LastReport || now.Scene.Undone.Count != _now?.Scene.Undone.Count)
+        {
+            _frame = null;
+        }
+
+        _now = now;
     }
 
-    public static JsonObject HighlightOf(HighlightKind kind, string text) => new()
+    public Cached<PartFrame> FrameIn(ClusterForm form)
     {
-        ["kind"] = NameOf(kind),
-        ["text"] = Short(text),
-    };
-
-    public static string NameOf(HighlightKind kind) =>
-        kind switch { HighlightKind.Election => "election", HighlightKind.Decision => "decision", _ => "cut" };
-
-    private static Seq<StateRow> RowsOf(Subject subject, ClusterForm form, string role, object state) =>
-        OrDefault(() => RoleGlance.Rows(form, subject.Scenario!.Illustration, role, state));
-
-    private static JsonObject RowOf(StateRow row) => new()
-    {
-        ["name"] = Short(row.Name),
-        ["first"] = row.First,
-        ["note"] = row.Cells.Count > StateRow.MaxCells ? $"and {row.Cells.Count - StateRow.MaxCells} more" : Short(row.Note),
-        ["shouldAgree"] = row.ShouldAgree,
-        ["cells"] = row.Cells.Where((_, place) => place < StateRow.MaxCells).ToJson(cell => new JsonObject
+        if (_frame is null || !ReferenceEquals(form, _form))
         {
-            ["text"] = Short(cell.Text),
-            ["group"] = cell.Group,
-            ["isPending"] = cell.IsPending,
-            ["detail"] = Short(cell.Detail),
-            ["place"] = cell.Place is not { } place ? null
-                : new JsonObject { ["id"] = place.Id, ["parent"] = place.Parent, ["depth"] = place.Depth, ["isHead"] = place.IsHead },
-        }),
-    };
+            var leads = _roles.Max(role => OrDefault(() => RoleGlance.TermLed(form, role.Address.Role, StateOf(role))));
+            var rows = ReferenceEquals(form, subject.Form) ? _ownRows : RowsIn(form);
+            ActorFrame[] actors = [.. _roles.Select(role => ActorOf(form, role))];
+            _form = form;
+            _frame = new PartFrame(node.Name, "", leads, null, rows)
+            {
+                Actors = actors,
+                IsTraitor = Array.Exists(actors, actor => actor.IsTraitor),
+            };
+        }
 
-    private static string Short(string? text) => SafeText.Shorten(text ?? "", MaxText);
+        return _frame;
+    }
+
+    private static object StateOf(RoleState role) => ReliableLinks.RoleState(role.State);
+
+    private bool HasStatesOf(List<RoleState> roles)
+    {
+        var isSame = roles.Count == _roles.Count;
+        for (var i = 0; isSame && i < roles.Count; i++)
+        {
+            isSame = ReferenceEquals(roles[i].State, _roles[i].State);
+        }
+
+        return isSame;
+    }
+
+    private ActorFrame ActorOf(ClusterForm form, RoleState role)
+    {
+        var state = StateOf(role);
+        var tally = OrDefault(() => form.Live.Collects?.Invoke(TurncoatState.Unmask(state), _request));
+        var actor = Staging.ActorOf(subject.Scenario!.Illustration, form.Live, role.Address.Role, state, tally);
+        return actor.Fields.Length == 0 && LastExchange(role.Address) is { } last ? last.ShownOn(actor, subject.Form.Live) : actor;
+    }
+
+    private Exchange? LastExchange(Address client)
+    {
+        var reported = new List<HistoryEvent>();
+        var moment = _now!.LastReport;
+        for (var count = 0; moment is not null && count < MaxMomentsBack; count++, moment = moment.Before?.LastReport)
+        {
+            reported.InsertRange(0, moment.Scene.Turns.Where(turn => turn.Where == client && _now.Scene.Keeps(turn))
+                .SelectMany(turn => turn.Effects.OfType<Effect.Report>()).Select(report => report.Event));
+            if (reported.Aggregate(default(Exchange), Exchange.After) is { } last)
+            {
+                return last;
+            }
+        }
+
+        return null;
+    }
+
+    private RowFrame[] RowsIn(ClusterForm form)
+    {
+        var rows = new List<RowFrame>();
+        foreach (var role in _roles)
+        {
+            foreach (var row in OrDefault(() => RoleGlance.Rows(form, subject.Scenario!.Illustration, role.Address.Role, StateOf(role))))
+            {
+                rows.Add(RowFrame.Of(row));
+            }
+        }
+
+        return [.. rows];
+    }
 
     /// <summary>A form that does not know a state, or asks for a node's settings, costs that part of the picture.</summary>
     private static T? OrDefault<T>(Func<T> read)

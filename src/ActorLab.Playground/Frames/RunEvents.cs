@@ -1,50 +1,54 @@
 namespace ActorLab.Playground;
 
-/// <summary>A moment with a name on the time line. Its kind is <c>fault</c> or that of a highlight.</summary>
-internal sealed record EventFrame(int At, string Kind, string Text);
-
-/// <summary>The moments of a branch that are worth jumping to.</summary>
-internal static class RunEvents
+/// <summary>The moments of a branch that are worth jumping to. While the branch grows, only its new moments are looked at.</summary>
+internal sealed class RunEvents(Subject subject)
 {
-    private const int MaxEvents = 30;
-    private const int MaxText = 32;
+    private Moment? _tip;
+    private Cached<EventFrame>[] _events = [];
 
     /// <summary>The newest first.</summary>
-    public static EventFrame[] Of(Run run)
+    public Cached<EventFrame>[] UpTo(Moment tip)
     {
-        var events = new List<EventFrame>();
-        for (var moment = run.Branch[^1]; moment.Before is { } before && events.Count < MaxEvents; moment = before)
+        var events = new List<Cached<EventFrame>>();
+        for (var moment = tip; moment.Before is { } before && events.Count < EventFrame.MaxEvents; moment = before)
         {
-            moment.Name ??= NameOf(run.Subject, before.Scene, moment.Scene);
-            if (moment.Name is ({ Length: > 0 } kind, var text))
+            if (moment == _tip)
             {
-                events.Add(new EventFrame(moment.Number, kind, SafeText.Shorten(text, MaxText)));
+                events.AddRange(_events.Take(EventFrame.MaxEvents - events.Count));
+                break;
+            }
+
+            if (EventAt(moment.Number, before.Scene, moment.Scene) is { } named)
+            {
+                events.Add(named);
             }
         }
 
-        return [.. events];
+        _tip = tip;
+        _events = [.. events];
+        return _events;
     }
 
-    private static (string Kind, string Text) NameOf(Subject subject, Scene before, Scene scene)
+    private EventFrame? EventAt(int number, Scene before, Scene scene)
     {
         if (scene.Down != before.Down)
         {
-            return ("fault", scene.Down.Except(before.Down) is [var crashed, ..] ? $"{crashed} crashes" : "restart");
+            return EventFrame.OfFault(number, scene.Down.Except(before.Down) is [var crashed, ..] ? $"{crashed} crashes" : "restart");
         }
 
         if (scene.Cuts != before.Cuts)
         {
-            return ("fault", scene.Cuts.IsEmpty ? "healed" : "partition");
+            return EventFrame.OfFault(number, scene.Cuts.IsEmpty ? "healed" : "partition");
         }
 
         foreach (var turn in scene.Turns)
         {
             if (subject.Scenario?.HighlightOf(turn) is { } highlight)
             {
-                return (NodePart.NameOf(highlight.Kind), $"{turn.Where.Node} {highlight.Text}");
+                return EventFrame.Of(number, turn.Where.Node.Name, highlight);
             }
         }
 
-        return ("", "");
+        return null;
     }
 }

@@ -18,13 +18,9 @@ internal sealed record SavedRun(Setup Setup, IReadOnlyList<List<string>> Branche
         Setup.Read(json.Object("setup")), [.. json.List("branches").Select(moves => moves.Texts("A branch"))], json.Count("branch") ?? 0,
         json.Count("at"));
 
-    public JsonObject ToJson() => new()
-    {
-        ["setup"] = Setup.ToJson(),
-        ["branches"] = Branches.ToJson(moves => moves.ToJson()),
-        ["branch"] = Branch,
-        ["at"] = At,
-    };
+    /// <param name="setup">The JSON of <see cref="Setup"/>, if the caller has kept it.</param>
+    public SavedFrame ToFrame(Cached<JsonObject>? setup = null) =>
+        new(setup ?? Setup.ToJson(), [.. Branches.Select(moves => moves.ToArray())], Branch, At);
 
     /// <summary>Takes its moves again. A branch ends before a move that is not possible, for example in changed code.</summary>
     /// <returns>The run, and a sentence about the first such move, if there was one.</returns>

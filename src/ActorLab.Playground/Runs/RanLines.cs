@@ -1,8 +1,5 @@
 namespace ActorLab.Playground;
 
-/// <summary>A line of a file, whose path starts at its project's folder.</summary>
-internal sealed record SourceLine(string File, int Number);
-
 /// <summary>Collects the lines of handlers as they run. Only assemblies that <c>LineMarks</c> has rewritten report them.</summary>
 internal static class RanLines
 {

@@ -14,7 +14,7 @@ internal sealed record Scene
     public IReadOnlyList<RoleState> States { get; init; } = [];
 
     /// <summary>The variables of a model that has no roles.</summary>
-    public IReadOnlyList<Variable> Variables { get; init; } = [];
+    public IReadOnlyList<VariableFrame> Variables { get; init; } = [];
 
     /// <summary>What such a model draws of them.</summary>
     public Seq<Figure> Figures { get; init; }
@@ -66,8 +66,6 @@ internal sealed record Scene
 
 internal sealed record RoleState(Address Address, object State);
 
-internal sealed record Variable(string Name, string Value, bool HasChanged);
-
 /// <summary>A message under way.</summary>
 /// <param name="Id">As the commands of <c>time</c> take it.</param>
 /// <param name="From">Its sender.</param>
@@ -86,6 +84,9 @@ internal sealed record Flight(long Id, Address From, Address To, object Message,
 
     /// <summary>Whether it has yet to leave, because its sender's disk is not safe. It gets another id when it leaves.</summary>
     public bool WaitsForDisk { get; init; }
+
+    /// <summary>As frames list it; null until it is first shown.</summary>
+    public Cached<FlightFrame>? Frame { get; set; }
 }
 
 /// <summary>An armed timer, which expires at <paramref name="Due"/> after <paramref name="Length"/> microseconds in all.</summary>

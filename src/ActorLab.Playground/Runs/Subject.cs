@@ -13,6 +13,7 @@ internal sealed class Subject
         var original = algorithms.FamilyName(name).Split(':')[0];
         Family = CheckFamily.Find(algorithms, name);
         Scenario = scenario;
+        Nodes = scenario?.Nodes ?? [];
         Palette = original;
         Forms = [.. algorithms.All.SelectMany(algorithm => algorithm.Forms).OrderBy(form => form.Test.Family?.Name != original)];
         Form = Forms.FirstOrDefault() ?? new ClusterForm(original, Family.Summary, _ => scenario!);
@@ -31,7 +32,7 @@ internal sealed class Subject
 
     public ClusterForm Form { get; }
 
-    public Set<NodeId> Nodes => Scenario?.Nodes ?? [];
+    public Set<NodeId> Nodes { get; }
 
     /// <summary>Null for a turn with nothing to show.</summary>
     public ToldTurn? Tell(Happening turn) => _words!.Of(turn);

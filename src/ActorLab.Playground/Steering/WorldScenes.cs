@@ -97,15 +97,15 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
         };
     }
 
-    private static List<Variable> VariablesAfter(Scene before, StoryStep step)
+    private static List<VariableFrame> VariablesAfter(Scene before, StoryStep step)
     {
         if (step.Kind == StepKind.Boot)
         {
-            return [.. step.Boots.SelectMany(start => start.Changed).Select(value => new Variable(value.Path, value.After, false))];
+            return [.. step.Boots.SelectMany(start => start.Changed).Select(value => new VariableFrame(value.Path, value.After, false))];
         }
 
         return [.. before.Variables.Select(variable => step.Changed.FirstOrDefault(change => change.Path == variable.Name) is { } change
-            ? new Variable(variable.Name, change.After, true)
+            ? new VariableFrame(variable.Name, change.After, true)
             : variable with { HasChanged = false })];
     }
 

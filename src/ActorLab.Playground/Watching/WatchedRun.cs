@@ -88,12 +88,9 @@ internal sealed class WatchedRun : Run
     public override IEnumerable<string> Stored(Moment moment)
     {
         List<string> moves = [MoveOf(moment.Scene.Time, "")];
-        for (var earlier = moment; earlier.Before is not null; earlier = earlier.Before)
+        for (var earlier = moment.LastMove; earlier is not null; earlier = earlier.Before?.LastMove)
         {
-            if (earlier.Move.Length > 0)
-            {
-                moves.Add(earlier.Move);
-            }
+            moves.Add(earlier.Move);
         }
 
         moves.Reverse();

@@ -30,7 +30,7 @@ public sealed class LiveHostTests
     public async Task A_reader_that_stalls_holds_nobody_up_and_then_gets_the_newest_frame()
     {
         var made = 0;
-        var stream = new FrameStream(_ => Task.FromResult((new LiveFrame(++made, 0, [], [], false, [], [], []), false)), Serilog.Core.Logger.None);
+        var stream = new FrameStream(_ => Task.FromResult((new Frame(++made, [], [], []), false)), Serilog.Core.Logger.None);
         var readers = Enumerable.Range(0, FrameStream.MaxReaders).Select(_ => stream.Join()!).ToList();
         Assert.Null(stream.Join());
         using var end = new CancellationTokenSource(TimeSpan.FromMinutes(2));

@@ -1,0 +1,14 @@
+namespace ActorLab.Core;
+
+/// <summary>A part that several frames can share. It becomes JSON once, so it must not change.</summary>
+internal abstract class Cached(object value)
+{
+    public string Json => field ??= FrameJson.Of(value);
+}
+
+/// <inheritdoc/>
+internal sealed class Cached<T>(T value) : Cached(value)
+    where T : class
+{
+    public static implicit operator Cached<T>(T value) => new(value);
+}
