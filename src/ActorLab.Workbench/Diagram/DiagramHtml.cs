@@ -3,38 +3,16 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>A picture as a page that fills its window: alone in a file, or in a frame of a report or of the live page.</summary>
+/// <summary>A picture as a page that fills its window: alone in a file, or in a frame of a report.</summary>
 internal static class DiagramHtml
 {
-    private static readonly string[] Programs =
-        ["model.js", "words.js", "view.js", "marks.js", "underway.js", "panel.js", "controls.js", "start.js"];
+    private static string Style => field ??= new WebBundler(ReportPage.Resource).Style("diagram/main.css");
 
-    private static readonly string[] FigureModules =
-        ["figure-pen.js", "figure-grid.js", "figure-graph.js", "figure-timeline.js", "figure.js"];
-
-    private static string Style =>
-        field ??= ReportPage.Colours + ReportPage.Resource("diagram/diagram.css") + ReportPage.Resource("diagram/figure.css");
-
-    /// <summary>The live page's modules in a scope of their own: a page that is one file cannot import any.</summary>
-    private static string Figures
-    {
-        get
-        {
-            var lines = FigureModules.SelectMany(name => ReportPage.Resource($"diagram/{name}").Split('\n'))
-                .Where(line => !line.StartsWith("import ", StringComparison.Ordinal))
-                .Where(line => line.TrimStart() is not (['/', '*', '*', ..] or ['*', ..])) // JSDoc, which names the modules too
-                .Select(line => line.StartsWith("export ", StringComparison.Ordinal) ? line["export ".Length..] : line);
-            return $"const showFigures = (() => {{\n{string.Join('\n', lines)}\nreturn showFigures;\n}})();\n";
-        }
-    }
-
-    private static string Program =>
-        field ??= $"\n\"use strict\";\n(() => "
-            + $"{{\n{Figures}{string.Concat(Programs.Select(name => ReportPage.Resource($"diagram/{name}")))}\n}})();\n";
+    private static string Program => field ??= new WebBundler(ReportPage.Resource).Script("diagram/main.js");
 
     public static void Write(Stream file, Picture picture) => Write(file, picture.Title, DiagramData.Of(new Drawing(picture)));
 
-    /// <summary>The page without data, for a frame: it takes them from the page around it.</summary>
+    /// <summary>The page with an empty place for its data, which a browser fills to save a diagram.</summary>
     public static string Blank() => TextOf("Space-time diagram", []);
 
     /// <summary>The page in a frame of its own, which cannot reach the report around it.</summary>
@@ -59,7 +37,7 @@ internal static class DiagramHtml
 
     private static void Write(Stream file, string title, byte[] data)
     {
-        var body = new ReportPart(ReportPage.Resource("diagram/diagram.html")) { Scripts = [Program] };
+        var body = new ReportPart("<body>\n") { Scripts = [Program] };
         file.Write(Encoding.UTF8.GetBytes(
             $"{ReportPage.Head(title, Style, body)}{body.Html}<script type=\"application/json\" id=\"data\">"));
         file.Write(data);

@@ -1,74 +1,140 @@
 // Events and messages in words.
-const typeOf = i => E.message[i] >= 0 ? M.type[E.message[i]] : -1;
+import { number } from "../base/words.js";
+import { NO_EFFECT } from "./data.js";
 
-function timeText(at) {
-  if (isSteps) return "step " + at;
-  return at >= 1e6 ? (at / 1e6).toFixed(at % 1000 ? 6 : 3) + " s" : at >= 1000 ? (at / 1000).toFixed(3) + " ms" : at + " µs";
+/** @param {number} micros */
+export function duration(micros) {
+  if (micros >= 1e6) return `${(micros / 1e6).toFixed(2)} s`;
+  return micros >= 1000 ? `${(micros / 1000).toFixed(micros < 1e4 ? 1 : 0)} ms` : `${micros} µs`;
 }
 
-function spanText(micros) {
-  return micros >= 1e6 ? (micros / 1e6).toFixed(2) + " s" : micros >= 1000 ? (micros / 1000).toFixed(micros < 1e4 ? 1 : 0) + " ms" : micros + " µs";
-}
+/** @param {string} text A message, which may begin with the number that a reliable link gave it. */
+const inFull = text => text.replace(/^(\d+): (.*)/s, "$2 (number $1 on its link)");
 
-// Labels for the diagram, the longest first: it shows the first that fits.
-function labels(i) {
-  const said = text(E.text[i]);
-  switch (kindOf(i)) {
-    case "deliver": case "operation": case "send": return gistsOf(said);
-    case "note": return [6, 4, 3, 2, 1].map(words => said.split(" ").slice(0, words).join(" "));
-    case "expire": return [said];
-    case "step": return [said.includes(": ") ? said.slice(said.indexOf(": ") + 2) : said];
-    case "drop": case "duplicate": return [];
-    default: return [kindOf(i)];
-  }
-}
+/** @param {string} text A user's operation says what its command says. A long text has lost its end. */
+const commandIn = text => /^Invoke \{ Operation = \d+, Command = (.*?)(?:(?:, Limit = [^ ]+)? \})?$/s.exec(text)?.[1] ?? text;
 
-// What a message carries, without the number that a reliable link gave it.
-const carried = said => said.replace(/^\d+: /, "");
-// A user's operation says what its command says. A long text has lost its end.
-const commandIn = said => /^Invoke \{ Operation = \d+, Command = (.*?)(?:(?:, Limit = [^ ]+)? \})?$/s.exec(said)?.[1] ?? said;
-// A label and its first word, unless that word says nothing alone.
-const shortened = label => /^(the|an?|I|no|who) /.test(label) ? [label] : [label, label.split(/[ :]/)[0]];
-const gists = new Map();
-function gistsOf(said) {
-  if (!gists.has(said)) gists.set(said, ownLabels.has(said) ? shortened(ownLabels.get(said)) : gist(commandIn(carried(said))));
-  return gists.get(said);
-}
+/** @param {string} label It is followed by its first word, unless that word says nothing alone. */
+const withFirstWord = label => /^(the|an?|I|no|who) /.test(label) ? [label] : [label, label.split(/[ :]/)[0]];
 
-function gist(said) {
-  const type = said.split(/[ {(]/, 1)[0];
-  if (!said.startsWith(type + " {")) return said.length > 30 ? [type] : [...new Set([said, type])];
+/** @param {string} text A record as C# prints it. Its labels are its type with two fields, with one, and alone. */
+function labelsOfRecord(text) {
+  const type = text.split(/[ {(]/, 1)[0];
+  if (!text.startsWith(`${type} {`)) return text.length > 30 ? [type] : [...new Set([text, type])];
+  /** @type {{name: string, value: string}[]} */
   const fields = [];
-  for (const [, name, value] of said.matchAll(/[{,] (\w+) = ("[^"]*"|[^\s{}[\],"]+)(?=,| })/g)) {
-    const plain = value.replace(/"/g, ""), isKnown = plain.length > 2 && fields.some(field => field[1] === plain);
-    if (!/^(Operation|Sent)$/.test(name) && !/^(null|true|false)$/i.test(value) && !isKnown) fields.push([name.toLowerCase(), plain]);
+  for (const [, name, printed] of text.matchAll(/[{,] (\w+) = ("[^"]*"|[^\s{}[\],"]+)(?=,| })/g)) {
+    const value = printed.replaceAll('"', "");
+    const isRepeated = value.length > 2 && fields.some(field => field.value === value);
+    if (isRepeated || /^(Operation|Sent)$/.test(name) || /^(null|true|false)$/i.test(printed)) continue;
+    fields.push({ name: name.toLowerCase(), value });
   }
-  const [one, other] = fields, isClear = other && /\D/.test(one[1] + other[1]);
-  return [
-    isClear ? `${type} ${one[1]} ${other[1]}` : other && `${type} ${one.join(" ")}, ${other.join(" ")}`, one && !/\D/.test(one[1]) && `${type} ${one.join(" ")}`, one && `${type} ${one[1]}`,
-  ].filter(words => words && words.length <= 32).concat(type);
+  const [first, second] = fields;
+  const endings = [];
+  if (second && /\D/.test(first.value + second.value)) endings.push(`${first.value} ${second.value}`);
+  else if (second) endings.push(`${first.name} ${first.value}, ${second.name} ${second.value}`);
+  if (first && !/\D/.test(first.value)) endings.push(`${first.name} ${first.value}`);
+  if (first) endings.push(first.value);
+  return endings.map(ending => `${type} ${ending}`).filter(label => label.length <= 32).concat(type);
 }
 
-// What happened, in words.
-const inFull = said => { const number = /^(\d+): /.exec(said); return number ? `${carried(said)} (number ${number[1]} on its link)` : said; };
-function sentence(i) {
-  const said = inFull(text(E.text[i]));
-  const letter = E.message[i] >= 0 ? inFull(text(M.text[E.message[i]])) : "";
-  switch (kindOf(i)) {
-    case "deliver": return "receives " + said + " from " + laneName(E.peer[i]);
-    case "operation": return "is asked for " + said;
-    case "expire": return "timer " + said + " expires";
-    case "drop": return said + ": " + letter + " to " + laneName(E.peer[i]);
-    case "duplicate": return letter + " to " + laneName(E.peer[i]) + " gets a second copy";
-    case "boot": return "boots" + (said ? ": " + said : "");
-    case "crash": return "crashes" + (said ? ": " + said : "");
-    case "stop": return "stops" + (said ? ": " + said : "");
-    case "restart": return "restarts";
-    case "pause": return "pauses";
-    case "resume": return "goes on";
-    case "send": return "sends " + said;
-    default: return said;
+export class Words {
+  #trace;
+  #labels;
+
+  /** @param {import("./trace.js").Trace} trace */
+  constructor(trace) {
+    this.#trace = trace;
+    this.#labels = new Map(trace.illustration.labels.map(([message, label]) => [message, withFirstWord(label)]));
+    // A node may have been killed before it saved the trace of a receipt, so cluster traces cannot tell that a message is still coming.
+    this.inFlight = trace.data.source === "cluster" ? "without a known receipt" : "still in flight";
+  }
+
+  /** @param {number} event */
+  time(event) {
+    const at = this.#trace.events.at[event];
+    if (this.#trace.countsSteps) return `step ${at}`;
+    if (at >= 1e6) return `${(at / 1e6).toFixed(at % 1000 ? 6 : 3)} s`;
+    return at >= 1000 ? `${(at / 1000).toFixed(3)} ms` : `${at} µs`;
+  }
+
+  /** @param {number} event Those that the diagram folds into others have numbers too in lab replay. */
+  position(event) {
+    const { count, data, events } = this.#trace;
+    const inReplay = data.source === "simulator" ? ` (${number(events.index[event])} in lab replay)` : "";
+    return `event ${number(event + 1)} of ${number(count)}${inReplay}, ${this.time(event)}`;
+  }
+
+  /** @param {number} event */
+  place(event) {
+    const trace = this.#trace;
+    const lane = trace.events.lane[event];
+    if (lane >= 0) return trace.laneName(lane);
+    return trace.data.nodes[trace.nodeOf(lane)] ?? (trace.kindOf(event) === "step" ? "" : "network");
+  }
+
+  /** @param {number} event Its longest label comes first, and the diagram shows the first that fits. */
+  labels(event) {
+    const text = this.#trace.text(this.#trace.events.text[event]);
+    const kind = this.#trace.kindOf(event);
+    switch (kind) {
+      case "deliver": case "operation": case "send": return this.messageLabels(text);
+      case "note": return [6, 4, 3, 2, 1].map(words => text.split(" ", words).join(" "));
+      case "expire": return [text];
+      case "step": return [text.replace(/^.*?: /s, "")];
+      case "drop": case "duplicate": return [];
+      default: return [kind];
+    }
+  }
+
+  /** @param {string} text */
+  messageLabels(text) {
+    const labels = this.#labels.get(text) ?? labelsOfRecord(commandIn(text.replace(/^\d+: /, "")));
+    this.#labels.set(text, labels);
+    return labels;
+  }
+
+  /** @param {number} event */
+  sentence(event) {
+    const trace = this.#trace;
+    const text = inFull(trace.text(trace.events.text[event]));
+    const message = this.message(trace.events.message[event]);
+    const peer = trace.laneName(trace.events.peer[event]);
+    const reason = text && `: ${text}`;
+    switch (trace.kindOf(event)) {
+      case "deliver": return `receives ${text} from ${peer}`;
+      case "operation": return `is asked for ${text}`;
+      case "expire": return `timer ${text} expires`;
+      case "drop": return `${text}: ${message} to ${peer}`;
+      case "duplicate": return `${message} to ${peer} gets a second copy`;
+      case "boot": return `boots${reason}`;
+      case "crash": return `crashes${reason}`;
+      case "stop": return `stops${reason}`;
+      case "restart": return "restarts";
+      case "pause": return "pauses";
+      case "resume": return "goes on";
+      case "send": return `sends ${text}`;
+      default: return text;
+    }
+  }
+
+  /** @param {number} event */
+  placeAndSentence(event) {
+    return `${this.place(event)} ${this.sentence(event)}`;
+  }
+
+  /** @param {number} message */
+  message(message) {
+    return message < 0 ? "" : inFull(this.#trace.text(this.#trace.messages.text[message]));
+  }
+
+  /** @param {number} message */
+  fate(message) {
+    const { messages, events, countsSteps } = this.#trace;
+    if (messages.lost[message] === NO_EFFECT) return "without effect";
+    if (messages.to[message] < 0) return this.inFlight;
+    if (messages.lost[message]) return "lost";
+    const at = events.at[messages.to[message]];
+    return countsSteps ? `received at step ${at}` : `received after ${duration(at - messages.sent[message])}`;
   }
 }
-
-const placeName = i => E.lane[i] >= 0 ? laneName(E.lane[i]) : E.lane[i] <= -2 ? D.nodes[-2 - E.lane[i]] : E.kind[i] === STEP ? "" : "network";

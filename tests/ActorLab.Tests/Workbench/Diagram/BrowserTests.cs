@@ -16,9 +16,9 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
     {
         var page = await browser.Open(Samples.Paxos);
         Assert.Equal(Paxos.ViolationAt, await Chosen(page));
-        Assert.Equal("Consistency", await page.InnerTextAsync("#property"));
-        Assert.Contains("{n1/acceptor, n2/acceptor}", await page.InnerTextAsync("#fact-list"), StringComparison.Ordinal);
-        Assert.Equal(Samples.Command, await page.InnerTextAsync("#command"));
+        Assert.Equal("Consistency", await page.InnerTextAsync(".property"));
+        Assert.Contains("{n1/acceptor, n2/acceptor}", await page.InnerTextAsync(".facts"), StringComparison.Ordinal);
+        Assert.Equal(Samples.Command, await page.InnerTextAsync(".command"));
         Assert.Empty(browser.Errors);
     }
 
@@ -33,7 +33,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         var page = await browser.Open(picture);
         Assert.Equal(new Drawing(picture).LoopsTo, await Chosen(page));
         await page.Keyboard.PressAsync("End");
-        Assert.DoesNotContain("is false from here on", await page.InnerTextAsync("#panel"), StringComparison.Ordinal);
+        Assert.DoesNotContain("is false from here on", await page.InnerTextAsync(".chosen-event"), StringComparison.Ordinal);
         await page.Keyboard.PressAsync("j");
         Assert.Equal(new Drawing(picture).LoopsTo, await Chosen(page));
         Assert.Empty(browser.Errors);
@@ -70,14 +70,14 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
             mark.Event.Trace is { Kind: TraceKind.Deliver, Text: "Prepare { Number = 1.n1 }", Where.Node.Name: "n2" });
         await Click(page, place);
         Assert.Equal(place, await Chosen(page));
-        var panel = await page.InnerTextAsync("#panel");
+        var panel = await page.InnerTextAsync(".chosen-event");
         Assert.Contains("receives Prepare { Number = 1.n1 } from n1/proposer", panel, StringComparison.Ordinal);
         Assert.Contains("n1/proposer is asked for Propose", panel, StringComparison.Ordinal); // its cause
         Assert.Contains("Promise { Number = 1.n1, Highest = null } to n1/proposer", panel, StringComparison.Ordinal); // its effect
         var changed = page.Locator(".state tr.changed");
         Assert.Equal(1, await changed.CountAsync());
         Assert.Equal(["Disk.Promised", "null", "1.n1"], await changed.Locator("td").AllInnerTextsAsync());
-        await page.Locator("#panel button.link").First.ClickAsync(); // to the cause
+        await page.Locator(".chosen-event button.link").First.ClickAsync(); // to the cause
         Assert.Equal(Paxos.Marks[place].Cause, await Chosen(page));
     }
 
@@ -104,13 +104,13 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
     public async Task The_scrub_bar_goes_anywhere_and_the_page_plays()
     {
         var page = await browser.Open(Samples.Raft);
-        await page.Locator("#scrub").FillAsync("321");
+        await page.Locator("[name=scrub]").FillAsync("321");
         Assert.Equal(321, await Chosen(page));
-        Assert.Contains("event 322 of", await page.InnerTextAsync("#position"), StringComparison.Ordinal);
-        await page.SelectOptionAsync("#speed", "100");
+        Assert.Contains("event 322 of", await page.InnerTextAsync(".position"), StringComparison.Ordinal);
+        await page.SelectOptionAsync("[name=speed]", "100");
         await page.Keyboard.PressAsync(" ");
         await Browser.Until(page, "window.diagram.chosen >= 325");
-        await page.Locator("#play").ClickAsync();
+        await page.Locator("[name=play]").ClickAsync();
         Assert.False(await page.EvaluateAsync<bool>("window.diagram.playing"));
     }
 
@@ -121,7 +121,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         var page = await browser.Open(Samples.Paxos);
         var all = await Shown(page);
         Assert.Equal(Paxos.Marks.Count, all);
-        await page.Locator("#filter").ClickAsync();
+        await page.Locator("[name=filter]").ClickAsync();
         await page.GetByLabel("n1", new() { Exact = true }).UncheckAsync();
         Assert.Equal(Paxos.Marks.Count(mark => Paxos.Lanes[mark.Lane].Node.Name != "n1"), await Shown(page));
         await page.GetByLabel("n1", new() { Exact = true }).CheckAsync();
@@ -133,7 +133,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
 
         await page.GetByLabel("Show no messages").ClickAsync();
         Assert.Equal(Paxos.Marks.Count(mark => mark.Letter < 0), await Shown(page));
-        Assert.Matches("filter: [0-9]+ off", await page.InnerTextAsync("#filter"));
+        Assert.Matches("filter: [0-9]+ off", await page.InnerTextAsync("[name=filter]"));
         await page.GetByLabel("Show all messages").ClickAsync();
         Assert.Equal(all, await Shown(page));
     }
@@ -145,8 +145,8 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         var page = await browser.Open(Samples.Paxos);
         await page.EvaluateAsync("window.diagram.choose(5)");
         await page.Keyboard.PressAsync("f");
-        var filters = (await page.Locator("#filters").BoundingBoxAsync())!;
-        var panel = (await page.Locator("#panel").BoundingBoxAsync())!;
+        var filters = (await page.Locator(".filters").BoundingBoxAsync())!;
+        var panel = (await page.Locator(".chosen-event").BoundingBoxAsync())!;
         Assert.True(filters.Y + filters.Height <= panel.Y, "the filter is above the panel and the diagram");
         var box = page.GetByLabel("n1", new() { Exact = true });
         await box.FocusAsync();
@@ -157,7 +157,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         await page.Keyboard.PressAsync("n");
         Assert.Equal(5, await Chosen(page));
         await page.Keyboard.PressAsync("Escape");
-        Assert.False(await page.Locator("#filters").IsVisibleAsync());
+        Assert.False(await page.Locator(".filters").IsVisibleAsync());
         Assert.Equal(5, await Chosen(page));
         await page.Keyboard.PressAsync("Escape");
         Assert.Equal(-1, await Chosen(page));
@@ -175,12 +175,12 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         }
 
         var folded = await Width(page);
-        await page.Locator("#idle").ClickAsync();
+        await page.Locator("[name=collapsesIdle]").ClickAsync();
         Assert.True(await Width(page) > folded, "idle stretches take room when they are not collapsed");
-        await page.Locator("#axis").ClickAsync();
-        Assert.Equal("false", await page.GetAttributeAsync("#axis", "aria-pressed"));
+        await page.Locator("[name=byTime]").ClickAsync();
+        Assert.Equal("false", await page.GetAttributeAsync("[name=byTime]", "aria-pressed"));
         await page.Keyboard.PressAsync("?");
-        Assert.True(await page.Locator("#help-sheet").IsVisibleAsync());
+        Assert.True(await page.Locator("dialog.sheet").IsVisibleAsync());
         Assert.Empty(browser.Errors);
     }
 
@@ -194,7 +194,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         var draws = await page.EvaluateAsync<double[]>(
             """
             async () => {
-              const scroller = document.getElementById("scroller"), draws = [];
+              const scroller = document.querySelector(".scroller"), draws = [];
               for (let k = 0; k < 60; k++) {
                 scroller.scrollLeft += 400;
                 await new Promise(requestAnimationFrame);
@@ -204,7 +204,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
             }
             """);
         Assert.Equal(60, draws.Length);
-        Assert.True(await page.EvaluateAsync<double>("document.getElementById('scroller').scrollLeft") > 10_000);
+        Assert.True(await page.EvaluateAsync<double>("document.querySelector('.scroller').scrollLeft") > 10_000);
         Assert.Empty(browser.Errors);
         var opened = await page.EvaluateAsync<double>("window.diagram.openedAfter");
         output.WriteLine($"Opened after {opened:0} ms; a frame drew in {draws[30]:0.0} ms at the median, {draws[57]:0.0} ms at the 95th percentile.");
@@ -214,7 +214,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
 
     private static Task<int> Shown(IPage page) => page.EvaluateAsync<int>("window.diagram.shown");
 
-    private static Task<int> Width(IPage page) => page.EvaluateAsync<int>("document.getElementById('scroller').scrollWidth");
+    private static Task<int> Width(IPage page) => page.EvaluateAsync<int>("document.querySelector('.scroller').scrollWidth");
 
     private static async Task Click(IPage page, int place)
     {

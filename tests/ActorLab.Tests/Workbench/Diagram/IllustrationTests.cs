@@ -26,9 +26,9 @@ public sealed class IllustrationTests(Browser browser) : IClassFixture<Browser>
         made.Tell(decides, [], Highlight.Decision("decides 1"));
         var page = await browser.Open(new Picture { Title = "a run", Source = PictureSource.Cluster, Events = made.Events() });
 
-        Assert.Equal("⚑ decides 1", await page.InnerTextAsync("#panel .badge"));
-        Assert.Equal(0, await page.Locator("#panel .good").CountAsync());
-        Assert.DoesNotContain("✓", await page.InnerTextAsync("#legend"), StringComparison.Ordinal);
+        Assert.Equal("⚑ decides 1", await page.InnerTextAsync(".chosen-event .badge"));
+        Assert.Equal(0, await page.Locator(".chosen-event .good").CountAsync());
+        Assert.DoesNotContain("✓", await page.InnerTextAsync(".legend"), StringComparison.Ordinal);
         Assert.Contains("Ask 7", await page.EvaluateAsync<string[]>("window.diagram.labels(1)"));
         Assert.Equal(["Add"], await page.EvaluateAsync<string[]>("window.diagram.labels(2)"));
         Assert.Empty(browser.Errors);

@@ -15,7 +15,7 @@ public sealed class OpeningTests(Browser browser) : IClassFixture<Browser>
     {
         var page = await browser.Open(Trace());
         Assert.Equal(3, await page.EvaluateAsync<int>("window.diagram.chosen"));
-        Assert.Contains("records n1#2", await page.InnerTextAsync("#panel"), StringComparison.Ordinal);
+        Assert.Contains("records n1#2", await page.InnerTextAsync(".chosen-event"), StringComparison.Ordinal);
         Assert.Empty(browser.Errors);
     }
 
@@ -30,11 +30,11 @@ public sealed class OpeningTests(Browser browser) : IClassFixture<Browser>
     public async Task The_legend_explains_the_signs_that_occur_and_no_others()
     {
         var page = await browser.Open(Trace() with { Source = PictureSource.Simulator });
-        var legend = await page.InnerTextAsync("#legend");
+        var legend = await page.InnerTextAsync(".legend");
         Assert.Contains("message still in flight", legend, StringComparison.Ordinal);
         Assert.Contains("recorded state", legend, StringComparison.Ordinal);
         Assert.DoesNotContain("lost message", legend, StringComparison.Ordinal);
-        Assert.Contains("2 messages (1 still in flight)", await page.InnerTextAsync("#summary"), StringComparison.Ordinal);
+        Assert.Contains("2 messages (1 still in flight)", await page.InnerTextAsync(".summary"), StringComparison.Ordinal);
     }
 
     [BrowserFact]

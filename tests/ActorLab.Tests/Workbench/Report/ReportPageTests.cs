@@ -39,8 +39,8 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
         var page = await browser.Open(report.Save);
         var diagram = Assert.Single(page.MainFrame.ChildFrames);
         await page.Locator("iframe").ScrollIntoViewIfNeededAsync();
-        await diagram.Locator("#last").ClickAsync();
-        Assert.Equal(Evil, await diagram.Locator("#title").TextContentAsync());
+        await diagram.Locator("[aria-label='Last event']").ClickAsync();
+        Assert.Equal(Evil, await diagram.Locator("h1").TextContentAsync());
         Assert.Equal(Evil, await page.TitleAsync());
         Assert.Equal($"{Evil}\na\tb\\x1b[31m", await page.Locator("pre").TextContentAsync());
         Assert.Equal(0, await page.Locator("img").CountAsync());
@@ -60,7 +60,7 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
         var diagram = Assert.Single(page.MainFrame.ChildFrames);
         await diagram.WaitForLoadStateAsync();
         await page.Locator("#box").EvaluateAsync("box => { box.hidden = false; }");
-        var button = diagram.Locator("#causality");
+        var button = diagram.Locator("[name=shadesCausality]");
         var before = await button.GetAttributeAsync("aria-pressed");
         await button.ClickAsync();
         Assert.NotEqual(before, await button.GetAttributeAsync("aria-pressed"));

@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+using ActorLab.Lab;
+
+namespace ActorLab.Tests.Judges;
+
+public sealed class WebBundlerTests
+{
+    [Fact]
+    public void A_module_comes_once_and_before_those_that_import_it()
+    {
+        var script = BundlerOf(
+            ("page/main.js", "import { b } from \"./b.js\";\nimport { a } from \"../base/a.js\";\n"),
+            ("page/b.js", "import { a } from \"../base/a.js\";\nexport const b = a;\n"),
+            ("base/a.js", "export const a = 1;\n")).Script("page/main.js");
+
+        var defined = Regex.Matches(script, "modules\\[\"(.+)\"\\] = ").Select(module => module.Groups[1].Value);
+        Assert.Equal(["base/a.js", "page/b.js", "page/main.js"], defined);
+        Assert.Contains("const { a } = modules[\"base/a.js\"];", script, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("const name = 1;")]
+    [InlineData("class name {}")]
+    [InlineData("function name() {}")]
+    [InlineData("async function* name() {}")]
+    public void A_module_gives_only_what_it_exports(string declaration)
+    {
+        var script = BundlerOf(("page/main.js", $"const own = 0;\nexport {declaration}\n")).Script("page/main.js");
+        Assert.Contains($"\n{declaration}\n\nreturn {{name}};", script, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Lines_of_comment_go_and_code_beside_a_comment_stays()
+    {
+        const string code = "/** @type {A} */ (a).go(\"//\");\n";
+        var script = BundlerOf(("page/main.js", $"// gone\r\n  {code}/**\n * gone\n */\n")).Script("page/main.js");
+        Assert.Contains($"\n{code}", script, StringComparison.Ordinal);
+        Assert.DoesNotContain("gone", script, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_style_sheet_follows_those_that_it_imports()
+    {
+        var bundler = BundlerOf(("page/main.css", "@import \"../base/a.css\";\nb {}\n"), ("base/a.css", "/* gone */\na {}\n"));
+        Assert.Equal("a {}\nb {}\n", bundler.Style("page/main.css"));
+    }
+
+    [Fact]
+    public void A_cycle_of_imports_is_refused()
+    {
+        var bundler = BundlerOf(("page/a.js", "import \"./b.js\";\n"), ("page/b.js", "import \"./a.js\";\n"));
+        var refusal = Assert.Throws<InvalidOperationException>(() => bundler.Script("page/a.js"));
+        Assert.Equal("page/a.js is part of a cycle of imports.", refusal.Message);
+    }
+
+    private static WebBundler BundlerOf(params (string Path, string Text)[] files) =>
+        new(path => files.Single(file => file.Path == path).Text);
+}
