@@ -36,6 +36,8 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
     /// <summary>The names of the colours, which all pages share.</summary>
     public static string Colours => Resource("base/colours.css");
 
+    private static string Style => field ??= new WebBundler(Resource).Style("report/report.css");
+
     /// <summary>All that comes before the body.</summary>
     /// <param name="title">As text.</param>
     /// <param name="style">The page's style sheet.</param>
@@ -69,7 +71,7 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
         var again = string.IsNullOrEmpty(Command) ? "" : $"<p class=\"again\">To repeat: <code>{Escape(Command)}</code></p>\n";
         var html = $"<h1>{Escape(Title)}</h1>\n{banner}{again}{body.Html}";
         html = Secrets is null ? html : TextOrFrame().Replace(html, Masked);
-        return $"{Head(Secrets?.Mask(Title) ?? Title, Colours + Resource("report/report.css"), body)}{html}\n</html>\n";
+        return $"{Head(Secrets?.Mask(Title) ?? Title, Style, body)}{html}\n</html>\n";
     }
 
     /// <exception cref="CommandFailed">The file cannot be written.</exception>
