@@ -46,7 +46,7 @@ export class Filters {
     };
     return make("fieldset", { change }, make("legend", { class: "dim" }, title),
       button("all", () => setAll(true), { "aria-label": `Show all ${title}` }),
-      button("none", () => setAll(false), { "aria-label": `Show no ${title}` }),
+      button("none", () => setAll(false), { "aria-label": `Show none of the ${title}` }),
       items.map(({ name }, i) => make("label", {}, boxes[i], ` ${name}`)));
   }
 

@@ -9,6 +9,7 @@ import { END, GUTTER, ORIGIN } from "./scene.js";
 
 // Browsers limit the width of an element.
 const MAX_WIDTH = 8e6;
+const SCROLL_BAR = 18;
 const MAX_FRAMES = 600;
 const MAX_EVENTS_UNDER_POINTER = 400;
 const DESCRIPTION = "Space-time diagram: a lane for each role, time to the right. "
@@ -60,7 +61,7 @@ export class View {
     if (this.#scroller.clientWidth === 0) return;
     scene.placeLanes(this.#scroller.clientHeight);
     // The height comes first, because it may bring a scroll bar, which takes from the width.
-    const height = Math.ceil(scene.bottom) + 12;
+    const height = Math.max(Math.ceil(scene.bottom) + 12, this.element.clientHeight - SCROLL_BAR);
     this.canvas.style.height = `${height}px`;
     scene.width = this.#scroller.clientWidth;
     this.canvas.style.width = `${scene.width}px`;

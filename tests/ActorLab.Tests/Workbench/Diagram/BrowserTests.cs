@@ -131,7 +131,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         await page.GetByLabel("Prepare", new() { Exact = true }).CheckAsync();
         Assert.Equal(all, await Shown(page));
 
-        await page.GetByLabel("Show no messages").ClickAsync();
+        await page.GetByLabel("Show none of the messages").ClickAsync();
         Assert.Equal(Paxos.Marks.Count(mark => mark.Letter < 0), await Shown(page));
         Assert.Matches("filter: [0-9]+ off", await page.InnerTextAsync("[name=filter]"));
         await page.GetByLabel("Show all messages").ClickAsync();
