@@ -1,102 +1,96 @@
-// The lesson panel. The lab holds the lesson; this shows its state and sends the commands of the palette "lesson", as the prompt does.
-import { $, button, make, openSheet, put } from "./dom.js";
-import { lab } from "./lab.js";
-import { showLesson } from "./lesson-view.js";
-
-/** @typedef {import("./lesson-view.js").Lesson} Lesson */
-/** @typedef {{ name: string, title: string, whyNot: string | null }} Offer */
-/** @typedef {{ version: number, lesson?: Lesson, lessons: Offer[] }} State */
-/** @typedef {Record<string, string>} Values */
-
-const OPEN_POLL_MS = 500, CLOSED_POLL_MS = 2000, MAX_FILE_BYTES = 64 * 1024;
-
-const panel = make("section", { id: "lesson", "aria-label": "Lesson", hidden: "" });
-const opener = button("Lessons", openList, { id: "open-lessons", "aria-keyshortcuts": "e", hidden: "" });
-$("menus")?.prepend(opener);
-$("verdict")?.before(panel);
-
-/** @type {State | null} */
-let state = null;
-/** @type {AbortController | null} */
-let running = null;
+// <lab-lesson> shows the lesson that the lab holds, and sends the commands of the palette "lesson", as the prompt does.
+import { offer, openSheet } from "../base/dialogs.js";
+import { button, make, put } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
+import { showLesson } from "../run/lesson-view.js";
 
 /**
- * @param {string} command
- * @param {Values} values
- * @param {AbortSignal} [signal]
- * @returns {Promise<{ data?: State, error?: string }>} The last of each that the command printed.
+ * @typedef {{name: string, title: string, whyNot: string | null}} Offer
+ * @typedef {{version: number, lesson?: import("../run/lesson-view.js").Lesson, lessons: Offer[]}} State
+ * @typedef {Record<string, string>} Values
  */
-async function call(command, values, signal) {
-  const result = {};
-  try {
-    for await (const output of lab.engine.execute({ palette: "lesson", command, arguments: values }, signal)) Object.assign(result, output);
-    return result;
-  } catch (error) {
-    return signal?.aborted ? {} : { error: error instanceof Error ? error.message : "The lab did not answer." };
+
+const OPEN_POLL_MS = 500;
+const CLOSED_POLL_MS = 2000;
+const MAX_FILE_BYTES = 64 * 1024;
+
+export class LabLesson extends HTMLElement {
+  opener = button("Lessons", () => this.#openList(), { "aria-keyshortcuts": "e", "hidden": "" });
+  /** @type {State | undefined} */
+  #state;
+  /** @type {AbortController | undefined} */
+  #running;
+  #lab;
+
+  /** @param {import("./lab-backend.js").LabBackend} lab */
+  constructor(lab) {
+    super();
+    this.#lab = lab;
+    this.className = "lesson panel";
+    this.hidden = true;
   }
-}
 
-async function refresh() {
-  const { data } = await call("state", state ? { known: `${state.version}` } : {});
-  if (!data || data.version === state?.version) return;
-  state = data;
-  show();
-}
+  /** The prompt and other pages move the lesson too, and so does a command of the step that the student gives by hand. */
+  async connectedCallback() {
+    while (this.isConnected) {
+      if (this.#lab.isConnected && this.#lab.commands.find("lesson", "start") && !document.hidden) await this.#refresh();
+      await new Promise(resume => setTimeout(resume, this.#state && !this.#state.lesson ? CLOSED_POLL_MS : OPEN_POLL_MS));
+    }
+  }
 
-/**
- * @param {string} command
- * @param {Values} [values]
- */
-async function send(command, values = {}) {
-  const own = new AbortController();
-  if (command === "next") running ??= own;
-  const done = call(command, values, own.signal);
-  refresh();
-  const { error } = await done;
-  if (running === own) running = null;
-  await refresh();
-  if (error && error !== state?.lesson?.note) panel.querySelector("[role=alert]")?.replaceChildren(error);
-  return error;
-}
+  /** @type {(command: string, values: Values, signal?: AbortSignal) => Promise<{data?: State, error?: string}>} The last of each. */
+  async #call(command, values, signal) {
+    const result = {};
+    try {
+      for await (const output of this.#lab.execute({ palette: "lesson", command, arguments: values }, signal)) Object.assign(result, output);
+      return result;
+    } catch (error) {
+      return signal?.aborted ? {} : { error: messageOf(error) };
+    }
+  }
 
-function openList() {
-  const refusal = make("p", { class: "bad", role: "alert" });
-  /** @type {(command: string, values: Values) => Promise<void>} */
-  const start = async (command, values) => {
-    const error = await send(command, values);
-    if (error) put(refusal, error);
-    else document.querySelector("dialog[open] [data-close]")?.dispatchEvent(new Event("click"));
-  };
-  const picker = make("input", {
-    type: "file",
-    change: async () => {
-      const [file] = picker.files;
-      if (file?.size > MAX_FILE_BYTES) put(refusal, `A lesson has at most ${MAX_FILE_BYTES / 1024} KiB.`);
+  async #refresh() {
+    const { data } = await this.#call("state", this.#state ? { known: `${this.#state.version}` } : {});
+    if (!data || data.version === this.#state?.version) return;
+    this.#state = data;
+    this.opener.hidden = false;
+    this.hidden = !data.lesson;
+    const interrupt = this.#running && (() => this.#running?.abort());
+    if (data.lesson) showLesson(this, data.lesson, (command, values) => this.#send(command, values), interrupt);
+  }
+
+  /** @type {(command: string, values?: Values) => Promise<string | undefined>} Resolves to its refusal. */
+  async #send(command, values = {}) {
+    const own = new AbortController();
+    if (command === "next") this.#running ??= own;
+    const done = this.#call(command, values, own.signal);
+    this.#refresh();
+    const { error } = await done;
+    if (this.#running === own) this.#running = undefined;
+    await this.#refresh();
+    if (error && error !== this.#state?.lesson?.note) this.querySelector("[role=alert]")?.replaceChildren(error);
+    return error;
+  }
+
+  #openList() {
+    const refusal = make("p", { class: "bad", role: "alert" });
+    /** @type {(command: string, values: Values) => Promise<void>} */
+    const start = async (command, values) => {
+      const error = await this.#send(command, values);
+      if (error) put(refusal, error);
+      else refusal.closest("dialog")?.close();
+    };
+    const picker = make("input", { type: "file" });
+    picker.addEventListener("change", async () => {
+      const file = picker.files?.[0];
+      if (file && file.size > MAX_FILE_BYTES) put(refusal, `A lesson has at most ${MAX_FILE_BYTES / 1024} KiB.`);
       else if (file) await start("load", { file: await file.text() });
       picker.value = "";
-    },
-  });
-  openSheet("Lessons", refusal, make("label", { class: "head" }, "A lesson of your own:", picker), (state?.lessons ?? []).map(offer =>
-    make("div", { class: "offer" }, make("b", {}, offer.title), make("span", { class: "hint" }, offer.whyNot),
-      button("Start", () => start("start", { name: offer.name }), { "aria-label": `Start ${offer.name}`, disabled: offer.whyNot && "" }))));
-}
-
-function show() {
-  const lesson = state?.lesson;
-  opener.hidden = false;
-  panel.hidden = !lesson;
-  document.body.classList.toggle("learning", !!lesson);
-  if (!lesson) return put(panel);
-  showLesson(panel, lesson, send, running ? () => running?.abort() : undefined);
-}
-
-// The prompt and other pages move the lesson too, and so does a command of the step that the student gives by hand.
-async function follow() {
-  for (;;) {
-    const isOffered = lab.palettes.some(/** @param {{ name: string }} palette */ palette => palette.name === "lesson");
-    if (isOffered && !document.hidden && !document.body.matches(".offline, .watching")) await refresh();
-    await new Promise(resume => setTimeout(resume, state && !state.lesson ? CLOSED_POLL_MS : OPEN_POLL_MS));
+    });
+    openSheet("Lessons", refusal, make("label", { class: "head" }, "A lesson of your own:", picker),
+      this.#state?.lessons.map(({ name, title, whyNot }) => offer(title, make("span", { class: "hint" }, whyNot),
+        button("Start", () => start("start", { name }), { "aria-label": `Start ${name}`, "disabled": Boolean(whyNot) }))));
   }
 }
 
-follow();
+customElements.define("lab-lesson", LabLesson);

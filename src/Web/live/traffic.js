@@ -1,10 +1,6 @@
 // The messages of a cluster at full speed. They are real ones, but sampled, and slowed down until the eye can follow.
-import { calm, number } from "./dom.js";
-
-/**
- * @typedef {{to: string, name: string, age: number, isLost: boolean, isLie: boolean, fromRole?: string, toRole?: string}} Sample
- * @typedef {{node: string, sent: number, messages: Sample[]}} Sender
- */
+import { calm } from "../base/dom.js";
+import { number } from "../base/words.js";
 
 const FLIGHT_MS = 900;
 const MAX_SPAN_MS = 1500;
@@ -12,7 +8,7 @@ const FORGET_MS = 4000;
 const SAMPLES_A_SECOND = 10;
 
 export class Traffic {
-  /** @type {import("./held.js").Flight[]} */
+  /** @type {import("../stage/messages.js").Flight[]} */
   #flights = [];
   /** @type {{at: number, millis: number, sent: number}[]} */
   #periods = [];
@@ -26,9 +22,9 @@ export class Traffic {
   }
 
   /**
-   * @param {Sender[]} senders
+   * @param {import("../run/frames.js").PartFrame[]} senders
    * @param {number} millis How long the period was that their messages are from.
-   * @returns {import("./stage.js").Motion}
+   * @returns {import("../stage/stage.js").Motion}
    */
   add(senders, millis) {
     const now = performance.now();

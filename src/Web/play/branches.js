@@ -1,23 +1,23 @@
 // The branches of a run, and what differs between two of them.
-import { button, make, openSheet, put, update } from "../live/dom.js";
-import { part } from "../live/held.js";
-import { outcomeOf } from "../live/steps.js";
-import { onFrame, player, tryTo } from "./session.js";
-import { tell } from "./site.js";
-import { pause, play } from "./transport.js";
+import { openSheet } from "../base/dialogs.js";
+import { button, make, put, say, update } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
+import { outcomeOf } from "../run/steps.js";
 
-/** @typedef {{title: string, turns: import("./types.js").Turn[], hasMore: boolean}} Side */
+/** @typedef {import("./engine-backend.js").EngineBackend} Backend */
+/** @typedef {{title: string, turns: import("../run/backend.js").Turn[], hasMore: boolean}} Side */
 
 /** @param {number} branch */
 const letterOf = branch => String.fromCharCode(65 + branch);
 
 /**
+ * @param {Backend} backend
  * @param {number} one
  * @param {number} other
  */
-async function comparisonOf(one, other) {
+async function comparisonOf(backend, one, other) {
   /** @type {{fork: string, sides: Side[], differences: string[][], moreDifferences: number}} */
-  const { fork, sides, differences, moreDifferences } = await player.ask({ do: "compare", one, other }, { seconds: 30 });
+  const { fork, sides, differences, moreDifferences } = await backend.ask({ do: "compare", one, other }, 30);
   const letters = [one, other].map(letterOf);
   /** @param {string} tag @param {string[]} cells */
   const row = (tag, cells) => make("tr", {}, cells.map(cell => make(tag, {}, cell)));
@@ -31,35 +31,39 @@ async function comparisonOf(one, other) {
   ];
 }
 
-/** @param {import("./types.js").Play} now */
-function openComparison({ branch, branches }) {
+/** @param {Backend} backend */
+function openComparison(backend) {
+  const { branch = 0, branches = [] } = backend.frame?.play ?? {};
   const result = make("div");
   const selects = [branch === 0 ? 1 : branch - 1, branch].sort((a, b) => a - b).map((chosen, side) => make("select",
     { "aria-label": side ? "Second branch" : "First branch", "change": show },
     branches.map((title, i) => make("option", { selected: i === chosen && "" }, `${letterOf(i)}: ${title}`))));
   function show() {
-    comparisonOf(selects[0].selectedIndex, selects[1].selectedIndex).then(parts => put(result, parts), tell);
+    comparisonOf(backend, selects[0].selectedIndex, selects[1].selectedIndex).catch(messageOf).then(parts => put(result, parts));
   }
-  pause();
+  backend.pause();
   openSheet("Compare two branches", make("div", { class: "buttons" }, selects), result);
   show();
 }
 
-/** @type {import("./types.js").Play} */
-let shown;
-
-onFrame(frame => {
-  shown = frame.play;
-  const { branch, branches, nextCommand } = shown;
-  const choices = branches.length > 1 ? branches : [];
-  // The title of a branch that grows changes with each frame, and a button that is built anew loses its click.
-  update(part("branches"), [branch, choices.length, nextCommand], () => [
-    choices.map((_, number) => button("", () => {
-      pause();
-      tryTo({ do: "branch", number });
-    }, { "aria-current": String(number === branch) })),
-    choices.length > 0 && button("Compare…", () => openComparison(shown)),
-    nextCommand && button(`Go on without “${nextCommand}”`, async () => await tryTo({ do: "take", move: "" }) && play()),
-  ]);
-  for (const [i, title] of choices.entries()) put(part("branches").children[i], `${letterOf(i)}: ${title}`);
-});
+/** @param {Backend} backend */
+export function branchesOf(backend) {
+  const list = make("div", { "class": "buttons branches", "role": "group", "aria-label": "Branches" });
+  backend.frames.add(({ play }) => {
+    const { branch, branches = [], nextCommand } = play ?? {};
+    const choices = branches.length > 1 ? branches : [];
+    // The title of a branch that grows changes with each frame, and a button that is built anew loses its click.
+    update(list, [branch, choices.length, nextCommand], () => [
+      choices.map((_, number) => button("", () => {
+        backend.pause();
+        backend.tryTo({ do: "branch", number });
+      }, { "aria-current": String(number === branch) })),
+      choices.length > 0 && button("Compare…", () => openComparison(backend)),
+      nextCommand && button(`Go on without “${nextCommand}”`, async () => {
+        if (await backend.tryTo({ do: "take", move: "" })) backend.playback.play();
+      }),
+    ]);
+    for (const [i, title] of choices.entries()) say(list.children[i], `${letterOf(i)}: ${title}`);
+  });
+  return list;
+}

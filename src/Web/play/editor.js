@@ -1,10 +1,10 @@
 // Monaco, which is loaded when the code is first shown.
-import { make } from "../live/dom.js";
+import { make } from "../base/dom.js";
 
 /** @typedef {ReturnType<typeof JSON.parse>} Untyped Monaco's own declarations are not part of the site. */
 
 /** @param {string} name */
-const addressOf = name => new URL(`../editor/${name}`, import.meta.url);
+const addressOf = name => `editor/${name}`;
 
 /**
  * Each of Monaco's files is an AMD module that needs no other.
@@ -22,11 +22,7 @@ const loadModule = name => new Promise((resolve, reject) => {
   document.head.append(make("script", { src: addressOf(name), error: () => reject(new Error("The page could not load the editor.")) }));
 });
 
-/**
- * @param {HTMLElement} place
- * @param {{onChange: (text: string) => void, onRun: () => void}} listeners
- */
-export async function createEditor(place, { onChange, onRun }) {
+async function loadMonaco() {
   document.head.append(make("link", { rel: "stylesheet", href: addressOf("editor.css") }));
   Object.assign(globalThis, { MonacoEnvironment: { getWorker: () => new Worker(addressOf("worker.js")) } });
   const monaco = await loadModule("editor.js");
@@ -34,6 +30,19 @@ export async function createEditor(place, { onChange, onRun }) {
   monaco.languages.register({ id: "csharp" });
   monaco.languages.setMonarchTokensProvider("csharp", csharp.language);
   monaco.languages.setLanguageConfiguration("csharp", csharp.conf);
+  return monaco;
+}
+
+/** @type {Promise<Untyped> | undefined} All editors of a page share the library. */
+let library;
+
+/**
+ * @param {HTMLElement} place
+ * @param {{onChange: (text: string) => void, onRun: () => void}} listeners
+ */
+export async function createEditor(place, { onChange, onRun }) {
+  library = library?.catch(loadMonaco) ?? loadMonaco();
+  const monaco = await library;
   const dark = matchMedia("(prefers-color-scheme: dark)");
   const themeNow = () => dark.matches ? "vs-dark" : "vs";
   dark.addEventListener("change", () => monaco.editor.setTheme(themeNow()));

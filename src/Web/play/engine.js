@@ -1,5 +1,5 @@
 // A web worker that runs the engine, in a frame that has no network and none of the page's storage. If it hangs or dies, it is replaced.
-import { make } from "../live/dom.js";
+import { make } from "../base/dom.js";
 import { index, loadEngine, parse } from "./site.js";
 
 /** The worker is gone: it was stopped, it crashed, or it took too long. */
@@ -100,7 +100,7 @@ export class Engine {
    * @param {Patience} patience
    */
   async #start(next, patience) {
-    const frame = make("iframe", { src: new URL("sandbox.html", import.meta.url), sandbox: "allow-scripts", hidden: "" });
+    const frame = make("iframe", { src: "play/sandbox.html", sandbox: "allow-scripts", hidden: "" });
     const loaded = new Promise(resolve => frame.addEventListener("load", resolve, { once: true }));
     const names = ["runtime", ...this.packs.size > 0 ? new Set(["whole", ...this.packs]) : ["lean"]];
     this.#started = [...this.packs];

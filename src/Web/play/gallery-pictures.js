@@ -1,5 +1,5 @@
 // A small picture of each topic's idea, 140 units wide and 72 high. Shapes are placed by their centres.
-import { draw } from "../live/dom.js";
+import { draw } from "../base/dom.js";
 
 /** @typedef {"blue" | "green" | "red" | "gold" | "grey"} Ink */
 /** @typedef {(x: number, y: number, text?: string, ink?: Ink, size?: number) => unknown} Shape */

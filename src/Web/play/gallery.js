@@ -1,7 +1,8 @@
 // The front page: all that can be played, by topic. It needs no engine.
-import { make, say } from "../live/dom.js";
+import { make, say } from "../base/dom.js";
+import { exampleOf } from "./example.js";
+import { filePicker } from "./files.js";
 import { pictureOf } from "./gallery-pictures.js";
-import { filePicker } from "./share.js";
 import { index } from "./site.js";
 
 /** @typedef {import("./types.js").Topic} Topic */
@@ -113,7 +114,7 @@ const welcome = () => make("div", { class: "welcome" },
       "The C# that runs here in your browser also runs on an Akka.NET cluster."),
     make("p", { class: "begin" }, make("a", { href: "#raft" }, "Start with Raft"),
       make("a", { href: `#lesson/${index.lessons.find(lesson => lesson.runnable === lesson.steps)?.name}` }, "Try a lesson"))),
-  make("div", { id: "example" }));
+  exampleOf("paxos"));
 
 export function gallery() {
   const lessons = shelf("entries", "Lessons", lessonRows(), "The course, in its order: predict, run, and read why.");

@@ -1,18 +1,13 @@
 // A lesson of the course. An engine of its own holds it, runs its steps and judges them; this passes on the reader's clicks.
-import { button, make } from "../live/dom.js";
-import { part } from "../live/held.js";
-import { showLesson } from "../live/lesson-view.js";
+import { button, make } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
+import { showLesson } from "../run/lesson-view.js";
 import { Engine, Stopped } from "./engine.js";
 import { index, loadJson } from "./site.js";
 
-/** @typedef {import("../live/lesson-view.js").Lesson} Lesson */
+/** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
 /** @typedef {{start: {source: {owner?: string}}, first: Lesson}} LessonFile The request that opens a lesson, and its answer. */
-
-document.head.append(make("link", { rel: "stylesheet", href: new URL("lesson.css", import.meta.url) }));
-
-/** @type {Record<string, unknown>[]} The requests that were answered. Steps are deterministic, so a new worker catches up from these. */
-let answered = [];
-const engine = new Engine(["whole", "exhibits", "commands"], () => [{ do: "use", holders: index.holders }, ...answered]);
+/** @typedef {{answered: Record<string, unknown>[], lesson: Lesson}} Progress Steps are deterministic, so a worker catches up from the requests. */
 
 /**
  * Another engine might not reach the same step from the same requests, so its progress is kept apart.
@@ -22,7 +17,7 @@ const keyOf = name => `actorlab.lesson.1 ${name} ${index.packs.whole.file}`;
 
 /**
  * @param {LessonFile} file
- * @returns {{answered: typeof answered, lesson: Lesson} | undefined} Where this tab left the lesson, unless its text has changed.
+ * @returns {Progress | undefined} Where this tab left the lesson, unless its text has changed.
  */
 function progressOf({ start, first }) {
   try {
@@ -33,8 +28,8 @@ function progressOf({ start, first }) {
   }
 }
 
-/** @param {Lesson} lesson */
-function keepProgress(lesson) {
+/** @param {Progress} progress */
+function keepProgress({ answered, lesson }) {
   try {
     sessionStorage.setItem(keyOf(lesson.name), JSON.stringify({ answered, lesson }));
   } catch (error) {
@@ -43,40 +38,43 @@ function keepProgress(lesson) {
 }
 
 /**
+ * @param {Element} room
  * @param {string} typed The lesson's name, in any case.
  * @param {AbortSignal} left Aborted when the reader goes elsewhere.
  */
-export async function openLesson(typed, left) {
+export async function openLesson(room, typed, left) {
   const name = typed.toLowerCase();
   if (!index.lessons.some(one => one.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
   /** @type {LessonFile} */
   const { start, first } = await loadJson(`lessons/${name}.json`);
   if (left.aborted) return;
-  const panel = make("section", { "id": "lesson", "aria-label": "Lesson" });
-  const place = make("p", { id: "lesson-place", class: "hint" }, "This page has no real nodes. To take the lesson in a lab: ",
+  const panel = make("section", { "class": "lesson panel", "aria-label": "Lesson" });
+  const place = make("p", { class: "hint" }, "This page has no real nodes. To take the lesson in a lab: ",
     make("code", {}, `lab learn ${name}`), start.source.owner && [" · ", make("a", { href: `#${start.source.owner}` }, "Watch the algorithm")],
     " ", button("Start over", startOver));
   const kept = progressOf({ start, first });
   let lesson = kept?.lesson ?? first;
+  let answered = kept?.answered ?? [start];
   let isStarting = true;
+  const engine = new Engine(["whole", "exhibits", "commands"], () => [{ do: "use", holders: index.holders }, ...answered]);
 
   /** @param {Partial<Lesson>} [passing] What is shown only until the engine answers. */
   const show = passing => showLesson(panel, { ...lesson, ...passing }, send, () => engine.stop());
 
-  /** @type {import("../live/lesson-view.js").Send} */
+  /** @type {import("../run/lesson-view.js").Send} */
   async function send(command, values) {
     if (command === "stop" || command === "start") return location.assign(values ? `#lesson/${values.name}` : "#");
     const request = { do: "lesson", command, ...values };
     show({ phase: "running", note: isStarting ? "Starting .NET in your browser…" : null });
     try {
-      lesson = await engine.ask(request, { onProgress: text => panel.querySelector("[role=alert]").replaceChildren(text) });
+      lesson = await engine.ask(request, { onProgress: text => panel.querySelector("[role=alert]")?.replaceChildren(text) });
       answered.push(request);
-      keepProgress(lesson);
+      keepProgress({ answered, lesson });
       isStarting = false;
       show();
     } catch (error) {
       isStarting = true;
-      show({ note: error instanceof Stopped ? null : /** @type {Error} */ (error).message });
+      show({ note: error instanceof Stopped ? null : messageOf(error) });
     }
   }
 
@@ -85,7 +83,7 @@ export async function openLesson(typed, left) {
     answered = [start];
     lesson = first;
     isStarting = true;
-    keepProgress(lesson);
+    keepProgress({ answered, lesson });
     show();
   }
 
@@ -95,9 +93,8 @@ export async function openLesson(typed, left) {
     place.remove();
   });
   document.title = `${first.title} · ActorLab playground`;
-  part("gallery").after(panel, place);
+  room.append(panel, place);
   show();
-  answered = kept?.answered ?? [start];
   // If the engine cannot start, the reader's first click says so.
   engine.ask({ do: "use", holders: index.holders }).then(() => { isStarting = false; }, () => {});
 }

@@ -1,6 +1,4 @@
-// The files of the site, and the one line in which the page tells what went wrong.
-import { button, put } from "../live/dom.js";
-import { part } from "../live/held.js";
+// The files of the site.
 
 /** @type {Map<string, Promise<Blob>>} */
 const downloads = new Map();
@@ -13,7 +11,7 @@ export function load(path) {
   // The index names the packs, and each deployment renames those, so a cached index would survive a reload and name none.
   // The worker reads the packs, so it must be as new as they are.
   const cache = path === "gallery.pack" || path === "play/worker.js" ? "no-cache" : "default";
-  const download = downloads.get(path) ?? fetch(new URL(`../${path}`, import.meta.url), { cache })
+  const download = downloads.get(path) ?? fetch(`./${path}`, { cache })
     .then(response => response.ok ? response.blob() : Promise.reject())
     .catch(() => {
       downloads.delete(path);
@@ -23,8 +21,8 @@ export function load(path) {
   return download;
 }
 
-/** @param {string} text JSON, whose nulls are left out as a running lab leaves them out. */
-export const parse = text => JSON.parse(text, (_, value) => value ?? undefined);
+/** @param {string} text JSON, whose nulls are left out as frames leave them out. A reviver is slow, so only a text with nulls gets one. */
+export const parse = text => text.includes("null") ? JSON.parse(text, (_, value) => value ?? undefined) : JSON.parse(text);
 
 /** @param {string} path */
 export const loadJson = async path => parse(await (await load(path)).text());
@@ -35,26 +33,16 @@ async function loadPacked(path) {
   return parse(await new Response(pack.stream().pipeThrough(new DecompressionStream("gzip"))).text());
 }
 
-/** @param {unknown} [what] A sentence or an error; nothing takes the last one away. */
-export function tell(what) {
-  const sentence = what instanceof Error ? what.message : what;
-  part("notice").hidden = !sentence;
-  put(part("notice"), sentence && [sentence, button("✕", () => tell(), { "aria-label": "Dismiss" })]);
-}
+/** What the site offers, once loadIndex has resolved. */
+export const index = /** @type {import("./types.js").Index} */ ({});
 
-/** @returns {Promise<import("./types.js").Index>} */
-async function loadIndex() {
+export async function loadIndex() {
   const missing = ["WebAssembly", "DecompressionStream"].filter(feature => !Reflect.get(globalThis, feature));
   if (missing.length > 0) {
     throw new Error(`The playground needs ${missing.join(" and ")}, which this browser lacks or has turned off. Try a current browser.`);
   }
-  return await loadPacked("gallery.pack");
+  Object.assign(index, await loadPacked("gallery.pack"));
 }
-
-export const index = await loadIndex().catch(error => {
-  tell(error);
-  throw error;
-});
 
 /**
  * A deployment since the page was opened has renamed the packs. Then the engine is taken from the new deployment.
@@ -67,8 +55,7 @@ export async function loadEngine(names) {
     return await loadAll();
   } catch {
     downloads.delete("gallery.pack");
-    const { packs, holders } = await loadIndex();
-    Object.assign(index, { packs, holders });
+    await loadIndex();
     downloads.delete("play/worker.js");
     return await loadAll();
   }
@@ -96,7 +83,7 @@ export const firstRunOf = ({ values, seed, scenarios: [name] }) => ({ setup: { v
 
 /**
  * @param {import("./types.js").Saved} saved
- * @returns {Promise<import("./types.js").Frame[]>} Its first frames, which the build has recorded if the gallery starts this run.
+ * @returns {Promise<import("../run/frames.js").Frame[]>} Its first frames, which the build has recorded if the gallery starts this run.
  */
 export async function openingOf(saved) {
   const algorithm = algorithmOf(saved.setup.name);

@@ -1,24 +1,9 @@
-// What the engine sends, beside the frame of the live page. Fields that are null there are missing here.
+// What links, the site's index and the engine's other answers hold. Fields that are null there are missing here.
 
 /**
- * @typedef {import("../live/held.js").Turn} Turn
- * @typedef {import("../live/figure-pen.js").Figure} Figure
  * @typedef {{name: string, steered?: boolean, values?: Record<string, number>, seed?: number, faults?: string, users?: string,
  *   millis?: number, world?: Record<string, number | boolean>, file?: string, origin?: object}} Setup
  * @typedef {{setup: Setup, branches?: string[][], branch?: number, at?: number}} Saved A run, as links keep it.
- * @typedef {{move: string, kind: string, about: string, turn: Turn}} Offer
- * @typedef {{file: string, number: number}} Line
- * @typedef {{at: number, length: number, name: string, ending?: string, nextDue?: number, nextCommand?: string, branch: number,
- *   branches: string[], variables: {name: string, value: string, hasChanged: boolean}[], lines: Line[], offers?: Offer[],
- *   moreOffers: number, saved: Saved}} Play
- * @typedef {{name: string, summary: string, usual: number, min: number, max: number, isSwitch: boolean}} Parameter
- * @typedef {{name: string, commands: {name: string, example: string}[]}} Palette
- * @typedef {{summary: string, paper: string, hasRoles: boolean, decides: boolean, messages: string[], givesUp?: string, variants: string[],
- *   faults?: Record<string, number>, parameters: Parameter[], palettes: Palette[]}} About What does not change during a run.
- * @typedef {import("../live/held.js").Scenario & {verdicts: {name: string, standing: string}[],
- *   figures?: Figure[]}} Scenario
- * @typedef {import("../live/stage-view.js").Cluster & {now: number, events: import("../live/stage-types.js").EventFrame[],
- *   scenarios: Scenario[], play: Play, about?: About, trouble?: string}} Frame
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string}} Mistake
  * @typedef {{kind: string, assembly: string, task?: string}} Compiled

@@ -1,58 +1,58 @@
-// Colours a steered run by valency, and lets the reader play the adversary. It has a worker of its own, which keeps all worlds.
-import { part } from "../live/held.js";
-import { showState } from "../live/state.js";
+// Colours a steered run by valency, and lets the reader play the adversary. It has a worker of its own, which keeps all states.
+import { onEvent } from "../base/dom.js";
 import { Engine, Stopped } from "./engine.js";
-import { showFigurePanel } from "./figure-panel.js";
-import { movesSoFar, onFrame, session, tryTo, whichCode } from "./session.js";
-import { tell } from "./site.js";
-import { pause } from "./transport.js";
 
 const SECONDS_TO_EXPLORE = 180;
 
-const explorer = new Engine([], () => [whichCode()]);
-let isOn = false;
+export class Valency {
+  #isOn = false;
+  #backend;
+  #panel;
+  #explorer;
 
-export function colourByValency() {
-  const wasOn = isOn;
-  isOn = true;
-  showFigurePanel(true);
-  if (!wasOn && session.frame) colour(session.frame);
-}
-
-/** @param {import("./types.js").Frame} frame */
-async function colour(frame) {
-  const own = frame.scenarios[0].figures ?? [];
-  /** @param {import("./types.js").Figure[]} figures */
-  function show(figures) {
-    frame.scenarios[0].figures = [...figures, ...own];
-    if (session.frame === frame) showState();
+  /**
+   * @param {import("./engine-backend.js").EngineBackend} backend
+   * @param {import("../run/state.js").RunState} panel
+   */
+  constructor(backend, panel) {
+    this.#backend = backend;
+    this.#panel = panel;
+    this.#explorer = new Engine([], () => [backend.whichCode]);
+    backend.frames.add(({ about }) => {
+      if (about) this.turnOff();
+      else if (this.#isOn) this.#colour();
+    });
+    onEvent(panel, "move", move => {
+      backend.pause();
+      backend.tryTo({ do: "take", move });
+    });
   }
-  /** @param {string} text */
-  const onProgress = text => show([{ title: "Valency", says: `The checker explores: ${text}.`, arrows: [] }]);
-  onProgress("a moment");
-  try {
-    const request = { do: "valency", setup: frame.play.saved.setup, moves: movesSoFar() };
-    show((await explorer.ask(request, { seconds: SECONDS_TO_EXPLORE, onProgress })).figures);
-  } catch (error) {
-    if (error instanceof Stopped) return;
-    turnOff();
-    show([]);
-    if (session.frame && session.frame !== frame) await tryTo({ do: "go", to: session.frame.play.at });
-    tell(error);
+
+  turnOn() {
+    this.#panel.want(true);
+    if (!this.#isOn) this.#colour();
+    this.#isOn = true;
+  }
+
+  turnOff() {
+    if (!this.#isOn) return;
+    this.#isOn = false;
+    this.#explorer.stop();
+    this.#panel.showAlso([]);
+  }
+
+  async #colour() {
+    const { frame, saved, moves, notice } = this.#backend;
+    /** @param {string} text */
+    const onProgress = text => this.#panel.showAlso([{ title: "Valency", says: `The checker explores: ${text}.`, arrows: [] }]);
+    onProgress("a moment");
+    try {
+      const { figures } = await this.#explorer.ask({ do: "valency", setup: saved?.setup, moves }, { seconds: SECONDS_TO_EXPLORE, onProgress });
+      if (this.#backend.frame === frame) this.#panel.showAlso(figures);
+    } catch (error) {
+      if (error instanceof Stopped) return;
+      this.turnOff();
+      notice.tell(error);
+    }
   }
 }
-
-function turnOff() {
-  isOn = false;
-  explorer.stop();
-}
-
-onFrame(frame => {
-  if (frame.about) turnOff();
-  else if (isOn) colour(frame);
-});
-
-part("idea").addEventListener("move", event => {
-  pause();
-  tryTo({ do: "take", move: /** @type {CustomEvent} */ (event).detail });
-});

@@ -1,19 +1,24 @@
 // The source of what is open, and the reader's changes to it, which the browser keeps.
-import { index, loadJson, tell } from "./site.js";
+import { index, loadJson } from "./site.js";
 
 /** @type {Record<string, string>} What the file of a folder's sources ends in. */
 const ENDINGS = { classic: "json", own: "json", model: "model.json", exercise: "exercise.json" };
 
+/** @param {string} path */
+export const isSource = path => path.endsWith(".cs");
+
 export class Work {
   /**
    * @param {import("./types.js").Folder} folder
+   * @param {import("../run/page.js").PageNotice} notice
    * @param {string} [ofLink] For code that came with a link, which must not replace the reader's own: something that names the link.
    * @param {Record<string, string>} [linkEdits]
    */
-  constructor(folder, ofLink = "", linkEdits = {}) {
+  constructor(folder, notice, ofLink = "", linkEdits = {}) {
     const known = { classic: index.algorithms, model: index.models, exercise: index.exercises, own: [{ name: "own" }] }[folder.kind];
     if (!known?.some(one => one.name === folder.name)) throw new Error(`The playground has nothing called “${folder.name.slice(0, 60)}”.`);
     this.folder = folder;
+    this.notice = notice;
     this.key = `actorlab.code.1 ${folder.kind} ${folder.name} ${ofLink}`.trim();
     /** @type {Record<string, string>} The lab's files, once they are loaded. */
     this.originals = {};
@@ -54,7 +59,7 @@ export class Work {
       if (this.isChanged) localStorage.setItem(this.key, JSON.stringify(this.edits));
       else localStorage.removeItem(this.key);
     } catch {
-      tell("This browser does not keep your code: copy it, or make a link under Share, before you leave.");
+      this.notice.tell("This browser does not keep your code: copy it, or make a link under Share, before you leave.");
     }
   }
 

@@ -1,10 +1,14 @@
 // The messages on a stage. Each says what it carries where there is room, and is a dot where there is none.
-import { draw, make, shorten } from "../base/dom.js";
+import { draw, make } from "../base/dom.js";
+import { shorten } from "../base/words.js";
 import { inkOf } from "./card.js";
 import { along, pathOf } from "./geometry.js";
 
 /**
- * @typedef {import("./held.js").Flight} Flight
+ * @typedef {import("../run/backend.js").Flight} HeldFlight
+ * @typedef {Pick<HeldFlight, "id" | "left" | "due"> & {waitsForDisk?: boolean, isSample?: boolean,
+ *   message: Pick<HeldFlight["message"], "to" | "name" | "label" | "isLie" | "lostTo"> & {key: {from: string}}}} Flight
+ *   A sample has arrived long ago, and cannot be clicked.
  * @typedef {import("./geometry.js").Curve} Curve
  * @typedef {{flight: Flight, pill: HTMLElement, wire: SVGElement, size?: {width: number, height: number}, curve?: Curve}} Drawn
  */

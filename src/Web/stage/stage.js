@@ -11,7 +11,7 @@ import { Messages } from "./messages.js";
  * @typedef {import("./view.js").View} View
  * @typedef {import("./view.js").Actor} Actor
  * @typedef {import("./geometry.js").Size} Size
- * @typedef {Pick<import("./held.js").Time, "now" | "slow" | "flights" | "timers"> & {horizon?: number}} Motion
+ * @typedef {Pick<import("../run/backend.js").Time, "now" | "slow" | "timers"> & {flights: import("./messages.js").Flight[], horizon?: number}} Motion
  *   With `slow`, the stage moves on by itself, for `horizon` milliseconds at most.
  */
 
@@ -27,7 +27,10 @@ export class ActorStage extends HTMLElement {
   #outlines = draw("g");
   #labels = make("div");
   #messages = new Messages();
-  #resizes = new ResizeObserver(() => requestAnimationFrame(() => this.#draw()));
+  #resizes = new ResizeObserver(() => {
+    this.#width = this.clientWidth;
+    requestAnimationFrame(() => this.#draw());
+  });
   #floor = new Floor(0, 0, []);
   /** @type {Map<string, HTMLElement>} By address. */
   #cards = new Map();
@@ -42,6 +45,8 @@ export class ActorStage extends HTMLElement {
   /** @type {string[]} */
   #kinds = [];
   #isByNode = false;
+  #isStale = false;
+  #width = 0;
   #shownAt = 0;
   #animation = 0;
 
@@ -76,22 +81,25 @@ export class ActorStage extends HTMLElement {
     this.#kinds = kinds;
     this.#motion = motion;
     this.#shownAt = performance.now();
-    this.#draw();
+    this.#isStale = true;
+    queueMicrotask(() => this.#draw()); // It measures the page, so it lets the other views change first.
   }
 
   /** @param {{now: number, slow?: number}} clock The same actors and messages, at another time or speed. */
   setClock({ now, slow }) {
     this.#motion = { ...this.#motion, now, slow };
     this.#shownAt = performance.now();
-    this.#move();
+    if (!this.#isStale) this.#move();
   }
 
   #draw() {
     const view = this.#view;
-    if (!view || !this.clientWidth) return;
+    this.#isStale = false;
+    this.#width ||= this.clientWidth;
+    if (!view || !this.#width) return;
     const logWindow = logWindowOf(view.actors);
-    const shape = this.#isByNode ? "nodes" : shapeOf(view, this.clientWidth);
-    this.#cast.className = `cast ${densityOf(view, this.clientWidth)}`;
+    const shape = this.#isByNode ? "nodes" : shapeOf(view, this.#width);
+    this.#cast.className = `cast ${densityOf(view, this.#width)}`;
     update(this.#cast, [shape, view.sides, view.roles, view.actors.map(actor => actor.address)],
       () => arrange(view, shape, actor => this.#cardOf(actor)));
     for (const actor of view.actors) fillCard(this.#cardOf(actor), actor, logWindow);

@@ -2,11 +2,11 @@
 
 /**
  * @typedef {import("../run/frames.js").ActorFrame} ActorFrame
- * @typedef {{text: string, group?: number, isPending?: boolean, detail?: string}} Cell
- * @typedef {{name: string, first?: number, cells: Cell[]}} Row
- * @typedef {{node: string, actors?: ActorFrame[], rows?: Row[], caption?: string, leads?: number, trouble?: string}} Part
- * @typedef {{stage?: import("../run/frames.js").StageFrame, parts: Part[]}} Scenario
- * @typedef {{nodes: {name: string, life: string}[], cuts: string[]}} Cluster
+ * @typedef {import("../run/backend.js").Row} Row
+ * @typedef {Row["cells"][number]} Cell
+ * @typedef {import("../run/frames.js").PartFrame} Part
+ * @typedef {import("../run/frames.js").ScenarioFrame} Scenario
+ * @typedef {import("../run/frames.js").Frame} Cluster
  * @typedef {ActorFrame & {address: string, node: string, life: string, isMain: boolean, leads: boolean, trouble?: string, log?: Row}} Actor
  *   The main actor of a node stands for the node where no role is known.
  * @typedef {import("../run/frames.js").StageFrame & {actors: Actor[], sides: string[][], cuts: string[]}} View

@@ -1,0 +1,121 @@
+// The back end of a running lab.
+import { clock } from "../base/words.js";
+import { Backend } from "../run/backend.js";
+import { ask, batchesOf, Refusal, signIn } from "./connection.js";
+import { Traffic } from "./traffic.js";
+
+/**
+ * @typedef {{scenarios: {name: string, summary: string, firstCommand: string}[], maxRate?: number, onlyWatches?: boolean,
+ *   mutants: {name: string, scenario: string, givesUp: string}[]}} Offers What this link may start.
+ */
+
+const SILENCE_MS = 4000;
+const RETRY_MS = 1500;
+const ENDED = "The lab has ended, or cannot be reached. Start it with lab up, which prints a new link.";
+
+export class LabBackend extends Backend {
+  isLive = true;
+  /** @type {Offers} */
+  offers = { scenarios: [], mutants: [] };
+  traffic = new Traffic();
+  #wanted = sessionStorage.getItem("scenario");
+
+  /** @param {string} name Of the scenario to show whenever it runs. */
+  choose(name) {
+    this.#wanted = name;
+    sessionStorage.setItem("scenario", name);
+    if (this.frame) this.#show(this.frame);
+  }
+
+  /**
+   * Reads frames until the session ends.
+   * @param {(reason: string) => void} onTrouble Called whenever the last frame is no longer the present.
+   */
+  async follow(onTrouble) {
+    /** @param {string} reason */
+    const lose = reason => {
+      this.isConnected = false;
+      if (this.frame) this.frames.tell(this.frame);
+      onTrouble(reason);
+    };
+    for (;;) {
+      try {
+        await this.#read(lose);
+        lose("The lab closed the connection.");
+      } catch (error) {
+        console.debug(error);
+        if (!(error instanceof Refusal)) lose(ENDED);
+        else if (error.status > 401) lose(error.message);
+        else return lose(`${error.message} For a new link, run: pbm ${location.host} live link`);
+      }
+      await new Promise(resume => setTimeout(resume, RETRY_MS));
+    }
+  }
+
+  /** @param {number} at */
+  nameOf(at) {
+    return at ? clock(at) : "";
+  }
+
+  pause() {
+    if (this.scenario?.time?.slow && !this.offers.onlyWatches) this.commands.steer("pause");
+  }
+
+  /** @type {(call: Partial<import("../run/backend.js").Call>, signal?: AbortSignal) => AsyncIterable<import("../run/backend.js").Output>} */
+  async *execute({ palette, command, arguments: values = {} }, signal) {
+    try {
+      const response = await ask("api/pbm/execute", { palette, command, arguments: values }, signal);
+      for await (const lines of batchesOf(response)) yield* lines.map(line => JSON.parse(line));
+    } catch (error) {
+      if (error instanceof Refusal) throw error;
+      throw new Error(`${signal?.aborted ? "Stopped" : "The lab did not answer"}. It is unknown whether this took effect.`);
+    }
+  }
+
+  /** @param {string} actor */
+  async inspect(actor) {
+    return (await this.#get("actor", { actor })).json();
+  }
+
+  /** @type {Backend["diagram"]} */
+  async diagram({ property = "", at }, signal) {
+    return (await this.#get("diagram", { property, at: String(at ?? "") }, signal)).text();
+  }
+
+  async diagramPage() {
+    return (await ask("diagram.html")).text();
+  }
+
+  /** @type {(route: string, query: Record<string, string>, signal?: AbortSignal) => Promise<Response>} */
+  #get(route, query, signal) {
+    return ask(`api/${route}?${new URLSearchParams({ scenario: this.scenario?.name ?? "", ...query })}`, undefined, signal);
+  }
+
+  /** @param {(reason: string) => void} lose */
+  async #read(lose) {
+    await signIn();
+    this.offers = await (await ask("api/offers")).json();
+    this.palettes = this.offers.onlyWatches ? [] : (await (await ask("api/pbm/definitions")).json()).palettes;
+    const reading = new AbortController();
+    let silence = 0;
+    try {
+      for await (const lines of batchesOf(await ask("api/frames", undefined, reading.signal))) {
+        clearTimeout(silence);
+        silence = setTimeout(lose, SILENCE_MS, "The lab is not answering. This is the last that it sent.");
+        this.isConnected = true;
+        this.#show(JSON.parse(lines[lines.length - 1]));
+      }
+    } finally {
+      clearTimeout(silence);
+      reading.abort();
+    }
+  }
+
+  /** @param {import("../run/backend.js").Frame} frame */
+  #show(frame) {
+    const scenario = frame.scenarios.find(({ name }) => name === this.#wanted) ?? frame.scenarios.at(0);
+    if (scenario?.name !== this.scenario?.name) this.traffic = new Traffic();
+    this.firstCommand = this.offers.scenarios.find(({ name }) => name === scenario?.name)?.firstCommand ?? "";
+    this.publish(frame, scenario, scenario?.time ?? this.traffic.add(scenario?.parts ?? [], frame.millis));
+  }
+}

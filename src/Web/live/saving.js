@@ -1,0 +1,32 @@
+// Saves what was done to a lab, so that it can be done again.
+import { openSheet } from "../base/dialogs.js";
+import { button, download, make } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
+
+/** @typedef {import("./lab-backend.js").LabBackend} Lab */
+
+/** @param {Lab} lab A script stops at its first failure, so commands that failed here become comments. */
+export function scriptButton(lab) {
+  const lines = ["# Run with: pbm < actions.pbm"];
+  const save = button("Save script", () => download("actions.pbm", `${lines.join("\n")}\n`), { disabled: "" });
+  lab.commands.started.add(({ line, outputs }) => {
+    const place = lines.push(`# did not succeed: ${line}`) - 1;
+    save.disabled = false;
+    outputs.add(({ exit }) => {
+      if (exit === 0) lines[place] = line;
+    });
+  });
+  return save;
+}
+
+/** @param {Lab} lab */
+export const planButton = lab => button("Save fault plan", async () => {
+  try {
+    for await (const { data, error } of lab.execute({ palette: "live", command: "plan" })) {
+      if (error) throw new Error(error);
+      if (data) download("faults.json", `${JSON.stringify(data, null, 2)}\n`);
+    }
+  } catch (error) {
+    openSheet("No fault plan", make("p", {}, messageOf(error)));
+  }
+});

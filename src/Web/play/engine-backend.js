@@ -1,0 +1,189 @@
+// The back end of a run in the browser: the simulator if it is watched, and the checker if it is steered.
+import { Listeners } from "../base/listeners.js";
+import { Backend } from "../run/backend.js";
+import { Playback } from "../run/playback.js";
+import { Engine, Lost, Stopped } from "./engine.js";
+import { index, load, openingOf } from "./site.js";
+
+/** @typedef {import("../run/backend.js").Frame} Frame */
+/** @typedef {import("../run/backend.js").Move} Move */
+
+const SECONDS_TO_MOVE = 10;
+const SECONDS_TO_OPEN = 30;
+const SECONDS_TO_DRAW = 120;
+/** A long run is taken again step by step, and the lab's own code does not loop. */
+const SECONDS_TO_REPLAY = 180;
+
+export class EngineBackend extends Backend {
+  playback = new Playback(this);
+  /** @type {Frame["about"]} */
+  about;
+  /** @type {import("./types.js").Compiled | undefined} The reader's code, if that is what runs. */
+  compiled;
+  /** @type {import("./types.js").Puzzle | undefined} */
+  puzzle;
+  /** @type {Listeners<boolean>} */
+  busy = new Listeners();
+  /** @type {Engine} */
+  engine = new Engine([], next => {
+    if (next.do === "use") return [];
+    return this.saved && next.do !== "open" ? [this.whichCode, { do: "open", saved: this.saved }] : [this.whichCode];
+  });
+  #opens = 0;
+  #waiting = 0;
+  #wantsFigures = true;
+  #lacksFigures = false;
+  /** @type {Frame[] | undefined} The recorded frames that are still to show. While there is such a list, the engine may be behind the page. */
+  #recorded;
+
+  /** @param {import("../run/page.js").PageNotice} notice Where the reader is told what went wrong. */
+  constructor(notice) {
+    super();
+    this.notice = notice;
+  }
+
+  /** The open run, as links keep it. */
+  get saved() {
+    return this.frame?.play?.saved;
+  }
+
+  /** The moves that lead to the moment that is shown, in a run that the reader steers. */
+  get moves() {
+    const play = this.frame?.play;
+    return play?.saved.branches?.[play.branch].slice(0, play.at) ?? [];
+  }
+
+  /** The request that tells an engine which algorithms are meant. */
+  get whichCode() {
+    return { do: "use", holders: index.holders, ...this.compiled };
+  }
+
+  /**
+   * Changes whose code runs. Nothing is open until the next call of open.
+   * @param {import("./types.js").Compiled | undefined} compiled
+   * @returns {Promise<{scenarios: string[], models: string[]}>} What the reader's own program or solution has.
+   */
+  useCode(compiled) {
+    this.#opens++;
+    this.compiled = compiled;
+    this.frame = undefined;
+    if (this.#waiting) this.engine.stop();
+    return this.engine.ask(this.whichCode, { seconds: SECONDS_TO_OPEN });
+  }
+
+  /**
+   * @param {import("./types.js").Saved} saved
+   * @returns {Promise<boolean>} Whether it opened. If not, the reader has been told why, and the run before stays open.
+   */
+  async open(saved) {
+    const opened = ++this.#opens;
+    const [first, ...rest] = this.compiled ? [] : await openingOf(saved).catch(() => []);
+    if (opened !== this.#opens) return false;
+    if (!first) return await this.tryTo({ do: "open", saved }, this.compiled ? SECONDS_TO_OPEN : SECONDS_TO_REPLAY);
+    this.#recorded = rest;
+    this.#lacksFigures = false;
+    this.#show(first);
+    // Once the engine is ready, it makes the frames. If it cannot start, the first request that needs it says so.
+    this.engine.ask({ do: "open", saved }, { seconds: SECONDS_TO_REPLAY }).then(() => rest.splice(0), () => {});
+    return true;
+  }
+
+  /** @type {(request: Move, seconds: number) => ReturnType<Engine["ask"]>} Asks the engine about the run as it is shown. */
+  ask(request, seconds) {
+    const isBehind = this.#recorded && this.frame?.play?.at;
+    this.#recorded = undefined;
+    if (isBehind) this.engine.ask({ do: "open", saved: this.saved }, { seconds: SECONDS_TO_REPLAY }).catch(() => {});
+    return this.engine.ask(request, { seconds });
+  }
+
+  pause() {
+    if (this.playback.isPlaying) this.playback.pause();
+  }
+
+  /** @param {boolean} isWanted */
+  wantFigures(isWanted) {
+    this.#wantsFigures = isWanted;
+    if (isWanted && this.#lacksFigures && this.frame && !this.frame.about) this.tryTo({ do: "stay" });
+  }
+
+  /** @type {Backend["tryTo"]} */
+  async tryTo(move, seconds) {
+    try {
+      await this.#move(move, seconds);
+      return true;
+    } catch (error) {
+      if (!(error instanceof Stopped)) this.notice.tell(error instanceof Lost ? `${error.message} Your code and your steps are kept.` : error);
+      return false;
+    }
+  }
+
+  /** @type {Backend["execute"]} */
+  async *execute({ line }, signal) {
+    if (line.trim() === "time pause") {
+      this.pause();
+      yield { exit: 0 };
+      return;
+    }
+    await this.#move({ do: "command", line, time: this.playback.now });
+    let reply = this.frame?.reply;
+    while (reply) {
+      yield* reply.outputs;
+      if (!reply.id) return;
+      await this.#endOf(reply.id, signal);
+      reply = await this.ask({ do: "reply", id: reply.id }, SECONDS_TO_MOVE);
+    }
+  }
+
+  /** @param {string} actor */
+  inspect(actor) {
+    this.pause();
+    return this.ask({ do: "inspect", actor }, SECONDS_TO_OPEN);
+  }
+
+  async diagram() {
+    this.pause();
+    return (await this.ask({ do: "draw" }, SECONDS_TO_DRAW)).text;
+  }
+
+  async diagramPage() {
+    return (await load("diagram.html")).text();
+  }
+
+  /** @param {Move} move A refusal is thrown. */
+  async #move(move, seconds = SECONDS_TO_MOVE) {
+    const known = move.do === "next" && this.#recorded?.shift();
+    if (known) return this.#show(known);
+    const opened = this.#opens;
+    this.#lacksFigures = !this.#wantsFigures;
+    this.#waiting++;
+    this.busy.tell(true);
+    const frame = await this.ask({ ...move, figures: this.#wantsFigures }, seconds).finally(() => this.busy.tell(--this.#waiting > 0));
+    if (opened !== this.#opens) throw new Stopped("Another run is open.");
+    this.#show(frame);
+  }
+
+  /** @param {Frame} frame */
+  #show(frame) {
+    this.about = frame.about ?? this.about;
+    this.palettes = this.about?.palettes ?? [];
+    this.firstCommand = this.palettes[0]?.commands[0]?.example ?? "";
+    if (frame.trouble) this.notice.tell(frame.trouble);
+    this.playback.show(frame);
+  }
+
+  /** @type {(id: string, signal?: AbortSignal) => Promise<void>} Resolves at the first frame in which a command no longer waits. */
+  #endOf(id, signal) {
+    return new Promise((resolve, reject) => {
+      const stopWatching = this.frames.add(watch);
+      /** @param {Frame} frame */
+      function watch({ about, play }) {
+        if (play?.waiting.includes(id)) return;
+        stopWatching();
+        if (about) reject(new Error("Another run was opened before the answer came."));
+        else resolve();
+      }
+      signal?.addEventListener("abort", () => reject(new Error("Stopped waiting. The operation may still take effect.")));
+      if (this.frame) watch(this.frame);
+    });
+  }
+}

@@ -1,0 +1,154 @@
+// <run-player> is one run in the browser, with its engine, its checker and its code. A page can have several.
+import { button, make, onEvent, put, say } from "../base/dom.js";
+import { promptOf } from "../run/console.js";
+import { helpButton, PageNotice } from "../run/page.js";
+import { RunTransport } from "../run/transport.js";
+import { RunView } from "../run/view.js";
+import { branchesOf } from "./branches.js";
+import { RunChecker } from "./checker.js";
+import { RunCode } from "./code.js";
+import { Stopped } from "./engine.js";
+import { EngineBackend } from "./engine-backend.js";
+import { RunPuzzle } from "./puzzle.js";
+import { openSettings } from "./settings.js";
+import { openShare } from "./share.js";
+import { algorithmOf, puzzleOf } from "./site.js";
+import { Valency } from "./valency.js";
+import { RunVariants } from "./variants.js";
+import { Work } from "./work.js";
+
+/**
+ * @typedef {{codeKey?: string, resumes?: boolean, showsFigure?: boolean}} Visit
+ *   `codeKey` names the link, if it carries code. It `resumes` what this entry of the history showed before.
+ */
+
+const SECONDS_TO_TAKE_OVER = 120;
+const IDLE = "Nothing more will happen by itself. Ask for an operation, restart a node, or go back.";
+const HOW_TO_STEER = "Nothing happens until you choose it. Click a message or an actor, or choose from the list.";
+const HOW_TO_WATCH = "Click an actor or a message. Drag a line between nodes to partition them.";
+const HELP = [
+  "Watch: the simulator runs the algorithm. Each card is an actor, and the bar under it is its next timer. Messages travel between the cards.",
+  "Be the network: you choose each step, among all that the model checker would try. Settings allows more faults.",
+  "In both, drag the slider back and do something else. That begins a branch, and the old one stays.",
+];
+const isWide = matchMedia("(min-width: 1200px)");
+
+/** @param {string} name Of a scenario or model. */
+function folderOf(name) {
+  const algorithm = algorithmOf(name);
+  return algorithm ? { kind: "classic", name: algorithm.name } : { kind: "model", name };
+}
+
+export class RunPlayer extends HTMLElement {
+  /** A page may move these two out of the player. */
+  bar = make("div", { class: "bar" });
+  notice = new PageNotice();
+  backend = new EngineBackend(this.notice);
+  #view = new RunView(this.backend);
+  #variants = new RunVariants(this.backend);
+  #checker = new RunChecker(this.backend);
+  #code = new RunCode(this.backend, this.#checker);
+  #valency = new Valency(this.backend, this.#view.state);
+  #runTools = make("div", { class: "buttons" });
+  #how = make("p", { class: "hint" });
+  #ending = make("p", { class: "hint ending" });
+  #visits = 0;
+
+  constructor() {
+    super();
+    const { backend } = this;
+    const { state, verdict, centre, extras, offers, about, console, diagramOpener } = this.#view;
+    const share = button("Share", () => openShare(backend, this.#code, Boolean(state.hidden)), { "aria-keyshortcuts": "l" });
+    state.opener.ariaKeyShortcuts = "f";
+    put(this.#runTools, button("Settings", () => openSettings(backend), { "aria-keyshortcuts": "s" }), diagramOpener, state.opener);
+    put(this.bar, this.#variants, make("div", { class: "buttons" }, this.#runTools, this.#code.opener, share, helpButton(...HELP)));
+    about.after(new RunPuzzle(backend, this.#checker, offers));
+    verdict.append(this.#ending, this.#code.whose, this.#checker);
+    console.head.append(promptOf(backend));
+    centre.append(this.#how, new RunTransport(backend), branchesOf(backend));
+    extras.append(this.#code);
+    this.append(this.bar, this.notice, this.#view);
+
+    backend.frames.add(frame => this.#show(frame));
+    backend.busy.add(isBusy => { this.ariaBusy = String(isBusy); });
+    this.#code.opener.addEventListener("click", () => this.#code.hidden || state.want(false)); // The editor needs the whole height.
+    onEvent(this, "source", type => {
+      state.want(false);
+      this.#code.showSourceOf(type);
+    });
+    onEvent(this.#checker, "take-over", () => this.#takeOver());
+    onEvent(this.#checker, "valency", () => {
+      state.figures.wanted = "";
+      this.#valency.turnOn();
+    });
+  }
+
+  /** Leaves the open run, and gets the engine ready for the lab's own algorithms. It comes before each open. */
+  reset() {
+    this.#visits++;
+    this.backend.pause();
+    this.notice.tell();
+    this.#checker.stop();
+    this.#valency.turnOff();
+    this.#variants.forget();
+    this.backend.useCode(undefined).catch(error => error instanceof Stopped || this.notice.tell(error));
+  }
+
+  /** @type {(link: import("./types.js").Link, visit?: Visit) => Promise<boolean>} Resolves to whether there is something to see. */
+  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, puzzle, shows, valency }, { codeKey, resumes, showsFigure } = {}) {
+    const visit = this.#visits;
+    const work = new Work(folder, this.notice, codeKey, edits);
+    const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
+    const editsCode = needsCompiler || Boolean(resumes && work.isChanged);
+    this.#code.setWork(work, saved);
+    this.#view.state.figures.wanted = shows?.[0] ?? "";
+    this.#view.state.want(showsFigure ?? (editsCode ? false : undefined));
+    this.#view.console.clear();
+    this.#setPhase(needsCompiler ? "editing" : "loading");
+    const codeShown = this.#code.show(editsCode || (folder.kind === "model" && isWide.matches));
+    const [posed] = await Promise.all([puzzleOf(puzzle), needsCompiler && codeShown]);
+    if (visit !== this.#visits) return false;
+    this.backend.puzzle = posed;
+    if (needsCompiler) {
+      if (edits) this.notice.tell("This link carries code. Read it: it runs only when you press Run.");
+      else if (!work.isChanged && folder.kind === "own") await this.#code.run();
+      return true;
+    }
+    if (!saved || !await this.backend.open(saved)) return false;
+    if (!saved.setup.steered && !saved.branches) this.backend.playback.play();
+    if (valency && saved.setup.steered) this.#valency.turnOn();
+    return true;
+  }
+
+  /** @param {"loading" | "editing" | "running"} phase Before a run is open, only the code can be shown. */
+  #setPhase(phase) {
+    this.className = phase;
+    for (const part of [this.#variants, this.#runTools, this.#view.side, this.#view.centre]) part.hidden = phase !== "running";
+  }
+
+  /** @param {import("../run/backend.js").Frame} frame */
+  #show({ about, play }) {
+    const isSteered = play?.saved.setup.steered;
+    say(this.#ending, play?.ending ?? (!isSteered && play?.nextDue === undefined ? IDLE : ""));
+    if (!about) return;
+    this.#setPhase("running");
+    this.#view.about.title = about.paper;
+    put(this.#view.about, about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary);
+    put(this.#how, about.hasRoles && (isSteered ? HOW_TO_STEER : HOW_TO_WATCH));
+  }
+
+  /** Goes on from the moment that is shown, with the reader as the network. Watch leads back to the run as it was. */
+  async #takeOver() {
+    const controls = [this.#view.side, this.#view.centre, this.bar];
+    this.backend.pause();
+    this.notice.tell();
+    this.#variants.remember();
+    for (const control of controls) control.inert = true;
+    put(this.#checker.answer, "Taking over: the checker follows the run so far…");
+    await this.backend.tryTo({ do: "take-over" }, SECONDS_TO_TAKE_OVER);
+    put(this.#checker.answer);
+    for (const control of controls) control.inert = false;
+  }
+}
+
+customElements.define("run-player", RunPlayer);

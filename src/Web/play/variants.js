@@ -1,0 +1,64 @@
+// <run-variants> chooses which scenario or mutant runs, and who chooses its steps.
+import { button, make, put } from "../base/dom.js";
+import { start } from "./settings.js";
+import { puzzleOf } from "./site.js";
+
+/** @param {import("./types.js").Setup} setup */
+const keyOf = ({ name, steered }) => `${name} ${Boolean(steered)}`;
+
+export class RunVariants extends HTMLElement {
+  /** @type {Map<string, import("./types.js").Saved>} The runs that were left for another scenario or mode, by name and mode. */
+  #left = new Map();
+  #names = make("select", { "aria-label": "Scenario or mutant", "change": () => this.#switchTo() });
+  #watch = button("Watch", () => this.#switchTo(false));
+  #steer = button("Be the network", () => this.#switchTo(true));
+  #modes = make("div", { "class": "joined", "role": "group", "aria-label": "Who chooses the steps" }, this.#watch, this.#steer);
+  #backend;
+
+  /** @param {import("./engine-backend.js").EngineBackend} backend */
+  constructor(backend) {
+    super();
+    this.#backend = backend;
+    this.append(this.#names, this.#modes);
+    backend.frames.add(({ about, play }) => {
+      if (!about || !play) return;
+      const { setup } = play.saved;
+      put(this.#names, about.variants.map(name => make("option", { selected: name === setup.name }, name)));
+      this.#modes.hidden = !about.hasRoles;
+      this.#watch.ariaCurrent = String(!setup.steered);
+      this.#steer.ariaCurrent = String(Boolean(setup.steered));
+    });
+  }
+
+  /** Keeps the open run, for when the reader chooses its scenario and mode again. */
+  remember() {
+    const { saved } = this.#backend;
+    if (saved) this.#left.set(keyOf(saved.setup), saved);
+  }
+
+  forget() {
+    this.#left.clear();
+  }
+
+  /**
+   * A mutant shows its mistake only in some settings, so it starts with those.
+   * @returns {Promise<void>}
+   */
+  async #switchTo(steered = Boolean(this.#backend.saved?.setup.steered)) {
+    const before = this.#backend.saved?.setup;
+    const name = this.#names.value;
+    if (!before) return;
+    try {
+      const puzzle = await puzzleOf(name);
+      const kept = name === before.name && !puzzle ? { ...before, file: undefined, origin: undefined } : {};
+      const setup = { ...kept, ...(steered ? puzzle?.steered : puzzle?.watched), name, steered };
+      this.remember();
+      await start(this.#backend, this.#left.get(keyOf(setup)) ?? { setup });
+    } catch (error) {
+      this.#backend.notice.tell(error);
+    }
+    this.#names.value = this.#backend.saved?.setup.name ?? name;
+  }
+}
+
+customElements.define("run-variants", RunVariants);

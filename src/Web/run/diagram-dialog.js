@@ -1,0 +1,31 @@
+// The space-time diagram of a run, over the whole window.
+import { closingButton, openDialog } from "../base/dialogs.js";
+import { button, download, make, put } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
+import { SpaceTimeDiagram } from "../diagram/diagram.js";
+
+const PLACE_FOR_DATA = '<script type="application/json" id="data">';
+
+/**
+ * @param {import("./backend.js").Backend} backend
+ * @param {{property?: string, at?: number}} upTo The violation of a property, a time, or else now.
+ */
+export async function openDiagram(backend, upTo = {}) {
+  const title = make("h2", {}, "Drawing…");
+  const close = closingButton([backend.isLive ? "Back to now " : "Close ", make("kbd", {}, "Esc")], undefined, { class: "primary" });
+  const dialog = openDialog("whole", "Space-time diagram", make("div", { class: "head" }, title, close));
+  const closed = new AbortController();
+  dialog.addEventListener("close", () => closed.abort());
+  try {
+    const data = await backend.diagram(upTo, closed.signal);
+    const diagram = dialog.appendChild(new SpaceTimeDiagram(JSON.parse(data)));
+    const savePage = () => backend.diagramPage().then(
+      page => download("diagram.html", page.replace(PLACE_FOR_DATA, () => PLACE_FOR_DATA + data)), error => put(title, messageOf(error)));
+    put(title, backend.isLive ? "You are looking at the past. The cluster keeps running." : "The run so far");
+    title.after(button("Save as page", savePage), button("Save as image", async () => download("diagram.png", await diagram.toImage())));
+    if (upTo.at || (!upTo.property && diagram.chosen < 0)) diagram.choose(diagram.count - 1, true);
+    diagram.focus();
+  } catch (error) {
+    put(title, messageOf(error));
+  }
+}

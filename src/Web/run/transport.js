@@ -1,0 +1,72 @@
+// <run-transport> plays, steps and goes back, along a time line with named events.
+import { button, make, onEvent, say } from "../base/dom.js";
+import { RunEvents } from "./events.js";
+
+const SPEEDS = { slow: 0.4, normal: 1, fast: 4, fastest: 1000 };
+
+export class RunTransport extends HTMLElement {
+  #play = button("Play", () => this.#toggle(), { "class": "primary", "aria-keyshortcuts": "p" });
+  #slider = make("input", { "type": "range", "min": 0, "max": 0, "aria-label": "The moment that is shown", "input": () => this.#slide() });
+  #events = new RunEvents();
+  #clock = make("span", { class: "clock" });
+  /** @type {number | undefined} Where the slider is, while the back end has not got there yet. */
+  #wanted;
+  #backend;
+
+  /** @param {import("./backend.js").Backend & {playback: import("./playback.js").Playback}} backend */
+  constructor(backend) {
+    super();
+    this.#backend = backend;
+    const speed = make("select", { "aria-label": "Speed", "change": () => { backend.playback.speed = Number(speed.value); } },
+      Object.entries(SPEEDS).map(([name, value]) => make("option", { value, selected: value === 1 }, name)));
+    const steps = make("div", { class: "joined" },
+      button("Back", () => this.#step("back"), { "aria-keyshortcuts": "ArrowLeft" }),
+      button("Step", () => this.#step("step"), { "aria-keyshortcuts": "ArrowRight" }));
+    this.className = "head";
+    this.append(this.#play, steps, speed, make("div", { class: "track" }, this.#slider, this.#events), this.#clock);
+    backend.frames.add(frame => this.#show(frame));
+    backend.ticks.add(() => say(this.#play, backend.playback.isPlaying ? "Pause" : "Play"));
+    onEvent(this.#events, "jump", at => {
+      this.#slider.valueAsNumber = at;
+      this.#slide();
+    });
+  }
+
+  /** @param {import("./backend.js").Frame} frame */
+  #show({ events, play }) {
+    if (!play) return;
+    this.#events.show(events, 0, play.length);
+    this.#slider.max = String(play.length);
+    if (this.#wanted === undefined) this.#slider.valueAsNumber = play.at;
+    this.#slider.ariaValueText = play.name;
+    say(this.#clock, play.name);
+  }
+
+  async #toggle() {
+    const { playback, frame } = this.#backend;
+    if (playback.isPlaying) return playback.pause();
+    if (frame?.play?.ending) await this.#backend.tryTo({ do: "go", to: 0 });
+    playback.play();
+  }
+
+  /** @param {string} direction */
+  #step(direction) {
+    this.#backend.pause();
+    this.#backend.tryTo({ do: direction });
+  }
+
+  /** A drag asks for many moments. Only the last one that is wanted when the back end is free is shown. */
+  async #slide() {
+    const isBusy = this.#wanted !== undefined;
+    this.#wanted = this.#slider.valueAsNumber;
+    this.#backend.pause();
+    if (isBusy) return;
+    for (let shown = -1; shown !== this.#wanted;) {
+      shown = this.#wanted;
+      await this.#backend.tryTo({ do: "go", to: shown });
+    }
+    this.#wanted = undefined;
+  }
+}
+
+customElements.define("run-transport", RunTransport);

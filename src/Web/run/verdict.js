@@ -1,0 +1,76 @@
+// <run-verdict> is one line that opens. It says "holds" only for what has been judged up to a moment ago.
+// It raises the event "restart" when the reader wants a run that can be judged from its beginning.
+import { button, make, say, update } from "../base/dom.js";
+import { openDiagram } from "./diagram-dialog.js";
+
+/** @typedef {NonNullable<import("./backend.js").ScenarioFrame["verdicts"]>[number]} Verdict */
+
+/** @type {Record<string, string>} The gravest first. */
+const SIGNS = { broken: "✗", notJudged: "?", holds: "✓", idle: "–" };
+
+/** @type {(gravest: Verdict[], time: string) => string} */
+function headlineOf([first, ...others], time) {
+  const count = others.length + 1;
+  switch (first?.standing) {
+    case "broken": return count === 1 ? `${first.name} is broken` : `${count} properties are broken`;
+    case "notJudged": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
+    case "holds": return count === 1 ? "1 property holds" : `${count} properties hold`;
+    default: return "Not judged";
+  }
+}
+
+/** @param {Verdict} verdict */
+const entryOf = ({ name, standing, claim, sentence }) => make("li", { class: standing },
+  make("b", {}, `${SIGNS[standing]} ${name}`, (standing === "idle" || standing === "notJudged") && ": not judged"),
+  make("p", {}, claim), make("p", { class: "hint" }, sentence));
+
+export class RunVerdict extends HTMLElement {
+  #line = make("summary", { "aria-live": "polite" });
+  #judged = make("p", { class: "hint" });
+  #properties = make("ol", { class: "scroll", tabindex: 0 });
+  #details = make("details", { toggle: () => this.#show() }, this.#line, this.#judged, this.#properties);
+  #findings = make("div", { class: "findings stack" });
+  #backend;
+
+  /** @param {import("./backend.js").Backend} backend */
+  constructor(backend) {
+    super();
+    this.#backend = backend;
+    this.append(this.#details, this.#findings);
+    backend.frames.add(() => this.#show());
+  }
+
+  #show() {
+    const { scenario, isConnected } = this.#backend;
+    /** @type {Verdict[]} */
+    const verdicts = (scenario?.verdicts ?? []).map(verdict =>
+      isConnected || verdict.standing !== "holds" ? verdict : { ...verdict, standing: "notJudged", sentence: "The page has lost the lab." });
+    const standing = Object.keys(SIGNS).find(wanted => verdicts.some(verdict => verdict.standing === wanted)) ?? "idle";
+    const gravest = verdicts.filter(verdict => verdict.standing === standing);
+    const time = this.#backend.nameOf(Math.min(...gravest.map(verdict => verdict.at ?? 0)));
+    this.className = standing;
+    say(this.#line, `${SIGNS[standing]} ${headlineOf(gravest, time)}`);
+    this.#showFindings(verdicts);
+    if (!this.#details.open) return;
+    const judged = { broken: `Broken at ${time}.`, holds: `Judged up to ${time}.` }[standing];
+    say(this.#judged, scenario?.verdicts?.length === 0 ? "It has no properties that can be judged here." : judged);
+    update(this.#properties, verdicts.map(verdict => ({ ...verdict, at: 0 })), () => verdicts.map(entryOf));
+  }
+
+  /** @param {Verdict[]} verdicts */
+  #showFindings(verdicts) {
+    const { isLive, scenario, commands } = this.#backend;
+    const hasRoles = Boolean(isLive && scenario?.stage);
+    const broken = verdicts.filter(verdict => verdict.standing === "broken");
+    const doubts = new Map(verdicts.filter(verdict => verdict.standing === "notJudged").map(doubt => [doubt.sentence, doubt.needsFreshStart]));
+    const restart = () => hasRoles && commands.find("scenario", "start")
+      && button("Start afresh…", () => this.dispatchEvent(new CustomEvent("restart", { bubbles: true })));
+    update(this.#findings, [broken, ...doubts], () => [
+      broken.map(({ name, sentence }) => make("p", {}, make("b", {}, `${name}: `), sentence, " ",
+        hasRoles && button("Show that moment", () => openDiagram(this.#backend, { property: name }), { class: "primary" }))),
+      [...doubts].map(([sentence, needsFreshStart]) => make("p", {}, sentence, " ", needsFreshStart && restart())),
+    ]);
+  }
+}
+
+customElements.define("run-verdict", RunVerdict);
