@@ -76,6 +76,8 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
             case "next" or "step":
                 Run.Step();
                 break;
+            case "stay":
+                break;
             case "back":
                 GoBack();
                 break;

@@ -46,7 +46,7 @@ public sealed class FrontPageTests
             topics.SelectMany(topic => topic!["lessons"]?.AsArray() ?? []).Select(name => $"{name}").Distinct());
     }
 
-    /// <summary>How long the page takes for a gap between two moments at normal speed, as <c>transport.js</c> has it.</summary>
+    /// <summary>How long the page takes for a gap between two moments at normal speed, as <c>playback.js</c> has it.</summary>
     private static TimeSpan TimeFor(long gapMicros, List<JsonNode> turns)
     {
         var isRoutine = turns.Count > 0 && turns.TakeLast(4).All(turn => turn.Text("why").Length == 0 && !turn.Flag("isAsked"));

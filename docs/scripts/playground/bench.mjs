@@ -31,14 +31,14 @@ async function firstVisits() {
     });
     const start = performance.now();
     await page.goto(address, { waitUntil: "commit" });
-    await shows(page, "#gallery", "Raft");
+    await shows(page, ".gallery", "Raft");
     figures.gallery.push(performance.now() - start);
     await page.evaluate(() => { location.hash = "raft"; });
-    await shows(page, "#headline", "3 of 3 up");
+    await shows(page, ".headline", "3 of 3 up");
     figures.moves.push(performance.now() - start);
-    await page.fill("#line", "node kill n1");
-    await page.press("#line", "Enter");
-    await shows(page, "#headline", "2 of 3 up");
+    await page.fill(".prompt input", "node kill n1");
+    await page.press(".prompt input", "Enter");
+    await shows(page, ".headline", "2 of 3 up");
     figures.answers.push(performance.now() - start);
     figures.bytes.push(bytes);
     await page.close();
@@ -54,8 +54,8 @@ async function steps() {
   const page = await browser.newPage();
   const saved = { setup: { name: "raft", users: "busy" }, branches: [["@2500000"]] };
   await page.goto(`${address}#1/${deflateSync(JSON.stringify({ saved })).toString("base64url")}`);
-  await shows(page, "#headline", "3 of 3 up");
-  console.log(`a run of ${await page.getAttribute("#slider", "max")} steps`);
+  await shows(page, ".headline", "3 of 3 up");
+  console.log(`a run of ${await page.getAttribute(".track input", "max")} steps`);
   for (const button of ["step", "back"]) {
     const times = [];
     for (let click = 0; click < 100; click++) {
@@ -78,17 +78,17 @@ async function steps() {
 async function edits(name) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 860 } });
   await page.goto(`${address}#${name}`);
-  await shows(page, "#headline", " up");
-  if (!await page.isVisible("#code")) await page.click("#open-code");
+  await shows(page, ".headline", " up");
+  if (!await page.isVisible("run-code")) await page.click("button:text-is('Code')");
   const times = [];
   for (let edit = 0; edit < 6; edit++) {
-    await page.click("#editor .view-lines");
+    await page.click(".editor .view-lines");
     await page.keyboard.press("Control+End");
     await page.keyboard.insertText(`// ${edit}\n`);
     times.push(await timed(async () => {
-      await page.click("#check-code");
-      await shows(page, "#code-status", "Your version runs");
-      await shows(page, "#answer", "can break");
+      await page.click("button:text-is('Check')");
+      await shows(page, "run-code > [role=status]", "Your version runs");
+      await shows(page, ".answer", "can break");
     }));
   }
   report(`${name}, the first edit`, times.slice(0, 1));

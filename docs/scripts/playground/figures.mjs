@@ -41,10 +41,10 @@ const page = await browser.newPage();
 await page.goto(address);
 for (const [name, { shows: titles, valency }] of Object.entries(JSON.parse(readFileSync(new URL("figures.json", folder), "utf8")))) {
   await page.goto(`${address}#`);
-  await page.waitForSelector("#gallery");
+  await page.waitForSelector(".gallery");
   await page.goto(`${address}#figure/${name}`);
   await page.waitForSelector("[data-screen=run]", { timeout: 120_000 });
-  await shows(page, "#idea nav", valency ? "Lemma 2" : titles[0]);
+  await shows(page, "figure-tabs nav", valency ? "Lemma 2" : titles[0]);
   const all = await page.evaluate(async () => (await import("./play/session.js")).session.frame.scenarios[0].figures);
   const still = await page.evaluate(stillOf, titles.map(title => all.find(figure => figure.title === title)));
   writeFileSync(new URL(`${name}.svg`, folder), `${still}\n`);

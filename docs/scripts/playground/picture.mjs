@@ -22,7 +22,7 @@ async function shoot(delay) {
 
 /** @param {string} text What the newest step says when it stops. */
 async function stepUntil(text) {
-  for (let steps = 0; steps < 60 && !(await page.textContent("#steps")).slice(0, 220).includes(text); steps++) {
+  for (let steps = 0; steps < 60 && !(await page.textContent("run-steps")).slice(0, 220).includes(text); steps++) {
     await page.keyboard.press("ArrowRight");
     await shoot(STEP_MS);
   }
@@ -30,16 +30,16 @@ async function stepUntil(text) {
 }
 
 await page.goto(`${address}#raft`);
-await shows(page, "#headline", "3 of 3 up");
-await page.click("#open-settings");
+await shows(page, ".headline", "3 of 3 up");
+await page.click("button:text-is('Settings')");
 await page.selectOption("[name=users]", "none");
 await page.click("text=Apply");
 await shoot(STEP_MS);
-await page.click("#play");
+await page.click("run-transport .primary");
 frames.length = 0;
 await stepUntil("leads term 1");
 await stepUntil("commit");
-await page.click("#kill-leader");
+await page.click("text=Kill the leader");
 await shoot(LOOK_MS);
 await stepUntil("leads term 2");
 await browser.close();

@@ -89,19 +89,19 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         await page.Press("Run this");
         await page.Press("b) No, n3 has to store it too.");
         await page.Press("Run this");
-        await page.Shows("#lesson", "You chose b, but it was a) Yes, n1 and n2 are enough.");
-        await page.Shows("#lesson", "Why not b: The write is sent to all three replicas");
-        await page.Shows("#lesson .transcript", "is on n1, n2");
+        await page.Shows(".lesson", "You chose b, but it was a) Yes, n1 and n2 are enough.");
+        await page.Shows(".lesson", "Why not b: The write is sent to all three replicas");
+        await page.Shows(".lesson .transcript", "is on n1, n2");
         await page.Shows(".side:has([data-node=n1]) ~ .side [data-node=n3]");
-        var (ring, panel) = (await page.Locator("#stage").BoundingBoxAsync(), await page.Locator("#lesson").BoundingBoxAsync());
+        var (ring, panel) = (await page.Locator("actor-stage").BoundingBoxAsync(), await page.Locator(".lesson").BoundingBoxAsync());
         Assert.True(ring!.X + ring.Width <= panel!.X && panel.Y + panel.Height <= 720);
 
         await Says(lab, "lesson next", "Step 2 of 4");
-        await page.Shows("#lesson", "Choose availability");
+        await page.Shows(".lesson", "Choose availability");
         await Says(lab, $"lesson load {await Save(lab, Own)}", "");
-        await page.Shows("#lesson h2", "<b>Mine</b>");
+        await page.Shows(".lesson h2", "<b>Mine</b>");
         await page.Press("Close the lesson");
-        await page.Locator("#lesson").WaitForAsync(new() { State = Microsoft.Playwright.WaitForSelectorState.Hidden });
+        await page.Locator(".lesson").WaitForAsync(new() { State = Microsoft.Playwright.WaitForSelectorState.Hidden });
         Assert.Empty(browser.Errors);
     }
 

@@ -38,16 +38,16 @@ public sealed partial class HeldTimeSpecs
         await StepUntil(page, "selects the proposal number 1.n3");
         await page.Shows(".tally", "promises 0 of 2");
         await page.Shows(".flight", "Prepare");
-        await watcher.Shows("#steps li", "selects the proposal number 1.n3");
-        await watcher.Shows("#watching");
+        await watcher.Shows("run-steps li", "selects the proposal number 1.n3");
+        await watcher.Shows("header .hint", "This link only watches");
         Assert.Equal(403, await watcher.EvaluateAsync<int>(
-            "async () => (await import('/live/lab.js')).lab.engine.execute({ palette: 'time', command: 'step' }).next()"
+            "document.querySelector('run-view').backend.execute({ palette: 'time', command: 'step' }).next()"
                 + ".catch(e => e.status)"));
 
         await StepUntil(page, "concludes that red is chosen");
         Assert.Contains("concludes that red is chosen", await Says(lab, "time until decision --or-past"), StringComparison.Ordinal);
         await Says(lab, "time resume");
-        await page.Shows("#operations li:has-text('answered')", "propose blue → red is chosen");
+        await page.Shows(".operations li:has-text('answered')", "propose blue → red is chosen");
         await Says(lab, "live verdict decree");
 
         await lab.Until(
@@ -59,18 +59,18 @@ public sealed partial class HeldTimeSpecs
     {
         await Says(lab, "scenario start raft");
         await Says(lab, "time pause", "raft put colour blue", "time until decision --timeout 100s");
-        await page.Shows("#headline", "leads");
+        await page.Shows(".headline", "leads");
         await page.Press("Kill the leader");
         await page.Shows(".node.down");
         var dead = await page.GetAttributeAsync(".node.down", "data-node");
-        await page.SelectOptionAsync("#until", "RequestVote");
+        await page.SelectOptionAsync("lab-time select", "RequestVote");
         await page.Did("time until RequestVote");
         await page.Shows(".tally", "votes 1 of 2");
         await page.Shows(".actor[title*=timer]");
 
         var term = TermIn(await StepUntil(page, "grants its vote"));
         await page.Locator(".flight[aria-label^='RequestVoteReply']").Last.ClickAsync();
-        await page.Shows("#node-menu code", "VoteGranted = true");
+        await page.Shows(".menu code", "VoteGranted = true");
         await page.Press("Drop it");
         await page.Did("time drop");
 
@@ -92,15 +92,15 @@ public sealed partial class HeldTimeSpecs
     private static async Task SaveTheDiagram(LiveBrowser browser, IPage page)
     {
         await page.Press("Diagram");
-        await page.Shows("#past-title", "the past");
-        const string chosen = "window => window.diagram.sentence(window.diagram.chosen)";
-        var shown = await page.EvaluateAsync<string>($"({chosen})(document.querySelector('iframe').contentWindow)");
+        await page.Shows(".whole h2", "the past");
+        const string chosen = "diagram => diagram.sentence(diagram.chosen)";
+        var shown = await page.EvaluateAsync<string>($"({chosen})(document.querySelector('space-time-diagram'))");
         Assert.Equal("PNG"u8.ToArray(), (await File.ReadAllBytesAsync(await page.Save("Save as image")))[1..4]);
 
         var path = await page.Save("Save as page");
         File.Move(path, $"{path}.html");
         var saved = await browser.Open(new Uri($"{path}.html").AbsoluteUri);
-        Assert.Equal(shown, await saved.EvaluateAsync<string>($"({chosen})(window)")); // a saved page opens on the last highlight
+        Assert.Equal(shown, await saved.EvaluateAsync<string>($"({chosen})(window.diagram)")); // it opens on the last highlight
         await saved.CloseAsync();
         await page.CloseAsync();
     }
@@ -122,11 +122,11 @@ public sealed partial class HeldTimeSpecs
     {
         for (var step = 0; step < MaxSteps; step++)
         {
-            await page.ClickAsync("#step");
+            await page.ClickAsync("button:text-is('Step')");
             await page.Did("time step");
-            if (await page.InnerTextAsync("#done li:first-child") is var line && line.Contains(words, StringComparison.Ordinal))
+            if (await page.InnerTextAsync(".done li:first-child") is var line && line.Contains(words, StringComparison.Ordinal))
             {
-                await page.Shows("#steps li:first-child", words);
+                await page.Shows("run-steps li:first-child", words);
                 return line;
             }
         }

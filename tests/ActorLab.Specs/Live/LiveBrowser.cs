@@ -60,7 +60,7 @@ internal static class LiveSteps
     public static Task Press(this IPage page, string button) => page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
 
     /// <summary>Waits until the newest action is this command, and has succeeded.</summary>
-    public static Task Did(this IPage page, string command) => page.Shows("#done li:first-child:has(.good)", $"pbm {command}");
+    public static Task Did(this IPage page, string command) => page.Shows(".done li:first-child:has(.good)", $"pbm {command}");
 
     /// <summary>Writes through the form that a node's menu offers.</summary>
     public static async Task Put(this IPage page, string node, string key, string value, string timeout, string answer)

@@ -20,35 +20,35 @@ public sealed class LivePageSpecs
             "--settings", "actorlab.raft.election-timeout-earliest=1s", "actorlab.raft.election-timeout-latest=2s", "actorlab.raft.heartbeat-interval=200ms");
         await using var browser = await LiveBrowser.Start();
         var page = await browser.Open(await lab.NewLink());
-        await page.Shows("#headline", "leads, 5 of 5 up");
+        await page.Shows(".headline", "leads, 5 of 5 up");
         Assert.Equal(5, await page.Locator(".node").CountAsync());
 
         await CutOffTheLowerTwo(page);
         await page.Did("partition split 'n1,n2,n3|n4,n5'");
         await page.Shows(".side[data-nodes='n4,n5'] .node[data-node=n4]", "candidate");
         await page.Put("n4", "colour", "red", "1s", "no effect");
-        await page.Shows("#operations li:has-text('refused')", "put colour red");
+        await page.Shows(".operations li:has-text('refused')", "put colour red");
         await page.PressAsync(".node[data-node=n1]", "Enter");
-        await page.Locator("[data-link='n1>n4'].cut").PressAsync("Enter");
-        await page.Shows("#done li:first-child", "11 of 20");
+        await page.Locator("text=Heal → n4").PressAsync("Enter");
+        await page.Shows(".done li:first-child", "11 of 20");
         await page.Press("Heal all links");
         await page.Put("n4", "colour", Markup, "60s", "done");
         var script = await page.Save("Save script");
 
         await page.Press("Break a mutant");
         await page.Press("Break snapshot:drops-channel-state");
-        await page.Shows("#verdict.broken", "and 0 in channels");
+        await page.Shows("run-verdict.broken", "and 0 in channels");
         Assert.Equal(1, (await lab.Pbm("live verdict mutant:snapshot:drops-channel-state")).Exit);
         await page.Press("Show that moment");
-        await page.FrameLocator("iframe").GetByText("Recorded Total is false from here on").WaitForAsync();
-        await page.Shows("#past-title", "the past");
+        await page.Locator("space-time-diagram").GetByText("Recorded Total is false from here on").WaitForAsync();
+        await page.Shows(".whole h2", "the past");
         await page.Keyboard.PressAsync("Escape");
         await page.Press("raft");
 
         await page.Press("Kill the leader");
         await page.Shows(".node.down");
-        await page.Shows("#headline", "leads, 4 of 5 up");
-        await page.Shows("#verdict.holds", "6 properties hold");
+        await page.Shows(".headline", "leads, 4 of 5 up");
+        await page.Shows("run-verdict.holds", "6 properties hold");
         var plan = FaultJson.Read(await File.ReadAllTextAsync(await page.Save("Save fault plan")));
         Assert.Equal(["Cut", "Cut", "Heal", "Crash"], plan.Schedule.Select(fault => fault.Action.GetType().Name).Where(name => name != "SetLinks"));
 
@@ -57,7 +57,7 @@ public sealed class LivePageSpecs
         Assert.Equal(0, (await lab.Pbm("raft delete colour --timeout 60s")).Exit);
         await RunScript(lab, script);
         Assert.Equal(Markup, (await lab.Pbm("raft get colour --timeout 60s")).Output.Trim());
-        await page.Shows("#verdict.holds", "6 properties hold");
+        await page.Shows("run-verdict.holds", "6 properties hold");
         Assert.Empty(browser.Errors);
     }
 
@@ -69,26 +69,26 @@ public sealed class LivePageSpecs
         await using var browser = await LiveBrowser.Start();
         var link = await lab.NewLink();
         var page = await browser.Open(link);
-        await page.Shows("#headline", "n1 leads");
+        await page.Shows(".headline", "n1 leads");
         Assert.DoesNotContain("#", page.Url, StringComparison.Ordinal);
         await OnlyItsOwnRequestsAreServed(lab, await page.EvaluateAsync<string>("sessionStorage.token"));
 
         Assert.Equal(0, (await lab.Pbm($"raft put \"{Markup}\" {new string('x', 1 << 20)} --timeout 60s")).Exit);
-        await page.Shows("#operations li", Markup);
-        await page.Shows("#verdict.holds", "3 properties hold");
+        await page.Shows(".operations li", Markup);
+        await page.Shows("run-verdict.holds", "3 properties hold");
         Assert.Equal(0, await page.Locator("main img").CountAsync());
 
         var second = await browser.Open(link);
-        await second.Shows("#notice", "already used");
+        await second.Shows("page-notice", "already used");
         await lab.Pbm("live close");
-        await page.Shows("#notice", "live link");
-        await page.Shows("#verdict.notJudged", "Not judged since");
+        await page.Shows("page-notice", "live link");
+        await page.Shows("run-verdict.notJudged", "Not judged since");
 
         await second.EvaluateAsync("link => { location.href = link; }", await lab.NewLink());
-        await second.Shows("#verdict.holds");
+        await second.Shows("run-verdict.holds");
         await lab.End();
-        await second.Shows("#notice", "The lab has ended");
-        await second.Shows("#verdict.notJudged", "Not judged since");
+        await second.Shows("page-notice", "The lab has ended");
+        await second.Shows("run-verdict.notJudged", "Not judged since");
         Assert.Empty(Directory.GetFiles(lab.Folder, "*.turns", SearchOption.AllDirectories));
         Assert.Empty(browser.Errors);
     }
@@ -102,11 +102,11 @@ public sealed class LivePageSpecs
         var page = await browser.Open(await lab.NewLink());
 
         Assert.Equal(0, (await lab.Pbm("live load crdt 20")).Exit);
-        await page.Shows("#verdict.holds");
+        await page.Shows("run-verdict.holds");
 
         // The judge knows of no such add, so to it the replicas have made one up.
         Assert.Equal(0, (await lab.Pbm("crdt counter add load 1000000")).Exit);
-        await page.Shows("#verdict.broken", "Counter");
+        await page.Shows("run-verdict.broken", "Counter");
         Assert.Equal(1, (await lab.Pbm("live verdict crdt")).Exit);
         Assert.Empty(browser.Errors);
     }

@@ -36,9 +36,9 @@ public sealed class CloneSpecs
             var address = Regex.Match(line, @"http\S+").Value;
             await using var browser = await LiveBrowser.Start();
             var page = await browser.Open($"{address}#puzzle/paxos:makes-up-a-value");
-            await page.Shows("#puzzle", "Break Nontriviality. It can be done in 7 steps.");
+            await page.Shows("run-puzzle", "Break Nontriviality. It can be done in 7 steps.");
             await page.Visit("#raft");
-            await page.Shows("#steps li", "election timer expires");
+            await page.Shows("run-steps li", "election timer expires");
             Assert.Empty(browser.Errors);
 
             using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });

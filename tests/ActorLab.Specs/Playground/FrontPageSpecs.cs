@@ -11,19 +11,19 @@ public sealed class FrontPageSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open();
-        await page.FillAsync("#gallery input[type=search]", "NAKAMOTO");
-        await page.Shows("#gallery .topic[href='#chain']", "Bitcoin");
-        Assert.False(await page.IsVisibleAsync("#gallery .topic[href='#raft']"));
+        await page.FillAsync(".gallery input[type=search]", "NAKAMOTO");
+        await page.Shows(".gallery .topic[href='#chain']", "Bitcoin");
+        Assert.False(await page.IsVisibleAsync(".gallery .topic[href='#raft']"));
 
         (string Address, string Opens)[] names =
         [
             ("bitcoin", "chain"), ("FLP", "first-come"), ("two-phase-commit", "commit"), ("Raft", "raft"),
             ("steer/Chandy-Lamport", "snapshot"), ("lamport", "lamport"), ("twophase", "twophase"),
         ];
-        const string Read = "async ([script, address]) => (await (await import(script)).readLink(address)).saved.setup.name";
         foreach (var (address, opens) in names)
         {
-            Assert.Equal(opens, await page.EvaluateAsync<string>(Read, new[] { $"{site.Address}play/links.js", address }));
+            await page.Visit($"#{address}");
+            await page.HasOpened(opens);
         }
 
         Assert.Empty(site.Errors);
@@ -39,7 +39,7 @@ public sealed class FrontPageSpecs
             var page = await site.Open();
             await page.AddInitScriptAsync($"delete globalThis.{feature}");
             await page.ReloadAsync();
-            await page.Shows("#notice", $"needs {feature}");
+            await page.Shows("page-notice", $"needs {feature}");
         }
     }
 }

@@ -11,23 +11,23 @@ public sealed class LearningSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#lesson/nothing");
-        await page.Shows("#notice", "no lesson called");
-        await page.Shows("#gallery a[href='#lesson/acid']", "need real processes: lab learn acid");
-        await page.ClickAsync("#gallery a[href='#lesson/byzantine-generals']");
-        await page.ClickAsync("#lesson .answers button:has-text('heard the lie')");
+        await page.Shows("page-notice", "no lesson called");
+        await page.Shows(".gallery a[href='#lesson/acid']", "need real processes: lab learn acid");
+        await page.ClickAsync(".gallery a[href='#lesson/byzantine-generals']");
+        await page.ClickAsync(".lesson .answers button:has-text('heard the lie')");
         await page.Press("Run this");
-        await page.Shows("#lesson .why.not", "majority of its four reports");
+        await page.Shows(".lesson .why.not", "majority of its four reports");
         await page.Press("Next step");
-        await page.Shows("#lesson", "step 2 of");
+        await page.Shows(".lesson", "step 2 of");
         await page.Visit("#");
-        await page.ClickAsync("#gallery a[href='#lesson/byzantine-generals']");
-        await page.Shows("#lesson", "step 2 of");
+        await page.ClickAsync(".gallery a[href='#lesson/byzantine-generals']");
+        await page.Shows(".lesson", "step 2 of");
         await page.ReloadAsync();
         await page.Press("Go on without predicting");
         await page.Press("Run this");
-        await page.Shows("#lesson .why", "cannot tell the two cases apart");
+        await page.Shows(".lesson .why", "cannot tell the two cases apart");
         await page.Press("Start over");
-        await page.Shows("#lesson", "step 1 of");
+        await page.Shows(".lesson", "step 1 of");
 
         await page.Visit("#lesson/attacks");
         for (var skipped = 0; skipped < 2; skipped++)
@@ -38,7 +38,7 @@ public sealed class LearningSpecs
 
         await page.Press("Go on without predicting");
         await page.Press("Run this");
-        await page.Shows("#lesson .why", "makes up any deficit");
+        await page.Shows(".lesson .why", "makes up any deficit");
         Assert.Empty(site.Errors);
     }
 }

@@ -25,7 +25,7 @@ public sealed class PlaygroundSpecs
         await page.ReloadAsync();
         await page.Visit("#raft");
 
-        await page.Shows("#notice", "refused to start the playground's web worker");
+        await page.Shows("page-notice", "refused to start the playground's web worker");
     }
 
     [ProgramFact("chromium", "chromium")]
@@ -35,44 +35,46 @@ public sealed class PlaygroundSpecs
         var engineMayLoad = new TaskCompletionSource();
         site.Packs = engineMayLoad.Task;
         var page = await site.Open();
-        await page.ClickAsync("#gallery a[href='#raft']");
-        await page.Shows("#steps li", "election timer expires");
+        await page.ClickAsync(".gallery a[href='#raft']");
+        await page.Shows("run-steps li", "election timer expires");
         engineMayLoad.SetResult();
 
-        await page.SelectOptionAsync("#speed", "fastest");
-        await page.Shows("#headline", "leads, 3 of 3 up");
+        await page.SelectOptionAsync("run-transport select", "fastest");
+        await page.Shows(".headline", "leads, 3 of 3 up");
         await page.Press("Pause");
         await page.Press("Kill the leader");
-        await page.Shows("#headline", "2 of 3 up");
+        await page.Shows(".headline", "2 of 3 up");
         Assert.InRange(site.Served.Sum(file => file.Bytes), 1, 5_000_000);
         await page.Press("Back");
-        await page.Shows("#headline", "3 of 3 up");
-        await page.FillAsync("#line", "raft put colour <img/src=x>");
-        await page.PressAsync("#line", "Enter");
-        await page.Shows("#done li:first-child:not(:has(.good))", "Waiting for n1");
-        await page.Shows("#steps li", "<img/src=x>");
+        await page.Shows(".headline", "3 of 3 up");
+        await page.FillAsync(".prompt input", "raft put colour <img/src=x>");
+        await page.PressAsync(".prompt input", "Enter");
+        await page.Shows(".done li:first-child:not(:has(.good))", "Waiting for n1");
+        await page.Shows("run-steps li", "<img/src=x>");
         await page.Press("Compare…");
-        await page.Shows("#sheet td", "down");
+        await page.Shows(".sheet td", "down");
         await page.Keyboard.PressAsync("Escape");
         await page.Press("Diagram");
-        await page.Shows("#past-title", "The run so far");
+        await page.Shows(".whole h2", "The run so far");
         await page.Keyboard.PressAsync("Escape");
 
-        var steps = await page.InnerTextAsync("#steps");
+        await page.Press("Log of steps");
+        var steps = await page.InnerTextAsync("run-steps");
         var other = await site.Open(await page.Link());
         await page.ReloadAsync();
-        await page.Shows("#branches", "B:");
+        await page.Shows(".branches", "B:");
         await page.Press("Be the network");
-        await page.Shows(".steered #offers button");
+        await page.Shows(".steered run-offers button");
         await page.Press("Watch");
-        await page.Shows("#branches", "B:");
+        await page.Shows(".branches", "B:");
         await page.ClickAsync("h1 a");
-        await page.Shows("#gallery");
+        await page.Shows(".gallery");
         await page.GoBackAsync();
         foreach (var again in new[] { other, page })
         {
-            await again.Shows("#branches", "B:");
-            Assert.Equal(steps, await again.InnerTextAsync("#steps"));
+            await again.Shows(".branches", "B:");
+            await again.Press("Log of steps");
+            Assert.Equal(steps, await again.InnerTextAsync("run-steps"));
         }
 
         Assert.Empty(site.Errors);
@@ -84,14 +86,14 @@ public sealed class PlaygroundSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#figure/two-phase-commit");
-        await page.Shows("#idea .warn", "IN DOUBT");
+        await page.Shows("figure-tabs .warn", "IN DOUBT");
         await page.Press("Take over from here");
-        await page.Shows(".steered #idea .warn", "IN DOUBT");
+        await page.Shows(".steered figure-tabs .warn", "IN DOUBT");
         await page.Visit("#steer/first-come");
         await page.Press("Colour by valency");
-        await page.Shows("#idea p", "Bivalent initial configurations: 4 of 8");
-        await page.Locator("#idea .purple[role=button]").First.ClickAsync();
-        await page.Shows("#idea p", "This configuration is bivalent");
+        await page.Shows("figure-tabs p", "Bivalent initial configurations: 4 of 8");
+        await page.Locator("figure-tabs .purple[role=button]").First.ClickAsync();
+        await page.Shows("figure-tabs p", "This configuration is bivalent");
         Assert.Empty(site.Errors);
     }
 
@@ -110,9 +112,9 @@ public sealed class PlaygroundSpecs
             var (scenario, options) = new SimulationRequest(name, new Dictionary<string, int>(), 3, time, time / 2, "all", null).Build();
             var setup = $$"""{"name": "{{name}}", "seed": 3, "faults": "all", "users": "busy", "millis": 1000}""";
             await page.Visit(ServedSite.LinkTo($$$"""{"saved": {"setup": {{{setup}}}, "branches": [["@1000000"]]}}"""));
-            await page.Shows("#ending", $"{Simulator.Run(scenario, options).TraceHash:x32}");
+            await page.Shows(".ending", $"{Simulator.Run(scenario, options).TraceHash:x32}");
             await page.Press("Be the network");
-            await page.Shows(".steered #offers button");
+            await page.Shows(".steered run-offers button");
         }
 
         Assert.Empty(site.Errors);
@@ -124,18 +126,18 @@ public sealed class PlaygroundSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#puzzle/paxos:makes-up-a-value");
-        await page.Shows("#puzzle", "Break Nontriviality. It can be done in 7 steps.");
+        await page.Shows("run-puzzle", "Break Nontriviality. It can be done in 7 steps.");
         await page.Press("Can it still break?");
-        await page.Shows("#answer", "Nontriviality can break, in 7 steps.");
+        await page.Shows(".answer", "Nontriviality can break, in 7 steps.");
         for (var step = 1; step <= 7; step++)
         {
             await page.Press("Hint");
             await page.Shows(".hinted:focus");
             await page.Keyboard.PressAsync("Enter");
-            await page.Shows("#clock", $"step {step}");
+            await page.Shows(".clock", $"step {step}");
         }
 
-        await page.Shows("#puzzle", "There is no shorter way");
+        await page.Shows("run-puzzle", "There is no shorter way");
         await page.Press("Share");
         var schedule = await page.Save("Save the steps as a file");
         var folder = LabProcess.NewFolder();
@@ -143,16 +145,16 @@ public sealed class PlaygroundSpecs
         await FindsAViolation("replay", schedule, "--on-cluster");
 
         await FindsAViolation("check", "lock-naive", "--out", counterexample);
-        await page.SetInputFilesAsync("#sheet[open] input[type=file]", counterexample);
-        await page.Shows("#standing", "MutualExclusion is broken");
+        await page.SetInputFilesAsync(".sheet[open] input[type=file]", counterexample);
+        await page.Shows("run-verdict summary", "MutualExclusion is broken");
         await FindsAViolation("simulate", "paxos:makes-up-a-value", "--runs", "20", "--out", run);
         await page.Press("Share");
-        await page.SetInputFilesAsync("#sheet[open] input[type=file]", run);
-        await page.Shows("#ending", $"{JsonNode.Parse(await File.ReadAllTextAsync(run))!["traceHash"]}");
+        await page.SetInputFilesAsync(".sheet[open] input[type=file]", run);
+        await page.Shows(".ending", $"{JsonNode.Parse(await File.ReadAllTextAsync(run))!["traceHash"]}");
         await File.WriteAllTextAsync(run, (await File.ReadAllTextAsync(run))[..200]);
         await page.Press("Share");
-        await page.SetInputFilesAsync("#sheet[open] input[type=file]", run);
-        await page.Shows("#notice", "This file is not a complete run");
+        await page.SetInputFilesAsync(".sheet[open] input[type=file]", run);
+        await page.Shows("page-notice", "This file is not a complete run");
         Directory.Delete(folder, recursive: true);
         Assert.Empty(site.Errors);
     }
@@ -165,11 +167,11 @@ public sealed class PlaygroundSpecs
         var page =
             await site.Open(ServedSite.LinkTo("""{"saved": {"setup": {"name": "paxos", "steered": true, "values": {"ballots": 3}}}}"""));
         await page.Press("Can it still break?");
-        await page.Shows("#answer", "worlds so far");
+        await page.Shows(".answer", "worlds so far");
         await page.Press("Stop");
-        await page.Shows("#answer", "Stopped, so it is undecided");
+        await page.Shows(".answer", "Stopped, so it is undecided");
         await page.Press("Step");
-        await page.Shows("#clock", "step 1");
+        await page.Shows(".clock", "step 1");
     }
 
     [ProgramFact("chromium", "chromium")]
@@ -183,27 +185,27 @@ public sealed class PlaygroundSpecs
             ["edits"] = new JsonObject { ["mylock.cs"] = $"{template["mylock.cs"]}".Replace("return new(queue);", "return nothing;") },
         };
         var page = await site.Open(ServedSite.LinkTo(link.ToJsonString()));
-        await page.Shows("#notice", "This link carries code");
+        await page.Shows("page-notice", "This link carries code");
         Assert.DoesNotContain(site.Served, file => file.Path.Contains("compiler", StringComparison.Ordinal));
-        await page.ClickAsync("#run-code");
-        await page.Shows("#results", "The name 'nothing' does not exist");
+        await page.ClickAsync("run-code button:text-is('Run')");
+        await page.Shows(".results", "The name 'nothing' does not exist");
 
         await page.Replace("return nothing;", "while (true) Math.Abs(1);");
-        await page.ClickAsync("#run-code");
-        await page.Shows("#notice", "a role may loop for ever");
+        await page.ClickAsync("run-code button:text-is('Run')");
+        await page.Shows("page-notice", "a role may loop for ever");
         await page.ReloadAsync();
         await page.Replace("while (true) Math.Abs(1);", "return state; // forgets");
-        await page.ClickAsync("#check-code");
-        await page.Shows("#answer", "Mutual Exclusion can break");
+        await page.ClickAsync("button:text-is('Check')");
+        await page.Shows(".answer", "Mutual Exclusion can break");
         await page.Press("Share");
-        await page.SetInputFilesAsync("#sheet[open] input[type=file]", Path.Combine(ServedSite.Folder, "gallery.json"));
-        await page.Shows("#notice", "is not a replay file");
+        await page.SetInputFilesAsync(".sheet[open] input[type=file]", Path.Combine(ServedSite.Folder, "gallery.json"));
+        await page.Shows("page-notice", "is not a replay file");
         await page.Press("Can it still break?");
         await page.Press("Play it");
-        await page.Shows("#editor .ran");
-        await page.Shows("#standing", "Mutual Exclusion is broken");
+        await page.Shows(".editor .ran");
+        await page.Shows("run-verdict summary", "Mutual Exclusion is broken");
         await page.Replace("return state; // forgets", "return new(queue);");
-        await page.Shows("#whose", "an earlier version of your code");
+        await page.Shows(".whose", "an earlier version of your code");
 
         var engines = page.Workers.Where(worker => worker.Url.StartsWith("blob:", StringComparison.Ordinal)).ToList();
         Assert.NotEmpty(engines);
@@ -231,14 +233,14 @@ public sealed class PlaygroundSpecs
             """);
         (string Link, string Where, string Says)[] visits =
         [
-            (watched, "#headline", "4 of 5 up"),
-            (watched[..^9], "#notice", "This link is damaged"),
-            (steered, "#steps", "n3 crashes"),
-            (ServedSite.LinkTo(new string(' ', 50_000_000)), "#notice", "too much for a link"),
-            ("#2/abc", "#notice", "a newer playground"),
-            (ServedSite.LinkTo("""{"saved": {"setup": {"name": "<b>x</b>"}}}"""), "#notice", "nothing called “<b>x</b>”"),
-            (ServedSite.LinkTo("""{"saved": {"setup": {"name": "raft", "values": {"servers": 99}}}}"""), "#notice", "out of range"),
-            ("#lock-peterson", "#variables", "turn"),
+            (watched, ".headline", "4 of 5 up"),
+            (watched[..^9], "page-notice", "This link is damaged"),
+            (steered, "run-steps", "n3 crashes"),
+            (ServedSite.LinkTo(new string(' ', 50_000_000)), "page-notice", "too much for a link"),
+            ("#2/abc", "page-notice", "a newer playground"),
+            (ServedSite.LinkTo("""{"saved": {"setup": {"name": "<b>x</b>"}}}"""), "page-notice", "nothing called “<b>x</b>”"),
+            (ServedSite.LinkTo("""{"saved": {"setup": {"name": "raft", "values": {"servers": 99}}}}"""), "page-notice", "out of range"),
+            ("#lock-peterson", ".variables", "turn"),
         ];
         foreach (var (link, where, says) in visits)
         {

@@ -100,17 +100,20 @@ internal static class PlaygroundSteps
     /// <summary>Follows a link without loading the page again.</summary>
     public static Task Visit(this IPage page, string fragment) => page.EvaluateAsync("hash => { location.hash = hash; }", fragment);
 
+    public static Task HasOpened(this IPage page, string name) =>
+        page.WaitForFunctionAsync("name => document.title.startsWith(`${name} `)", name);
+
     public static async Task Type(this IPage page, string command)
     {
-        await page.FillAsync("#line", command);
-        await page.PressAsync("#line", "Enter");
+        await page.FillAsync(".prompt input", command);
+        await page.PressAsync(".prompt input", "Enter");
         await page.Did(command);
     }
 
     public static async Task<string> Link(this IPage page)
     {
         await page.Press("Share");
-        var link = await page.InputValueAsync("#link");
+        var link = await page.InputValueAsync(".link-field");
         await page.Keyboard.PressAsync("Escape");
         return link[link.IndexOf('#', StringComparison.Ordinal)..];
     }
@@ -118,11 +121,11 @@ internal static class PlaygroundSteps
     /// <summary>Selects a text with the editor's own search, and types over it.</summary>
     public static async Task Replace(this IPage page, string text, string with)
     {
-        await page.ClickAsync("#editor .view-lines");
+        await page.ClickAsync(".editor .view-lines");
         await page.Keyboard.PressAsync("Control+Home");
         await page.Keyboard.PressAsync("Control+f");
-        await page.FillAsync("#editor .find-part textarea", text);
-        await page.Shows("#editor .matchesCount", "1 of 1");
+        await page.FillAsync(".editor .find-part textarea", text);
+        await page.Shows(".editor .matchesCount", "1 of 1");
         await page.Keyboard.PressAsync("Escape");
         await page.Keyboard.InsertTextAsync(with);
     }

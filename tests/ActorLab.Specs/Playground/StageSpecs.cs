@@ -16,20 +16,20 @@ public sealed class StageSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open(LinkTo("""{"name": "raft", "values": {"servers": 9}}"""));
-        await page.Shows("#headline", "leads, 9 of 9 up");
+        await page.Shows(".headline", "leads, 9 of 9 up");
         await page.Type("partition isolate n9");
         await page.Shows(".divide + .side[data-nodes=n9] .log");
         await RequireLegible(page);
 
         await page.ClickAsync("[data-actor='n2/server']");
-        await page.Shows("#node-menu", "/user/raft/server");
-        await page.Shows("#node-menu", "CurrentTerm = 1");
+        await page.Shows(".menu", "/user/raft/server");
+        await page.Shows(".menu", "CurrentTerm = 1");
         await page.Keyboard.PressAsync("Escape");
         await page.Press("by node");
         await page.Shows(".host:has([data-actor='n2/client']) [data-actor='n2/server']");
-        await page.ClickAsync("#events .election");
+        await page.ClickAsync("run-events .election");
         await page.Shows(".side:only-child");
-        await page.Shows("#steps li", "leads term 1");
+        await page.Shows("run-steps li", "leads term 1");
         Assert.Empty(site.Errors);
     }
 
@@ -43,10 +43,10 @@ public sealed class StageSpecs
         {
             await page.Visit(LinkTo($$"""{"name": "{{name}}"}"""));
             await page.WaitForFunctionAsync("name => document.title.startsWith(`${name} `)", name);
-            var length = await page.Locator("#slider").EvaluateAsync<int>("slider => Number(slider.max)");
+            var length = await page.Locator(".track input").EvaluateAsync<int>("slider => Number(slider.max)");
             foreach (var moment in new[] { length / 5, length / 2, length })
             {
-                await page.FillAsync("#slider", $"{moment}");
+                await page.FillAsync(".track input", $"{moment}");
                 await page.Shows("body:not(.busy)");
                 await RequireLegible(page);
             }
@@ -64,7 +64,7 @@ public sealed class StageSpecs
         {
             await page.SetViewportSizeAsync(width, height);
             await page.EvaluateAsync("async () => { for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame); }");
-            var faults = await page.Locator("#stage").EvaluateAsync<string[]>(Legibility);
+            var faults = await page.Locator("actor-stage").EvaluateAsync<string[]>(Legibility);
             Assert.True(faults.Length == 0, $"{await page.TitleAsync()} at {width}×{height}: {string.Join("; ", faults)}");
         }
     }

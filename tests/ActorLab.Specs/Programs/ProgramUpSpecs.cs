@@ -45,7 +45,7 @@ public sealed class ProgramUpSpecs : IDisposable
 
     private static async Task Step(LabProcess lab, IPage page)
     {
-        await page.Shows("#real-timers", "cannot be slowed");
+        await page.Shows(".centre > .hint", "cannot be slowed");
         Assert.Contains("cannot be slowed", await lab.Succeeds("time pause"), StringComparison.Ordinal);
         await Broadcast(lab, 7);
         await lab.Shows("time show", "n1 +n2");
@@ -58,7 +58,7 @@ public sealed class ProgramUpSpecs : IDisposable
         await lab.Shows("broadcast send n3 read", @"\[\]");
         await page.Press("Step");
         await page.Did("time step");
-        await page.Shows("#steps li:first-child", "gets gossip"); // or gossip_ok: which arrives first is left to chance
+        await page.Shows("run-steps li:first-child", "gets gossip"); // or gossip_ok: which arrives first is left to chance
         await lab.Succeeds("time resume");
     }
 
@@ -70,7 +70,7 @@ public sealed class ProgramUpSpecs : IDisposable
         await page.Did("partition one-way");
         await Broadcast(lab, 8);
         await lab.Shows("broadcast send n2 read", @"\[7,8\]");
-        await page.Shows("#rows .note", "lost");
+        await page.Shows("run-state .note", "lost");
         await lab.Shows("broadcast send n3 read", @"\[7\]");
         await page.Press("Heal all links");
         await lab.Shows("broadcast send n3 read", @"\[7,8\]");
@@ -85,13 +85,13 @@ public sealed class ProgramUpSpecs : IDisposable
         await lab.Succeeds("node start n2");
         await lab.Shows("broadcast send n2 read", @"\[7,8\]"); // from its folder
 
-        await page.Shows("#rows .cell", $@"{Markup}\x1b[31m");
+        await page.Shows("run-state .cell", $@"{Markup}\x1b[31m");
         await lab.Shows("log tail --node n2", Regex.Escape($@"{Markup}\x1b[31m"));
         await page.Locator(".flight[aria-label^='<img']").PressAsync("Enter");
-        await page.Shows("#node-menu h3", $@"{Markup}\x1b[31m");
-        await page.Shows("#node-menu code", Markup);
+        await page.Shows(".menu h3", $@"{Markup}\x1b[31m");
+        await page.Shows(".menu code", Markup);
         await page.Press("Drop it");
-        await page.Shows("#steps li", $@"{Markup}\x1b[31m from n2 to n1 is dropped");
+        await page.Shows("run-steps li", $@"{Markup}\x1b[31m from n2 to n1 is dropped");
         await lab.Succeeds("time resume");
         await lab.Shows("broadcast status", @"n2 +running +\d+ +\d+ +[1-9]");
     }
@@ -100,12 +100,12 @@ public sealed class ProgramUpSpecs : IDisposable
     private static async Task Judge(LabProcess lab, IPage page)
     {
         await page.Press("Start load");
-        await page.Shows("#operations li", "broadcast message=100001");
-        await page.Shows("#verdict.notJudged", "Final reads are missing");
+        await page.Shows(".operations li", "broadcast message=100001");
+        await page.Shows("run-verdict.notJudged", "Final reads are missing");
         await page.Press("Stop load");
         await page.Did("live load broadcast 0");
         Assert.Matches("Nothing Invented.* holds", await lab.Succeeds("live verdict"));
-        await page.Shows("#verdict.holds", "4 properties hold");
+        await page.Shows("run-verdict.holds", "4 properties hold");
     }
 
     private static Task<string> Broadcast(LabProcess lab, int message) =>

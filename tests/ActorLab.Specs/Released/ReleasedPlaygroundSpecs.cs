@@ -21,8 +21,8 @@ public sealed class ReleasedPlaygroundSpecs
             await page.Visit($"{link!["fragment"]}");
             if (name == "edited-code")
             {
-                await page.Shows("#notice", "This link carries code");
-                await page.ClickAsync("#run-code");
+                await page.Shows("page-notice", "This link carries code");
+                await page.ClickAsync("run-code button:text-is('Run')");
             }
 
             var shown = link["shows"]!.AsObject();
@@ -30,11 +30,11 @@ public sealed class ReleasedPlaygroundSpecs
             {
                 foreach (var line in $"{lines}".Split(" / "))
                 {
-                    await page.Shows(part == "figure" ? "#idea" : $"#{part}", line);
+                    await page.Shows(part == "figure" ? "figure-tabs" : $".{part}", line);
                 }
             }
 
-            Assert.Equal($"{shown["scenario"]}", await page.InputValueAsync("#variant"));
+            Assert.Equal($"{shown["scenario"]}", await page.InputValueAsync("run-variants select"));
         }
 
         Assert.Empty(site.Errors);
@@ -51,11 +51,11 @@ public sealed class ReleasedPlaygroundSpecs
         }
 
         await page.Visit("#steer/paxos");
-        await page.Shows(".steered #offers button");
-        await page.ClickAsync("#open-code");
-        await page.Shows("#editor .view-lines");
-        await page.ClickAsync("#check-code");
-        await page.Shows("#answer", "A Chosen Value Stays can break");
+        await page.Shows(".steered run-offers button");
+        await page.ClickAsync("button:text-is('Code')");
+        await page.Shows(".editor .view-lines");
+        await page.ClickAsync("button:text-is('Check')");
+        await page.Shows(".answer", "A Chosen Value Stays can break");
     }
 
     [Fact]

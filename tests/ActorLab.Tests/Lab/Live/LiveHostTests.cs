@@ -62,8 +62,9 @@ public sealed class LiveHostTests
     public void No_file_of_the_page_names_an_algorithm()
     {
         var names = new Regex($@"\b({string.Join('|', Classics.All.Select(algorithm => algorithm.Name))})\b", RegexOptions.IgnoreCase);
+        string[] folders = ["base", "figure", "live", "run", "stage"];
         Assert.All(
-            Directory.GetFiles(Path.Combine(Repository.Root, "src", "Web", "live")),
+            folders.SelectMany(folder => Directory.GetFiles(Path.Combine(Repository.Root, "src", "Web", folder))),
             file => Assert.DoesNotMatch(names, File.ReadAllText(file)));
     }
 
